@@ -7,7 +7,7 @@ use postern_admin::upkeep::Upkeep;
 use postern_admin::{Administration, Dependencies};
 use postern_backup::{Certificates, Maintenance, OpenError, StoreIdentity, open_store};
 use postern_core::factor::{Factor, Factors};
-use postern_core::model::FactorStrength;
+use postern_core::model::FactorLevel;
 use postern_core::port::StoreError;
 use postern_core::seal::MasterBytes;
 use postern_demo::sample_company::{SampleCompany, UseCases};
@@ -258,6 +258,6 @@ fn administration(
 
 /// Returns the factors that the engine verifies. Email codes are not among them, because they belong to a session.
 fn second_factors(methods: &[Arc<dyn FactorMethod>]) -> Factors {
-    let stronger = methods.iter().filter(|method| method.strength() > FactorStrength::Mail);
+    let stronger = methods.iter().filter(|method| method.level() > FactorLevel::Mail);
     Factors::new(stronger.map(|method| Arc::clone(method) as Arc<dyn Factor>))
 }

@@ -46,7 +46,7 @@ pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, r
         .merge_guarded(pages::release_address::routes())
         .merge_guarded(pages::lost_device::routes())
         .merge(pages::rename_factor::routes())
-        .merge(pages::role_key::routes())
+        .merge(pages::console_passkey::routes())
         .provide(gate)
         .provide(accounts.security_keys.clone());
     let account = Routes::new()

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{InternalError, Result};
-use postern_core::factor::email_code::{KIND as EMAIL, Purpose, STRENGTH};
+use postern_core::factor::email_code::{KIND as EMAIL, LEVEL, Purpose};
 use postern_core::factor::security_key;
 use postern_core::model::{
     AppPasswordId, Code, DeviceHandle, EmailAddress, Event, FactorId, Language, Proof, Refusal, SessionContext,
@@ -116,7 +116,7 @@ impl Accounts {
             .await
     }
 
-    /// Ends the account's other sessions and pending sign-ins. Also forgets all other known browsers, so their next
+    /// Ends the account's other sessions and pending sign-ins. Also forgets all other returning browsers, so their next
     /// sign-in triggers a new-browser notification, and ends all OpenID Connect grants and admin tokens.
     ///
     /// # Errors
@@ -213,8 +213,7 @@ impl Accounts {
 
         self.editor
             .update(context, |user, effects| {
-                let strength =
-                    self.policy.authorize(address_action(user, Some(&address)), context, user, effects.now)?;
+                let level = self.policy.authorize(address_action(user, Some(&address)), context, user, effects.now)?;
                 effects.notify(user, context, &AccountChange::AddressReplaced(address.masked()))?;
 
                 let previous = user.find_by_kind(&EMAIL).filter(|record| record.id != new_id).cloned();
@@ -222,13 +221,13 @@ impl Accounts {
                 let factor = set_address(user, &address, Some(handle), new_id, time.latest)?;
                 // Also end passkey-only sessions, which are not tied to the old email address.
                 user.end_other_sessions(handle);
-                user.record_proof(handle, Proof::new(factor, STRENGTH, effects.now));
+                user.record_proof(handle, Proof::new(factor, LEVEL, effects.now));
 
                 effects.record(user, context, &EMAIL, &AccountChange::AddressChanged(address.masked()))?;
                 if let Some((previous, account)) = previous.filter(|it| it.id != factor).zip(user.account.as_mut()) {
                     account.trusted_browsers.clear();
                     account.end_sign_ins();
-                    account.remember_address(previous, strength, time);
+                    account.remember_address(previous, level, time);
                 }
                 Ok(())
             })
@@ -394,17 +393,17 @@ impl Accounts {
             .await
     }
 
-    /// Approves the security key with this fingerprint for assurance level 3, and returns its name.
+    /// Approves the security key with this approval code for assurance level 3, and returns its name.
     ///
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if the key is not awaiting approval, or any error from [`assurance::authorize`].
-    pub async fn approve_key(&self, context: &SessionContext, fingerprint: &str) -> Result<String> {
+    pub async fn approve_key(&self, context: &SessionContext, approval_code: &str) -> Result<String> {
         self.editor
             .update(context, |user, effects| {
-                let unapproved = user.factors.iter().filter(|factor| factor.provenance.needs_approval);
+                let waiting = user.factors.iter().filter(|factor| factor.provenance.needs_approval);
                 let key =
-                    security_key::find_by_fingerprint(unapproved, fingerprint).ok_or(Refusal::NotEnrolled)?.clone();
+                    security_key::find_by_approval_code(waiting, approval_code).ok_or(Refusal::NotEnrolled)?.clone();
                 self.policy.authorize(AccountAction::ApproveKey, context, user, effects.now)?;
                 assurance::approve_key(user, key.id, effects.now);
                 effects.record(user, context, &key.kind, &AccountChange::KeyApproved(key.name.clone()))?;

@@ -80,7 +80,7 @@ impl Administration {
     }
 
     /// Takes the factor that was verified for this request, on a page that names its change. It counts only if it is the
-    /// confirmed key that proves the session.
+    /// console passkey that proves the session.
     #[must_use]
     pub fn with_assertion(mut self, factor: FactorId) -> Self {
         self.operator.has_own_assertion = self.operator.identity.key == Some(factor);

@@ -13,8 +13,8 @@
 //! | `access_review` | [`AccessReviewService`] | exporting who can open what |
 //! | `accounts` | [`AccountService`] | changes to accounts |
 //! | `actions` | [`Administration::apply`] | the list of what can be done to an account |
+//! | `admin_tokens` | [`AdminTokenService`] | admin tokens |
 //! | `api_keys` | [`ApiKeyService`] | the keys of the MFA API |
-//! | `api_tokens` | [`ApiTokenService`] | admin tokens |
 //! | `applications` | [`ApplicationService`] | applications |
 //! | `audit` | [`AuditService`] | the audit log |
 //! | `diagnosis` | [`DiagnosisService`] | diagnosing sign-ins |
@@ -40,10 +40,10 @@ mod access;
 mod access_review;
 mod accounts;
 mod actions;
+mod admin_tokens;
 mod administration;
 mod api;
 mod api_keys;
-mod api_tokens;
 mod applications;
 mod attempt;
 mod audit;
@@ -78,9 +78,9 @@ pub use access::{AccessRefusal, Authorizer};
 pub use access_review::{AccessReview, AccessReviewService, ReviewFormat};
 pub use accounts::{AccountRefusal, AccountService, IssuedRecoveryLink};
 pub use actions::{AccountAction, AccountOperation, ActionOutcome, Skip};
+pub use admin_tokens::{AdminTokenRefusal, AdminTokenService, NewAdminToken};
 pub use administration::{Administration, Dependencies};
 pub use api_keys::{ApiKeyFilter, ApiKeyRefusal, ApiKeyService, ApiKeyStatus, ApiKeyView};
-pub use api_tokens::{ApiTokenRefusal, ApiTokenService, NewAdminToken};
 pub use applications::{
     AdmittedPeople, AdmittedPerson, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationCredentials,
     ApplicationDetails, ApplicationProfile, ApplicationRefusal, ApplicationService, ApplicationView, ChangeReport,
@@ -115,7 +115,7 @@ pub use overview::{Administrators, NamedPeople, Overview, OverviewService, Rejec
 pub use people::{BulkEntry, BulkPreview, BulkResults, ListedPerson, MAX_BULK, PeopleList, PeopleService, Selection};
 pub use refusal::{AdminRefusal, Result};
 pub use status_api::{Admin, AdminAuthenticator, LogFilter, LogFilters, Login};
-pub use targets::{AccountRef, has_confirmed_key};
+pub use targets::{AccountRef, has_console_passkey};
 pub use views::{NamedPerson, PAGE_SIZE};
 
 use postern_web::api::ApiRouter;
@@ -133,7 +133,7 @@ fn api_routes(process: Arc<dyn status_api::Process>) -> ApiRouter<Authorizer> {
         problems::ALL,
         access::problems::ALL,
         api_keys::problems::ALL,
-        api_tokens::problems::ALL,
+        admin_tokens::problems::ALL,
         accounts::problems::ALL,
         applications::problems::ALL,
         audit::problems::ALL,

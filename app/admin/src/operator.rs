@@ -5,7 +5,7 @@ use std::sync::Arc;
 use postern_core::assurance;
 use postern_core::engine::Transaction;
 use postern_core::factor::security_key;
-use postern_core::model::{FactorId, FactorStrength, Issuer, Network, Permission, Refusal, SessionContext, User};
+use postern_core::model::{FactorId, FactorLevel, Issuer, Network, Permission, Refusal, SessionContext, User};
 use postern_identity::accounts::{AccountEditor, tables};
 use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
 use postern_identity::backend::Backend;
@@ -21,7 +21,7 @@ pub(crate) struct Identity {
     pub network: Option<Network>,
     /// Whether changes need a step-up first.
     pub is_stale: bool,
-    /// The confirmed key that proved the session.
+    /// The console passkey that proved the session.
     pub key: Option<FactorId>,
     pub session: Option<SessionContext>,
 }
@@ -46,7 +46,7 @@ impl Identity {
 pub struct Operator {
     pub(crate) identity: Arc<Identity>,
     pub(crate) attempt: Arc<Attempt>,
-    /// Whether the session's confirmed key was verified for this request alone.
+    /// Whether the session's console passkey was verified for this request alone.
     pub(crate) has_own_assertion: bool,
     backend: Arc<Backend>,
     editor: Arc<AccountEditor>,
@@ -147,7 +147,7 @@ impl Operator {
     /// Returns an audit event by this operator.
     pub fn event(&self, action: Action) -> AuditEvent {
         let event = self.audit.event(action, self.identity.actor.clone(), self.identity.network);
-        AuditEvent { level: self.identity.key.map(|_| FactorStrength::Key.level()), ..event }
+        AuditEvent { level: self.identity.key.map(|_| FactorLevel::Key.number()), ..event }
     }
 }
 

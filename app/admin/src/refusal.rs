@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::access::AccessRefusal;
 use super::accounts::AccountRefusal;
+use super::admin_tokens::AdminTokenRefusal;
 use super::api_keys::ApiKeyRefusal;
-use super::api_tokens::ApiTokenRefusal;
 use super::applications::ApplicationRefusal;
 use super::audit::AuditRefusal;
 use super::directory::DirectoryRefusal;
@@ -61,7 +61,7 @@ areas! {
     Access(AccessRefusal),
     Account(AccountRefusal),
     ApiKey(ApiKeyRefusal),
-    ApiToken(ApiTokenRefusal),
+    ApiToken(AdminTokenRefusal),
     Application(ApplicationRefusal),
     Audit(AuditRefusal),
     Directory(DirectoryRefusal),

@@ -182,6 +182,6 @@ pub(crate) fn account_mut(user: &mut User) -> Result<&mut Account, RequestRefusa
 }
 
 /// Returns whether the account has a usable key with which its role works.
-pub fn has_confirmed_key(user: &User) -> bool {
-    assurance::role_keys(user).next().is_some()
+pub fn has_console_passkey(user: &User) -> bool {
+    assurance::console_passkeys(user).next().is_some()
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
-use postern_core::model::{EmailAddress, FactorStrength, TimeBounds, Timestamp, UserId};
+use postern_core::model::{EmailAddress, FactorLevel, TimeBounds, Timestamp, UserId};
 use postern_core::port::Lane;
 use postern_identity::accounts::records::{ApiKeyFollowUp, FollowUp};
 use postern_identity::accounts::{
@@ -288,7 +288,7 @@ impl Upkeep {
 
         let mut ids = Vec::new();
         let select = |id, row: &PersonRow| {
-            if row.standing.state == LifecycleState::Active && row.standing.strongest == FactorStrength::Mail {
+            if row.standing.state == LifecycleState::Active && row.standing.strongest == FactorLevel::Mail {
                 ids.push(id);
             }
         };

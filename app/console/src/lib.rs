@@ -12,8 +12,8 @@
 #[macro_use]
 extern crate postern_identity;
 
+mod admin_tokens;
 mod api_keys;
-mod api_tokens;
 mod applications;
 mod audit;
 mod components;
@@ -73,7 +73,7 @@ pub fn routes(admin: &Administration, process: Arc<dyn Process>) -> Routes {
         email::routes(),
         settings::routes(),
         api_keys::routes(),
-        api_tokens::routes(),
+        admin_tokens::routes(),
         guides::routes(),
     ]);
     routes.provide(authorizer).provide(process)

@@ -1,6 +1,6 @@
 //! The pages that stand in for one that cannot be shown.
 
-use postern_admin::{AdminRefusal, RequestRefusal, has_confirmed_key};
+use postern_admin::{AdminRefusal, RequestRefusal, has_console_passkey};
 use postern_identity::i18n::Message;
 use postern_identity::sessions::SessionState;
 use postern_web::api::ToProblem as _;
@@ -31,17 +31,17 @@ pub fn refused_view(frame: Frame, Message { title, text }: Message) -> AnyView {
 
 /// Tells somebody who is no operator what they lack. In the demo, they can submit the form at `demo_form` instead.
 pub fn no_access_view(state: &SessionState, demo_form: Option<&'static str>) -> AnyView {
-    if state.user().role().is_some() && !has_confirmed_key(state.user()) {
-        let keys = state.enrolled().filter_map(|key| Some((key.name.clone(), state.fingerprint(key)?)));
+    if state.user().role().is_some() && !has_console_passkey(state.user()) {
+        let keys = state.enrolled().filter_map(|key| Some((key.name.clone(), state.approval_code(key)?)));
         return key_needed_view(keys.collect(), demo_form);
     }
     no_role_view(demo_form)
 }
 
-/// `keys` are the names and fingerprints of the keys that this session has used.
+/// `keys` are the names and approval codes of the keys that this session has used.
 pub fn key_needed_view(keys: Vec<(String, String)>, demo_form: Option<&'static str>) -> AnyView {
-    let fact = |(name, fingerprint): (String, String)| {
-        view! { <Fact name><p class="quiet">{t!("recovery-fingerprint")}</p><code>{fingerprint}</code></Fact> }
+    let fact = |(name, approval_code): (String, String)| {
+        view! { <Fact name><p class="quiet">{t!("recovery-fingerprint")}</p><code>{approval_code}</code></Fact> }
     };
     let facts: Vec<_> = keys.into_iter().map(fact).collect();
 

@@ -54,8 +54,8 @@ postern_web::pages! {
     HAND_OVER_API_KEY = "/admin/api-keys/hand-over";
     SETTINGS = "/admin/settings";
     GUIDES = "/admin/guides";
-    NEW_API_TOKEN = "/admin/api-tokens/new";
-    REVOKE_API_TOKEN = "/admin/api-tokens/revoke";
+    NEW_ADMIN_TOKEN = "/admin/api-tokens/new";
+    REVOKE_ADMIN_TOKEN = "/admin/api-tokens/revoke";
     DIRECTORY = "/admin/directory";
     LINK_ENTRY = "/admin/directory/link";
 }
@@ -85,5 +85,5 @@ pub(crate) const GUIDE_OF_PAGE: &[(Page, &str)] = &[
     (HARDWARE_TOKENS, "tasks/hand-out-hardware-tokens"),
     (API_KEYS, "tasks/resume-an-api-key"),
     (SETTINGS, "tasks/change-a-setting"),
-    (Page::ADMIN_API_TOKENS, "tasks/use-the-admin-api"),
+    (Page::ADMIN_TOKENS, "tasks/use-the-admin-api"),
 ];

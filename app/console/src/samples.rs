@@ -18,8 +18,8 @@ use postern_web::ui::samples::{Samples, at};
 use super::guides::{self, Guide};
 use super::health::Health;
 use super::{
-    Frame, Totals, api_keys, api_tokens, applications, audit, directory, groups, hardware_tokens, no_access, overview,
-    people, person, settings,
+    Frame, Totals, admin_tokens, api_keys, applications, audit, directory, groups, hardware_tokens, no_access,
+    overview, people, person, settings,
 };
 use crate::paths;
 
@@ -41,7 +41,7 @@ pub fn samples(samples: &mut Samples, factors: &FactorCatalog) {
     directory::samples::samples(samples, &frame);
     hardware_tokens::samples::samples(samples, &frame);
     api_keys::samples::samples(samples, &frame);
-    api_token_samples(samples, &frame);
+    admin_token_samples(samples, &frame);
     no_access_samples(samples, &frame);
     settings_samples(samples, &frame(paths::SETTINGS, Role::Administrator));
     guide_sample(samples, frame(paths::GUIDES, Role::Auditor));
@@ -55,31 +55,32 @@ fn guide_sample(samples: &mut Samples, frame: Frame) {
     samples.add("console-guide", paths::GUIDES, || guides::view(frame, guide));
 }
 
-fn api_token_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+fn admin_token_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     let frame = |page| frame(page, Role::Administrator);
     let value = AdminTokenValue(AppPasswordValue::new([1; 16].into(), [2; 16].into(), [3; 16]));
-    let now = frame(Page::ADMIN_API_TOKENS).now;
+    let now = frame(Page::ADMIN_TOKENS).now;
     let token = |name: &str, expires_at| {
         AdminToken::new(&value, name.to_owned(), vec![Permission::ReadAuditLog], [4; 16].into(), now..expires_at)
     };
     let valid = token("Reports", now + Duration::from_hours(48));
     let tokens = vec![valid.clone(), token("Old script", now)];
 
-    samples.add("console-api-tokens", Page::ADMIN_API_TOKENS, || {
-        api_tokens::list_view(frame(Page::ADMIN_API_TOKENS), Some(tokens))
+    samples.add("console-api-tokens", Page::ADMIN_TOKENS, || {
+        admin_tokens::list_view(frame(Page::ADMIN_TOKENS), Some(tokens))
     });
-    samples.add("console-api-tokens-empty", Page::ADMIN_API_TOKENS, || {
-        api_tokens::list_view(frame(Page::ADMIN_API_TOKENS), Some(Vec::new()))
+    samples.add("console-api-tokens-empty", Page::ADMIN_TOKENS, || {
+        admin_tokens::list_view(frame(Page::ADMIN_TOKENS), Some(Vec::new()))
     });
-    samples.add("console-api-tokens-demo", Page::ADMIN_API_TOKENS, || {
-        api_tokens::list_view(frame(Page::ADMIN_API_TOKENS), None)
+    samples.add("console-api-tokens-demo", Page::ADMIN_TOKENS, || {
+        admin_tokens::list_view(frame(Page::ADMIN_TOKENS), None)
     });
-    samples.add("console-api-token-new", paths::NEW_API_TOKEN, || api_tokens::new_view(frame(paths::NEW_API_TOKEN)));
-    samples.add("console-api-token-created", paths::NEW_API_TOKEN, || {
-        api_tokens::created_view(frame(paths::NEW_API_TOKEN), value.to_text().expose().clone())
+    samples
+        .add("console-api-token-new", paths::NEW_ADMIN_TOKEN, || admin_tokens::new_view(frame(paths::NEW_ADMIN_TOKEN)));
+    samples.add("console-api-token-created", paths::NEW_ADMIN_TOKEN, || {
+        admin_tokens::created_view(frame(paths::NEW_ADMIN_TOKEN), value.to_text().expose().clone())
     });
-    samples.add("console-api-token-revoke", paths::REVOKE_API_TOKEN, || {
-        api_tokens::revoke_view(frame(paths::REVOKE_API_TOKEN), &valid)
+    samples.add("console-api-token-revoke", paths::REVOKE_ADMIN_TOKEN, || {
+        admin_tokens::revoke_view(frame(paths::REVOKE_ADMIN_TOKEN), &valid)
     });
 }
 

@@ -1,13 +1,13 @@
 //! Account security policy: the verification each account change requires, and the access it revokes. These pure
 //! functions are called inside the compare-and-set that commits the change. See `docs/concepts/security.md` for the guarantees.
 //!
-//! Each verification has an assurance level ([`FactorStrength`]): email, a code or unapproved security key, or an approved key.
-//! An account's *required* level is the highest it has reached, and only the owner can lower it. Suspension of a factor
-//! or removal by an operator therefore never makes a weaker factor sufficient.
+//! Each verification has an assurance level ([`FactorLevel`]): email, a code or a key that is waiting for approval, or
+//! an approved key. An account's *required* level is the highest it has reached, and only the owner can lower it.
+//! Suspension of a factor or removal by an operator therefore never makes a weaker factor sufficient.
 
 use crate::factor::{Unreadable, email_code, has_second_factor, is_second_factor, recovery_codes, security_key};
 use crate::model::{
-    AdminToken, ChangeNumber, DeviceHandle, FactorId, FactorKind, FactorRecord, FactorStrength, FormerAddress, Issuer,
+    AdminToken, ChangeNumber, DeviceHandle, FactorId, FactorKind, FactorLevel, FactorRecord, FormerAddress, Issuer,
     KeyResponseError, OwnerConfirmation, Proof, Refusal, SessionHandle, Timestamp, User,
 };
 use crate::rules::level::Level;
@@ -40,36 +40,36 @@ pub enum AccountAction {
 }
 
 /// Returns the assurance level that this factor provides.
-pub fn strength(factor: &FactorRecord) -> FactorStrength {
+pub fn factor_level(factor: &FactorRecord) -> FactorLevel {
     if factor.kind == email_code::KIND {
-        FactorStrength::Mail
+        FactorLevel::Mail
     } else if factor.kind == security_key::KIND && !factor.provenance.needs_approval {
-        FactorStrength::Key
+        FactorLevel::Key
     } else {
-        FactorStrength::Code
+        FactorLevel::Code
     }
 }
 
-fn highest_strength<'a>(factors: impl Iterator<Item = &'a FactorRecord>) -> FactorStrength {
-    factors.filter(|factor| is_second_factor(factor)).map(strength).max().unwrap_or_default()
+fn highest_level<'a>(factors: impl Iterator<Item = &'a FactorRecord>) -> FactorLevel {
+    factors.filter(|factor| is_second_factor(factor)).map(factor_level).max().unwrap_or_default()
 }
 
 /// Returns the account's required assurance level.
-pub fn required_strength(user: &User) -> FactorStrength {
+pub fn required_level(user: &User) -> FactorLevel {
     let remembered = user.account.as_ref().map(|account| account.required_strength).unwrap_or_default();
-    remembered.max(highest_strength(user.factors.iter()))
+    remembered.max(highest_level(user.factors.iter()))
 }
 
 /// Returns whether sign-in requires a second factor. This can be true even if none is currently usable.
 pub fn requires_second_factor(user: &User) -> bool {
-    required_strength(user) > FactorStrength::Mail
+    required_level(user) > FactorLevel::Mail
 }
 
 /// Returns the kinds of confirmed factors whose assurance level is at least `minimum`.
-pub fn kinds_with_strength(user: &User, minimum: FactorStrength) -> Vec<FactorKind> {
+pub fn kinds_with_level(user: &User, minimum: FactorLevel) -> Vec<FactorKind> {
     let mut kinds = Vec::new();
     for factor in &user.factors {
-        if factor.confirmed_at.is_some() && strength(factor) >= minimum && !kinds.contains(&factor.kind) {
+        if factor.confirmed_at.is_some() && factor_level(factor) >= minimum && !kinds.contains(&factor.kind) {
             kinds.push(factor.kind.clone());
         }
     }
@@ -92,23 +92,23 @@ pub fn is_recovering(user: &User, session: SessionHandle, now: Timestamp) -> boo
 }
 
 /// Returns the highest assurance level verified in this session within the last 10 minutes.
-pub fn fresh_strength(user: &User, session: SessionHandle, now: Timestamp) -> Option<FactorStrength> {
-    step_up::strength_within(MAX_PROOF_AGE, user.proofs(session), now)
+pub fn fresh_level(user: &User, session: SessionHandle, now: Timestamp) -> Option<FactorLevel> {
+    step_up::level_within(MAX_PROOF_AGE, user.proofs(session), now)
 }
 
-fn needed_strength(action: AccountAction, user: &User) -> FactorStrength {
-    let required = required_strength(user);
-    let review_strength =
+fn needed_level(action: AccountAction, user: &User) -> FactorLevel {
+    let required = required_level(user);
+    let review_level =
         |id| user.suspended().find(|factor| factor.id == id).map(|factor| factor.provenance.authorized_by);
     let needed = match action {
         AccountAction::AddFactor | AccountAction::Manage => None,
-        AccountAction::RemoveFactor(id) => user.any_factor(id).map(strength).max(review_strength(id)),
-        AccountAction::KeepFactor(id) => review_strength(id),
-        AccountAction::ApproveKey => Some(FactorStrength::Key),
+        AccountAction::RemoveFactor(id) => user.any_factor(id).map(factor_level).max(review_level(id)),
+        AccountAction::KeepFactor(id) => review_level(id),
+        AccountAction::ApproveKey => Some(FactorLevel::Key),
         AccountAction::ChangeAddress | AccountAction::ConfirmProposedAddress | AccountAction::Delete => Some(required),
-        AccountAction::CreateAppPassword(level) => Some(FactorStrength::for_level(level)),
+        AccountAction::CreateAppPassword(level) => Some(FactorLevel::from_number(level)),
     };
-    needed.unwrap_or_default().max(required.min(FactorStrength::Code))
+    needed.unwrap_or_default().max(required.min(FactorLevel::Code))
 }
 
 /// Checks that the session may perform `action`, and returns its current assurance level.
@@ -122,15 +122,15 @@ pub fn authorize(
     user: &User,
     session: SessionHandle,
     now: Timestamp,
-) -> Result<FactorStrength, Refusal> {
+) -> Result<FactorLevel, Refusal> {
     if action == AccountAction::AddFactor && is_recovering(user, session, now) {
-        return Ok(FactorStrength::Key);
+        return Ok(FactorLevel::Key);
     }
-    let needed = needed_strength(action, user);
-    fresh_strength(user, session, now).filter(|fresh| *fresh >= needed).ok_or_else(|| {
-        match (kinds_with_strength(user, needed), needed) {
+    let needed = needed_level(action, user);
+    fresh_level(user, session, now).filter(|fresh| *fresh >= needed).ok_or_else(|| {
+        match (kinds_with_level(user, needed), needed) {
             (with, _) if !with.is_empty() => Refusal::StepUp { with },
-            (_, FactorStrength::Key) => Refusal::ApprovedKeyNeeded,
+            (_, FactorLevel::Key) => Refusal::ApprovedKeyNeeded,
             _ => Refusal::SecondFactorNeeded,
         }
     })
@@ -144,7 +144,7 @@ pub fn authorize(
 ///
 /// [`Refusal::StepUp`] if the proof is used up, which no other session can cause.
 pub fn count_sign_out(user: &mut User, actor: SessionHandle, device: Option<DeviceHandle>) -> Result<(), Refusal> {
-    let needed = needed_strength(AccountAction::Manage, user);
+    let needed = needed_level(AccountAction::Manage, user);
     let mut origins = user.sessions.iter().filter_map(|session| session.origin.as_ref());
     let signed_in_at = origins.find(|origin| Some(origin.device) == device).map(|origin| origin.at);
 
@@ -154,7 +154,7 @@ pub fn count_sign_out(user: &mut User, actor: SessionHandle, device: Option<Devi
     {
         let count = proof.sign_outs.get_or_insert(0);
         if *count >= MAX_SIGN_OUTS {
-            return Err(Refusal::StepUp { with: kinds_with_strength(user, needed) });
+            return Err(Refusal::StepUp { with: kinds_with_level(user, needed) });
         }
         *count += 1;
     }
@@ -166,7 +166,7 @@ pub fn count_sign_out(user: &mut User, actor: SessionHandle, device: Option<Devi
 ///
 /// The first key is trusted on first use only within the enrolment window, or while it opens nothing that a code does not.
 pub fn new_key_needs_approval(user: &User, needs_level_3: bool, now: Timestamp) -> bool {
-    let is_first = user.account.is_none() || required_strength(user) < FactorStrength::Key;
+    let is_first = user.account.is_none() || required_level(user) < FactorLevel::Key;
     !is_first || first_key_needs_approval(user, needs_level_3, now)
 }
 
@@ -178,13 +178,13 @@ fn first_key_needs_approval(user: &User, needs_level_3: bool, now: Timestamp) ->
 pub fn add_key(
     user: &mut User,
     mut key: FactorRecord,
-    authorized_by: FactorStrength,
+    authorized_by: FactorLevel,
     needs_level_3: bool,
     actor: SessionHandle,
     now: Timestamp,
-) -> FactorStrength {
+) -> FactorLevel {
     key.provenance.needs_approval =
-        authorized_by < FactorStrength::Key && new_key_needs_approval(user, needs_level_3, now);
+        authorized_by < FactorLevel::Key && new_key_needs_approval(user, needs_level_3, now);
     add_factor(user, key, authorized_by, actor, now)
 }
 
@@ -193,15 +193,15 @@ pub fn add_key(
 pub fn add_factor(
     user: &mut User,
     mut factor: FactorRecord,
-    authorized_by: FactorStrength,
+    authorized_by: FactorLevel,
     actor: SessionHandle,
     now: Timestamp,
-) -> FactorStrength {
+) -> FactorLevel {
     user.factors.retain(|other| other.id != factor.id);
-    let required = required_strength(user);
+    let required = required_level(user);
     if user.account.is_some() {
         factor.provenance.authorized_by = authorized_by;
-        if required == FactorStrength::Mail {
+        if required == FactorLevel::Mail {
             revoke_access(user, Some(actor));
         }
     }
@@ -212,7 +212,7 @@ pub fn add_factor(
     }
 
     let id = factor.id;
-    let strength = strength(&factor);
+    let level = factor_level(&factor);
     user.factors.push(factor);
     record_addition(user, &[id], now);
 
@@ -223,12 +223,12 @@ pub fn add_factor(
     {
         factor.provenance.added_by = account.changes.last_unreportable();
     }
-    strength
+    level
 }
 
 /// Tags added or upgraded factors with a new change number, so that a "This wasn't me" link can suspend them.
 pub fn record_addition(user: &mut User, ids: &[FactorId], now: Timestamp) {
-    remember_required_strength(user);
+    remember_required_level(user);
     let Some(account) = &mut user.account else { return };
     let change = account.changes.advance(now);
     account.trusted_browsers.clear();
@@ -237,11 +237,11 @@ pub fn record_addition(user: &mut User, ids: &[FactorId], now: Timestamp) {
     }
 }
 
-fn remember_required_strength(user: &mut User) {
-    let required = required_strength(user);
+fn remember_required_level(user: &mut User) {
+    let required = required_level(user);
     if let Some(account) = &mut user.account {
         account.required_strength = required;
-        account.has_had_second_factor |= required > FactorStrength::Mail;
+        account.has_had_second_factor |= required > FactorLevel::Mail;
     }
 }
 
@@ -249,8 +249,8 @@ fn remember_required_strength(user: &mut User) {
 ///
 /// A key that only codes have authorised was trusted on first use, and may be a phisher's. Keeping it with a code is
 /// [adding a first key](new_key_needs_approval) at this moment.
-pub fn keep_factor(user: &mut User, id: FactorId, authorized_by: FactorStrength, needs_level_3: bool, now: Timestamp) {
-    if authorized_by < FactorStrength::Key && first_key_needs_approval(user, needs_level_3, now) {
+pub fn keep_factor(user: &mut User, id: FactorId, authorized_by: FactorLevel, needs_level_3: bool, now: Timestamp) {
+    if authorized_by < FactorLevel::Key && first_key_needs_approval(user, needs_level_3, now) {
         let suspended = user.account.iter_mut().flat_map(|account| &mut account.suspended);
         for key in suspended.filter(|factor| factor.id == id && factor.kind == security_key::KIND) {
             key.provenance.needs_approval = true;
@@ -269,7 +269,7 @@ pub fn resume_factor(user: &mut User, id: FactorId, now: Timestamp) {
 
 /// Returns whether the factor is a usable, approved security key.
 pub fn is_approved_key(user: &User, id: FactorId) -> bool {
-    user.factor(id).is_some_and(|factor| strength(factor) == FactorStrength::Key)
+    user.factor(id).is_some_and(|factor| factor_level(factor) == FactorLevel::Key)
 }
 
 /// Approves a usable security key. That counts as adding it, unless it was approved already: then it gains nothing, and
@@ -278,12 +278,12 @@ pub fn approve_key(user: &mut User, id: FactorId, now: Timestamp) {
     let was_approved = is_approved_key(user, id);
     for key in user.factors.iter_mut().filter(|factor| factor.id == id) {
         key.provenance.needs_approval = false;
-        key.provenance.authorized_by = FactorStrength::Key;
+        key.provenance.authorized_by = FactorLevel::Key;
     }
     // A suspended security key may be an attacker's, so a phished code must not be enough to reinstate it.
     let suspended = user.account.iter_mut().flat_map(|account| &mut account.suspended);
-    for key in suspended.filter(|factor| strength(factor) == FactorStrength::Key) {
-        key.provenance.authorized_by = FactorStrength::Key;
+    for key in suspended.filter(|factor| factor_level(factor) == FactorLevel::Key) {
+        key.provenance.authorized_by = FactorLevel::Key;
     }
     if !was_approved {
         record_addition(user, &[id], now);
@@ -291,10 +291,10 @@ pub fn approve_key(user: &mut User, id: FactorId, now: Timestamp) {
 }
 
 /// Returns what the account's required assurance level would be after removing factor `id`.
-pub fn required_strength_without(user: &User, id: FactorId) -> FactorStrength {
-    let required = required_strength(user);
-    if user.any_factor(id).is_some_and(|factor| is_second_factor(factor) && strength(factor) == required) {
-        highest_strength(user.all_factors().filter(|factor| factor.id != id))
+pub fn required_level_without(user: &User, id: FactorId) -> FactorLevel {
+    let required = required_level(user);
+    if user.any_factor(id).is_some_and(|factor| is_second_factor(factor) && factor_level(factor) == required) {
+        highest_level(user.all_factors().filter(|factor| factor.id != id))
     } else {
         required
     }
@@ -307,13 +307,13 @@ pub fn required_strength_without(user: &User, id: FactorId) -> FactorStrength {
 ///
 /// [`Refusal::LastUsableFactor`] if the owner could not sign in afterwards.
 pub fn remove_as_owner(user: &mut User, id: FactorId, actor: SessionHandle) -> Result<(), Refusal> {
-    let required = required_strength_without(user, id);
+    let required = required_level_without(user, id);
     let had_second = has_second_factor(user);
 
     revoke_factors(user, Some(actor), |factor| {
-        factor.id == id || (required == FactorStrength::Mail && factor.kind == recovery_codes::KIND)
+        factor.id == id || (required == FactorLevel::Mail && factor.kind == recovery_codes::KIND)
     });
-    if required > FactorStrength::Mail && had_second && !has_second_factor(user) {
+    if required > FactorLevel::Mail && had_second && !has_second_factor(user) {
         return Err(Refusal::LastUsableFactor);
     }
 
@@ -330,7 +330,7 @@ pub fn remove_as_owner(user: &mut User, id: FactorId, actor: SessionHandle) -> R
 /// Removes the selected factors and revokes the sessions (except `actor`), grants, trusted browsers, admin tokens and
 /// app password levels that depend on them. The required assurance level is unchanged.
 pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: impl Fn(&FactorRecord) -> bool) {
-    remember_required_strength(user);
+    remember_required_level(user);
     let credentials: Vec<_> = user.all_factors().filter(|factor| select(factor)).filter_map(credential_id).collect();
     let ids: Vec<_> = user.factors.iter().filter(|factor| select(factor)).map(|factor| factor.id).collect();
 
@@ -340,7 +340,7 @@ pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: imp
     user.sessions.retain(|session| {
         Some(session.handle) == actor || !session.origin.as_ref().is_some_and(|origin| origin.is_remembered)
     });
-    let max_level = highest_strength(user.factors.iter()).level();
+    let max_level = highest_level(user.factors.iter()).number();
 
     let Some(account) = &mut user.account else { return };
     account.suspended.retain(|factor| !select(factor));
@@ -432,17 +432,17 @@ pub fn is_confirmed_for_role(user: &User, key: FactorId) -> bool {
 }
 
 /// Returns the keys with which the account's role works.
-pub fn role_keys(user: &User) -> impl Iterator<Item = &FactorRecord> {
+pub fn console_passkeys(user: &User) -> impl Iterator<Item = &FactorRecord> {
     user.factors.iter().filter(|factor| is_confirmed_for_role(user, factor.id))
 }
 
-/// Returns whether one of the [`role_keys`] can confirm `key` in this session. The session must have verified `key`, so
-/// that an owner cannot be talked into confirming somebody else's.
+/// Returns whether one of the [`console_passkeys`] can confirm `key` in this session. The session must have verified
+/// `key`, so that an owner cannot be talked into confirming somebody else's.
 pub fn can_confirm_for_role(user: &User, session: SessionHandle, key: FactorId) -> bool {
     is_approved_key(user, key)
         && !is_confirmed_for_role(user, key)
         && user.proofs(session).iter().any(|proof| proof.factor == key)
-        && role_keys(user).next().is_some()
+        && console_passkeys(user).next().is_some()
 }
 
 /// Confirms `key` for the account's role. The caller has verified an assertion that `signer` made for this purpose and
@@ -482,9 +482,9 @@ pub fn valid_admin_tokens(user: &User, now: Timestamp) -> impl Iterator<Item = &
 
 /// Returns the session's latest proof that lets it use the account's role.
 pub fn role_proof(user: &User, session: SessionHandle) -> Option<&Proof> {
-    let proofs = user.proofs(session).iter().filter(|_| level(user, session).number() == FactorStrength::Key.level());
+    let proofs = user.proofs(session).iter().filter(|_| level(user, session).number() == FactorLevel::Key.number());
     proofs
-        .filter(|proof| proof.strength == FactorStrength::Key && is_confirmed_for_role(user, proof.factor))
+        .filter(|proof| proof.strength == FactorLevel::Key && is_confirmed_for_role(user, proof.factor))
         .max_by_key(|proof| proof.at)
 }
 
@@ -502,7 +502,7 @@ pub fn is_confirmation_suspect(user: &User, key: FactorId, since: ChangeNumber) 
 /// withdraws the invitations, recovery links and owner's confirmations of that change and later ones. Removes no confirmed
 /// factor and restores nothing.
 pub fn report(user: &mut User, address: FactorId, since: ChangeNumber, now: Timestamp) {
-    remember_required_strength(user);
+    remember_required_level(user);
     revoke_access(user, None);
     let Some(account) = &mut user.account else { return };
     account.suspended.extend(user.factors.extract_if(.., |factor| is_suspect(factor, since)));
@@ -532,7 +532,7 @@ pub fn redeem_recovery_link(user: &mut User, now: Timestamp) {
 pub fn can_restore(factor: &FactorRecord, former: &FormerAddress) -> bool {
     factor.confirmed_at.is_some()
         && factor.provenance.added_by < former.replaced_by
-        && strength(factor) >= former.authorized_by.max(FactorStrength::Code)
+        && factor_level(factor) >= former.authorized_by.max(FactorLevel::Code)
 }
 
 /// Returns whether the key allows passkey-only sign-in. Guards against a thief setting a PIN on a stolen key.
@@ -551,7 +551,7 @@ pub fn allows_passkey_sign_in(key: &FactorRecord) -> Result<bool, Unreadable> {
 ///
 /// If the state of the key cannot be read.
 pub fn record_user_verification(user: &mut User, id: FactorId, session: SessionHandle) -> Result<(), Unreadable> {
-    let has_email = user.proofs(session).iter().any(|proof| proof.strength == FactorStrength::Mail);
+    let has_email = user.proofs(session).iter().any(|proof| proof.strength == FactorLevel::Mail);
     for key in user.factors.iter_mut().filter(|factor| factor.id == id && factor.kind == security_key::KIND) {
         key.provenance.verified_user_with_email |= has_email && security_key::State::read(&key.state)?.verified;
     }

@@ -12,8 +12,8 @@ use postern_core::factor::security_key::{
     self, CreationChallengeResponse, RegistrationCeremony, RegistrationResponse, UserEntity,
 };
 use postern_core::model::{
-    Account, EmailAddress, EventKind, EventSource, FactorRecord, FactorStrength, KeyResponseError, Proof, Refusal,
-    Role, RoleGrant, Secret, SessionContext, SessionEntry, User, UserId, UserName,
+    Account, EmailAddress, EventKind, EventSource, FactorLevel, FactorRecord, KeyResponseError, Proof, Refusal, Role,
+    RoleGrant, Secret, SessionContext, SessionEntry, User, UserId, UserName,
 };
 use postern_identity::accounts::{
     AccountEditor, AuthEvent, UserEdit, UserRepository, address_factor, checked_display_name, log_result, user_names,
@@ -232,7 +232,7 @@ impl Setup {
             let mut edit = self.editor.create(&mut tx, new.id);
             edit.user.account = Some(account);
             edit.user.factors.push(email.clone());
-            assurance::add_factor(&mut edit.user, key.clone(), FactorStrength::Key, context.session.handle, now);
+            assurance::add_factor(&mut edit.user, key.clone(), FactorLevel::Key, context.session.handle, now);
             self.open_session(&mut edit, context, device, &key)?;
             self.record_creation(&mut edit, context, &key, &link.issuer)?;
             // Saving an administrator deletes the link.
@@ -251,7 +251,7 @@ impl Setup {
         device: SignInDevice,
         key: &FactorRecord,
     ) -> Result<()> {
-        let proof = Proof { is_passkey_sign_in: true, ..Proof::new(key.id, FactorStrength::Key, effects.now) };
+        let proof = Proof { is_passkey_sign_in: true, ..Proof::new(key.id, FactorLevel::Key, effects.now) };
         let origin = Some(session_origin(context, device.handle));
         let entry = SessionEntry { handle: context.session.handle, proofs: vec![proof], origin };
         let epoch = user.sign_in_epoch().unwrap_or_default();

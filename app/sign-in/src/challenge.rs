@@ -2,7 +2,7 @@
 
 use postern_core::engine::UseCaseError;
 use postern_core::factor::{Factor, recovery_codes, security_key};
-use postern_core::model::{AccessCode, FactorKind, FactorStrength, NextAttempt, Refusal, Timestamp};
+use postern_core::model::{AccessCode, FactorKind, FactorLevel, NextAttempt, Refusal, Timestamp};
 use postern_identity::factor_method::{Choice, FactorAnswer};
 use postern_identity::i18n::{Message, support_contact};
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog, FactorModule};
@@ -107,7 +107,7 @@ impl<'a> Challenge<'a> {
 
     /// Returns whether `choice` is the email factor, which is shown without a title or lost-factor help.
     fn is_first_factor(&self, choice: &Choice) -> bool {
-        self.factors.get(&choice.kind).is_some_and(|factor| factor.strength() == FactorStrength::Mail)
+        self.factors.get(&choice.kind).is_some_and(|factor| factor.level() == FactorLevel::Mail)
     }
 
     /// Returns the factor kind of the last submitted form, taken from the flash message.
@@ -221,15 +221,15 @@ fn unsupported(contact: &str) -> AnyView {
     view! { <Note note=NoteView::refused(message) /> }.into_any()
 }
 
-/// Mounts a verification route for each factor kind at or above `min_strength`, plus a send route for kinds that deliver
+/// Mounts a verification route for each factor kind at or above `min_level`, plus a send route for kinds that deliver
 /// codes. Both receive the [`FactorKind`] as context.
 pub fn verification_routes<F: postern_web::ui::ServerForm>(
     factors: &FactorCatalog,
-    min_strength: FactorStrength,
+    min_level: FactorLevel,
     policy: SessionPolicy,
     page: Page,
 ) -> Routes {
-    let routes = factors.iter().filter(|factor| factor.strength() >= min_strength).map(|factor| {
+    let routes = factors.iter().filter(|factor| factor.level() >= min_level).map(|factor| {
         let mut routes = Routes::new().form_at_with::<F>(policy, factor.kind(), page);
         if factor.sender().is_some() {
             let scope = action::<F>(factor.kind());

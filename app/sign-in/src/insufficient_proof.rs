@@ -2,11 +2,11 @@
 
 use postern_core::assurance;
 use postern_core::factor::{email_code, security_key};
-use postern_core::model::{FactorId, FactorKind, FactorStrength, Proof};
+use postern_core::model::{FactorId, FactorKind, FactorLevel, Proof};
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 use postern_identity::i18n::Message;
 use postern_identity::sessions::SessionState;
-use postern_web::ui::path::role_key_url;
+use postern_web::ui::path::console_passkey_url;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, PendingStepUp, RefusedForm, ReturnAddress, Site};
 
@@ -45,10 +45,10 @@ impl InsufficientProof {
         }
 
         let name = factor.name.clone();
-        let needs_role_key = pending.form.page.is_admin()
+        let needs_console_passkey = pending.form.page.is_admin()
             && user.role().is_some()
             && !assurance::role_proof(user, session).is_some_and(is_fresh);
-        Some(if needs_role_key && !assurance::is_confirmed_for_role(user, factor.id) {
+        Some(if needs_console_passkey && !assurance::is_confirmed_for_role(user, factor.id) {
             Self::KeyNotConfirmed { id: factor.id, name }
         } else if kinds == [security_key::KIND] && factor.provenance.needs_approval {
             Self::KeyNotApproved { name }
@@ -62,9 +62,9 @@ impl InsufficientProof {
     pub fn is_wrong_key(state: &SessionState, pending: &PendingStepUp) -> bool {
         match Self::find(state, pending) {
             Some(Self::KeyNotConfirmed { .. }) => true,
-            // An account that has nothing but keys is asked for one even where an unapproved one will do.
+            // An account that has nothing but keys is asked for one even where a waiting one will do.
             Some(Self::KeyNotApproved { .. }) => {
-                assurance::kinds_with_strength(state.user(), FactorStrength::Code) != pending.accepted_kinds
+                assurance::kinds_with_level(state.user(), FactorLevel::Code) != pending.accepted_kinds
             }
             _ => false,
         }
@@ -103,7 +103,7 @@ fn with_remedy(message: Message, label: String, href: String) -> AnyView {
 
 /// Returns the URL at which a key is confirmed. It leads on to the requested page, or back to the form that waits.
 fn confirmation_url(key: FactorId, form: &RefusedForm) -> String {
-    let url = role_key_url(key);
+    let url = console_passkey_url(key);
     let next = if form.is_page() {
         Destination::PageWithQuery(form.page, form.query.clone())
     } else {

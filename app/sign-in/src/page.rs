@@ -7,7 +7,7 @@ use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::factor::{is_second_factor, recovery_codes};
-use postern_core::model::{FactorStrength, KeyResponseError, Refusal, SessionContext, Timestamp};
+use postern_core::model::{FactorLevel, KeyResponseError, Refusal, SessionContext, Timestamp};
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::FactorAnswer;
 use postern_identity::i18n::Message;
@@ -35,7 +35,7 @@ pub(super) const REMOVED_PASSKEY: &str = "removed-passkey";
 pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: KEY_OPTIONS };
 
 pub fn routes(factors: &FactorCatalog) -> Routes {
-    verification_routes::<VerifyFactor>(factors, FactorStrength::Code, SessionPolicy::Start, PAGE)
+    verification_routes::<VerifyFactor>(factors, FactorLevel::Code, SessionPolicy::Start, PAGE)
         .sign_in_step(SessionPolicy::StartOrTransient, PAGE, load_page)
         .form_without_expiry::<SendCode>(PAGE, &[field!(SendCode.address)])
         .form_without_expiry::<VerifyCode>(PAGE, &[])

@@ -7,11 +7,11 @@ use std::sync::Arc;
 
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
-use postern_core::factor::email_code::{KIND as EMAIL, Purpose, STRENGTH};
+use postern_core::factor::email_code::{KIND as EMAIL, LEVEL, Purpose};
 use postern_core::factor::{Factors, recovery_codes, security_key};
 use postern_core::model::{
-    Code, DeviceHandle, EmailAddress, EventKind, FactorKind, FactorRecord, FactorStrength, Language, PendingSignIn,
-    Proof, Refusal, Session, SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
+    Code, DeviceHandle, EmailAddress, EventKind, FactorKind, FactorLevel, FactorRecord, Language, PendingSignIn, Proof,
+    Refusal, Session, SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
 };
 use postern_core::rules::limits;
 use postern_core::rules::sign_up::SignUp;
@@ -332,7 +332,7 @@ impl SignIn {
     pub async fn pending(&self, context: &SessionContext) -> Result<Option<PendingSignInState>> {
         let now = self.backend.now();
         let Some((pending, user)) = self.pending_account(context, now).await? else { return Ok(None) };
-        let needs_recovery = assurance::kinds_with_strength(&user, FactorStrength::Code).is_empty();
+        let needs_recovery = assurance::kinds_with_level(&user, FactorLevel::Code).is_empty();
         let choices = self.choices(context, pending.user, &user, now).await?;
         let has_access_code = self.redeemable_link(&pending, &user).await?.is_some();
         let PendingSignIn { address, expires_at, .. } = pending;
@@ -421,7 +421,7 @@ impl SignIn {
         now: Timestamp,
     ) -> Result<Vec<Choice>> {
         let mut choices = Vec::new();
-        for method in self.factors.by_strength() {
+        for method in self.factors.by_level() {
             choices.extend(self.choice(context, account, user, method.kind(), now).await?);
         }
         Ok(choices)
@@ -552,16 +552,16 @@ fn session_entry(
     let origin = Some(session_origin(signed_in_context, device));
     Ok(SessionEntry {
         handle: signed_in_context.session.handle,
-        proofs: vec![Proof::new(email.id, STRENGTH, proved_at)],
+        proofs: vec![Proof::new(email.id, LEVEL, proved_at)],
         origin,
     })
 }
 
 /// Returns whether to offer a passkey after a sign-in by code. Accounts that need an approved key are left out, because
-/// a code would add only an unapproved one, and so are accounts with suspended factors to review.
+/// a code would add only one that waits for approval, and so are accounts with suspended factors to review.
 fn should_offer_passkey(user: &User) -> bool {
     user.account.as_ref().is_some_and(|account| !account.was_offered_passkey && account.suspended.is_empty())
-        && assurance::required_strength(user) == FactorStrength::Code
+        && assurance::required_level(user) == FactorLevel::Code
         && confirmed_factors(user, &security_key::KIND).next().is_none()
 }
 

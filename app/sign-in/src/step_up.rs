@@ -3,7 +3,7 @@
 use postern_core::assurance::AccountAction;
 use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
-use postern_core::model::{FactorId, FactorKind, FactorStrength};
+use postern_core::model::{FactorId, FactorKind, FactorLevel};
 use postern_identity::factor_method::FactorAnswer;
 use postern_identity::sessions::{SessionState, UserSessions};
 use postern_web::ui::factor::FactorCatalog;
@@ -24,7 +24,7 @@ pub const FLOW: Flow = Flow {
 };
 
 pub fn routes(factors: &FactorCatalog) -> Routes {
-    let forms = verification_routes::<VerifyFactor>(factors, FactorStrength::Mail, SessionPolicy::Required, PAGE);
+    let forms = verification_routes::<VerifyFactor>(factors, FactorLevel::Mail, SessionPolicy::Required, PAGE);
     forms.sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
 }
 

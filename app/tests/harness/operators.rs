@@ -10,12 +10,12 @@ use postern_testing::Authenticator;
 
 use crate::harness::{ResultExt, TestApp, Visitor};
 
-/// Creates an account with a role and a confirmed key, in a session that this key has proved.
+/// Creates an account with a role and a console passkey, in a session that this key has proved.
 pub async fn operator(app: &TestApp, address: &str, role: Role) -> (Visitor, Authenticator) {
     let browser = app.visitor().await.sign_in(address).await;
     let mut key = Authenticator::new(address.as_bytes()[0]);
-    let fingerprint = browser.fingerprint(browser.register(&mut key).await).await;
-    app.portal.admin.accounts().grant_role(&address, role, Some(&fingerprint)).await.done();
+    let approval_code = browser.approval_code(browser.register(&mut key).await).await;
+    app.portal.admin.accounts().grant_role(&address, role, Some(&approval_code)).await.done();
     browser.step_up_with(&mut key).await;
     (browser, key)
 }
@@ -51,8 +51,8 @@ impl Visitor {
         }
     }
 
-    pub async fn fingerprint(&self, id: FactorId) -> String {
+    pub async fn approval_code(&self, id: FactorId) -> String {
         let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
-        state.enrolled().find(|factor| factor.id == id).and_then(security_key::fingerprint).expect("a key")
+        state.enrolled().find(|factor| factor.id == id).and_then(security_key::approval_code).expect("a key")
     }
 }

@@ -85,8 +85,8 @@ pub async fn appoint_administrator(postern: &Postern, origin: &str, mail: &SmtpS
     let credential = key.create(&options, &browser.origin, |_| {});
     browser.api(Method::PUT, "/security-keys/registration", credential).await.expect(201);
     let account = postern.json(&["show", address]);
-    let fingerprint = account["factors"][0]["fingerprint"].as_str().expect("a key");
-    postern.accounts(&["role", "grant", address, "administrator", "--key", fingerprint]).expect("a role");
+    let approval_code = account["factors"][0]["fingerprint"].as_str().expect("a key");
+    postern.accounts(&["role", "grant", address, "administrator", "--key", approval_code]).expect("a role");
 
     let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
     let assertion = key.get(&options, &browser.origin, |_| {});

@@ -1,5 +1,5 @@
-//! A complete sign-in from a known browser: three forms and four pages, with an email code over SMTP and a TOTP code.
-//! Also the delivery of email codes alone, to a distant mail server.
+//! A complete sign-in from a returning browser: three forms and four pages, with an email code over SMTP and a TOTP
+//! code. Also the delivery of email codes alone, to a distant mail server.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;

@@ -36,7 +36,7 @@ const FETCH_PATHS: [&str; 12] = [
     Page::ADD_FACTOR.path(),
     Page::ADD_PASSKEY.path(),
     Page::ADD_DEVICE.path(),
-    Page::ROLE_KEY.path(),
+    Page::CONSOLE_PASSKEY.path(),
     Page::UPCOMING_LEVEL.path(),
     Page::PASSKEY_OFFER.path(),
     Page::SIGN_IN.path(),

@@ -76,7 +76,7 @@ impl Browser {
         self.cookies.insert(self.session_cookie().to_owned(), id.to_owned());
     }
 
-    /// Returns the value of the device cookie, which identifies a known browser.
+    /// Returns the value of the device cookie, which identifies a returning browser.
     pub fn device(&self) -> Option<&str> {
         self.cookies.get(&format!("{}-device", self.session_cookie())).map(String::as_str)
     }

@@ -4,7 +4,7 @@ use postern_core::assurance;
 use postern_core::assurance::AccountAction;
 use postern_core::factor::security_key::{self, RegistrationResponse};
 use postern_core::factor::{Factor, totp};
-use postern_core::model::{FactorKind, FactorStrength, Refusal, Timestamp};
+use postern_core::model::{FactorKind, FactorLevel, Refusal, Timestamp};
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::i18n::SLOT;
 use postern_identity::sessions::SessionState;
@@ -86,14 +86,14 @@ async fn load_page() -> UiResult {
 
     let catalog = catalog();
     let count = |kind: FactorKind| state.enrolled().filter(|factor| factor.kind == kind).count();
-    let kinds = catalog.by_recommendation().filter(|it| it.strength() >= minimum && it.can_add(count(it.kind())));
+    let kinds = catalog.by_recommendation().filter(|it| it.level() >= minimum && it.can_add(count(it.kind())));
     let tokens =
-        HardwareTokens::unconfirmed(state.user()).filter(|_| minimum < FactorStrength::Key && page != Page::ADD_DEVICE);
+        HardwareTokens::unconfirmed(state.user()).filter(|_| minimum < FactorLevel::Key && page != Page::ADD_DEVICE);
 
-    let has_key = !assurance::kinds_with_strength(state.user(), FactorStrength::Key).is_empty();
+    let has_key = !assurance::kinds_with_level(state.user(), FactorLevel::Key).is_empty();
     // A fresh code is enough to add a key, so no step-up with an approved key will come first.
     let has_fresh_code =
-        assurance::fresh_strength(state.user(), state.session.handle, state.now) == Some(FactorStrength::Code);
+        assurance::fresh_level(state.user(), state.session.handle, state.now) == Some(FactorLevel::Code);
     let needs_approval = accounts.policy.new_key_needs_approval(state.session.user, state.user(), state.now)
         && (has_fresh_code || !has_key)
         && !assurance::is_recovering(state.user(), state.session.handle, state.now);
@@ -116,13 +116,9 @@ async fn load_page() -> UiResult {
 }
 
 /// Returns the reason for a page and the weakest factor that would do, or `None` if the account has what it needs.
-async fn find_reason(
-    accounts: &Accounts,
-    state: &SessionState,
-    page: Page,
-) -> UiResult<Option<(Reason, FactorStrength)>> {
+async fn find_reason(accounts: &Accounts, state: &SessionState, page: Page) -> UiResult<Option<(Reason, FactorLevel)>> {
     if page == Page::ADD_DEVICE && !state.must_enrol {
-        return Ok(Some((Reason::AnotherDevice, FactorStrength::Code)));
+        return Ok(Some((Reason::AnotherDevice, FactorLevel::Code)));
     }
 
     let application = return_application().map(|application| application.name);
@@ -131,7 +127,7 @@ async fn find_reason(
         // Prefer the application that is being opened to the one whose level starts first.
         let upcoming = levels.into_iter().min_by_key(|(name, _)| Some(name) != application.as_ref());
         return Ok(upcoming.map(|(name, upcoming)| {
-            let minimum = if upcoming.needs_key() { FactorStrength::Key } else { FactorStrength::Code };
+            let minimum = if upcoming.needs_key() { FactorLevel::Key } else { FactorLevel::Code };
             (Reason::UpcomingLevel(name, upcoming.from), minimum)
         }));
     }
@@ -140,8 +136,8 @@ async fn find_reason(
         return Ok(None);
     }
 
-    let minimum = if page == Page::ADD_FACTOR { FactorStrength::Code } else { FactorStrength::Key };
-    let has_factor = !assurance::kinds_with_strength(state.user(), minimum).is_empty();
+    let minimum = if page == Page::ADD_FACTOR { FactorLevel::Code } else { FactorLevel::Key };
+    let has_factor = !assurance::kinds_with_level(state.user(), minimum).is_empty();
     let reason = match application {
         _ if state.must_enrol && state.has_second_factor() => Reason::Recovery,
         _ if page == Page::PASSKEY_OFFER => return Ok((!has_factor).then_some((Reason::Offer, minimum))),

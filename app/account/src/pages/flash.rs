@@ -17,9 +17,9 @@ pub(super) enum AccountOutcome {
     FactorRenamed,
     FactorRemoved(String),
     KeyApproved,
-    /// A key was verified in order to see its fingerprint. Holds its name too, as another key may have answered.
+    /// A key was verified in order to see its approval code. Holds its name too, as another key may have answered.
     KeyVerified(FactorId, String),
-    /// No key that waits for approval has the fingerprint that was entered.
+    /// No key that waits for approval has the approval code that was entered.
     UnknownFingerprint,
     SessionEnded,
     OtherSessionsEnded,

@@ -1,6 +1,6 @@
 //! `/account`: the person's applications as tiles, below at most one suggestion.
 
-use postern_core::model::FactorStrength;
+use postern_core::model::FactorLevel;
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
 use postern_identity::i18n::support_contact;
 use postern_sign_in::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys};
@@ -25,12 +25,12 @@ pub fn routes() -> GuardedRoutes {
 
 /// The view model of the page.
 #[derive(Default)]
-pub(super) struct Home {
+pub(crate) struct Home {
     pub note: Option<NoteView>,
     pub suggestion: Option<Suggestion>,
     pub applications: Vec<ApplicationVerdict>,
     /// Whether the account has a key that waits for approval, so that adding another would not help.
-    pub has_unapproved_key: bool,
+    pub has_waiting_key: bool,
     pub tools: Vec<Link>,
     pub support: Option<String>,
     pub passkeys: Option<PasskeyDetails>,
@@ -53,7 +53,7 @@ async fn load_page() -> UiResult {
         note: flash_note(&flash, codes_left, state.now),
         suggestion: accounts.suggestion(&state, &applications).await?,
         applications,
-        has_unapproved_key: state.user().has_unapproved_key(),
+        has_waiting_key: state.user().has_waiting_key(),
         tools: tools(site.features(), site.walkthrough(), true),
         support: site.support.clone(),
         passkeys: accounts.security_keys.passkey_details(&state)?,
@@ -71,12 +71,12 @@ async fn dismiss_suggestion() -> UiResult {
 
 #[component]
 pub(super) fn HomePage(home: Home) -> impl IntoView {
-    let Home { note, suggestion, applications, has_unapproved_key, tools, support, passkeys } = home;
+    let Home { note, suggestion, applications, has_waiting_key, tools, support, passkeys } = home;
     let tiles = if applications.is_empty() {
         let text = t!("applications-none", "text", contact = support_contact(support.as_deref()));
         view! { <Card class="empty"><h2>{t!("applications-none")}</h2><p class="quiet">{text}</p></Card> }.into_any()
     } else {
-        let tiles = applications.into_iter().map(|application| tile(application, has_unapproved_key));
+        let tiles = applications.into_iter().map(|application| tile(application, has_waiting_key));
         view! { <ul class="tiles">{tiles.collect_view()}</ul> }.into_any()
     };
     let tools = (!tools.is_empty()).then(|| {
@@ -97,7 +97,7 @@ pub(super) fn HomePage(home: Home) -> impl IntoView {
 }
 
 /// Links to an application, to the page that says how to connect to it, or to one that adds what the account lacks.
-fn tile(application: ApplicationVerdict, has_unapproved_key: bool) -> AnyView {
+fn tile(application: ApplicationVerdict, has_waiting_key: bool) -> AnyView {
     let ApplicationVerdict { id, name, description, url, uses_radius, access, .. } = application;
     let (href, icon, description) = match url {
         Some(url) if !uses_radius => (url, IconName::ArrowUpRight, description),
@@ -105,10 +105,10 @@ fn tile(application: ApplicationVerdict, has_unapproved_key: bool) -> AnyView {
     };
 
     let obstacle = match access {
-        AccessVerdict::LevelTooLow { level, .. } if level < FactorStrength::Key.level() => {
+        AccessVerdict::LevelTooLow { level, .. } if level < FactorLevel::Key.number() => {
             Some((t!("applications-needs"), Page::ADD_FACTOR.to_string()))
         }
-        AccessVerdict::LevelTooLow { .. } if has_unapproved_key => {
+        AccessVerdict::LevelTooLow { .. } if has_waiting_key => {
             Some((t!("applications-needs", "approval"), Page::SECURITY.to_string()))
         }
         AccessVerdict::LevelTooLow { .. } => Some((t!("applications-needs", "passkey"), Page::ADD_PASSKEY.to_string())),

@@ -6,7 +6,7 @@
 use postern_core::assurance;
 use postern_core::assurance::AccountAction;
 use postern_core::factor::{hotp, recovery_codes, security_key};
-use postern_core::model::{FactorKind, FactorStrength, Refusal, Timestamp};
+use postern_core::model::{FactorKind, FactorLevel, Refusal, Timestamp};
 use postern_identity::i18n::support_contact;
 use postern_sso::oidc::Device;
 use postern_web::ui::prelude::*;
@@ -48,7 +48,7 @@ async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
     let account = state.require_account()?;
-    let kinds = assurance::kinds_with_strength(state.user(), FactorStrength::Code);
+    let kinds = assurance::kinds_with_level(state.user(), FactorLevel::Code);
     if let Some(kind) = query("with").and_then(|chosen| kinds.into_iter().find(|kind| kind.as_str() == chosen)) {
         let form = RefusedForm::for_page(PAGE, Vec::new());
         let step_up = Refusal::StepUp { with: vec![kind] };
@@ -57,8 +57,7 @@ async fn load_page() -> UiResult {
 
     let mut devices = accounts.devices(&state).await?;
     devices.retain(|device| Some(device.handle) != state.device());
-    let has_fresh_key =
-        assurance::fresh_strength(state.user(), state.session.handle, state.now) == Some(FactorStrength::Key);
+    let has_fresh_key = assurance::fresh_level(state.user(), state.session.handle, state.now) == Some(FactorLevel::Key);
 
     let next = ReturnAddress::current().map(|it| it.destination.last().clone()).filter(|next| next.page() != PAGE);
     let after_step = match &next {
@@ -217,14 +216,14 @@ fn advice(lost: &LostDevice, contact: &str) -> Vec<AnyView> {
 /// Says how a new key gets approved.
 fn approval(key: &Method, contact: &str) -> AnyView {
     let name = &key.record.name;
-    let (text, fingerprint) = match key.fingerprint.clone() {
-        Some(fingerprint) => (
+    let (text, approval_code) = match key.approval_code.clone() {
+        Some(approval_code) => (
             t!("lost-approval", name = name, contact = contact),
-            Some(view! { <p><code class="fingerprint">{fingerprint}</code></p> }),
+            Some(view! { <p><code class="fingerprint">{approval_code}</code></p> }),
         ),
         None => (t!("lost-approval", "hidden", name = name, contact = contact), None),
     };
-    view! { <div class="panel"><p>{text}</p>{fingerprint}</div> }.into_any()
+    view! { <div class="panel"><p>{text}</p>{approval_code}</div> }.into_any()
 }
 
 /// Renders a method with its removal, or with the reason why its owner cannot remove it yet.

@@ -2,7 +2,7 @@
 
 use postern_core::assurance;
 use postern_core::factor::{hotp, is_second_factor, security_key, totp};
-use postern_core::model::{FactorRecord, FactorStrength, Timestamp};
+use postern_core::model::{FactorLevel, FactorRecord, Timestamp};
 use postern_identity::i18n::SLOT;
 use postern_identity::sessions::SessionState;
 use postern_web::ui::factor::FactorCatalog;
@@ -53,7 +53,7 @@ pub struct Method {
     /// Whether it signs in without an email code.
     pub is_passkey: bool,
     /// Present for a key that this session has registered or verified.
-    pub fingerprint: Option<String>,
+    pub approval_code: Option<String>,
     /// Present for the keys of an account that has a role.
     pub is_confirmed_for_role: Option<bool>,
 }
@@ -86,7 +86,7 @@ impl Method {
             kind_name: catalog.label(&kind).name,
             authenticator,
             is_passkey: is_discoverable && assurance::allows_passkey_sign_in(record).unwrap_or(false),
-            fingerprint: state.fingerprint(record),
+            approval_code: state.approval_code(record),
             is_confirmed_for_role: role.map(|grant| grant.is_confirmed(record.id)),
         }
     }
@@ -96,7 +96,7 @@ impl Method {
     }
 
     pub fn is_approved_key(&self) -> bool {
-        assurance::strength(&self.record) == FactorStrength::Key
+        assurance::factor_level(&self.record) == FactorLevel::Key
     }
 
     pub const fn needs_approval(&self) -> bool {

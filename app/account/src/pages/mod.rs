@@ -5,6 +5,7 @@ pub(super) mod add_factor;
 pub(super) mod change_address;
 pub(super) mod confirm_token;
 pub(super) mod connect;
+pub(super) mod console_passkey;
 pub(super) mod delete;
 pub(super) mod end_sessions;
 mod flash;
@@ -19,7 +20,6 @@ pub(super) mod release_address;
 pub(super) mod remove_factor;
 pub(super) mod rename_factor;
 pub(super) mod report;
-pub(super) mod role_key;
 #[cfg(debug_assertions)]
 pub(super) mod samples;
 pub(super) mod save_session;

@@ -2,7 +2,7 @@
 
 use postern_core::assurance;
 use postern_core::factor::is_second_factor;
-use postern_core::model::{FactorId, FactorRecord, FactorStrength, Refusal};
+use postern_core::model::{FactorId, FactorLevel, FactorRecord, Refusal};
 use postern_identity::i18n::Message;
 use postern_identity::sessions::SessionState;
 use postern_web::ui::prelude::*;
@@ -34,14 +34,14 @@ async fn load_page() -> UiResult {
         return Ok(Reply::flash(Refusal::NotEnrolled, starting_page()));
     };
 
-    let required = assurance::required_strength_without(state.user(), id);
-    let warning = match (required, assurance::strength(record)) {
-        (FactorStrength::Mail, _) => Some(message!("remove-factor-is-last")),
-        (FactorStrength::Code, FactorStrength::Key) => Some(message!("recovery-last-approved-key")),
+    let required = assurance::required_level_without(state.user(), id);
+    let warning = match (required, assurance::factor_level(record)) {
+        (FactorLevel::Mail, _) => Some(message!("remove-factor-is-last")),
+        (FactorLevel::Code, FactorLevel::Key) => Some(message!("recovery-last-approved-key")),
         _ => None,
     };
     // Removing the last second factor keeps the session alive, because email verification is then sufficient.
-    let ends_session = required > FactorStrength::Mail && state.relies_only_on(id);
+    let ends_session = required > FactorLevel::Mail && state.relies_only_on(id);
     let name = record.name.clone();
     let label = catalog().label(&record.kind);
     Ok(Reply::page(t!("remove-factor-title"), &[], view! { <RemoveFactorPage id name label warning ends_session /> }))

@@ -22,6 +22,7 @@ use super::add_factor::{AddFactorCard, Reason};
 use super::change_address::ChangeAddressPage;
 use super::confirm_token::ConfirmTokenPage;
 use super::connect::{Connect, ConnectPage};
+use super::console_passkey::{ConsolePasskeyCard, Step};
 use super::delete::DeletePage;
 use super::end_sessions::EndSessionsPage;
 use super::flash::{AccountOutcome, flash_note};
@@ -34,7 +35,6 @@ use super::release_address::ReleaseAddressPage;
 use super::remove_factor::RemoveFactorPage;
 use super::rename_factor::RenameFactorPage;
 use super::report::{ReportPage, Stage};
-use super::role_key::{RoleKeyCard, Step};
 use super::save_session::SaveSessionPage;
 use super::security::devices::{Access, ListedAppPassword};
 use super::security::{CodesLeft, Security, SecurityPage, SignInMethod};
@@ -53,7 +53,7 @@ pub fn samples(samples: &mut Samples) {
     home(samples);
     connect(samples);
     add_factor(samples);
-    role_key(samples);
+    console_passkey(samples);
     security(samples);
     activity_and_profile(samples);
     lost_device(samples);
@@ -86,8 +86,8 @@ fn method(id: u8, authenticator: Authenticator, name: &str, used: Option<i64>) -
     let mut record = FactorRecord { last_used_at: used.map(ago), ..record(id, kind, name) };
     record.provenance.needs_approval = is_key && used.is_none();
     let is_used_here = is_key && used.is_none_or(|secs| secs < 3600);
-    let fingerprint = is_used_here.then(|| "1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
-    Method { record, kind_name, authenticator, is_passkey: is_key, fingerprint, is_confirmed_for_role: None }
+    let approval_code = is_used_here.then(|| "1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
+    Method { record, kind_name, authenticator, is_passkey: is_key, approval_code, is_confirmed_for_role: None }
 }
 
 fn events() -> Vec<Event> {
@@ -570,7 +570,7 @@ fn add_factor(samples: &mut Samples) {
     }
 }
 
-fn role_key(samples: &mut Samples) {
+fn console_passkey(samples: &mut Samples) {
     let state = Secret::new(Vec::new());
     let key = FactorRecord::confirmed([1; 16].into(), security_key::KIND, "The spare key".to_owned(), state, at());
 
@@ -582,9 +582,11 @@ fn role_key(samples: &mut Samples) {
         ("other-key", Step::Confirm, Some(Refusal::BadAssertion(KeyResponseError::UnknownKey))),
         ("done", Step::Done, None),
     ] {
-        let fingerprint = Some("1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
-        let role_keys = vec!["The blue key".to_owned()];
-        let card = RoleKeyCard { step, key: key.clone(), fingerprint, role_keys, refusal };
-        samples.add(format!("role-key-{name}"), Page::ROLE_KEY, || card.view("http://localhost:3000".to_owned(), at()));
+        let approval_code = Some("1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
+        let console_passkeys = vec!["The blue key".to_owned()];
+        let card = ConsolePasskeyCard { step, key: key.clone(), approval_code, console_passkeys, refusal };
+        samples.add(format!("role-key-{name}"), Page::CONSOLE_PASSKEY, || {
+            card.view("http://localhost:3000".to_owned(), at())
+        });
     }
 }

@@ -24,7 +24,7 @@ use super::error::{AccessRefusal, Result};
 use crate::administration::Administration;
 use crate::error::RequestRefusal;
 use crate::operator::{Identity, step_up};
-use crate::targets::has_confirmed_key;
+use crate::targets::has_console_passkey;
 
 /// The session note that makes a session the demo's administrator.
 const DEMO_NOTE: &str = "/admin/demo";
@@ -42,16 +42,16 @@ impl Authorizer {
         Self(admin.clone())
     }
 
-    /// Authorises a session. Its role works only if a confirmed key has proved it.
+    /// Authorises a session. Its role works only if a console passkey has proved it.
     ///
     /// # Errors
     ///
-    /// `Forbidden` without a role, `KeyNotConfirmed` without a confirmed key, and otherwise a step-up with that key.
+    /// `Forbidden` without a role, `KeyNotConfirmed` without a console passkey, and otherwise a step-up with that key.
     pub fn for_session(&self, context: &SessionContext, state: &SessionState) -> Result<Administration, AccessRefusal> {
         let user = state.user();
         let grant = user.role().ok_or(RequestRefusal::Forbidden)?;
         let Some(proof) = assurance::role_proof(user, context.session.handle) else {
-            return Err(if has_confirmed_key(user) { step_up().into() } else { AccessRefusal::KeyNotConfirmed });
+            return Err(if has_console_passkey(user) { step_up().into() } else { AccessRefusal::KeyNotConfirmed });
         };
         Ok(self.0.acting_as(Identity {
             actor: Actor::account(ActorKind::Session, context.session.user, user),

@@ -3,7 +3,7 @@
 
 use postern_core::assurance;
 use postern_core::factor::{email_code, is_second_factor, security_key};
-use postern_core::model::{FactorStrength, Timestamp, User};
+use postern_core::model::{FactorLevel, Timestamp, User};
 use postern_core::rules::gate::{Member, Requirement};
 use postern_core::rules::sign_up::AllowListEntry;
 use postern_identity::accounts::FoundAccount;
@@ -132,8 +132,8 @@ fn reason(member: &Member) -> String {
 /// Returns the kind of the best factor that the account can use. Recovery codes count only if it has nothing else.
 fn strongest_method(user: &User) -> String {
     let usable = user.factors.iter().filter(|factor| factor.confirmed_at.is_some());
-    match usable.max_by_key(|factor| (assurance::strength(factor), is_second_factor(factor))) {
-        Some(key) if key.kind == security_key::KIND && assurance::strength(key) < FactorStrength::Key => {
+    match usable.max_by_key(|factor| (assurance::factor_level(factor), is_second_factor(factor))) {
+        Some(key) if key.kind == security_key::KIND && assurance::factor_level(key) < FactorLevel::Key => {
             "unapproved-key".to_owned()
         }
         Some(factor) => factor.kind.to_string(),

@@ -18,7 +18,7 @@ pub enum AccountRefusal {
     Email(EmailRefusal),
     /// Operators change their own factors and address on their own account pages, which ask for the right proof.
     OwnAccount,
-    /// None of the account's keys has the fingerprint.
+    /// None of the account's keys has the approval code.
     UnknownFingerprint,
     LastAdministrator,
     /// Nobody extends or removes their own end date.

@@ -16,7 +16,7 @@ use super::service::AccountService;
 use crate::end_date::{EndDateChange, disable_if_ended};
 use crate::error::RequestRefusal;
 use crate::privileges::permissions_to_enable;
-use crate::targets::{AccountRef, account_mut, has_confirmed_key};
+use crate::targets::{AccountRef, account_mut, has_console_passkey};
 
 impl AccountService {
     /// Disables an account: ends all its access, voids what it has issued, suspends its API keys and reserves its
@@ -188,7 +188,7 @@ pub(crate) async fn require_other_administrator(tx: &mut Transaction<'_>, leaver
         let other = tx.get(&tables::user(id)).await?.unwrap_or_default();
         let is_active = other.is_administrator() && !other.has_ended(tx.now);
         let stays = other.ends_at().is_none() || leaver.user.ends_at().is_some();
-        if is_active && stays && (has_confirmed_key(&other) || !has_confirmed_key(&leaver.user)) {
+        if is_active && stays && (has_console_passkey(&other) || !has_console_passkey(&leaver.user)) {
             return Ok(());
         }
     }

@@ -13,14 +13,14 @@ use crate::targets::{AccountRef, Change, account_mut};
 
 impl AccountService {
     /// Gives an account a role, which replaces any other. It works once a key is confirmed for it: here by its
-    /// `fingerprint`, or later by [`Self::approve_key`].
+    /// `approval_code`, or later by [`Self::approve_key`].
     ///
     /// # Errors
     ///
     /// `NotWithToken`, `UnknownFingerprint`, `OwnAccount` for a key of the operator's own, or `LastAdministrator` if no
     /// other would remain. A session needs a step-up for this request.
     /// Also fails if the account is not found, or the operator may not change it.
-    pub async fn grant_role(&self, account: AccountRef<'_>, role: Role, fingerprint: Option<&str>) -> Result<()> {
+    pub async fn grant_role(&self, account: AccountRef<'_>, role: Role, approval_code: Option<&str>) -> Result<()> {
         let id = self.targets.find_target(ManageRoles, account).await?.id;
         self.operator.require_person()?;
 
@@ -46,8 +46,8 @@ impl AccountService {
             }
 
             account.role.get_or_insert_with(|| RoleGrant::new(role)).role = role;
-            if let Some(fingerprint) = fingerprint {
-                self.confirm_key(&mut edit, fingerprint)?;
+            if let Some(approval_code) = approval_code {
+                self.confirm_key(&mut edit, approval_code)?;
             }
 
             if old != Some(role) && edit.user.ends_at().is_some() {

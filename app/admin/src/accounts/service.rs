@@ -172,16 +172,16 @@ impl AccountService {
     /// `UnknownFingerprint`, `OwnAccount` for the operator's own, or for an account with a role `NotWithToken` or a
     /// step-up.
     /// Also fails if the account is not found, or the operator may not change it.
-    pub async fn approve_key(&self, account: AccountRef<'_>, fingerprint: &str) -> Result<()> {
+    pub async fn approve_key(&self, account: AccountRef<'_>, approval_code: &str) -> Result<()> {
         self.targets
             .update_account(self.targets.find_target(SupportAccounts, account).await?.id, |edit| {
-                Ok(self.targets.notified_change(self.confirm_key(edit, fingerprint)?))
+                Ok(self.targets.notified_change(self.confirm_key(edit, approval_code)?))
             })
             .await
     }
 
-    /// Approves the key with this fingerprint, and confirms it for the account's role if it has one.
-    pub(super) fn confirm_key(&self, edit: &mut UserEdit<'_>, fingerprint: &str) -> Result<AccountChange> {
+    /// Approves the key with this approval code, and confirms it for the account's role if it has one.
+    pub(super) fn confirm_key(&self, edit: &mut UserEdit<'_>, approval_code: &str) -> Result<AccountChange> {
         let UserEdit { id, user, effects, .. } = edit;
         if user.role().is_some() {
             self.operator.require_person()?;
@@ -191,7 +191,7 @@ impl AccountService {
             return Err(AccountRefusal::OwnAccount.into());
         }
 
-        let key = security_key::find_by_fingerprint(user.all_factors(), fingerprint);
+        let key = security_key::find_by_approval_code(user.all_factors(), approval_code);
         let key = key.ok_or(AccountRefusal::UnknownFingerprint)?.clone();
         if user.role().is_some() {
             self.operator.require_assertion()?;
@@ -205,7 +205,7 @@ impl AccountService {
             grant.confirmed_keys.retain(|id| others.contains(id));
             grant.confirmed_keys.push(key.id);
             grant.owner_confirmations.retain(|confirmation| confirmation.key != key.id);
-            // The fingerprint stays out of the log, because whoever confirms a key must get it from its owner.
+            // The approval code stays out of the log, because whoever confirms a key must get it from its owner.
             let event = self.operator.event(Action::RoleKeyConfirmed).about(*id, user);
             effects.audit.push(event.detail(format_args!("{} ({})", key.name, key.id)));
         }

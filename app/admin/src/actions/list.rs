@@ -4,7 +4,7 @@
 
 use postern_core::assurance;
 use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, SupportAccounts};
-use postern_core::model::{EmailAddress, FactorStrength, Group, Timestamp, User};
+use postern_core::model::{EmailAddress, FactorLevel, Group, Timestamp, User};
 use postern_identity::accounts::{FoundAccount, address_of};
 use postern_identity::import::non_blank;
 use postern_identity::people::LifecycleState;
@@ -191,7 +191,7 @@ impl Administration {
     /// value is invalid or taken, or if the change would remove the last administrator.
     pub async fn apply(&self, account: AccountRef<'_>, operation: &AccountOperation) -> Result<ActionOutcome> {
         let value = operation.value.as_deref().unwrap_or_default().trim();
-        let fingerprint = non_blank(operation.fingerprint.as_ref());
+        let approval_code = non_blank(operation.fingerprint.as_ref());
 
         match operation.action {
             AccountAction::Unblock => self.accounts().unblock(account).await?,
@@ -217,7 +217,9 @@ impl Administration {
                 self.groups().change_memberships(account, &[parse(value, "group")?], &[]).await?;
             }
             AccountAction::RemoveGroup => self.groups().remove_member(account, &parse(value, "group")?).await?,
-            AccountAction::GrantRole => self.accounts().grant_role(account, parse(value, "role")?, fingerprint).await?,
+            AccountAction::GrantRole => {
+                self.accounts().grant_role(account, parse(value, "role")?, approval_code).await?;
+            }
             AccountAction::RevokeRole => self.accounts().revoke_role(account).await?,
             AccountAction::Disable => self.accounts().disable(account).await?,
             AccountAction::Enable => return Ok(ActionOutcome::State(self.accounts().enable(account).await?)),
@@ -261,7 +263,7 @@ impl Administration {
             AccountAction::OpenEnrolment if user.is_disabled() => Some(Skip::AlreadyDisabled),
             AccountAction::OpenEnrolment if user.is_invited() => Some(Skip::NotAccepted),
             AccountAction::OpenEnrolment => {
-                (assurance::required_strength(user) == FactorStrength::Key).then_some(Skip::HasHadKey)
+                (assurance::required_level(user) == FactorLevel::Key).then_some(Skip::HasHadKey)
             }
             // An account that only the directory has disabled would be enabled again with its entry.
             AccountAction::Disable if account.disabled_at.is_some() => Some(Skip::AlreadyDisabled),

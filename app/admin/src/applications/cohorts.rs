@@ -1,7 +1,7 @@
 //! Applies access rules to the whole list of people, without evaluating them for each person.
 //!
 //! A cohort is the people whom some rules cannot tell apart: the same lists admit them, and their accounts have the same
-//! state and strength. The rules are evaluated for the first person of each. Finding a person's cohort takes a few
+//! state and level. The rules are evaluated for the first person of each. Finding a person's cohort takes a few
 //! lookups, and no allocation. Only the rules determine the keys of the maps, so they need no keyed hash.
 
 use postern_core::model::{GroupId, Timestamp, UserId};
@@ -56,7 +56,7 @@ impl<'a> MemberIndex<'a> {
     /// Overwrites `key`, to reuse its memory. `address` is normalised.
     fn classify(&self, id: UserId, address: &str, row: &PersonRow, key: &mut CohortKey) {
         key.is_invited = row.standing.state == LifecycleState::Invited;
-        key.level = row.standing.strongest.level();
+        key.level = row.standing.strongest.number();
         key.domain = self.domains.iter().position(|domain| domain.matches(address));
 
         let by_group = row.groups.iter().filter_map(|group| self.groups.get(group));

@@ -277,7 +277,7 @@ impl Shortlist {
             address: address.clone(),
             user_name: row.user_name.clone(),
             id: id.to_string(),
-            level: row.standing.strongest.level(),
+            level: row.standing.strongest.number(),
             urls: urls(places.iter().copied()),
         });
     }

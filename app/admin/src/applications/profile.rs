@@ -36,7 +36,7 @@ pub struct AdmittedPerson {
     pub person: NamedPerson,
     pub address: String,
     pub status: AccountStatus,
-    pub has_unapproved_key: bool,
+    pub has_waiting_key: bool,
     /// The level that the person's factors reach.
     pub level: u8,
     pub verdict: AccessVerdict,
@@ -171,7 +171,7 @@ impl ApplicationService {
                 person,
                 address: principal.address.normalized(),
                 status: AccountStatus::of(&found.user, now),
-                has_unapproved_key: found.user.has_unapproved_key(),
+                has_waiting_key: found.user.has_waiting_key(),
                 level: principal.reachable_level,
                 verdict: principal.explain_application(application, now),
             }));

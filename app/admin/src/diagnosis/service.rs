@@ -13,8 +13,8 @@ use postern_core::factor::security_key::{self, RelyingParty};
 use postern_core::factor::{Factors, email_code, is_second_factor, recovery_codes};
 use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::{
-    Account, EmailAddress, EventKind, FactorKind, FactorRecord, FactorStrength, Network, NextAttempt,
-    PendingInvitation, SendLimit, User,
+    Account, EmailAddress, EventKind, FactorKind, FactorLevel, FactorRecord, Network, NextAttempt, PendingInvitation,
+    SendLimit, User,
 };
 use postern_core::rules::gate::Target;
 use postern_core::rules::limits;
@@ -36,7 +36,7 @@ use crate::error::{AdminError, RequestRefusal, Result};
 use crate::groups::GroupService;
 use crate::inspection::{DisabledBy, EmailStatus, InspectionService, LastEmail};
 use crate::operator::Operator;
-use crate::targets::{AccountRef, Targets, has_confirmed_key, second_factors};
+use crate::targets::{AccountRef, Targets, has_console_passkey, second_factors};
 
 /// What the store does not know about a sign-in.
 #[derive(Clone, Debug, Default)]
@@ -240,7 +240,7 @@ impl DiagnosisService {
             reasons.push(Reason::RecoveryLinkIssued { until });
         }
 
-        let lacks_first_key = assurance::required_strength(user) < FactorStrength::Key && !user.has_unapproved_key();
+        let lacks_first_key = assurance::required_level(user) < FactorLevel::Key && !user.has_waiting_key();
         let needs_approval =
             !methods.is_empty() && self.policy.new_key_needs_approval(found.id, user, self.backend.now());
         let others = [
@@ -249,7 +249,7 @@ impl DiagnosisService {
             (!user.has_proved_address(), Reason::AddressNotVerified),
             (self.policy.lacks_second_factor(user) && !has_missed_enrolment, Reason::SecondFactorNeeded),
             (lacks_first_key && needs_approval, Reason::FirstKeyNeedsApproval),
-            (user.role().is_some() && !has_confirmed_key(user), Reason::RoleKeyNeeded),
+            (user.role().is_some() && !has_console_passkey(user), Reason::RoleKeyNeeded),
         ];
         reasons.extend(others.into_iter().filter_map(|(applies, reason)| applies.then_some(reason)));
         reasons.extend(self.radius_back_offs(found).await?);
@@ -284,8 +284,8 @@ impl DiagnosisService {
             WorkingFactors::of(user, &self.factors, &relying_party.id, reasons);
         if records.is_empty() {
             reasons.push(Reason::RecoveryLinkNeeded);
-        } else if (assurance::required_strength(user) == FactorStrength::Key || user.has_unapproved_key())
-            && !records.iter().any(|record| assurance::strength(record) == FactorStrength::Key)
+        } else if (assurance::required_level(user) == FactorLevel::Key || user.has_waiting_key())
+            && !records.iter().any(|record| assurance::factor_level(record) == FactorLevel::Key)
         {
             reasons.push(Reason::ApprovedKeyNeeded);
         }
@@ -348,12 +348,12 @@ impl DiagnosisService {
             }
         }
 
-        let mut works_in_known_browser = false;
+        let mut works_in_returning_browser = false;
         let mut limited_until = None;
         for device in account.map(Account::known_devices).unwrap_or_default() {
             let (_, key, window) = self.emails.device_limit(address, *device);
             let until = self.backend.limited_until(&key, &window, now).await?;
-            works_in_known_browser |= until.is_none();
+            works_in_returning_browser |= until.is_none();
             limited_until = limited_until.max(until);
         }
         let limit = SendLimit::AddressAndDevice;
@@ -370,7 +370,7 @@ impl DiagnosisService {
         if guesses.failures >= email_code::FAILURES_FOR_LONG_CODES {
             reasons.push(Reason::LongerCodes);
         }
-        Ok(works_in_new_browser || works_in_known_browser)
+        Ok(works_in_new_browser || works_in_returning_browser)
     }
 
     /// The store has just been read, but every sign-in also writes.

@@ -45,7 +45,7 @@ impl EmailService {
         if user.is_invited() {
             return Err(EmailRefusal::NeverSignedIn);
         }
-        if strongest_factor(user).level() >= reminder.level {
+        if strongest_factor(user).number() >= reminder.level {
             return Err(EmailRefusal::NoReminderNeeded);
         }
         if self.policy.has_missed_enrolment(user, self.backend.now()) {

@@ -289,7 +289,7 @@ fn sessions(user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&Sess
     listed
 }
 
-fn factor(user: &User, record: &FactorRecord, shows_fingerprint: bool) -> Result<FactorView, InternalError> {
+fn factor(user: &User, record: &FactorRecord, shows_approval_code: bool) -> Result<FactorView, InternalError> {
     let is_recovery_codes = record.kind == recovery_codes::KIND;
     let left = is_recovery_codes.then(|| recovery_codes::State::read(&record.state)).transpose()?;
     Ok(FactorView {
@@ -300,7 +300,7 @@ fn factor(user: &User, record: &FactorRecord, shows_fingerprint: bool) -> Result
         added_at: record.added_at.rfc3339(),
         last_used_at: record.last_used_at.map(Timestamp::rfc3339),
         left: left.map(|codes| codes.remaining()),
-        fingerprint: security_key::fingerprint(record).filter(|_| shows_fingerprint),
+        fingerprint: security_key::approval_code(record).filter(|_| shows_approval_code),
         needs_approval: record.provenance.needs_approval,
         confirmed_for_role: user.role().is_some_and(|grant| grant.is_confirmed(record.id)),
         suspended: user.factor(record.id).is_none(),

@@ -20,7 +20,7 @@ use crate::administration::Administration;
 use crate::error::Result;
 use crate::inspection::{AccountSummary, InspectionService};
 use crate::operator::Operator;
-use crate::targets::has_confirmed_key;
+use crate::targets::has_console_passkey;
 use crate::upkeep::Upkeep;
 
 /// How many of the people who need attention are named.
@@ -74,7 +74,7 @@ pub struct RejectedInvitations {
 
 /// The enabled accounts that have the role of administrator.
 pub struct Administrators {
-    /// How many have a confirmed key, without which the role does not work.
+    /// How many have a console passkey, without which the role does not work.
     pub with_key: usize,
     /// The id and the name of one who has none.
     pub without_key: Option<(UserId, String)>,
@@ -214,7 +214,7 @@ impl OverviewService {
         let accounts = self.repository.load_accounts(&ids).await?;
         let administrators = accounts.iter().filter(|found| found.user.is_administrator());
         let (with_key, without_key): (Vec<_>, Vec<_>) =
-            administrators.partition(|found| has_confirmed_key(&found.user));
+            administrators.partition(|found| has_console_passkey(&found.user));
         let without_key = without_key.first().map(|found| (found.id, name(found)));
         Ok(Administrators { with_key: with_key.len(), without_key })
     }

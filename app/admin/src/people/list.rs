@@ -97,7 +97,7 @@ impl ListedPerson {
         let active = user.account.as_ref().filter(|_| !user.is_invited());
         Self {
             account,
-            level: active.map(|_| strongest_factor(user).level()),
+            level: active.map(|_| strongest_factor(user).number()),
             last_sign_in: active.map(|account| account.last_sign_in),
             invitation_expires_at: user.invitation().filter(|it| !it.is_revoked).map(|it| it.expires_at),
             actions,

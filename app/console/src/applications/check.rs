@@ -32,7 +32,7 @@ pub struct Answer {
     pub id: String,
     pub name: String,
     pub is_invited: bool,
-    pub has_unapproved_key: bool,
+    pub has_waiting_key: bool,
     pub verdict: AccessVerdict,
     /// Empty unless the application uses OpenID Connect.
     pub claims: Claims,
@@ -67,8 +67,8 @@ async fn answer(
     };
     let name = account.name().to_owned();
     let is_invited = account.state == LifecycleState::Invited;
-    let has_unapproved_key = account.has_unapproved_key();
-    Ok(Answer { id: account.id, name, is_invited, has_unapproved_key, verdict, claims })
+    let has_waiting_key = account.has_waiting_key();
+    Ok(Answer { id: account.id, name, is_invited, has_waiting_key, verdict, claims })
 }
 
 pub fn view(frame: Frame, Check { application, search, people, url, answer }: Check) -> AnyView {
@@ -121,7 +121,7 @@ fn banner(answer: &Answer) -> AnyView {
         {
             Some(t!("console-app-check", "invited"))
         }
-        verdict => Some(describe_verdict(verdict, None, answer.has_unapproved_key).text),
+        verdict => Some(describe_verdict(verdict, None, answer.has_waiting_key).text),
     };
 
     let action = quiet_link(t!("console-app-check", "profile"), person_url(&answer.id));

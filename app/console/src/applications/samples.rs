@@ -238,7 +238,7 @@ fn admitted() -> AdmittedPeople {
         person: ada(),
         address: "ada@example.org".into(),
         status: AccountStatus::Active,
-        has_unapproved_key: false,
+        has_waiting_key: false,
         level: 1,
         verdict,
     };
@@ -279,7 +279,7 @@ fn check() -> Check {
         id,
         name,
         is_invited: false,
-        has_unapproved_key: false,
+        has_waiting_key: false,
         verdict: AccessVerdict::Allowed { level: 2 },
         claims,
     };

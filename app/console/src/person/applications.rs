@@ -67,7 +67,7 @@ fn url_check(context: &PersonContext, CheckedUrl { url, verdict }: CheckedUrl) -
 
     let result = verdict.map(|verdict| {
         let tone = if verdict.is_allowed() { Tone::Positive } else { Tone::Warning };
-        let text = describe_verdict(&verdict, None, context.account().has_unapproved_key()).text;
+        let text = describe_verdict(&verdict, None, context.account().has_waiting_key()).text;
         view! { <Banner tone>{text}</Banner> }
     });
 
@@ -109,7 +109,7 @@ fn row(context: &PersonContext, application: &ApplicationAccess) -> Vec<AnyView>
         None => describe_verdict(
             &application.verdict,
             application.admitted_as.as_ref(),
-            context.account().has_unapproved_key(),
+            context.account().has_waiting_key(),
         ),
     };
 

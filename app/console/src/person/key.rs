@@ -1,4 +1,4 @@
-//! Approves a person's passkey by its fingerprint, which no page of the console shows.
+//! Approves a person's passkey by its approval code, which no page of the console shows.
 
 use postern_admin::{AccountAction, Administration, Result};
 use postern_core::model::Permission::SupportAccounts;

@@ -31,12 +31,12 @@ fn factor_row(context: &PersonContext, factor: &FactorView) -> AnyView {
     let name = factor_name(factor);
     let remove = change::item_button(AccountAction::RemoveFactor, context, &factor.id, &name);
 
-    let is_role_key = context.account().role.is_some() && is_key(factor);
+    let is_console_passkey = context.account().role.is_some() && is_key(factor);
     let badges = [
         factor.suspended.then(|| (t!("console-person-factor", "suspended"), Tone::Negative)),
         factor.needs_approval.then(|| (t!("console-person-factor", "waiting"), Tone::Warning)),
         factor.confirmed_for_role.then(|| (t!("console-person-factor", "confirmed"), Tone::Positive)),
-        (is_role_key && !factor.confirmed_for_role)
+        (is_console_passkey && !factor.confirmed_for_role)
             .then(|| (t!("console-person-factor", "not-confirmed"), Tone::Warning)),
     ];
     let badges = badges.into_iter().flatten().map(|(text, tone)| view! { " "<Badge text tone /> }).collect_view();

@@ -1,4 +1,4 @@
-//! Grants a role to a person. It takes the fingerprint of their passkey, which no page of the console shows.
+//! Grants a role to a person. It takes the approval code of their passkey, which no page of the console shows.
 
 use postern_admin::{AccountAction, Administration, Result, parse};
 use postern_core::model::Permission::ManageRoles;
@@ -44,7 +44,7 @@ pub fn view(context: &PersonContext) -> Subpage {
     let value = context.frame.entered(GrantRole::PATH, name, "");
     let label = t!("console-person-grant-role", "key");
     let hint = t!("console-person-grant-role", "hint");
-    let fingerprint = (!context.person.is_operator).then(|| {
+    let approval_code = (!context.person.is_operator).then(|| {
         view! { <TextField name label value hint mono=true presence=Presence::Optional autocomplete="off" /> }
     });
 
@@ -53,7 +53,7 @@ pub fn view(context: &PersonContext) -> Subpage {
     let content = view! {
         <FormPanel action=GrantRole::PATH hidden label=t!("console-person-grant-role") cancel>
             <Fieldset legend=t!("console-person-role")>{cards}</Fieldset>
-            {fingerprint}
+            {approval_code}
             {replacement}
         </FormPanel>
     };

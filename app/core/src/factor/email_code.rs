@@ -8,7 +8,7 @@ use strum::{EnumIter, IntoStaticStr};
 use subtle::ConstantTimeEq;
 
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
-use crate::model::{EmailAddress, FactorKind, FactorState, FactorStrength, Secret, Timestamp, User};
+use crate::model::{EmailAddress, FactorKind, FactorLevel, FactorState, Secret, Timestamp, User};
 use crate::rules::limits;
 use crate::rules::throttle::Policy;
 
@@ -16,7 +16,7 @@ use crate::rules::throttle::Policy;
 pub const KIND: FactorKind = FactorKind::EMAIL;
 
 /// The assurance level of an email code.
-pub const STRENGTH: FactorStrength = FactorStrength::Mail;
+pub const LEVEL: FactorLevel = FactorLevel::Mail;
 
 /// Lifetime of an email code.
 pub const LIFETIME: Duration = Duration::from_mins(5);
@@ -38,8 +38,8 @@ impl Factor for EmailFactor {
         KIND
     }
 
-    fn strength(&self) -> FactorStrength {
-        STRENGTH
+    fn level(&self) -> FactorLevel {
+        LEVEL
     }
 
     fn is_renamable(&self) -> bool {

@@ -13,7 +13,7 @@ pub use super::verifier::HashedCode;
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
 use crate::model::typed_text::code_chars;
 use crate::model::{
-    Argon2Params, FactorId, FactorKind, FactorState, FactorStrength, Secret, SessionHandle, Timestamp, secret,
+    Argon2Params, FactorId, FactorKind, FactorLevel, FactorState, Secret, SessionHandle, Timestamp, secret,
 };
 
 /// The identifier of this factor kind.
@@ -254,8 +254,8 @@ impl Factor for RecoveryCodes {
         false
     }
 
-    fn strength(&self) -> FactorStrength {
-        FactorStrength::Code
+    fn level(&self) -> FactorLevel {
+        FactorLevel::Code
     }
 
     fn is_backup(&self) -> bool {

@@ -8,7 +8,7 @@ use strum::IntoEnumIterator as _;
 
 use super::oath::{OathKey, checked_digits};
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
-use crate::model::{Code, FactorKind, FactorState, FactorStrength, Hint, Refusal, Secret, Timestamp};
+use crate::model::{Code, FactorKind, FactorLevel, FactorState, Hint, Refusal, Secret, Timestamp};
 
 pub use super::oath::Algorithm;
 
@@ -175,8 +175,8 @@ impl Factor for Totp {
         KIND
     }
 
-    fn strength(&self) -> FactorStrength {
-        FactorStrength::Code
+    fn level(&self) -> FactorLevel {
+        FactorLevel::Code
     }
 
     fn code_digits(&self, state: &FactorState) -> Result<Option<u8>, Unreadable> {

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-use crate::model::{Code, FactorKind, FactorState, FactorStrength, Hint, Secret, Timestamp};
+use crate::model::{Code, FactorKind, FactorLevel, FactorState, Hint, Secret, Timestamp};
 
 /// The verification logic for one factor kind.
 pub trait Factor: Send + Sync + 'static {
@@ -11,7 +11,7 @@ pub trait Factor: Send + Sync + 'static {
     fn kind(&self) -> FactorKind;
 
     /// Returns the assurance level of this kind.
-    fn strength(&self) -> FactorStrength;
+    fn level(&self) -> FactorLevel;
 
     /// Returns whether this is a fallback for lost factors. Fallbacks are offered last.
     fn is_backup(&self) -> bool {
@@ -79,8 +79,8 @@ impl<W: FactorWrapper> Factor for W {
         self.factor().kind()
     }
 
-    fn strength(&self) -> FactorStrength {
-        self.factor().strength()
+    fn level(&self) -> FactorLevel {
+        self.factor().level()
     }
 
     fn is_backup(&self) -> bool {
@@ -219,9 +219,9 @@ impl Factors {
     }
 
     /// Returns all kinds in the order in which they are offered: the strongest first, backups last.
-    pub fn by_strength(&self) -> Vec<&dyn Factor> {
+    pub fn by_level(&self) -> Vec<&dyn Factor> {
         let mut all: Vec<&dyn Factor> = self.all.iter().map(AsRef::as_ref).collect();
-        all.sort_by_key(|factor| (factor.is_backup(), Reverse(factor.strength())));
+        all.sort_by_key(|factor| (factor.is_backup(), Reverse(factor.level())));
         all
     }
 }

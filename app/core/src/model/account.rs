@@ -1,4 +1,4 @@
-//! Account-only user data: known browsers, suspended factors and former email addresses.
+//! Account-only user data: returning browsers, suspended factors and former email addresses.
 
 use std::time::Duration;
 
@@ -7,12 +7,12 @@ use serde_bytes::ByteBuf;
 
 use super::{
     ActionCounts, AdminToken, AppPassword, ChangeHistory, ChangeNumber, DeviceHandle, DeviceId, DirectoryLink,
-    EmailAddress, EnrolmentWindow, FactorId, FactorRecord, FactorState, FactorStrength, GroupId, Issuer, Language,
+    EmailAddress, EnrolmentWindow, FactorId, FactorLevel, FactorRecord, FactorState, GroupId, Issuer, Language,
     LastAccesses, PendingInvitation, RadiusFailures, RecentUnlocks, RoleGrant, SourceEntry, TimeBounds, Timestamp,
     TrustedBrowsers, UserName, secret,
 };
 
-/// The maximum number of known browsers per account. The least recently seen is evicted first.
+/// The maximum number of returning browsers per account. The least recently seen is evicted first.
 const MAX_DEVICES: usize = 20;
 
 /// The maximum number of former email addresses per account. Old entries are not evicted, so an attacker cannot push
@@ -78,7 +78,7 @@ pub struct Account {
     /// The language of the account's pages and emails.
     pub language: Language,
     /// The highest assurance level the account has reached, unless the owner lowered it.
-    pub(crate) required_strength: FactorStrength,
+    pub(crate) required_strength: FactorLevel,
     /// Whether the account has ever had a second factor.
     pub has_had_second_factor: bool,
     /// Whether a passkey has been offered after a sign-in, which happens only once.
@@ -150,7 +150,7 @@ pub struct FormerAddress {
     /// The sequence number of the address change.
     pub replaced_by: ChangeNumber,
     /// The assurance level of the session that changed the address.
-    pub authorized_by: FactorStrength,
+    pub authorized_by: FactorLevel,
 }
 
 /// The payload that is encrypted into a recovery link token.
@@ -194,7 +194,7 @@ impl Account {
             last_active_at: Some(now),
             last_accesses: LastAccesses::starting_at(now),
             language,
-            required_strength: FactorStrength::Mail,
+            required_strength: FactorLevel::Mail,
             has_had_second_factor: false,
             was_offered_passkey: false,
             passkey_suggestion_dismissed_at: None,
@@ -415,12 +415,7 @@ impl Account {
     }
 
     /// Makes a replaced email address restorable, unless the list of such addresses is full.
-    pub fn remember_address(
-        &mut self,
-        record: FactorRecord,
-        authorized_by: FactorStrength,
-        time: impl Into<TimeBounds>,
-    ) {
+    pub fn remember_address(&mut self, record: FactorRecord, authorized_by: FactorLevel, time: impl Into<TimeBounds>) {
         let TimeBounds { earliest, latest, .. } = time.into();
         self.former_addresses.retain(|former| earliest < former.restorable_until());
         if self.former_addresses.len() < MAX_FORMER_ADDRESSES {
@@ -558,9 +553,9 @@ mod tests {
         let mut account = account();
         let now = Timestamp::from_secs(1_000);
         for number in 0..8 {
-            account.remember_address(address(number), FactorStrength::Mail, now);
+            account.remember_address(address(number), FactorLevel::Mail, now);
         }
-        account.remember_address(address(8), FactorStrength::Mail, now);
+        account.remember_address(address(8), FactorLevel::Mail, now);
         assert!(account.take_former_address(address(8).id, now).is_none());
         let restored = account.take_former_address(address(2).id, now).expect("it is remembered");
         assert_eq!((restored.record.id, account.former_addresses(now).count()), (address(2).id, 2));
@@ -570,12 +565,12 @@ mod tests {
     fn former_address_can_be_restored_for_seven_days() {
         let mut account = account();
         let now = Timestamp::from_secs(1_000);
-        account.remember_address(address(1), FactorStrength::Mail, now);
+        account.remember_address(address(1), FactorLevel::Mail, now);
         let expires_at = now + ADDRESS_RESTORE_PERIOD;
         assert_eq!(account.former_addresses(expires_at - Duration::from_millis(1)).count(), 1);
         assert_eq!(account.former_addresses(expires_at).count(), 0);
         assert!(account.take_former_address(address(1).id, expires_at).is_none());
-        account.remember_address(address(2), FactorStrength::Mail, expires_at);
+        account.remember_address(address(2), FactorLevel::Mail, expires_at);
         assert_eq!(account.former_addresses.len(), 1, "the first one has expired");
     }
 }

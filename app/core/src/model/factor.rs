@@ -37,7 +37,7 @@ impl fmt::Display for FactorKind {
 /// A factor's assurance level, from weakest to strongest. Determines the session's
 /// [`Level`](crate::rules::level::Level).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum FactorStrength {
+pub enum FactorLevel {
     /// Access to a mailbox.
     #[default]
     Mail,
@@ -47,15 +47,15 @@ pub enum FactorStrength {
     Key,
 }
 
-impl FactorStrength {
-    /// Returns the corresponding access level, 1 to 3.
-    pub const fn level(self) -> u8 {
+impl FactorLevel {
+    /// Returns the level as a number from 1 to 3.
+    pub const fn number(self) -> u8 {
         self as u8 + 1
     }
 
-    /// Returns the assurance required for an access level.
-    pub const fn for_level(level: u8) -> Self {
-        match level {
+    /// Returns the level that is nearest to this number.
+    pub const fn from_number(number: u8) -> Self {
+        match number {
             0 | 1 => Self::Mail,
             2 => Self::Code,
             _ => Self::Key,
@@ -71,7 +71,7 @@ pub struct Provenance {
     /// The number of the account change that added, reinstated or approved the factor.
     pub added_by: ChangeNumber,
     /// The assurance level of the session that added the factor.
-    pub authorized_by: FactorStrength,
+    pub authorized_by: FactorLevel,
     /// Whether this security key is limited to access level 2 pending approval.
     pub needs_approval: bool,
     /// Whether this security key has performed user verification in an email-verified session.

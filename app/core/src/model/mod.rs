@@ -57,7 +57,7 @@ pub use directory::{DirectoryLink, EntryStatus, SourceEntry, normalized_login_na
 pub use email::{Email, EmailKind};
 pub use enrolment_window::EnrolmentWindow;
 pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};
-pub use factor::{FactorKind, FactorRecord, FactorState, FactorStrength, Provenance};
+pub use factor::{FactorKind, FactorLevel, FactorRecord, FactorState, Provenance};
 pub use group::{Group, GroupName, InvalidGroup, MAX_MEMBERSHIPS};
 pub use id::{
     AppPasswordId, ClientId, DeviceHandle, DeviceId, DrillId, FactorId, GrantId, GroupId, IdError, QuorumId,

@@ -152,7 +152,7 @@ pub enum SendLimit {
     Site,
     /// The limit per recipient and client network.
     AddressAndNetwork,
-    /// The limit per recipient and known browser.
+    /// The limit per recipient and returning browser.
     AddressAndDevice,
     /// The global limit.
     Portal,

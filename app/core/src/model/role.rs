@@ -95,7 +95,7 @@ pub struct RoleGrant {
     pub role: Role,
     /// The security keys that an operator confirmed for the role.
     pub confirmed_keys: Vec<FactorId>,
-    /// The security keys that the owner confirmed with a confirmed key. A "This wasn't me" report can undo these.
+    /// The security keys that the owner confirmed with a console passkey. A "This wasn't me" report can undo these.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub owner_confirmations: Vec<OwnerConfirmation>,
     /// The account's tokens for the admin API, oldest first.
@@ -134,7 +134,7 @@ pub struct AdminToken {
     pub name: String,
     /// The token has those of these permissions that its creator's role has now.
     pub scopes: Vec<Permission>,
-    /// The confirmed key that authorised the token. The token ends with it.
+    /// The console passkey that authorised the token. The token ends with it.
     pub key: FactorId,
     /// When the token was created. `None` in records of version 0.2.0.
     #[serde(default)]

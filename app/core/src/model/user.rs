@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Account, ActionCounts, AdminToken, BrowserName, DeviceHandle, FactorId, FactorKind, FactorRecord, FactorStrength,
+    Account, ActionCounts, AdminToken, BrowserName, DeviceHandle, FactorId, FactorKind, FactorLevel, FactorRecord,
     Issuer, OpenedApplications, PendingInvitation, Role, RoleGrant, Session, SessionHandle, SessionKind, SubjectId,
     Timestamp,
 };
@@ -15,7 +15,7 @@ pub struct Proof {
     /// The id of the verified factor.
     pub factor: FactorId,
     /// The factor's assurance level.
-    pub strength: FactorStrength,
+    pub strength: FactorLevel,
     /// The verification time.
     pub at: Timestamp,
     /// Whether this was a passkey-only sign-in, where user verification (PIN or biometrics) is the second factor.
@@ -27,8 +27,8 @@ pub struct Proof {
 
 impl Proof {
     /// Creates a verification record with `is_passkey_sign_in` unset.
-    pub const fn new(factor: FactorId, strength: FactorStrength, at: Timestamp) -> Self {
-        Self { factor, strength, at, is_passkey_sign_in: false, sign_outs: None }
+    pub const fn new(factor: FactorId, level: FactorLevel, at: Timestamp) -> Self {
+        Self { factor, strength: level, at, is_passkey_sign_in: false, sign_outs: None }
     }
 }
 
@@ -187,7 +187,7 @@ impl User {
     }
 
     /// Returns whether a usable security key is waiting for approval.
-    pub fn has_unapproved_key(&self) -> bool {
+    pub fn has_waiting_key(&self) -> bool {
         self.factors.iter().any(|factor| factor.provenance.needs_approval)
     }
 

@@ -2,14 +2,14 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::{FactorStrength, Proof};
+use crate::model::{FactorLevel, Proof};
 
 /// The level that an email code gives.
-pub const EMAIL_CODE: u8 = FactorStrength::Mail.level();
+pub const EMAIL_CODE: u8 = FactorLevel::Mail.number();
 /// The level that any second factor gives.
-pub const SECOND_FACTOR: u8 = FactorStrength::Code.level();
+pub const SECOND_FACTOR: u8 = FactorLevel::Code.number();
 /// The level that a passkey or a security key gives.
-pub const PASSKEY: u8 = FactorStrength::Key.level();
+pub const PASSKEY: u8 = FactorLevel::Key.number();
 
 /// An authentication level, from 0 (unauthenticated) to 3 (phishing-resistant).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -24,10 +24,10 @@ impl Level {
         self.0
     }
 
-    /// Returns this level, or the highest that a factor of this strength gives if that is lower.
+    /// Returns this level, or that of a factor if that is lower.
     #[must_use]
-    pub fn limited_to(self, strength: FactorStrength) -> Self {
-        Self(self.0.min(strength.level()))
+    pub fn limited_to(self, factor_level: FactorLevel) -> Self {
+        Self(self.0.min(factor_level.number()))
     }
 
     /// Returns the level of this number, or 3 if it is higher.
@@ -37,12 +37,12 @@ impl Level {
 
     /// Returns the level of an account's session: 1 for email alone, if the account has no second factor; 2 for email
     /// and a code, or for email in a trusted browser (`is_remembered`); 3 for email and a security key, or for a
-    /// passkey alone. An unapproved key counts as a code. While the second factor is outstanding, the level is 0 and
-    /// grants nothing.
+    /// passkey alone. A key that is waiting for approval counts as a code. While the second factor is outstanding, the
+    /// level is 0 and grants nothing.
     pub fn for_account(proofs: &[Proof], has_second_factor: bool, is_remembered: bool) -> Self {
         match Self::for_visitor(proofs) {
             _ if proofs.iter().any(|proof| proof.is_passkey_sign_in) => {
-                Self(proofs.iter().map(|proof| proof.strength.level()).max().unwrap_or_default())
+                Self(proofs.iter().map(|proof| proof.strength.number()).max().unwrap_or_default())
             }
             Self(1) if has_second_factor && is_remembered => Self(2),
             Self(1) if has_second_factor => Self::NONE,
@@ -53,8 +53,8 @@ impl Level {
     /// Returns the level that a visitor has reached: 1 for email; 2 for email and a code; 3 for email and a security
     /// key. It is for display only and grants nothing.
     pub(crate) fn for_visitor(proofs: &[Proof]) -> Self {
-        let passed = |strength| proofs.iter().any(|proof| proof.strength == strength);
-        match (passed(FactorStrength::Mail), passed(FactorStrength::Code), passed(FactorStrength::Key)) {
+        let passed = |factor_level| proofs.iter().any(|proof| proof.strength == factor_level);
+        match (passed(FactorLevel::Mail), passed(FactorLevel::Code), passed(FactorLevel::Key)) {
             (false, _, _) => Self(0),
             (true, false, false) => Self(1),
             (true, true, false) => Self(2),
@@ -75,51 +75,48 @@ mod tests {
 
     #[test]
     fn visitor_level_is_set_by_strongest_factor_once_email_is_verified() {
-        let level = |strengths: &[FactorStrength]| {
-            let proof =
-                |strength: &FactorStrength| Proof::new(FactorId::from([1; 16]), *strength, Timestamp::from_secs(0));
-            Level::for_visitor(&strengths.iter().map(proof).collect::<Vec<_>>()).number()
+        let level = |factor_levels: &[FactorLevel]| {
+            let proof = |factor_level: &FactorLevel| {
+                Proof::new(FactorId::from([1; 16]), *factor_level, Timestamp::from_secs(0))
+            };
+            Level::for_visitor(&factor_levels.iter().map(proof).collect::<Vec<_>>()).number()
         };
         assert_eq!(level(&[]), 0);
-        assert_eq!(level(&[FactorStrength::Code, FactorStrength::Key]), 0);
-        assert_eq!(level(&[FactorStrength::Mail]), 1);
-        assert_eq!(level(&[FactorStrength::Code, FactorStrength::Mail]), 2);
-        assert_eq!(level(&[FactorStrength::Mail, FactorStrength::Code, FactorStrength::Key]), 3);
-        assert_eq!(level(&[FactorStrength::Mail, FactorStrength::Key]), 3);
+        assert_eq!(level(&[FactorLevel::Code, FactorLevel::Key]), 0);
+        assert_eq!(level(&[FactorLevel::Mail]), 1);
+        assert_eq!(level(&[FactorLevel::Code, FactorLevel::Mail]), 2);
+        assert_eq!(level(&[FactorLevel::Mail, FactorLevel::Code, FactorLevel::Key]), 3);
+        assert_eq!(level(&[FactorLevel::Mail, FactorLevel::Key]), 3);
     }
 
     #[test]
     fn email_code_grants_level_1_unless_account_has_second_factor() {
-        let proof = |strength| Proof::new(FactorId::from([1; 16]), strength, Timestamp::from_secs(0));
-        let level = |strengths: &[FactorStrength], has_second_factor| {
+        let proof = |factor_level| Proof::new(FactorId::from([1; 16]), factor_level, Timestamp::from_secs(0));
+        let level = |factor_levels: &[FactorLevel], has_second_factor| {
             Level::for_account(
-                &strengths.iter().map(|strength| proof(*strength)).collect::<Vec<_>>(),
+                &factor_levels.iter().map(|factor_level| proof(*factor_level)).collect::<Vec<_>>(),
                 has_second_factor,
                 false,
             )
             .number()
         };
-        assert_eq!(level(&[FactorStrength::Mail], false), 1);
-        assert_eq!(level(&[FactorStrength::Mail], true), 0);
-        assert_eq!(level(&[FactorStrength::Mail, FactorStrength::Code], true), 2);
-        assert_eq!(level(&[FactorStrength::Key], true), 0);
-        let passkey = Proof { is_passkey_sign_in: true, ..proof(FactorStrength::Key) };
+        assert_eq!(level(&[FactorLevel::Mail], false), 1);
+        assert_eq!(level(&[FactorLevel::Mail], true), 0);
+        assert_eq!(level(&[FactorLevel::Mail, FactorLevel::Code], true), 2);
+        assert_eq!(level(&[FactorLevel::Key], true), 0);
+        let passkey = Proof { is_passkey_sign_in: true, ..proof(FactorLevel::Key) };
         assert_eq!(Level::for_account(std::slice::from_ref(&passkey), true, false).number(), 3);
         assert_eq!(Level::for_visitor(&[passkey]).number(), 0);
-        let remembered = |strengths: &[FactorStrength], has_second_factor| {
+        let remembered = |factor_levels: &[FactorLevel], has_second_factor| {
             Level::for_account(
-                &strengths.iter().map(|strength| proof(*strength)).collect::<Vec<_>>(),
+                &factor_levels.iter().map(|factor_level| proof(*factor_level)).collect::<Vec<_>>(),
                 has_second_factor,
                 true,
             )
             .number()
         };
         assert_eq!(
-            [
-                remembered(&[FactorStrength::Mail], true),
-                remembered(&[FactorStrength::Mail], false),
-                remembered(&[], true)
-            ],
+            [remembered(&[FactorLevel::Mail], true), remembered(&[FactorLevel::Mail], false), remembered(&[], true)],
             [2, 1, 0]
         );
     }

@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use crate::model::{FactorStrength, Proof, Timestamp};
+use crate::model::{FactorLevel, Proof, Timestamp};
 
 /// How long a verified factor counts as fresh.
 pub const MAX_PROOF_AGE: Duration = Duration::from_mins(10);
 
 /// Returns the highest assurance level verified within `max_age`.
-pub(crate) fn strength_within(max_age: Duration, proofs: &[Proof], now: Timestamp) -> Option<FactorStrength> {
+pub(crate) fn level_within(max_age: Duration, proofs: &[Proof], now: Timestamp) -> Option<FactorLevel> {
     proofs.iter().filter(|proof| now <= proof.at + max_age).map(|proof| proof.strength).max()
 }
 
@@ -17,15 +17,15 @@ mod tests {
     use super::*;
     use crate::model::FactorId;
 
-    fn proof(strength: FactorStrength, at: i64) -> Proof {
-        Proof::new(FactorId::from([1; 16]), strength, Timestamp::from_secs(at))
+    fn proof(level: FactorLevel, at: i64) -> Proof {
+        Proof::new(FactorId::from([1; 16]), level, Timestamp::from_secs(at))
     }
 
     #[test]
     fn verification_stays_fresh_for_exactly_ten_minutes() {
-        let proofs = [proof(FactorStrength::Key, 1_000), proof(FactorStrength::Code, 1_100)];
-        let strengths = [1_600_000, 1_600_001, 1_700_001]
-            .map(|now| strength_within(MAX_PROOF_AGE, &proofs, Timestamp::from_millis(now)));
-        assert_eq!(strengths, [Some(FactorStrength::Key), Some(FactorStrength::Code), None]);
+        let proofs = [proof(FactorLevel::Key, 1_000), proof(FactorLevel::Code, 1_100)];
+        let levels = [1_600_000, 1_600_001, 1_700_001]
+            .map(|now| level_within(MAX_PROOF_AGE, &proofs, Timestamp::from_millis(now)));
+        assert_eq!(levels, [Some(FactorLevel::Key), Some(FactorLevel::Code), None]);
     }
 }

@@ -211,8 +211,8 @@ impl History {
         if let Some(role) = self.person.role {
             self.clock.advance(STEP);
             let state = identity.sessions.load_state(context).await?;
-            let fingerprint = state.user().factor(added.id).and_then(security_key::fingerprint);
-            admin.accounts().grant_role(address, role, fingerprint.as_deref()).await?;
+            let approval_code = state.user().factor(added.id).and_then(security_key::approval_code);
+            admin.accounts().grant_role(address, role, approval_code.as_deref()).await?;
         }
         Ok(passkey)
     }

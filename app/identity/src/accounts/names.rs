@@ -13,7 +13,7 @@ const MAX_NAME_CHARS: usize = 40;
 /// The maximum length of a person's display name, in characters.
 const MAX_DISPLAY_NAME_CHARS: usize = 64;
 
-/// Validates and normalises a factor name: 1 to 40 visible characters on one line, without a key's fingerprint.
+/// Validates and normalises a factor name: 1 to 40 visible characters on one line, without a key's approval code.
 ///
 /// # Errors
 /// [`Refusal::BadSetting`] if the name is invalid.
@@ -31,7 +31,7 @@ pub fn checked_display_name(name: &str) -> Result<Option<String>, Refusal> {
     name.map(|name| checked_text(name, MAX_DISPLAY_NAME_CHARS).ok_or_else(invalid)).transpose()
 }
 
-/// A phisher could otherwise show the owner the fingerprint of his key, which she then reads to an operator.
+/// A phisher could otherwise show the owner the approval code of his key, which she then reads to an operator.
 fn checked_text(text: &str, max_chars: usize) -> Option<String> {
-    display_name(text, max_chars).ok().filter(|text| !security_key::resembles_fingerprint(text))
+    display_name(text, max_chars).ok().filter(|text| !security_key::resembles_approval_code(text))
 }

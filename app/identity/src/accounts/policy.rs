@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use postern_core::assurance::{self, AccountAction};
 use postern_core::model::{
-    Account, EnrolmentWindow, FactorStrength, GroupId, Refusal, SessionContext, Timestamp, User, UserId,
+    Account, EnrolmentWindow, FactorLevel, GroupId, Refusal, SessionContext, Timestamp, User, UserId,
 };
 
 use super::edit::Derived;
@@ -38,9 +38,9 @@ impl AccountPolicy {
         context: &SessionContext,
         user: &User,
         now: Timestamp,
-    ) -> Result<FactorStrength, Refusal> {
+    ) -> Result<FactorLevel, Refusal> {
         if user.account.is_none() {
-            return self.backend.settings.features.walkthrough.check(false).map(|()| FactorStrength::Mail);
+            return self.backend.settings.features.walkthrough.check(false).map(|()| FactorLevel::Mail);
         }
         if self.is_reserved_for_operators(action, user) {
             return Err(Refusal::OperatorOnly);

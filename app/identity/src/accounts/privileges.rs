@@ -1,7 +1,7 @@
 //! What a user's record says about one of its sessions. Every change that a session makes checks this.
 
 use postern_core::assurance;
-use postern_core::model::{FactorStrength, Refusal, SessionContext, SessionHandle, SessionOrigin, Timestamp, User};
+use postern_core::model::{FactorLevel, Refusal, SessionContext, SessionHandle, SessionOrigin, Timestamp, User};
 use postern_core::rules::level::Level;
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
@@ -36,7 +36,7 @@ pub(crate) fn is_superseded(context: &SessionContext, user: &User) -> bool {
 #[derive(Clone, Copy)]
 pub struct Privileges {
     pub level: Level,
-    fresh_strength: Option<FactorStrength>,
+    fresh_level: Option<FactorLevel>,
     /// Every proof of an account counts, because roles and access rules ask for the age of particular ones.
     last_proof_at: Option<Timestamp>,
 }
@@ -46,14 +46,12 @@ impl Privileges {
         let is_account = user.account.is_some();
         Self {
             level: assurance::level(user, session),
-            fresh_strength: assurance::fresh_strength(user, session, now).filter(|_| is_account),
+            fresh_level: assurance::fresh_level(user, session, now).filter(|_| is_account),
             last_proof_at: user.last_proof_at(session).filter(|_| is_account),
         }
     }
 
     pub fn exceed(self, before: Self) -> bool {
-        self.level > before.level
-            || self.fresh_strength > before.fresh_strength
-            || self.last_proof_at > before.last_proof_at
+        self.level > before.level || self.fresh_level > before.fresh_level || self.last_proof_at > before.last_proof_at
     }
 }

@@ -24,7 +24,7 @@ impl RoleAccess {
     pub fn of(user: &User) -> Option<Self> {
         Some(Self {
             role: user.role()?.role,
-            keys: assurance::role_keys(user).map(|key| key.id).collect(),
+            keys: assurance::console_passkeys(user).map(|key| key.id).collect(),
             is_disabled: user.is_disabled(),
             ends_at: user.ends_at(),
         })

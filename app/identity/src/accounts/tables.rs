@@ -69,13 +69,13 @@ pub fn recovery_renewals(id: UserId) -> Key {
     Key::new(id, "recovery-renewals")
 }
 
-/// The window of the access codes that unknown browsers in a network have entered for an account.
+/// The window of the access codes that new browsers in a network have entered for an account.
 pub fn access_code_attempts(lookup: &LookupKey, id: UserId, network: Network) -> Key {
     Key::new(lookup.name("account and network", &format!("{id} {network}")), "access-codes")
 }
 
-/// The window of the access codes that an account's known browsers in a network have entered.
-pub fn known_browser_access_code_attempts(lookup: &LookupKey, id: UserId, network: Network) -> Key {
+/// The window of the access codes that an account's returning browsers in a network have entered.
+pub fn returning_browser_access_code_attempts(lookup: &LookupKey, id: UserId, network: Network) -> Key {
     Key::new(lookup.name("account and network", &format!("{id} {network}")), "known-browser-access-codes")
 }
 

@@ -4,7 +4,7 @@
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, hotp, totp};
-use postern_core::model::{EmailAddress, FactorKind, FactorStrength, GroupName, Proof, Timestamp, User, UserId};
+use postern_core::model::{EmailAddress, FactorKind, FactorLevel, GroupName, Proof, Timestamp, User, UserId};
 use postern_core::rules::gate::{Candidate, Member, Method, Requirement, SessionProofs, Shortfall, Target};
 use postern_core::rules::level::Level;
 use serde::{Deserialize, Serialize};
@@ -29,7 +29,7 @@ pub struct Principal {
     /// When the account last verified an email code. `None` if its address has not been proved.
     mailbox_verified_at: Option<Timestamp>,
     has_second_factor: bool,
-    has_unapproved_key: bool,
+    has_waiting_key: bool,
     /// Whether it has an authenticator app or a hardware token, which RADIUS needs.
     has_authenticator: bool,
     /// The ids of the applications that failed attempts have locked.
@@ -61,18 +61,18 @@ impl Principal {
             ends_at: user.ends_at(),
             mailbox_verified_at: email.and_then(|email| email.last_used_at),
             has_second_factor,
-            has_unapproved_key: user.has_unapproved_key(),
+            has_waiting_key: user.has_waiting_key(),
             has_authenticator: !code_kinds(user).is_empty(),
             locked_applications: account.radius_failures.locked().map(str::to_owned).collect(),
             minimum_level: minimum_level(has_second_factor, settings),
-            reachable_level: usable.map(assurance::strength).max().unwrap_or_default().level(),
+            reachable_level: usable.map(assurance::factor_level).max().unwrap_or_default().number(),
         }))
     }
 
     /// Returns the account of a row in the list of people, as if it had just proved its address. For previews only.
     pub fn of_row(id: UserId, row: &PersonRow, groups: &Groups, settings: &Settings, now: Timestamp) -> Option<Self> {
         let strongest = row.standing.strongest;
-        let has_second_factor = strongest > FactorStrength::Mail;
+        let has_second_factor = strongest > FactorLevel::Mail;
         Some(Self {
             id,
             address: row.addresses.first()?.parse().ok()?,
@@ -81,11 +81,11 @@ impl Principal {
             ends_at: row.ends_at,
             mailbox_verified_at: Some(now),
             has_second_factor,
-            has_unapproved_key: row.has_unapproved_key,
+            has_waiting_key: row.has_unapproved_key,
             has_authenticator: has_second_factor,
             locked_applications: Vec::new(),
             minimum_level: minimum_level(has_second_factor, settings),
-            reachable_level: strongest.level(),
+            reachable_level: strongest.number(),
         })
     }
 
@@ -343,7 +343,7 @@ impl Catalog {
     /// Returns the applications that an account can open now, but not once their stricter level has started, each with
     /// that level. The earliest comes first. Somebody whose key awaits approval has done what they can, and gets none.
     pub fn upcoming_levels(&self, principal: &Principal, now: Timestamp) -> Vec<(&Application, UpcomingLevel)> {
-        if principal.has_unapproved_key {
+        if principal.has_waiting_key {
             return Vec::new();
         }
         let upcoming = |application| {

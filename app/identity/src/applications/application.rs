@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use postern_core::model::{FactorStrength, GroupName, Timestamp};
+use postern_core::model::{FactorLevel, GroupName, Timestamp};
 use postern_core::rules::gate::{Member, Requirement, Rules};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -83,7 +83,7 @@ pub struct UpcomingLevel {
 impl UpcomingLevel {
     /// Returns whether only a passkey or a security key reaches the level.
     pub const fn needs_key(self) -> bool {
-        self.level >= FactorStrength::Key.level()
+        self.level >= FactorLevel::Key.number()
     }
 }
 

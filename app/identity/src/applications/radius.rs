@@ -3,12 +3,12 @@
 use std::net::IpAddr;
 
 use ipnet::IpNet;
-use postern_core::model::{FactorStrength, Secret};
+use postern_core::model::{FactorLevel, Secret};
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 
 /// The level of every such application: RADIUS carries a code, and cannot carry the response of a security key.
-pub const RADIUS_LEVEL: u8 = FactorStrength::Code.level();
+pub const RADIUS_LEVEL: u8 = FactorLevel::Code.number();
 
 /// The RADIUS clients of an application (RFC 2865 §1.1), which share one secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

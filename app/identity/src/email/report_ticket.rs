@@ -2,7 +2,7 @@
 
 use postern_core::assurance;
 use postern_core::model::{
-    ChangeNumber, EventKind, EventSource, FactorRecord, FactorStrength, FormerAddress, Refusal, ReportScope, Timestamp,
+    ChangeNumber, EventKind, EventSource, FactorLevel, FactorRecord, FormerAddress, Refusal, ReportScope, Timestamp,
     User, UserId,
 };
 use postern_core::rules::session_timeouts::SessionTimeouts;
@@ -56,7 +56,7 @@ impl ReportTicket {
             user.factors.iter().partition(|factor| assurance::is_suspect(factor, since));
         let has_older_factor = older
             .iter()
-            .any(|factor| factor.confirmed_at.is_some() && assurance::strength(factor) > FactorStrength::Mail);
+            .any(|factor| factor.confirmed_at.is_some() && assurance::factor_level(factor) > FactorLevel::Mail);
         let unconfirmed = older.iter().filter(|key| assurance::is_confirmation_suspect(user, key.id, since));
         let sessions = user.sessions.iter().filter_map(|session| session.origin.as_ref());
 

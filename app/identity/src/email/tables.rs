@@ -65,7 +65,7 @@ pub(super) fn sends_from_network(lookup: &LookupKey, to: &EmailAddress, network:
     Key::new(lookup.name("address and network", &format!("{} {network}", to.without_subaddress())), "sends")
 }
 
-/// The window of the emails that a known browser has requested for a mailbox.
+/// The window of the emails that a returning browser has requested for a mailbox.
 pub(super) fn sends_from_device(lookup: &LookupKey, to: &EmailAddress, device: DeviceId) -> Key {
     Key::new(lookup.name("address and device", &format!("{} {device}", to.without_subaddress())), "sends")
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use itertools::Itertools as _;
 use postern_core::engine::InternalError;
-use postern_core::model::{EmailAddress, FactorStrength, GroupId, Timestamp, UserId};
+use postern_core::model::{EmailAddress, FactorLevel, GroupId, Timestamp, UserId};
 use postern_core::port::StoreError;
 
 use super::query::{
@@ -177,9 +177,9 @@ impl People {
         let mut coverage = Coverage::default();
         for (_, row) in rows(&self.repository.refresh().await?) {
             match (row.standing.state, row.standing.strongest) {
-                (LifecycleState::Active, FactorStrength::Key) => coverage.with_key += 1,
-                (LifecycleState::Active, FactorStrength::Code) => coverage.with_code += 1,
-                (LifecycleState::Active, FactorStrength::Mail) => coverage.not_enrolled += 1,
+                (LifecycleState::Active, FactorLevel::Key) => coverage.with_key += 1,
+                (LifecycleState::Active, FactorLevel::Code) => coverage.with_code += 1,
+                (LifecycleState::Active, FactorLevel::Mail) => coverage.not_enrolled += 1,
                 (LifecycleState::Disabled, _) => coverage.disabled += 1,
                 (LifecycleState::Invited, _) => {
                     coverage.invited += usize::from(row.status(now) == AccountStatus::Invited);

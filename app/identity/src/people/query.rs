@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 use std::fmt;
 use std::time::Duration;
 
-use postern_core::model::{EmailAddress, FactorStrength, GroupId, Timestamp, UserId};
+use postern_core::model::{EmailAddress, FactorLevel, GroupId, Timestamp, UserId};
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 
 use super::records::PersonRow;
@@ -65,7 +65,7 @@ impl StatusFilter {
         let Standing { state, strongest } = row.standing;
         match self {
             Self::State(wanted) => row.status(now) == wanted,
-            Self::NotEnrolled => state == LifecycleState::Active && strongest == FactorStrength::Mail,
+            Self::NotEnrolled => state == LifecycleState::Active && strongest == FactorLevel::Mail,
             Self::HasRole => row.has_role,
             Self::Rejected => state == LifecycleState::Invited && row.is_rejected,
             Self::KeyWaiting => state == LifecycleState::Active && row.has_unapproved_key,
@@ -211,5 +211,5 @@ pub(super) fn sort_key(number: i64, text: &str, id: UserId) -> SortKey<'_> {
 
 /// Returns the level that an active account can reach, 1 to 3.
 pub(super) fn level(row: &PersonRow) -> Option<u8> {
-    (row.standing.state == LifecycleState::Active).then(|| row.standing.strongest.level())
+    (row.standing.state == LifecycleState::Active).then(|| row.standing.strongest.number())
 }

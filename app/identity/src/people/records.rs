@@ -6,7 +6,7 @@ use postern_core::assurance;
 use postern_core::factor::email_code::{self, address_of};
 use postern_core::factor::has_second_factor;
 use postern_core::model::{
-    EmailAddress, FactorRecord, FactorStrength, GroupId, PendingInvitation, SourceEntry, Timestamp, User, UserId,
+    EmailAddress, FactorLevel, FactorRecord, GroupId, PendingInvitation, SourceEntry, Timestamp, User, UserId,
 };
 use postern_core::rules::limits;
 use serde::{Deserialize, Serialize};
@@ -86,7 +86,7 @@ impl PersonRow {
             standing: standing(user),
             ends_at: account.ends_at,
             has_role: account.role.is_some(),
-            has_unapproved_key: user.has_unapproved_key(),
+            has_unapproved_key: user.has_waiting_key(),
             has_invitation: invitation.is_some(),
             invitation_expires_at: invitation.filter(|it| !it.is_unsent).map(|it| it.expires_at),
             is_rejected: invitation.is_some_and(|invitation| invitation.is_rejected),
@@ -134,18 +134,18 @@ pub fn has_unverified_address(user: &User) -> bool {
 
 fn standing(user: &User) -> Standing {
     let state = LifecycleState::of(user);
-    let strongest = if state == LifecycleState::Active { strongest_factor(user) } else { FactorStrength::Mail };
+    let strongest = if state == LifecycleState::Active { strongest_factor(user) } else { FactorLevel::Mail };
     Standing { state, strongest }
 }
 
-/// Returns the strength of the best factor that the account can use.
-pub fn strongest_factor(user: &User) -> FactorStrength {
-    if !assurance::kinds_with_strength(user, FactorStrength::Key).is_empty() {
-        FactorStrength::Key
+/// Returns the level of the best factor that the account can use.
+pub fn strongest_factor(user: &User) -> FactorLevel {
+    if !assurance::kinds_with_level(user, FactorLevel::Key).is_empty() {
+        FactorLevel::Key
     } else if has_second_factor(user) {
-        FactorStrength::Code
+        FactorLevel::Code
     } else {
-        FactorStrength::Mail
+        FactorLevel::Mail
     }
 }
 

@@ -1,6 +1,6 @@
 //! Whether an account is invited, active or disabled.
 
-use postern_core::model::{FactorStrength, Timestamp, User};
+use postern_core::model::{FactorLevel, Timestamp, User};
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use utoipa::ToSchema;
@@ -68,21 +68,21 @@ impl AccountStatus {
     }
 }
 
-/// The state of an account and the strength of its best factor, which the list of people stores as one word.
+/// The state of an account and the level of its best factor, which the list of people stores as one word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Standing {
     pub state: LifecycleState,
     /// That of an email code, unless the account is active.
-    pub strongest: FactorStrength,
+    pub strongest: FactorLevel,
 }
 
 impl Serialize for Standing {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(match (self.state, self.strongest) {
             (LifecycleState::Invited, _) => "Invited",
-            (LifecycleState::Active, FactorStrength::Mail) => "NotEnrolled",
-            (LifecycleState::Active, FactorStrength::Code) => "WithCode",
-            (LifecycleState::Active, FactorStrength::Key) => "WithKey",
+            (LifecycleState::Active, FactorLevel::Mail) => "NotEnrolled",
+            (LifecycleState::Active, FactorLevel::Code) => "WithCode",
+            (LifecycleState::Active, FactorLevel::Key) => "WithKey",
             (LifecycleState::Disabled, _) => "Disabled",
         })
     }
@@ -91,11 +91,11 @@ impl Serialize for Standing {
 impl<'de> Deserialize<'de> for Standing {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let (state, strongest) = match String::deserialize(deserializer)?.as_str() {
-            "Invited" => (LifecycleState::Invited, FactorStrength::Mail),
-            "NotEnrolled" => (LifecycleState::Active, FactorStrength::Mail),
-            "WithCode" => (LifecycleState::Active, FactorStrength::Code),
-            "WithKey" => (LifecycleState::Active, FactorStrength::Key),
-            "Disabled" => (LifecycleState::Disabled, FactorStrength::Mail),
+            "Invited" => (LifecycleState::Invited, FactorLevel::Mail),
+            "NotEnrolled" => (LifecycleState::Active, FactorLevel::Mail),
+            "WithCode" => (LifecycleState::Active, FactorLevel::Code),
+            "WithKey" => (LifecycleState::Active, FactorLevel::Key),
+            "Disabled" => (LifecycleState::Disabled, FactorLevel::Mail),
             _ => return Err(D::Error::custom("unknown standing")),
         };
         Ok(Self { state, strongest })

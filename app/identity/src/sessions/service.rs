@@ -16,7 +16,7 @@ use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 
 use super::state::SessionState;
-use super::tables::known_browser_sessions;
+use super::tables::returning_browser_sessions;
 use super::{cleanup, device_id};
 use crate::accounts::{
     AccountEditor, AccountPolicy, AuthEvent, UserRepository, check_session, is_superseded, log, tables,
@@ -28,7 +28,7 @@ use crate::backend::Backend;
 const SESSION_RATE_LIMIT: Window = Window::new(120, Duration::from_mins(1)).deferred();
 
 /// How many more sessions the browsers of one account get in a network that is over its limit.
-const KNOWN_BROWSER_RATE_LIMIT: Window = Window::new(20, Duration::from_mins(1)).deferred();
+const RETURNING_BROWSER_RATE_LIMIT: Window = Window::new(20, Duration::from_mins(1)).deferred();
 
 /// Begins, loads and ends the sessions of visitors and accounts.
 pub struct UserSessions {
@@ -53,8 +53,8 @@ impl UserSessions {
         if let Count::Over(_) = count
             && let Some(account) = devices.iter().find_map(|device| device_id::account_hash(lookup, *device))
         {
-            let key = known_browser_sessions(lookup, account, network);
-            count = self.backend.count(&key, &KNOWN_BROWSER_RATE_LIMIT, now).await?;
+            let key = returning_browser_sessions(lookup, account, network);
+            count = self.backend.count(&key, &RETURNING_BROWSER_RATE_LIMIT, now).await?;
         }
         count.or_refuse(|until| Refusal::TooManySessions { until })?;
 

@@ -4,9 +4,9 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
 use postern_core::metrics;
 use postern_core::model::{
-    ActionCounts, DeviceHandle, DeviceId, EmailAddress, FactorStrength, FormerAddress, OpenedApplications,
-    PendingSignIn, Proof, Refusal, Session, SessionContext, SessionEntry, SessionKind, SessionOrigin, Timestamp,
-    TrustedBrowser, User, UserId,
+    ActionCounts, DeviceHandle, DeviceId, EmailAddress, FactorLevel, FormerAddress, OpenedApplications, PendingSignIn,
+    Proof, Refusal, Session, SessionContext, SessionEntry, SessionKind, SessionOrigin, Timestamp, TrustedBrowser, User,
+    UserId,
 };
 use postern_core::rules::limits;
 
@@ -176,7 +176,7 @@ impl UserSessions {
         if user.is_invited() {
             return Err(Refusal::InvitationExpired.into());
         }
-        if let Some(proof) = new_session.entry.proofs.iter().find(|proof| proof.strength == FactorStrength::Mail)
+        if let Some(proof) = new_session.entry.proofs.iter().find(|proof| proof.strength == FactorLevel::Mail)
             && let Some(email) = user.find_by_kind_mut(&EMAIL)
         {
             email.last_used_at = email.last_used_at.max(Some(proof.at));

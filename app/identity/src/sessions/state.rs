@@ -5,7 +5,7 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::address_of;
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{
-    Account, DeviceHandle, EmailAddress, FactorId, FactorKind, FactorRecord, FactorStrength, Refusal, Session,
+    Account, DeviceHandle, EmailAddress, FactorId, FactorKind, FactorLevel, FactorRecord, Refusal, Session,
     SessionEntry, SessionOrigin, Timestamp, User,
 };
 use postern_core::rules::level::Level;
@@ -111,16 +111,16 @@ impl SessionState {
         proofs.filter(|proof| proof.factor == factor).map(|proof| proof.at).max()
     }
 
-    /// Returns the fingerprint of a security key, if this session has registered or verified it. People read a
-    /// fingerprint to an operator, so they must never see that of a key which somebody else has added.
-    pub fn fingerprint(&self, key: &FactorRecord) -> Option<String> {
-        self.verified_at(key.id).and_then(|_| security_key::fingerprint(key))
+    /// Returns the approval code of a security key, if this session has registered or verified it. People read an
+    /// approval code to an operator, so they must never see that of a key which somebody else has added.
+    pub fn approval_code(&self, key: &FactorRecord) -> Option<String> {
+        self.verified_at(key.id).and_then(|_| security_key::approval_code(key))
     }
 
     /// Returns whether this is the only second factor that the session has verified.
     pub fn relies_only_on(&self, factor: FactorId) -> bool {
         let mut second_factors =
-            self.user.proofs(self.session.handle).iter().filter(|proof| proof.strength > FactorStrength::Mail);
+            self.user.proofs(self.session.handle).iter().filter(|proof| proof.strength > FactorLevel::Mail);
         second_factors.all(|proof| proof.factor == factor) && self.verified_at(factor).is_some()
     }
 

@@ -7,7 +7,7 @@ use postern_core::port::Key;
 use postern_core::seal::LookupKey;
 
 /// The window of the sessions that an account's browsers begin in a network. `account` is the hash in their device ids.
-pub(super) fn known_browser_sessions(lookup: &LookupKey, account: u32, network: Network) -> Key {
+pub(super) fn returning_browser_sessions(lookup: &LookupKey, account: u32, network: Network) -> Key {
     Key::new(lookup.name("account and network", &format!("{account} {network}")), "beginnings")
 }
 

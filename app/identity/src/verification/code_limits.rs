@@ -16,7 +16,7 @@ impl Verifier {
         Ok(self.backend.settings.sign_up != SignUp::Open || self.backend.exists(&tables::last_invitation()).await?)
     }
 
-    /// Returns the rate limits that the next sign-in code for an account counts against, in an unknown browser.
+    /// Returns the rate limits that the next sign-in code for an account counts against, in a new browser.
     pub async fn sign_in_limits(
         &self,
         to: &EmailAddress,

@@ -12,7 +12,7 @@ use postern_core::engine::{
 use postern_core::factor::{Factors, Notice, Submission, recovery_codes};
 use postern_core::metrics;
 use postern_core::model::{
-    EventKind, FactorKind, FactorRecord, FactorStrength, NextAttempt, Proof, Refusal, SessionContext, Timestamp, User,
+    EventKind, FactorKind, FactorLevel, FactorRecord, NextAttempt, Proof, Refusal, SessionContext, Timestamp, User,
     UserId,
 };
 use postern_core::rules::limits;
@@ -153,8 +153,8 @@ impl<'a> UserVerification<'a> {
 /// What was true before a verification.
 pub struct PriorState {
     privileges: Privileges,
-    /// The strength with which the session could authorise a new factor.
-    may_add: Result<FactorStrength, Refusal>,
+    /// The level with which the session could authorise a new factor.
+    may_add: Result<FactorLevel, Refusal>,
     derived: Derived,
 }
 
@@ -266,11 +266,11 @@ impl VerificationContext for UserVerification<'_> {
             None => EventKind::Passed,
         };
         let factor = user.factor(*id).ok_or(Refusal::NotEnrolled)?;
-        let strength = if *confirmed_now {
+        let level = if *confirmed_now {
             let factor = factor.clone();
             assurance::add_factor(user, factor, may_add?, handle, now)
         } else {
-            assurance::strength(factor)
+            assurance::factor_level(factor)
         };
 
         if let Some(new_session) = opens {
@@ -283,7 +283,7 @@ impl VerificationContext for UserVerification<'_> {
             account.trusted_browsers.clear();
         }
 
-        let proof = Proof { is_passkey_sign_in: self.request.is_by_passkey(), ..Proof::new(*id, strength, now) };
+        let proof = Proof { is_passkey_sign_in: self.request.is_by_passkey(), ..Proof::new(*id, level, now) };
         user.record_proof(handle, proof);
         assurance::record_user_verification(user, *id, handle)?;
         user.save_token_state(*id);
@@ -322,7 +322,7 @@ fn other_factor_verified_since_failure(user: &User, kind: &FactorKind, throttle:
     proofs.any(|proof| {
         proof.at > last_failure
             && is_other_kind(proof)
-            && (user.account.is_none() || proof.strength > FactorStrength::Mail)
+            && (user.account.is_none() || proof.strength > FactorLevel::Mail)
     })
 }
 

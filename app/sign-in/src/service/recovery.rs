@@ -125,7 +125,7 @@ impl SignIn {
     }
 
     /// Counts an attempt, and returns how many are left. There is no limit for the account as a whole, because a reader
-    /// of its mailbox could use that up. That includes its known browsers, one of which may be on the lost device.
+    /// of its mailbox could use that up. That includes its returning browsers, one of which may be on the lost device.
     async fn count_access_code_attempt(
         &self,
         context: &SessionContext,
@@ -133,7 +133,7 @@ impl SignIn {
         now: Timestamp,
     ) -> Result<u32> {
         let key = if self.knows_browser(context, &pending.address).await? {
-            tables::known_browser_access_code_attempts(&self.backend.lookup, pending.user, context.network)
+            tables::returning_browser_access_code_attempts(&self.backend.lookup, pending.user, context.network)
         } else {
             tables::access_code_attempts(&self.backend.lookup, pending.user, context.network)
         };

@@ -521,7 +521,7 @@ mod tests {
         let target: Target = "https://wiki.example.org/".parse().expect("valid address");
         for (refusal, part) in [
             (GateRefusal::Session(Shortfall::Level(3)), "needs level 3"),
-            (GateRefusal::Session(Shortfall::Fresh(postern_core::model::FactorStrength::Code)), "verified recently"),
+            (GateRefusal::Session(Shortfall::Fresh(postern_core::model::FactorLevel::Code)), "verified recently"),
             (GateRefusal::SecondFactorNeeded, "needs a second factor"),
             (GateRefusal::Session(Shortfall::Account), "No rule allows"),
         ] {

@@ -8,7 +8,7 @@ use http::StatusCode;
 use http::request::Parts;
 use postern_core::assurance;
 use postern_core::factor::email_code;
-use postern_core::model::{FactorStrength, Refusal, SessionContext};
+use postern_core::model::{FactorLevel, Refusal, SessionContext};
 use postern_core::rules::gate::{Method, Shortfall, Target, Unmatched};
 use postern_identity::applications::Application;
 use postern_identity::i18n::support_contact;
@@ -158,10 +158,10 @@ async fn step_up(
     page: &RefusalPage<'_>,
 ) -> UiResult {
     let host = page.host;
-    let required_strength = required_strength(refusal);
+    let required_level = required_level(refusal);
     let with = match refusal {
         GateRefusal::Session(Shortfall::Mailbox) => vec![email_code::KIND],
-        _ => assurance::kinds_with_strength(state.user(), required_strength),
+        _ => assurance::kinds_with_level(state.user(), required_level),
     };
 
     if !with.is_empty() {
@@ -169,10 +169,10 @@ async fn step_up(
         return Ok(handle_refusal(request, form, Refusal::StepUp { with }.into()).await?);
     }
 
-    if required_strength != FactorStrength::Key {
+    if required_level != FactorLevel::Key {
         return Ok(Reply::redirect(Page::ADD_FACTOR));
     }
-    if !state.user().has_unapproved_key() {
+    if !state.user().has_waiting_key() {
         return Ok(Reply::redirect(Page::ADD_PASSKEY));
     }
 
@@ -182,11 +182,11 @@ async fn step_up(
     Ok(notice.reply(page.site).status(StatusCode::FORBIDDEN))
 }
 
-const fn required_strength(refusal: GateRefusal) -> FactorStrength {
+const fn required_level(refusal: GateRefusal) -> FactorLevel {
     match refusal {
-        GateRefusal::Session(Shortfall::Level(3)) => FactorStrength::Key,
-        GateRefusal::Session(Shortfall::Fresh(strength)) => strength,
-        _ => FactorStrength::Code,
+        GateRefusal::Session(Shortfall::Level(3)) => FactorLevel::Key,
+        GateRefusal::Session(Shortfall::Fresh(level)) => level,
+        _ => FactorLevel::Code,
     }
 }
 
@@ -223,9 +223,9 @@ impl RefusalPage<'_> {
     /// it again on reload. Suggesting that for a form from another origin would assist CSRF.
     pub fn form_not_sent(&self, refusal: GateRefusal, is_same_origin: bool) -> Reply {
         let host = self.host;
-        let (reason, link) = match (refusal, required_strength(refusal)) {
+        let (reason, link) = match (refusal, required_level(refusal)) {
             (GateRefusal::SignIn(_), _) => (t!("gate-form-needs", "sign-in", host = host), t!("layout-sign-in")),
-            (_, FactorStrength::Key) => (t!("gate-form-needs", "key", host = host), t!("gate-verify")),
+            (_, FactorLevel::Key) => (t!("gate-form-needs", "key", host = host), t!("gate-verify")),
             _ => (t!("gate-form-needs", host = host), t!("gate-verify")),
         };
         let (advice, follow) = if is_same_origin {

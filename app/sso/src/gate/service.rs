@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use postern_core::engine::InternalError;
-use postern_core::model::{FactorStrength, Network, Timestamp, User};
+use postern_core::model::{FactorLevel, Network, Timestamp, User};
 use postern_core::rules::gate::{Method, Requirement, Target, Unmatched, is_within};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits::CLOCK_SKEW;
@@ -187,7 +187,7 @@ impl Gate {
 
         // Every host of the domain can copy this one, so it is not phishing-resistant.
         let shared = self.tokens.read_pass(Scope::Domain(domain), request.shared_passes);
-        let shared = shared.map(|pass| Pass { level: pass.level.limited_to(FactorStrength::Code), ..pass });
+        let shared = shared.map(|pass| Pass { level: pass.level.limited_to(FactorLevel::Code), ..pass });
 
         // Either may be left from an earlier session. A refusal renews the shared one, which must then win.
         let is_newer = |own: &Pass, shared: &Pass| {

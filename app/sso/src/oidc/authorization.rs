@@ -125,7 +125,7 @@ impl Provider {
 
         let mut authentication = authentication?;
         if is_program {
-            let fresh = assurance::fresh_strength(user, session.handle, state.now).unwrap_or_default();
+            let fresh = assurance::fresh_level(user, session.handle, state.now).unwrap_or_default();
             authentication.level = authentication.level.limited_to(fresh);
         }
 

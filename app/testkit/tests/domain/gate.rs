@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_core::model::{EmailAddress, FactorId, FactorStrength, GroupName, Proof, Timestamp};
+use postern_core::model::{EmailAddress, FactorId, FactorLevel, GroupName, Proof, Timestamp};
 use postern_core::rules::gate::*;
 use postern_core::rules::level::Level;
 use proptest::prelude::*;
@@ -305,8 +305,8 @@ fn requirement_checks_membership_then_level_then_proof_age() {
     let now = Timestamp::from_secs(10_000);
     let ada: EmailAddress = "Ada@example.org".parse().expect("an address");
     let staff: GroupName = "staff".parse().expect("a name");
-    let proof = |strength, ago| Proof::new(FactorId::from([1; 16]), strength, now - Duration::from_secs(ago));
-    let proofs = [proof(FactorStrength::Mail, 10), proof(FactorStrength::Code, 600)];
+    let proof = |factor_level, ago| Proof::new(FactorId::from([1; 16]), factor_level, now - Duration::from_secs(ago));
+    let proofs = [proof(FactorLevel::Mail, 10), proof(FactorLevel::Code, 600)];
     let requirement = |level, fresh: Option<u64>, who: &[&str]| Requirement {
         level,
         max_age: fresh.map(Duration::from_secs),
@@ -350,14 +350,14 @@ fn requirement_checks_membership_then_level_then_proof_age() {
     assert_eq!(check(requirement(3, Some(1), &["everyone"]), &[]), Err(Shortfall::Level(3)));
     assert_eq!(check(requirement(1, None, &[]), &[]), Err(Shortfall::Account));
     // The more recent email code is ignored because the account has a second factor.
-    assert_eq!(check(requirement(2, Some(599), &["everyone"]), &[]), Err(Shortfall::Fresh(FactorStrength::Code)));
+    assert_eq!(check(requirement(2, Some(599), &["everyone"]), &[]), Err(Shortfall::Fresh(FactorLevel::Code)));
 }
 
 #[test]
 fn unproved_address_meets_no_requirement() {
     let now = Timestamp::from_secs(10_000);
     let ada: EmailAddress = "ada@example.org".parse().expect("an address");
-    let proofs = [Proof::new(FactorId::from([1; 16]), FactorStrength::Code, now)];
+    let proofs = [Proof::new(FactorId::from([1; 16]), FactorLevel::Code, now)];
     let unproved = SessionProofs {
         account: Candidate { id: [1; 16].into(), address: &ada, groups: &["staff".parse().expect("a name")] },
         mailbox_verified_at: None,

@@ -51,7 +51,7 @@ async fn rename_strips_invisible_characters_and_rejects_bidi_controls() {
 }
 
 #[tokio::test]
-async fn name_cannot_pass_for_a_fingerprint() {
+async fn name_cannot_pass_for_an_approval_code() {
     let app = TestApp::open().await;
     let (ada, _) = with_key(&app).await;
     let id = ada.factor(&security_key::KIND).await.expect("a key");

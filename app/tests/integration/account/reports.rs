@@ -105,7 +105,7 @@ async fn not_me_link_preview_shows_event_kind_time_and_network() {
 }
 
 #[tokio::test]
-async fn not_me_link_revokes_all_sessions_and_known_browsers() {
+async fn not_me_link_revokes_all_sessions_and_returning_browsers() {
     let app = TestApp::open().await;
     let first = email_account(&app).await;
     let second = email_account(&app).await;
@@ -263,8 +263,8 @@ async fn totp_session_cannot_reinstate_suspended_key_if_an_approved_key_exists()
     let id = intruder.register(&mut Authenticator::new(1)).await;
     report_latest(&app).await;
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
-    let fingerprint = ada.fingerprint(ada.register(&mut Authenticator::new(2)).await).await;
-    app.portal.admin.accounts().approve_key(&ADA, &fingerprint).await.done();
+    let approval_code = ada.approval_code(ada.register(&mut Authenticator::new(2)).await).await;
+    app.portal.admin.accounts().approve_key(&ADA, &approval_code).await.done();
     let refusal = app.portal.accounts.keep_factor(&ada.context, id).await.refusal();
     assert_eq!(refusal, Refusal::StepUp { with: vec![security_key::KIND] });
 }

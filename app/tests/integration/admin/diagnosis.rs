@@ -150,7 +150,7 @@ async fn report_that_suspends_the_only_factor_prevents_sign_in() {
 }
 
 #[tokio::test]
-async fn rate_limits_prevent_sign_in_once_new_and_known_browsers_have_reached_theirs() {
+async fn rate_limits_prevent_sign_in_once_new_and_returning_browsers_have_reached_theirs() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     app.advance(HOUR);
@@ -164,7 +164,7 @@ async fn rate_limits_prevent_sign_in_once_new_and_known_browsers_have_reached_th
 }
 
 #[tokio::test]
-async fn limit_of_the_portal_is_reported_and_leaves_a_known_browser() {
+async fn limit_of_the_portal_is_reported_and_leaves_a_returning_browser() {
     let app = TestApp::with(Settings { emails_per_hour: Some(1), ..Settings::default() }).await;
     let until = (app.now() + HOUR).rfc3339();
     email_account(&app).await;

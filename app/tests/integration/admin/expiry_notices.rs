@@ -104,7 +104,7 @@ async fn abandoned_password_is_announced_only_when_it_is_used_again() {
 async fn only_the_admin_token_that_was_used_is_announced() {
     let app = TestApp::open().await;
     let (ada, _) = operator(&app, ADA, Role::Auditor).await;
-    let tokens = ada.as_operator().await.expect("an operator").api_tokens();
+    let tokens = ada.as_operator().await.expect("an operator").admin_tokens();
     let new = NewAdminToken { name: "Nightly", scopes: &[Permission::ReadAccounts], days: 90 };
     let used = tokens.create(new).await.done();
     tokens.create(NewAdminToken { name: "Spare", ..new }).await.done();

@@ -167,7 +167,7 @@ async fn invitations_and_recovery_links_end_with_the_token_that_issued_them() {
         assert!(app.portal.sign_in.read_recovery_link(ticket).await.is_ok());
 
         match end {
-            "revoke" => owner.api_tokens().revoke(token).await.done(),
+            "revoke" => owner.admin_tokens().revoke(token).await.done(),
             "end sessions" => admin.accounts().end_all_sessions(&ROGUE).await.done(),
             _ => admin.accounts().remove_factor(&ROGUE, key).await.done(),
         }
@@ -267,7 +267,7 @@ async fn report_revokes_only_the_invitations_since_the_reported_change() {
 }
 
 #[tokio::test]
-async fn wrong_email_code_and_refused_operator_and_confirmed_key_are_audited_with_their_accounts() {
+async fn wrong_email_code_and_refused_operator_and_console_passkey_are_audited_with_their_accounts() {
     let app = TestApp::open().await;
     let (browser, _) = operator(&app, ADA, Role::Auditor).await;
     let auditor = browser.as_operator().await.expect("a role");

@@ -3,6 +3,7 @@
 pub mod applications;
 mod authentication;
 mod bulk_actions;
+mod console_passkeys;
 mod diagnosis;
 mod email;
 mod end_dates;
@@ -12,7 +13,6 @@ mod invitations;
 mod issuers;
 mod leavers;
 mod people;
-mod role_keys;
 pub mod roles;
 pub mod setup_link;
 pub mod support;

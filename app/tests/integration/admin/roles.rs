@@ -20,14 +20,14 @@ async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let (ada, mut key) = with_key(&app).await;
-    let fingerprint = ada.fingerprint(ada.factor(&security_key::KIND).await.expect("a key")).await;
-    admin.accounts().approve_key(&ADA, &fingerprint).await.done();
+    let approval_code = ada.approval_code(ada.factor(&security_key::KIND).await.expect("a key")).await;
+    admin.accounts().approve_key(&ADA, &approval_code).await.done();
     assert_eq!(ada.as_operator().await.err(), Some(RequestRefusal::Forbidden.into()));
     let ticket = app.issue_recovery_token(ADA).await;
     admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done();
     assert!(app.visitor().await.redeem(&ticket).await.is_err(), "the help desk may have issued the link");
     assert_eq!(ada.as_operator().await.err(), Some(AccessRefusal::KeyNotConfirmed));
-    admin.accounts().approve_key(&ADA, &fingerprint).await.done();
+    admin.accounts().approve_key(&ADA, &approval_code).await.done();
     ada.step_up_with(&mut key).await;
     assert!(ada.as_operator().await.is_ok());
 
@@ -50,12 +50,12 @@ async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
 async fn confirming_an_old_key_for_a_role_does_not_let_a_link_suspend_it() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
-    let fingerprint = ada.fingerprint(ada.factor(&security_key::KIND).await.expect("a key")).await;
+    let approval_code = ada.approval_code(ada.factor(&security_key::KIND).await.expect("a key")).await;
     app.advance(HOUR * 24 * 8);
     let emails = app.notifications_sent_by(async {
         app.visitor().await.sign_in_with_passkey(&mut key).await;
-        app.portal.admin.accounts().grant_role(&ADA, Role::Administrator, Some(&fingerprint)).await.done();
-        app.portal.admin.accounts().approve_key(&ADA, &fingerprint).await.done();
+        app.portal.admin.accounts().grant_role(&ADA, Role::Administrator, Some(&approval_code)).await.done();
+        app.portal.admin.accounts().approve_key(&ADA, &approval_code).await.done();
     });
     let links: Vec<_> = emails.await.iter().filter_map(link_token_in).collect();
     assert_eq!(links.len(), 1, "only the sign-in can be reported");
@@ -113,12 +113,12 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
     let ada = operator(&app, ADA, Role::Administrator).await.0.as_operator().await.expect("an operator");
     let scopes = [Permission::ReadAccounts, Permission::ManageAccounts];
     let new = |days| NewAdminToken { name: "Personnel", scopes: &scopes, days };
-    let short = ada.api_tokens().create(new(1)).await.done();
-    let long = ada.api_tokens().create(new(30)).await.done();
+    let short = ada.admin_tokens().create(new(1)).await.done();
+    let long = ada.admin_tokens().create(new(30)).await.done();
     assert!(!app.store.contains_bytes(long.expose().as_bytes()));
     let permissions = async |token: &str| {
         let service = authorizer.for_token(token, Network::LOCAL).await.ok()?;
-        assert_eq!(service.api_tokens().create(new(1)).await.refusal(), RequestRefusal::Forbidden.into());
+        assert_eq!(service.admin_tokens().create(new(1)).await.refusal(), RequestRefusal::Forbidden.into());
         let permissions = Permission::VARIANTS.iter().copied();
         Some(permissions.filter(|permission| service.operator().has(*permission)).collect::<Vec<_>>())
     };
@@ -135,14 +135,14 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
 /// Creates an admin token that is valid for a day, and returns the use cases with its permissions.
 pub async fn with_scopes(browser: &Visitor, scopes: &[Permission]) -> Administration {
     let new = NewAdminToken { name: "Personnel", scopes, days: 1 };
-    let token = browser.as_operator().await.expect("an operator").api_tokens().create(new).await.done();
+    let token = browser.as_operator().await.expect("an operator").admin_tokens().create(new).await.done();
     with_token(&browser.app, token.expose()).await.expect("a valid token")
 }
 
 /// Creates an admin token with all scopes.
 async fn create_token(browser: &Visitor) -> String {
     let new = NewAdminToken { name: "Personnel", scopes: Permission::VARIANTS, days: 30 };
-    browser.as_operator().await.expect("an operator").api_tokens().create(new).await.done().expose().clone()
+    browser.as_operator().await.expect("an operator").admin_tokens().create(new).await.done().expose().clone()
 }
 
 async fn with_token(app: &TestApp, token: &str) -> Option<Administration> {
@@ -188,17 +188,20 @@ async fn admin_token_cannot_make_a_role_work() {
     let app = TestApp::open().await;
     let (ada, _) = operator(&app, ADA, Role::Administrator).await;
     let (bob, _) = operator(&app, BOB, Role::Auditor).await;
-    let fingerprint = bob.fingerprint(bob.register(&mut Authenticator::new(2)).await).await;
+    let approval_code = bob.approval_code(bob.register(&mut Authenticator::new(2)).await).await;
     let service = with_token(&app, &create_token(&ada).await).await.expect("a valid token");
 
     assert_eq!(
         service.accounts().grant_role(&BOB, Role::Administrator, None).await.refusal(),
         RequestRefusal::NotWithToken.into()
     );
-    assert_eq!(service.accounts().approve_key(&BOB, &fingerprint).await.refusal(), RequestRefusal::NotWithToken.into());
+    assert_eq!(
+        service.accounts().approve_key(&BOB, &approval_code).await.refusal(),
+        RequestRefusal::NotWithToken.into()
+    );
     service.accounts().disable(&BOB).await.done();
     assert_eq!(service.accounts().enable(&BOB).await.refusal(), RequestRefusal::NotWithToken.into());
     service.accounts().revoke_role(&BOB).await.done();
     service.accounts().enable(&BOB).await.done();
-    service.accounts().approve_key(&BOB, &fingerprint).await.done();
+    service.accounts().approve_key(&BOB, &approval_code).await.done();
 }

@@ -16,7 +16,7 @@ fn conflicts(report: &Report) -> Vec<(ConflictKind, &str)> {
 }
 
 async fn with_token(administrator: &Administration, scopes: &[Permission]) -> Administration {
-    let token = administrator.api_tokens().create(NewAdminToken { name: "Personnel", scopes, days: 1 }).await.done();
+    let token = administrator.admin_tokens().create(NewAdminToken { name: "Personnel", scopes, days: 1 }).await.done();
     Authorizer::new(administrator).for_token(token.expose(), Network::LOCAL).await.expect("a valid token")
 }
 

@@ -22,17 +22,17 @@ async fn security_key_added_after_totp_sign_in_grants_level_2_until_approved() {
     let owner_key_id = ada.register(&mut Authenticator::new(1)).await;
     let eve = app.visitor().await.sign_in_with_totp(&phone).await;
     let mut key = Authenticator::new(2);
-    let fingerprint = eve.fingerprint(eve.register(&mut key).await).await;
+    let approval_code = eve.approval_code(eve.register(&mut key).await).await;
     for eve in [eve, app.visitor().await.sign_in_with_passkey(&mut key).await] {
         assert_eq!(eve.level().await, 2);
         let portal = &app.portal;
         let needs_key = Refusal::StepUp { with: vec![security_key::KIND] };
         assert_eq!(portal.identity.factor_editor.remove_factor(&eve.context, owner_key_id).await.refusal(), needs_key);
-        assert_eq!(portal.accounts.approve_key(&eve.context, &fingerprint).await.refusal(), needs_key);
+        assert_eq!(portal.accounts.approve_key(&eve.context, &approval_code).await.refusal(), needs_key);
         assert_eq!(portal.accounts.begin_address_change(&eve.context, BOB).await.refusal(), needs_key);
         assert_eq!(portal.accounts.delete(&eve.context, ADA, true).await.refusal(), needs_key);
     }
-    app.portal.accounts.approve_key(&ada.context, &fingerprint.to_lowercase()).await.done();
+    app.portal.accounts.approve_key(&ada.context, &approval_code.to_lowercase()).await.done();
     assert_eq!(app.visitor().await.sign_in_with_passkey(&mut key).await.level().await, 3);
 }
 

@@ -45,7 +45,7 @@ async fn new_admin_token_has_its_scopes() {
     let app = TestApp::open().await;
     let admin = operator(&app, ADA, Role::Administrator).await.0.as_operator().await.expect("a role");
     let token = NewAdminToken { name: "Reports", scopes: &[Permission::ReadAccounts], days: 1 };
-    admin.api_tokens().create(token).await.done();
+    admin.admin_tokens().create(token).await.done();
 
     let mut scopes = values(&app, "admin_token.created").await;
     scopes.retain(|value| value.name == "scopes");

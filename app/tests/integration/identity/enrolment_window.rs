@@ -50,8 +50,8 @@ async fn first_key_after_the_window_waits_for_an_operator() {
 
     let browser = app.visitor().await.sign_in_with_totp(&phone).await;
     let mut key = Authenticator::new(1);
-    let fingerprint = browser.fingerprint(browser.register(&mut key).await).await;
-    let own_approval = app.portal.accounts.approve_key(&browser.context, &fingerprint).await;
+    let approval_code = browser.approval_code(browser.register(&mut key).await).await;
+    let own_approval = app.portal.accounts.approve_key(&browser.context, &approval_code).await;
     assert_eq!(own_approval.refusal(), Refusal::ApprovedKeyNeeded);
 
     admin.accounts().open_enrolment_window(&ADA).await.done();
@@ -60,7 +60,7 @@ async fn first_key_after_the_window_waits_for_an_operator() {
     assert!(app.diagnose(ADA).await.contains(&Reason::ApprovedKeyNeeded));
     assert_eq!(admin.overview().load().await.done().waiting_keys.people, 1);
 
-    admin.accounts().approve_key(&ADA, &fingerprint).await.done();
+    admin.accounts().approve_key(&ADA, &approval_code).await.done();
     browser.step_up_with(&mut key).await;
     assert!(PAYROLL.authorize(&browser).await.is_some());
     assert_eq!(admin.overview().load().await.done().waiting_keys.people, 0);

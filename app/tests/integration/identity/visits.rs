@@ -122,7 +122,7 @@ async fn ending_visitor_session_does_not_affect_other_sessions() {
 }
 
 #[tokio::test]
-async fn known_browser_has_sessions_of_its_own_in_a_network_that_is_over_its_limit() {
+async fn returning_browser_has_sessions_of_its_own_in_a_network_that_is_over_its_limit() {
     let app = TestApp::open().await;
     let ada = app.visitor().await.sign_in("ada@example.org").await;
     let eve = app.visitor().await.sign_in("eve@example.org").await;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use postern_backup::{MIGRATIONS, Upgrade, version_key};
 use postern_core::engine::Result;
 use postern_core::factor::totp as app;
-use postern_core::model::{AppPasswordId, FactorStrength, Network, Refusal};
+use postern_core::model::{AppPasswordId, FactorLevel, Network, Refusal};
 use postern_core::port::Store as _;
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
@@ -140,7 +140,7 @@ async fn app_password_meets_level_requirement_but_never_max_age_requirement() {
     );
     assert_eq!(
         send(&app, "https://wiki.example.org/fresh", &level_2_password).await,
-        unmet(Shortfall::Fresh(FactorStrength::Code))
+        unmet(Shortfall::Fresh(FactorLevel::Code))
     );
 }
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_core::model::{FactorStrength, Network};
+use postern_core::model::{FactorLevel, Network};
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
@@ -283,7 +283,7 @@ async fn recent_totp_verification_does_not_satisfy_level_3_max_age_rule() {
     let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
     let rejected =
         gate.issue_pass(&target("https://root.example.org/"), &Method::get(), &state, Network::LOCAL).await.refusal();
-    assert_eq!(rejected, GateRefusal::Session(Shortfall::Fresh(FactorStrength::Key)));
+    assert_eq!(rejected, GateRefusal::Session(Shortfall::Fresh(FactorLevel::Key)));
 }
 
 #[tokio::test]

@@ -236,7 +236,7 @@ impl Model {
                 let at = self.choose(index, |it| {
                     matches!(it.device, Device::Key(_)) && !it.is_approved_key && may_approve(it)
                 })?;
-                accepted(portal.accounts.approve_key(context, &self.fingerprint(at).await?).await)?;
+                accepted(portal.accounts.approve_key(context, &self.approval_code(at).await?).await)?;
                 assert!(!is_g2_violated, "G2: the attacker approved a key");
                 assert!(self.first_key.is_some(), "G2: codes approved a first key");
                 self.record_approval(at);
@@ -247,7 +247,7 @@ impl Model {
             }
             Action::CreateAdminToken => {
                 let new = NewAdminToken { name: "Reports", scopes: &[Permission::ReadAuditLog], days: 365 };
-                let token = browser.as_operator().await.ok()?.api_tokens().create(new).await.ok()?;
+                let token = browser.as_operator().await.ok()?.admin_tokens().create(new).await.ok()?;
                 assert_eq!(actor, Actor::Owner, "G7: the attacker created an admin token");
                 self.admin_tokens.push((token.expose().clone(), false));
             }

@@ -73,7 +73,10 @@ impl Model {
             self.finish_step_up(actor, index).await?;
         }
         self.was_renamed().await?;
-        assert!(self.role_keys.as_ref().is_some_and(|keys| !keys.is_empty()), "G7: a change without a confirmed key");
+        assert!(
+            self.console_passkeys.as_ref().is_some_and(|keys| !keys.is_empty()),
+            "G7: a change without a console passkey"
+        );
         Some(())
     }
 
@@ -108,16 +111,16 @@ impl Model {
             (CHANGE_PERSON, ("action", "disable")),
             rename,
         ];
-        let (path, field) = if self.role_keys.is_some() { *index.get(&attacks) } else { rename };
+        let (path, field) = if self.console_passkeys.is_some() { *index.get(&attacks) } else { rename };
         let before = self.account().await;
         self.post_as_help_desk(browser, path, &[("id", &before.id), field]).await;
         let is_changed = self.account().await != before;
         assert_eq!(
             is_changed,
-            self.role_keys.is_none(),
+            self.console_passkeys.is_none(),
             "G7: the help desk changes exactly the accounts without a role"
         );
-        self.role_keys.as_ref().map(drop)
+        self.console_passkeys.as_ref().map(drop)
     }
 
     async fn invite_own_mailbox(&self, browser: &Visitor, index: Index) -> Option<()> {

@@ -120,7 +120,7 @@ impl Model {
         let is_disabled = self.account().await.state == LifecycleState::Disabled;
         assert_eq!(
             is_disabled,
-            status == EntryStatus::Disabled || self.role_keys.is_none(),
+            status == EntryStatus::Disabled || self.console_passkeys.is_none(),
             "G6, G8: a leaver is disabled, except a last administrator who is only missing"
         );
         is_disabled.then_some(())?;
@@ -136,7 +136,8 @@ impl Model {
         self.confirm_directory().await;
 
         let account = self.account().await;
-        let is_privileged = self.role_keys.is_some() || account.groups.iter().any(|it| it.as_str() != MAPPED_GROUP);
+        let is_privileged =
+            self.console_passkeys.is_some() || account.groups.iter().any(|it| it.as_str() != MAPPED_GROUP);
         assert_eq!(
             account.state == LifecycleState::Disabled,
             is_privileged,

@@ -30,8 +30,9 @@ impl Model {
         );
         while accepted(self.app.visitor().await.request_sign_in(&self.address).await).is_some() {}
         self.sign_in_with_passkey(Actor::Owner, at).await.expect("G5: a stranger blocked a passkey");
-        let known_browser = self.browsers[0].new_session().await;
-        accepted(known_browser.request_sign_in(&self.address).await).expect("G5: a stranger blocked a known browser");
+        let returning_browser = self.browsers[0].new_session().await;
+        accepted(returning_browser.request_sign_in(&self.address).await)
+            .expect("G5: a stranger blocked a returning browser");
         self.next_step().await;
         self.app.advance(HOUR);
         Some(())
@@ -51,7 +52,7 @@ impl Model {
     /// Makes the owner an administrator, confirms one of her keys, and lets her sign in with it.
     pub async fn grant_role(&mut self, index: Index) -> Option<()> {
         self.app.portal.admin.accounts().grant_role(&self.address, Role::Administrator, None).await.done();
-        self.role_keys.get_or_insert_default();
+        self.console_passkeys.get_or_insert_default();
         self.setup_links.void_all();
         Box::pin(self.apply(Event::OperatorApproves, index)).await?;
         self.next_step().await;
@@ -151,9 +152,9 @@ impl Model {
             }
             Event::OperatorApproves => {
                 let at = self.choose(index, |it| it.user == Actor::Owner && matches!(it.device, Device::Key(_)))?;
-                portal.admin.accounts().approve_key(&address, &self.fingerprint(at).await?).await.done();
+                portal.admin.accounts().approve_key(&address, &self.approval_code(at).await?).await.done();
                 self.record_approval(at);
-                self.role_keys.iter_mut().for_each(|keys| keys.push(self.credentials[at].id));
+                self.console_passkeys.iter_mut().for_each(|keys| keys.push(self.credentials[at].id));
             }
             Event::OperatorOpensEnrolmentWindow => {
                 portal.admin.accounts().open_enrolment_window(&address).await.done();
@@ -170,7 +171,7 @@ impl Model {
                 self.change(Actor::Owner, Action::CreateAdminToken, index).await?;
             }
             Event::OperatorRevokesRole => {
-                self.role_keys.take()?;
+                self.console_passkeys.take()?;
                 self.owner_confirmations.clear();
                 portal.admin.accounts().revoke_role(&address).await.done();
                 self.revoke_admin_tokens();

@@ -42,7 +42,7 @@ impl Model {
         }
         if self.browsers[0].as_operator().await.is_ok() {
             let has_key = self.credentials.iter().any(|it| it.status == Status::Usable && self.is_confirmed(it.id));
-            assert!(has_key, "G7: a role works without a confirmed key");
+            assert!(has_key, "G7: a role works without a console passkey");
         }
         let is_attacker_operator = self.threat != Threat::StaleCookie && self.browsers[1].as_operator().await.is_ok();
         assert!(!is_attacker_operator, "G7: the attacker uses the role");

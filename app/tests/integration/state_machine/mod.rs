@@ -4,6 +4,7 @@
 
 mod actions;
 mod console;
+mod console_passkeys;
 mod devices;
 mod directory;
 mod environment;
@@ -11,7 +12,6 @@ mod event;
 mod invariants;
 mod model;
 mod recovery;
-mod role_keys;
 mod scenarios;
 mod setup_links;
 mod stored;

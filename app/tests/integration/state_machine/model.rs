@@ -130,7 +130,7 @@ pub struct Model {
     /// Lengths of the revoked prefixes of `sessions` and `app_passwords`.
     pub revoked: (usize, usize),
     /// The keys that the operator has confirmed for the account's role. `None` without a role.
-    pub role_keys: Option<Vec<FactorId>>,
+    pub console_passkeys: Option<Vec<FactorId>>,
     /// The keys that were confirmed with another key, each with its model step.
     pub owner_confirmations: Vec<(FactorId, usize)>,
     /// The admin tokens, each with whether it must have stopped working.
@@ -177,9 +177,9 @@ impl Model {
         register(&app, &[&CLIENTS[..], &[BOARD]].concat()).await;
         let accomplice = app.visitor().await.sign_in(ACCOMPLICE).await;
         let mut accomplice_key = Authenticator::new(99);
-        let fingerprint = accomplice.fingerprint(accomplice.register(&mut accomplice_key).await).await;
+        let approval_code = accomplice.approval_code(accomplice.register(&mut accomplice_key).await).await;
         if let Some(role) = threat.attackers_role() {
-            app.portal.admin.accounts().grant_role(&ACCOMPLICE, role, Some(&fingerprint)).await.done();
+            app.portal.admin.accounts().grant_role(&ACCOMPLICE, role, Some(&approval_code)).await.done();
         }
         Self {
             cookies: Default::default(),
@@ -202,7 +202,7 @@ impl Model {
             emails_read: 0,
             app_passwords: Vec::new(),
             revoked: (0, 0),
-            role_keys: None,
+            console_passkeys: None,
             owner_confirmations: Vec::new(),
             admin_tokens: Vec::new(),
             proofs: Vec::new(),
@@ -354,7 +354,7 @@ impl Model {
         self.former_addresses.push((std::mem::replace(&mut self.address, address), self.step));
     }
 
-    pub async fn fingerprint(&self, at: usize) -> Option<String> {
+    pub async fn approval_code(&self, at: usize) -> Option<String> {
         let id = self.credentials[at].id.to_string();
         self.account().await.factors.into_iter().find(|it| it.id == id)?.fingerprint
     }

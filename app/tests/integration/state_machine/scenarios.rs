@@ -15,9 +15,9 @@ impl Model {
                 self.take_step(Action::AddTotp, index).await?;
                 self.report(self.links.len() - 1).await?;
             }
-            Action::Approve => self.add_unapproved_key(index).await?,
+            Action::Approve => self.add_waiting_key(index).await?,
             Action::ConfirmForRole => {
-                let signer = self.sign_in_with_role_key(index).await?;
+                let signer = self.sign_in_with_console_passkey(index).await?;
                 let spare = self.add_spare_key(index).await?;
                 return self.confirm_key(Owner, spare, signer).await;
             }
@@ -45,7 +45,7 @@ impl Model {
     }
 
     /// Adds a key in a session that has verified only codes, and then signs in with an approved key.
-    async fn add_unapproved_key(&mut self, index: Index) -> Option<()> {
+    async fn add_waiting_key(&mut self, index: Index) -> Option<()> {
         let key = self.choose(index, |it| it.user == Owner && it.status == Status::Usable && it.is_approved_key)?;
         self.take_step(Action::AddTotp, index).await?;
         let phone = self.credentials.iter().rposition(|it| matches!(it.device, Device::Totp(_)));

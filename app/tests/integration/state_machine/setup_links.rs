@@ -70,7 +70,7 @@ impl Model {
         let ticket = self.app.try_issue_setup_link().await;
         assert_eq!(
             ticket.is_some(),
-            self.role_keys.is_none(),
+            self.console_passkeys.is_none(),
             "G7: a link is issued exactly if there is no administrator"
         );
         let ticket = ticket?;

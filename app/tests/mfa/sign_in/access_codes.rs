@@ -66,7 +66,7 @@ async fn guesses_do_not_delay_another_network() {
 }
 
 #[tokio::test]
-async fn guesses_do_not_delay_a_known_browser_in_the_same_network() {
+async fn guesses_do_not_delay_a_returning_browser_in_the_same_network() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
     let code = issue_code(&app, ADA).await;
@@ -77,7 +77,7 @@ async fn guesses_do_not_delay_a_known_browser_in_the_same_network() {
 }
 
 #[tokio::test]
-async fn guesses_on_the_lost_device_do_not_delay_another_known_browser() {
+async fn guesses_on_the_lost_device_do_not_delay_another_returning_browser() {
     let app = TestApp::open().await;
     let laptop = email_account(&app).await;
     let lost_device = app.visitor().await.sign_in(ADA).await;

@@ -22,7 +22,7 @@ async fn flood_address(app: &TestApp) {
 }
 
 #[tokio::test]
-async fn known_browser_bypasses_per_address_email_limit() {
+async fn returning_browser_bypasses_per_address_email_limit() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     flood_address(&app).await;
@@ -33,7 +33,7 @@ async fn known_browser_bypasses_per_address_email_limit() {
 }
 
 #[tokio::test]
-async fn known_browser_bypasses_per_network_email_limit() {
+async fn returning_browser_bypasses_per_network_email_limit() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     for number in 0..20 {
@@ -50,7 +50,7 @@ async fn known_browser_bypasses_per_network_email_limit() {
 }
 
 #[tokio::test]
-async fn known_browser_bypasses_global_email_limit() {
+async fn returning_browser_bypasses_global_email_limit() {
     let app = TestApp::with(Settings { emails_per_hour: Some(4), ..Settings::default() }).await;
     let ada = email_account(&app).await;
     for number in 0..3 {
@@ -62,7 +62,7 @@ async fn known_browser_bypasses_global_email_limit() {
 }
 
 #[tokio::test]
-async fn known_browser_is_limited_to_five_emails_per_hour() {
+async fn returning_browser_is_limited_to_five_emails_per_hour() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     flood_address(&app).await;
@@ -103,7 +103,7 @@ async fn pending_sign_in_does_not_bypass_limit() {
 }
 
 #[tokio::test]
-async fn known_browser_bypasses_limit_only_for_sign_in() {
+async fn returning_browser_bypasses_limit_only_for_sign_in() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     flood_address(&app).await;

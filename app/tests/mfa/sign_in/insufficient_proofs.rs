@@ -8,7 +8,7 @@ use crate::harness::accounts::{MINUTE, STEP_UP_WINDOW};
 use crate::harness::{ADA, CookieJar, ORIGIN, Pages, ResultExt, TestApp, operator};
 
 #[tokio::test]
-async fn console_form_keeps_waiting_and_says_why_until_a_confirmed_key_is_used() {
+async fn console_form_keeps_waiting_and_says_why_until_a_console_passkey_is_used() {
     const FORM: &str = "/forms/admin/person/role";
 
     let app = TestApp::open().await;

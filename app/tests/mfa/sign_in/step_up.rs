@@ -175,7 +175,7 @@ async fn visitor_needs_no_step_up() {
 
 #[tokio::test]
 async fn copied_cookie_ends_in_the_write_that_records_a_step_up() {
-    // The second proof raises neither the level nor the strength of the recent proofs.
+    // The second proof raises neither the session's level nor that of the recent proofs.
     for age in [STEP_UP_WINDOW * 2, STEP_UP_WINDOW / 2] {
         let app = TestApp::open().await;
         let (ada, mut key) = with_key(&app).await;

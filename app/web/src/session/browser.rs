@@ -1,5 +1,5 @@
 //! Reads a browser's name, language and device ids from request headers. The device cookie grants no access: it gives
-//! known browsers their own rate limits, and detects sign-ins from new ones.
+//! returning browsers their own rate limits, and detects sign-ins from new ones.
 
 use std::time::Duration;
 

@@ -10,7 +10,7 @@ use super::flash::FlashMessage;
 use super::path::Page;
 use super::refusals::{Wording, describe};
 use super::routes::{GuardedRoutes, Routes};
-use postern_core::model::{FactorKind, FactorStrength, NextAttempt, Refusal, Timestamp};
+use postern_core::model::{FactorKind, FactorLevel, NextAttempt, Refusal, Timestamp};
 use postern_core::rules::features::Availability;
 use postern_identity::factor_method::{Choice, FactorMethod};
 use postern_identity::services::IdentityServices;
@@ -134,8 +134,8 @@ impl FactorCatalog {
 
     /// Returns the second factors in the order in which they are recommended to accounts: the strongest first.
     pub fn by_recommendation(&self) -> impl Iterator<Item = &dyn FactorModule> {
-        let mut factors: Vec<_> = self.iter().filter(|factor| factor.strength() > FactorStrength::Mail).collect();
-        factors.sort_by_key(|factor| Reverse(factor.strength()));
+        let mut factors: Vec<_> = self.iter().filter(|factor| factor.level() > FactorLevel::Mail).collect();
+        factors.sort_by_key(|factor| Reverse(factor.level()));
         factors.into_iter()
     }
 

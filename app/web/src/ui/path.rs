@@ -53,7 +53,7 @@ crate::pages! {
     /// Sets up a phone or tablet from a device that is signed in.
     ADD_DEVICE = "/account/add/device";
     /// Confirms a further key for the account's role.
-    ROLE_KEY = "/account/role-key";
+    CONSOLE_PASSKEY = "/account/role-key";
     ADD_APP = "/account/add/app";
     RESYNC_TOKEN = "/account/resync";
     /// Asks for the factor that an application will soon require.
@@ -66,7 +66,7 @@ crate::pages! {
     CHANGE_ADDRESS = "/account/address";
     NEW_APP_PASSWORD = "/account/app-password";
     ADMIN = "/admin";
-    ADMIN_API_TOKENS = "/admin/api-tokens";
+    ADMIN_TOKENS = "/admin/api-tokens";
     /// Redirects to an application protected by forward auth.
     GATE = "/gate";
     GATE_CODE = "/gate/code";
@@ -113,8 +113,8 @@ pub const OPEN_DEMO_CONSOLE: &str = "/forms/sample-company/console";
 pub const NEW_RECOVERY_CODES: &str = "/forms/account/recovery-codes";
 
 /// Returns the URL at which its owner confirms `key` for their role.
-pub fn role_key_url(key: FactorId) -> String {
-    Page::ROLE_KEY.with_query(&format!("id={key}"))
+pub fn console_passkey_url(key: FactorId) -> String {
+    Page::CONSOLE_PASSKEY.with_query(&format!("id={key}"))
 }
 
 /// Returns the path and query of a request.

@@ -12,7 +12,7 @@ use testkit::browser::{Browser, TestResponse};
 use crate::sign_in::step_up::{STALE_SECS, add_key};
 
 const LOST: &str = "/account/lost";
-const FINGERPRINT: &str = "/forms/account/fingerprint";
+const APPROVAL_CODE: &str = "/forms/account/fingerprint";
 const REMOVE_LINKS: &str = "main a[href^='/account/remove']";
 
 async fn signed_in_with(browser: &mut Browser) -> String {
@@ -63,21 +63,21 @@ async fn key_without_pin_is_a_second_factor_and_passkey_needs_no_email_code() {
 }
 
 #[tokio::test]
-async fn fingerprint_appears_after_the_key_was_used_on_the_security_page() {
+async fn approval_code_appears_after_the_key_was_used_on_the_security_page() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut owner = Owner::sign_up(&app, ADA).await;
     let mut key = Authenticator::new(1);
     add_key(&mut owner.browser, &mut key).await;
-    let fingerprints = owner.browser.open(SECURITY).await.texts(".fingerprint");
-    assert_eq!(fingerprints.len(), 1);
+    let approval_codes = owner.browser.open(SECURITY).await.texts(".fingerprint");
+    assert_eq!(approval_codes.len(), 1);
 
     let mut other = owner.sign_in_again(&app, ADA).await;
     let page = other.open(SECURITY).await;
     assert!(page.texts(".fingerprint").is_empty());
     let options = other.api_post("/security-keys/authentication", json!({})).await.expect(200);
     let answer = key.get(&options, &other.origin, |_| {}).to_string();
-    let page = other.submit(&page, FINGERPRINT, &[("answer", &answer)]).await;
-    assert_eq!(page.texts("details[open] .fingerprint"), fingerprints);
+    let page = other.submit(&page, APPROVAL_CODE, &[("answer", &answer)]).await;
+    assert_eq!(page.texts("details[open] .fingerprint"), approval_codes);
 }
 
 #[tokio::test]
@@ -91,7 +91,7 @@ async fn account_without_required_factor_is_sent_to_add_one() {
 }
 
 #[tokio::test]
-async fn lost_key_is_left_to_the_help_desk_and_its_replacement_shows_its_fingerprint() {
+async fn lost_key_is_left_to_the_help_desk_and_its_replacement_shows_its_approval_code() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut before = signed_in(&app, ADA).await;
     add_key(&mut before, &mut Authenticator::new(1)).await;
@@ -108,8 +108,8 @@ async fn lost_key_is_left_to_the_help_desk_and_its_replacement_shows_its_fingerp
     add_key(&mut browser, &mut Authenticator::new(2)).await;
     let page = browser.open(LOST).await;
     let factors = app.services().admin.inspection().account(&ADA).await.expect("an account").factors;
-    let fingerprints: Vec<_> = factors.into_iter().filter_map(|factor| factor.fingerprint).collect();
-    assert_eq!(page.texts(".fingerprint"), fingerprints[1..]);
+    let approval_codes: Vec<_> = factors.into_iter().filter_map(|factor| factor.fingerprint).collect();
+    assert_eq!(page.texts(".fingerprint"), approval_codes[1..]);
     assert!(page.texts("#remove").concat().contains("Removing it yourself needs another passkey"), "{}", page.text());
     assert!(page.attributes(REMOVE_LINKS, "href").iter().all(|href| !href.contains(&lost_key)));
 }

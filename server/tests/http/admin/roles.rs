@@ -50,8 +50,8 @@ pub async fn operator_with_key(app: &TestApp, role: Option<Role>) -> (Browser, A
     let admin = &app.services().admin;
     let factors = admin.inspection().account(&ADA).await.expect("an account").factors;
     if let Some(role) = role {
-        let fingerprint = factors.iter().find_map(|factor| factor.fingerprint.as_deref());
-        admin.accounts().grant_role(&ADA, role, fingerprint).await.expect("a role");
+        let approval_code = factors.iter().find_map(|factor| factor.fingerprint.as_deref());
+        admin.accounts().grant_role(&ADA, role, approval_code).await.expect("a role");
     }
     let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
     let assertion = key.get(&options, &browser.origin, |_| {});
@@ -296,13 +296,13 @@ async fn each_use_of_a_role_is_granted_by_its_own_assertion_and_emailed_to_admin
     let admin = &app.services().admin;
     add_key(&mut signed_in(&app, GRACE).await, &mut Authenticator::new(2)).await;
     let grace = async || admin.inspection().account(&GRACE).await.expect("an account");
-    let fingerprint = grace().await.factors.into_iter().find_map(|factor| factor.fingerprint).expect("a key");
+    let approval_code = grace().await.factors.into_iter().find_map(|factor| factor.fingerprint).expect("a key");
     admin.accounts().set_end_date(&GRACE, "2098-01-01T00:00:00Z".parse().ok()).await.expect("an end date");
     let (mut ada, mut key) = operator_with_key(&app, Some(Administrator)).await;
 
     let changes = [
         ("role", Some(("role", "auditor"))),
-        ("approve-key", Some(("fingerprint", fingerprint.as_str()))),
+        ("approve-key", Some(("fingerprint", approval_code.as_str()))),
         ("end-date", Some(("end_date", "2099-03-31"))),
         ("remove-end-date", None),
         ("change", Some(("action", "enable"))),
@@ -356,7 +356,7 @@ async fn refused_values_are_shown_only_in_the_browser_that_sent_them() {
 }
 
 #[tokio::test]
-async fn fingerprint_is_shown_only_to_a_session_that_used_the_key() {
+async fn approval_code_is_shown_only_to_a_session_that_used_the_key() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut ada = operator(&app, Some(Administrator)).await;
     let token = create_token(&mut ada, Administrator).await;
@@ -365,10 +365,10 @@ async fn fingerprint_is_shown_only_to_a_session_that_used_the_key() {
     let mut phisher = grace.sign_in_again(&app, GRACE).await;
     add_key(&mut phisher, &mut Authenticator::new(3)).await;
     let factors = app.services().admin.inspection().account(&GRACE).await.expect("an account").factors;
-    let fingerprints: Vec<_> = factors.into_iter().filter_map(|factor| factor.fingerprint).collect();
+    let approval_codes: Vec<_> = factors.into_iter().filter_map(|factor| factor.fingerprint).collect();
     let shown = |response: TestResponse| -> Vec<bool> {
         assert!(response.body.contains("ecurity"), "{response:?}");
-        fingerprints.iter().map(|fingerprint| response.body.contains(fingerprint)).collect()
+        approval_codes.iter().map(|approval_code| response.body.contains(approval_code)).collect()
     };
 
     assert_eq!(shown(grace.browser.open("/account/security").await), [true, false]);

@@ -174,7 +174,7 @@ async fn steps_without_a_form_of_their_own_lead_to_instructions() {
 }
 
 #[tokio::test]
-async fn second_administrator_counts_only_with_a_confirmed_key() {
+async fn second_administrator_counts_only_with_a_console_passkey() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = operator(&app, Some(Role::Administrator)).await;
     let admin = &app.services().admin;
@@ -185,8 +185,8 @@ async fn second_administrator_counts_only_with_a_confirmed_key() {
     let expected = ("Approve passkey".to_owned(), format!("/admin/people/person?id={}", account.id));
     assert_eq!(links(&browser.open("/admin").await, ".overview .item a"), [expected]);
 
-    let fingerprint = account.factors.iter().find_map(|factor| factor.fingerprint.as_deref()).expect("a key");
-    admin.accounts().approve_key(&GRACE, fingerprint).await.expect("a key");
+    let approval_code = account.factors.iter().find_map(|factor| factor.fingerprint.as_deref()).expect("a key");
+    admin.accounts().approve_key(&GRACE, approval_code).await.expect("a key");
     assert_eq!(problems(&mut browser).await.len(), 0);
     admin.accounts().disable(&GRACE).await.expect("an account");
     assert_eq!(problems(&mut browser).await, [SINGLE_ADMINISTRATOR]);

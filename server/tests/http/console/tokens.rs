@@ -1,4 +1,4 @@
-//! The console's pages of hardware tokens and API tokens.
+//! The console's pages of hardware tokens and admin tokens.
 
 use postern_core::model::Role::{Administrator, Auditor, HelpDesk};
 use reqwest::Method;
@@ -80,7 +80,7 @@ async fn token_is_taken_only_from_the_person_whom_the_confirmation_named() {
 }
 
 #[tokio::test]
-async fn api_token_works_until_its_revocation_is_confirmed() {
+async fn admin_token_works_until_its_revocation_is_confirmed() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = operator(&app, Some(Auditor)).await;
     let token = create_token(&mut browser, Auditor).await;
@@ -97,7 +97,7 @@ async fn api_token_works_until_its_revocation_is_confirmed() {
 }
 
 #[tokio::test]
-async fn stale_session_steps_up_before_it_gets_the_form_for_an_api_token() {
+async fn stale_session_steps_up_before_it_gets_the_form_for_an_admin_token() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = operator(&app, Some(Auditor)).await;
     app.advance(STALE_SECS);

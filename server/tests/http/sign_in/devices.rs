@@ -132,7 +132,7 @@ on_each_store! {
         assert_eq!(factors(&mut grace).await.len(), 1);
     }
 
-    async fn known_browser_bypasses_exhausted_email_rate_limit(backend: Backend) {
+    async fn returning_browser_bypasses_exhausted_email_rate_limit(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         let page = owner.browser.open("/account").await;
@@ -163,7 +163,7 @@ async fn prefilled_address(browser: &mut Browser) -> String {
 }
 
 #[tokio::test]
-async fn known_browser_remembers_address_until_told_to_forget_it() {
+async fn returning_browser_remembers_address_until_told_to_forget_it() {
     let app = TestApp::https(Backend::Embedded).await;
     let mut browser = signed_in(&app, ADA).await;
     assert!(!browser.cookies["__Host-postern-address"].contains("ada.byron"));

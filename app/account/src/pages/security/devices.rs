@@ -219,7 +219,7 @@ pub fn AdminTokens(tokens: Vec<AdminToken>) -> impl IntoView {
         <Topic id="admin-tokens" title=t!("account-admin-tokens") text=t!("account-admin-tokens", "text")>
             <ul class="items">{rows}</ul>
             <div class="topic-actions">
-                <ButtonLink label=t!("account-admin-tokens", "manage") href=Page::ADMIN_API_TOKENS.path() kind=Kind::Outlined />
+                <ButtonLink label=t!("account-admin-tokens", "manage") href=Page::ADMIN_TOKENS.path() kind=Kind::Outlined />
             </div>
         </Topic>
     }

@@ -7,7 +7,7 @@ use postern_core::model::{Refusal, Timestamp};
 use postern_core::rules::limits;
 use postern_identity::i18n::{SLOT, support_contact};
 use postern_sign_in::factors::webauthn::{CeremonyForm, SecurityKeys};
-use postern_web::ui::path::role_key_url;
+use postern_web::ui::path::console_passkey_url;
 use postern_web::ui::prelude::*;
 
 use super::PAGE;
@@ -20,16 +20,16 @@ use crate::service::Accounts;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .form::<ShowFingerprint>(PAGE, &[])
+        .form::<ShowApprovalCode>(PAGE, &[])
         .form::<KeepFactor>(PAGE, &[field!(KeepFactor.factor)])
         .with_summary(summarize_keep_factor)
         .form::<ApproveKey>(PAGE, &[field!(ApproveKey.fingerprint)])
         .with_summary(summarize_approve_key)
 }
 
-/// Verifies a key, after which this session may see its fingerprint.
+/// Verifies a key, after which this session may see its approval code.
 #[server(prefix = "/forms", endpoint = "account/fingerprint", protocol = HtmlForm)]
-async fn show_fingerprint(answer: Input) -> UiResult {
+async fn show_approval_code(answer: Input) -> UiResult {
     let (request, keys) = context::<SecurityKeys>()?;
     let state = request.state().await?;
     state.require_account()?;
@@ -68,11 +68,11 @@ async fn approve_key(fingerprint: Input) -> UiResult {
 
 async fn summarize_approve_key(form: ApproveKey) -> UiResult<ActionSummary> {
     let state = request()?.state().await?;
-    let fingerprint = form.fingerprint.text();
-    let key = security_key::find_by_fingerprint(state.enrolled(), fingerprint);
+    let approval_code = form.fingerprint.text();
+    let key = security_key::find_by_approval_code(state.enrolled(), approval_code);
     let name = key.map(|key| key.name.as_str()).unwrap_or_default();
     let summary = ActionSummary::new(t!("step-up-intro-approve-key"), t!("step-up-submit-approve-key"));
-    Ok(summary.detail(t!("step-up-factor"), name).detail(t!("admin-fingerprint"), fingerprint))
+    Ok(summary.detail(t!("step-up-factor"), name).detail(t!("admin-fingerprint"), approval_code))
 }
 
 /// `tokens` are the serial numbers of the hardware tokens that wait for confirmation.
@@ -103,14 +103,14 @@ pub fn Methods(
         view! { <ButtonLink label=t!("another-device") href kind=Kind::Outlined /> }
     });
 
-    // Every approval form accepts the fingerprint of any key, so a rejected one returns to the first.
-    let mut refused_fingerprint = flash.echoed(field!(ApproveKey.fingerprint)).map(str::to_owned);
+    // Every approval form accepts the approval code of any key, so a rejected one returns to the first.
+    let mut refused_approval_code = flash.echoed(field!(ApproveKey.fingerprint)).map(str::to_owned);
     let has_approved_key = methods.iter().any(Method::is_approved_key);
     let contact = support_contact(support.as_deref());
 
     let row = |method: &Method| {
         let approval = method.needs_approval().then(|| {
-            let form = has_approved_key.then(|| approval_form(method, refused_fingerprint.take()));
+            let form = has_approved_key.then(|| approval_form(method, refused_approval_code.take()));
             view! { <div class="key-approval"><p>{t!("recovery-needs-approval", contact = &contact)}</p>{form}</div> }
                 .into_any()
         });
@@ -139,13 +139,13 @@ pub fn Methods(
 }
 
 fn method_row(method: &Method, approval: Option<AnyView>, is_open: bool, now: Timestamp) -> AnyView {
-    let fingerprint = method.is_key().then(|| fingerprint(method));
+    let approval_code = method.is_key().then(|| approval_code(method));
     let resync = (method.record.kind == hotp::KIND).then(|| {
         let href = returning_to(Page::RESYNC_TOKEN, PAGE);
         view! { <ButtonLink label=t!("security-resync") href kind=Kind::Outlined /> }
     });
     let confirm = (method.is_confirmed_for_role == Some(false) && !method.needs_approval()).then(|| {
-        let href = returning_to(role_key_url(method.record.id), PAGE);
+        let href = returning_to(console_passkey_url(method.record.id), PAGE);
         let label = t!("security-role-key", "confirm");
         let described = format!("{label}: {}", method.record.name);
         view! { <ButtonLink label href kind=Kind::Outlined described /> }
@@ -162,7 +162,7 @@ fn method_row(method: &Method, approval: Option<AnyView>, is_open: bool, now: Ti
                     <span class="item-toggle">{t!("security-details")}<Icon name=IconName::ChevronDown /></span>
                 </summary>
                 <div class="item-details">
-                    <dl>{fingerprint}<Fact name=t!("security-added")><Day at=added_at /></Fact></dl>
+                    <dl>{approval_code}<Fact name=t!("security-added")><Day at=added_at /></Fact></dl>
                     <div class="item-actions">
                         {resync}
                         {confirm}
@@ -177,14 +177,14 @@ fn method_row(method: &Method, approval: Option<AnyView>, is_open: bool, now: Ti
     .into_any()
 }
 
-/// Shows a key's fingerprint, or offers to verify the key first.
-fn fingerprint(key: &Method) -> AnyView {
-    let value = if let Some(fingerprint) = key.fingerprint.clone() {
-        view! { <code class="fingerprint">{fingerprint}</code> }.into_any()
+/// Shows a key's approval code, or offers to verify the key first.
+fn approval_code(key: &Method) -> AnyView {
+    let value = if let Some(approval_code) = key.approval_code.clone() {
+        view! { <code class="fingerprint">{approval_code}</code> }.into_any()
     } else {
         let described = format!("{}: {}", t!("recovery-fingerprint-hidden"), key.record.name);
         view! {
-            <CeremonyForm action=ShowFingerprint::PATH options="/api/v1/security-keys/authentication" ceremony="get">
+            <CeremonyForm action=ShowApprovalCode::PATH options="/api/v1/security-keys/authentication" ceremony="get">
                 <Submit label=t!("recovery-fingerprint-hidden") kind=Kind::Quiet described />
             </CeremonyForm>
             <noscript>{t!("security-fingerprint", "no-scripts")}</noscript>
@@ -194,7 +194,7 @@ fn fingerprint(key: &Method) -> AnyView {
     view! { <Fact name=t!("security-fingerprint")>{value}</Fact> }.into_any()
 }
 
-/// The fingerprint is typed, so that nobody approves a key that they have never held.
+/// The approval code is typed, so that nobody approves a key that they have never held.
 fn approval_form(key: &Method, refused_value: Option<String>) -> AnyView {
     let refused = refused_value.is_some();
     let id = format!("fingerprint-{}", key.record.id);

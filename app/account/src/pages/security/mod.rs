@@ -5,7 +5,7 @@ mod methods;
 
 use postern_core::assurance;
 use postern_core::factor::{is_second_factor, recovery_codes, security_key};
-use postern_core::model::{AdminToken, FactorStrength, Timestamp};
+use postern_core::model::{AdminToken, FactorLevel, Timestamp};
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::i18n::SLOT;
 use postern_identity::sessions::SessionState;
@@ -133,25 +133,25 @@ async fn load_page() -> UiResult {
     };
 
     let mut scripts = vec!["countdown.js", PASSKEYS_SCRIPT];
-    scripts.extend(has_hidden_fingerprint(&security.methods).then_some("security-key.js"));
+    scripts.extend(has_hidden_approval_code(&security.methods).then_some("security-key.js"));
     Ok(Reply::page(t!("security-title"), &scripts, view! { <SecurityPage security now=state.now /> }))
 }
 
-fn has_hidden_fingerprint(methods: &[Method]) -> bool {
-    methods.iter().any(|method| method.is_key() && method.fingerprint.is_none())
+fn has_hidden_approval_code(methods: &[Method]) -> bool {
+    methods.iter().any(|method| method.is_key() && method.approval_code.is_none())
 }
 
 #[component]
 pub(super) fn SecurityPage(security: Security, now: Timestamp) -> impl IntoView {
     let Security { address, origin, support, flash, methods, suspended, tokens, codes, admin_tokens, .. } = security;
     let note = flash_note(&flash, codes.map_or(0, |codes| codes.left), now);
-    let note = if has_hidden_fingerprint(&methods) {
+    let note = if has_hidden_approval_code(&methods) {
         Some(view! { <ScriptNotes note origin /> }.into_any())
     } else {
         note.map(|note| view! { <Note note /> }.into_any())
     };
     let has_method = !methods.is_empty();
-    let is_strongest = security.level == FactorStrength::Key.level();
+    let is_strongest = security.level == FactorLevel::Key.number();
 
     view! {
         <SingleColumn class="wide topics">

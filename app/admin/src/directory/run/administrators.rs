@@ -7,7 +7,7 @@ use postern_directory::{EntryProblem, EntryProblemKind, Person};
 use postern_identity::accounts::{FoundAccount, address_of};
 
 use super::DirectoryRun;
-use crate::targets::has_confirmed_key;
+use crate::targets::has_console_passkey;
 
 impl DirectoryRun {
     /// Reports the administrator whom the directory has disabled last, for as long as every other who can use the
@@ -19,7 +19,7 @@ impl DirectoryRun {
         let ids: Vec<_> = accounts.iter().filter(|account| account.has_role).map(|account| account.id).collect();
         let mut administrators = self.service.repository.load_accounts(&ids).await?;
         administrators.retain(|it| it.user.role().is_some_and(|grant| grant.role == Role::Administrator));
-        if administrators.iter().any(|it| has_confirmed_key(&it.user) && it.user.ends_at().is_none()) {
+        if administrators.iter().any(|it| has_console_passkey(&it.user) && it.user.ends_at().is_none()) {
             return Ok(None);
         }
 

@@ -9,7 +9,7 @@ use super::relying_party::{AppId, RelyingParty};
 use super::response::{Bytes, MAX_ID_BYTES, transports};
 use super::{cose, provider};
 use crate::factor::verifier::{Assertion, Factor, Notice, Submission, Unreadable, Verdict, read, write};
-use crate::model::{FactorKind, FactorRecord, FactorState, FactorStrength, Timestamp, User};
+use crate::model::{FactorKind, FactorLevel, FactorRecord, FactorState, Timestamp, User};
 
 /// The identifier of this factor kind.
 pub const KIND: FactorKind = FactorKind::new("security-key");
@@ -125,17 +125,17 @@ pub fn all_credentials(user: &User) -> Result<Vec<State>, Unreadable> {
     user.all_factors().filter(|factor| factor.kind == KIND).map(|factor| State::read(&factor.state)).collect()
 }
 
-/// Returns a security key's fingerprint, such as `1A2B-3C4D-5E6F-7A8B-9C0D`: the first 80 bits of the SHA-256 of its
+/// Returns a security key's approval code, such as `1A2B-3C4D-5E6F-7A8B-9C0D`: the first 80 bits of the SHA-256 of its
 /// public key and credential ID. Returns `None` for other factor kinds and corrupt state.
-pub fn fingerprint(factor: &FactorRecord) -> Option<String> {
+pub fn approval_code(factor: &FactorRecord) -> Option<String> {
     let key = State::of(factor)?;
     let hash = Sha256::new_with_prefix(key.public_key).chain_update(key.credential_id).finalize();
     Some(hash[..10].chunks(2).map(|group| HEXUPPER.encode(group)).collect::<Vec<_>>().join("-"))
 }
 
-/// Returns whether a text contains what a reader could take for a [`fingerprint`]: 20 hexadecimal digits in a row, or
-/// characters that look like them, with any separators.
-pub fn resembles_fingerprint(text: &str) -> bool {
+/// Returns whether a text contains what a reader could take for an [`approval_code`]: 20 hexadecimal digits in a row,
+/// or characters that look like them, with any separators.
+pub fn resembles_approval_code(text: &str) -> bool {
     // Latin, Cyrillic and Greek.
     const LOOK_ALIKES: &str = "OoIl АВСЕОЗасео ΑΒΕΙΟο";
     let characters: Vec<char> = text.chars().filter(|c| c.is_alphanumeric()).collect();
@@ -143,14 +143,14 @@ pub fn resembles_fingerprint(text: &str) -> bool {
     characters.windows(20).any(|run| run.iter().all(is_digit))
 }
 
-/// Returns the key with a [`fingerprint`], ignoring case, spaces and dashes.
-pub fn find_by_fingerprint<'f>(
+/// Returns the key with an [`approval_code`], ignoring case, spaces and dashes.
+pub fn find_by_approval_code<'f>(
     mut factors: impl Iterator<Item = &'f FactorRecord>,
     input: &str,
 ) -> Option<&'f FactorRecord> {
     let input = input.replace(['-', ' '], "");
     factors
-        .find(|factor| fingerprint(factor).is_some_and(|actual| actual.replace('-', "").eq_ignore_ascii_case(&input)))
+        .find(|factor| approval_code(factor).is_some_and(|actual| actual.replace('-', "").eq_ignore_ascii_case(&input)))
 }
 
 /// The verifier of security keys.
@@ -161,8 +161,8 @@ impl Factor for SecurityKey {
         KIND
     }
 
-    fn strength(&self) -> FactorStrength {
-        FactorStrength::Key
+    fn level(&self) -> FactorLevel {
+        FactorLevel::Key
     }
 
     fn is_for(&self, state: &FactorState, submission: &Submission<'_>) -> Result<bool, Unreadable> {

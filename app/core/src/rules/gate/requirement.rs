@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::{EmailAddress, FactorStrength, GroupName, Proof, Timestamp, UserId};
+use crate::model::{EmailAddress, FactorLevel, GroupName, Proof, Timestamp, UserId};
 use crate::rules::level::Level;
 use crate::rules::sign_up::AllowListEntry;
 use crate::rules::step_up;
@@ -130,7 +130,7 @@ pub enum Shortfall {
     /// The session needs this level.
     Level(u8),
     /// The session must re-authenticate at this assurance level.
-    Fresh(FactorStrength),
+    Fresh(FactorLevel),
 }
 
 impl<G> Requirement<G> {
@@ -170,7 +170,7 @@ impl Requirement {
     /// themselves, a mailbox is then enough to create such an account and add a key to it.
     pub fn has_level_3_without_groups(&self) -> bool {
         let is_by_group = |it: &Self| it.members.iter().all(|member| member.group().is_some());
-        self.alternatives().any(|it| it.level == FactorStrength::Key.level() && !is_by_group(it))
+        self.alternatives().any(|it| it.level == FactorLevel::Key.number() && !is_by_group(it))
     }
 
     /// Returns the first of the [`alternatives`](Self::alternatives) that lists the account.
@@ -208,12 +208,12 @@ impl Requirement {
         }
 
         // If the account has a second factor, an email code never satisfies `max_age`, even in a trusted browser.
-        let strength = FactorStrength::for_level(rule.level).max(if session.has_second_factor {
-            FactorStrength::Code
+        let factor_level = FactorLevel::from_number(rule.level).max(if session.has_second_factor {
+            FactorLevel::Code
         } else {
-            FactorStrength::Mail
+            FactorLevel::Mail
         });
-        let is_fresh = |max_age| step_up::strength_within(max_age, session.proofs, now) >= Some(strength);
-        if rule.max_age.is_none_or(is_fresh) { Ok(()) } else { Err(Shortfall::Fresh(strength)) }
+        let is_fresh = |max_age| step_up::level_within(max_age, session.proofs, now) >= Some(factor_level);
+        if rule.max_age.is_none_or(is_fresh) { Ok(()) } else { Err(Shortfall::Fresh(factor_level)) }
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
-use postern_core::factor::email_code::{self, KIND, PendingEmailCode, Purpose, STRENGTH, generate};
+use postern_core::factor::email_code::{self, KIND, LEVEL, PendingEmailCode, Purpose, generate};
 use postern_core::model::{
     Code, EmailAddress, EventKind, FactorId, NextAttempt, Proof, Refusal, Secret, SendLimit, SessionContext,
     SessionHandle, Timestamp,
@@ -308,7 +308,7 @@ impl EmailCodes {
 
                 let time = self.backend.time_bounds_at(effects.now);
                 let factor = set_address(user, &address, Some(handle), new_id, time.latest)?;
-                user.record_proof(handle, Proof::new(factor, STRENGTH, effects.now));
+                user.record_proof(handle, Proof::new(factor, LEVEL, effects.now));
 
                 let after = Privileges::for_session(user, handle, effects.now);
                 let confirmed_now = factor == new_id;
@@ -356,7 +356,7 @@ impl EmailCodes {
             _ => None,
         };
         match device {
-            // Known browsers have a separate rate limit, so that an attacker cannot exhaust it.
+            // Returning browsers have a separate rate limit, so that an attacker cannot exhaust it.
             Some(device) => self.emails.count_device_send(to, device, now).await,
             None => self.emails.count_send(to, context.network, now).await,
         }

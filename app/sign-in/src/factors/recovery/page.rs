@@ -4,7 +4,7 @@
 use postern_core::model::{FactorId, Refusal};
 use postern_core::{assurance, metrics};
 use postern_identity::services::IdentityServices;
-use postern_web::ui::path::role_key_url;
+use postern_web::ui::path::console_passkey_url;
 use postern_web::ui::prelude::*;
 
 use super::service::{NewRecoveryCodes, RecoveryCodeService};
@@ -53,7 +53,7 @@ pub async fn after_setup(request: &RequestContext, service: &RecoveryCodeService
     metrics::best_effort("message", request.set_flash(next_page(), &flash).await);
 
     let next = if assurance::can_confirm_for_role(state.user(), state.session.handle, factor) {
-        role_key_url(factor)
+        console_passkey_url(factor)
     } else {
         next_page().to_string()
     };

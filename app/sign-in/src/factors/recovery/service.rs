@@ -8,7 +8,7 @@ use postern_core::engine::{self, Result};
 use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, generate_code_set};
 use postern_core::factor::{self, Submission};
 use postern_core::model::{
-    EventKind, FactorId, FactorRecord, FactorStrength, Refusal, Secret, SessionContext, SessionHandle, Timestamp, User,
+    EventKind, FactorId, FactorLevel, FactorRecord, Refusal, Secret, SessionContext, SessionHandle, Timestamp, User,
 };
 use postern_core::port::{Window, WorkOrder, WorkPriority};
 use postern_core::rules::limits;
@@ -98,7 +98,7 @@ impl RecoveryCodeService {
 
         let set_id: FactorId = self.backend.entropy.id();
         let pending_set = self.editor.update(context, |user, effects| {
-            let strength = self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
+            let level = self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
             if user.suspended().any(|factor| factor.kind == KIND) {
                 return Err(Refusal::Suspended.into());
             }
@@ -118,7 +118,7 @@ impl RecoveryCodeService {
             assurance::add_factor(
                 user,
                 record(set_id, &state, effects.now),
-                strength,
+                level,
                 context.session.handle,
                 effects.now,
             );
@@ -152,8 +152,8 @@ impl RecoveryCodeService {
 
                 // Keep the factor ID, so that sessions authenticated with an old recovery code stay valid.
                 let renewed = record(current.id, &next.set, effects.now);
-                let strength = self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
-                assurance::add_factor(user, renewed, strength, context.session.handle, effects.now);
+                let level = self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
+                assurance::add_factor(user, renewed, level, context.session.handle, effects.now);
                 effects.record(user, context, &KIND, &AccountChange::CodesRenewed)
             })
             .await?;
@@ -200,7 +200,7 @@ impl RecoveryCodeService {
 
 /// Returns whether the session has proved a second factor that was enrolled a moment ago.
 fn has_just_enrolled(user: &User, session: SessionHandle, now: Timestamp) -> bool {
-    let proofs = user.proofs(session).iter().filter(|proof| proof.strength > FactorStrength::Mail);
+    let proofs = user.proofs(session).iter().filter(|proof| proof.strength > FactorLevel::Mail);
     proofs.filter_map(|proof| user.factor(proof.factor)?.confirmed_at).any(|at| now < at + ENROLMENT_PERIOD)
 }
 

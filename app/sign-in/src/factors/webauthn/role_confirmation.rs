@@ -26,7 +26,7 @@ impl SecurityKeys {
             return Err(Refusal::NotEnrolled.into());
         }
 
-        let signers: Vec<State> = assurance::role_keys(state.user()).filter_map(State::of).collect();
+        let signers: Vec<State> = assurance::console_passkeys(state.user()).filter_map(State::of).collect();
         let (ceremony, options) = AuthenticationCeremony::begin(self.relying_party(), &signers)?;
         let scope = (&*context.session.handle.to_string(), CeremonyKind::RoleConfirmation(key));
         ceremony::store(&self.backend.records, scope, &ceremony.challenge_hash(), &ceremony, state.now).await?;

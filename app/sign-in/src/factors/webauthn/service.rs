@@ -178,9 +178,9 @@ impl SecurityKeys {
             let before = Privileges::for_session(user, handle, effects.now);
             let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), effects.now);
             let needs_level_3 = self.policy.needs_level_3(context.session.user, user);
-            let strength = assurance::add_key(user, key, authorized_by, needs_level_3, handle, effects.now);
+            let level = assurance::add_key(user, key, authorized_by, needs_level_3, handle, effects.now);
             if user.account.is_some() {
-                user.record_proof(handle, Proof::new(id, strength, effects.now));
+                user.record_proof(handle, Proof::new(id, level, effects.now));
             }
 
             let elevated = Privileges::for_session(user, handle, effects.now).exceed(before);

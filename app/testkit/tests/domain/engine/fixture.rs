@@ -10,7 +10,7 @@ use postern_core::engine::{
 use postern_core::factor::security_key::{self, Assertion, SecurityKey, State};
 use postern_core::factor::{Factor, Factors, Notice, Submission, Unreadable, Verdict};
 use postern_core::model::{
-    FactorId, FactorKind, FactorRecord, FactorState, FactorStrength, Hint, Refusal, Secret, Timestamp, User,
+    FactorId, FactorKind, FactorLevel, FactorRecord, FactorState, Hint, Refusal, Secret, Timestamp, User,
 };
 use postern_core::port::{self, Commit, Key, LogEntry, Store, StoreError, WriteOutcome};
 use postern_core::rules::throttle::Policy;
@@ -31,8 +31,8 @@ impl Factor for SingleCode {
         CODE
     }
 
-    fn strength(&self) -> FactorStrength {
-        FactorStrength::Code
+    fn level(&self) -> FactorLevel {
+        FactorLevel::Code
     }
 
     fn verify(&self, state: &FactorState, submission: &Submission<'_>, _: Timestamp) -> Result<Verdict, Unreadable> {

@@ -13,8 +13,8 @@ pub(crate) struct KeyList {
     pub keys: Vec<Key>,
     pub max_keys: usize,
     pub flash: FlashMessage,
-    /// The fingerprints that this session may see.
-    pub fingerprints: BTreeMap<FactorId, String>,
+    /// The approval codes that this session may see.
+    pub approval_codes: BTreeMap<FactorId, String>,
 }
 
 impl KeyList {
@@ -24,12 +24,12 @@ impl KeyList {
     }
 
     pub fn render(self) -> AnyView {
-        let Self { keys, max_keys, flash, fingerprints } = self;
+        let Self { keys, max_keys, flash, approval_codes } = self;
         let count = keys.len();
 
         let card = |key: Key| {
-            let fingerprint = fingerprints.get(&key.record.id).cloned();
-            key_card(key, fingerprint, &flash)
+            let approval_code = approval_codes.get(&key.record.id).cloned();
+            key_card(key, approval_code, &flash)
         };
         let cards = keys.into_iter().map(card).collect_view();
         let list = (count > 0).then(|| view! { <ul class="keys" aria-label=t!("webauthn-list")>{cards}</ul> });
@@ -83,7 +83,7 @@ fn new_key_form(count: usize, rejected_name: Option<String>) -> impl IntoView {
     }
 }
 
-fn key_card(Key { record, state }: Key, fingerprint: Option<String>, flash: &FlashMessage) -> impl IntoView + use<> {
+fn key_card(Key { record, state }: Key, approval_code: Option<String>, flash: &FlashMessage) -> impl IntoView + use<> {
     let id = record.id;
     let name = record.name;
     let added = record.added_at;
@@ -113,7 +113,7 @@ fn key_card(Key { record, state }: Key, fingerprint: Option<String>, flash: &Fla
                     </Fact>
                     <Fact name=t!("webauthn-last-used")>{used}</Fact>
                     <Fact name=t!("webauthn-user-check")>{user_check}</Fact>
-                    {fingerprint.map(|code| view! { <Fact name=t!("admin-fingerprint")><code>{code}</code></Fact> })}
+                    {approval_code.map(|code| view! { <Fact name=t!("admin-fingerprint")><code>{code}</code></Fact> })}
                     {usage.map(|usage| view! { <Fact name=t!("webauthn-use")>{usage}</Fact> })}
                 </Facts>
                 <Disclosure summary=t!("webauthn-rename") open=refused>

@@ -59,9 +59,9 @@ async fn load_page() -> UiResult {
     let note = flash_note(&flash, &keys, next_attempt, state.now);
     let next = NextStep::after(&state, PAGE);
     let is_account = request.context.is_signed_in();
-    let fingerprint = |key: &Key| Some((key.record.id, state.fingerprint(&key.record)?));
-    let fingerprints = keys.iter().filter(|_| is_account).filter_map(fingerprint).collect();
-    let list = KeyList { keys, max_keys: limits::max_keys(is_account), flash, fingerprints };
+    let approval_code = |key: &Key| Some((key.record.id, state.approval_code(&key.record)?));
+    let approval_codes = keys.iter().filter(|_| is_account).filter_map(approval_code).collect();
+    let list = KeyList { keys, max_keys: limits::max_keys(is_account), flash, approval_codes };
 
     let (title, content) = if is_account {
         let origin = request.app.origin();

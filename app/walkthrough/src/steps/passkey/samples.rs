@@ -38,7 +38,7 @@ fn key_list(count: u8, used: u8, aaguid: [u8; 16], flash: FlashMessage) -> KeyLi
         let record = FactorRecord::confirmed(id(n), KIND, format!("Security key {n}"), state.write(), at());
         Key { record: FactorRecord { last_used_at: (n <= used).then(at), ..record }, state }
     };
-    KeyList { keys: (1..=count).map(key).collect(), max_keys: 20, flash, fingerprints: BTreeMap::new() }
+    KeyList { keys: (1..=count).map(key).collect(), max_keys: 20, flash, approval_codes: BTreeMap::new() }
 }
 
 fn account_pages(samples: &mut Samples) {

@@ -8,7 +8,7 @@ use async_trait::async_trait;
 use postern_admin::Reason;
 use postern_core::engine::Result;
 use postern_core::factor::{Factor, Submission, Unreadable, Verdict};
-use postern_core::model::{FactorKind, FactorState, FactorStrength, NextAttempt, Refusal, Timestamp};
+use postern_core::model::{FactorKind, FactorLevel, FactorState, NextAttempt, Refusal, Timestamp};
 use postern_identity::accounts::FactorEditor;
 use postern_identity::factor_method::{ChallengeSender, Delivery, FactorMethod, Recipient, SentCode};
 use postern_identity::services::IdentityServices;
@@ -75,8 +75,8 @@ impl Factor for Sms {
         KIND
     }
 
-    fn strength(&self) -> FactorStrength {
-        FactorStrength::Code
+    fn level(&self) -> FactorLevel {
+        FactorLevel::Code
     }
 
     fn verify(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable> {

@@ -55,7 +55,7 @@ async fn sign_out_after_the_session_has_timed_out_ends_refresh_tokens_and_sends_
     }
 }
 
-/// Uses up the network's limit on new sessions, and that of a known browser.
+/// Uses up the network's limit on new sessions, and that of a returning browser.
 async fn exhaust_new_sessions(app: &TestApp, known: &Browser) {
     for _ in 0..120 + 20 {
         let mut browser = known.clone();

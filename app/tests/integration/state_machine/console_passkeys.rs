@@ -9,7 +9,11 @@ use crate::harness::oidc::accepted;
 
 impl Model {
     pub fn is_confirmed(&self, key: FactorId) -> bool {
-        self.role_keys.iter().flatten().chain(self.owner_confirmations.iter().map(|(id, _)| id)).any(|id| *id == key)
+        self.console_passkeys
+            .iter()
+            .flatten()
+            .chain(self.owner_confirmations.iter().map(|(id, _)| id))
+            .any(|id| *id == key)
     }
 
     /// Tries to confirm anybody's key with any key of the actor.
@@ -29,15 +33,15 @@ impl Model {
 
         assert_eq!((actor, user), (Actor::Owner, Actor::Owner), "G7: the attacker had a part in a confirmation");
         assert!(self.is_confirmed(self.credentials[signer].id), "G7: an unconfirmed key confirmed one");
-        assert!(is_approved_key && status == Status::Usable, "G7: an unapproved or revoked key was confirmed");
+        assert!(is_approved_key && status == Status::Usable, "G7: a waiting or revoked key was confirmed");
 
         self.record_proof(browser.context.session.handle, signer);
         self.owner_confirmations.push((id, self.step));
         Some(())
     }
 
-    /// Gives the owner the role, and returns the position of the confirmed key with which she has signed in.
-    pub async fn sign_in_with_role_key(&mut self, index: Index) -> Option<usize> {
+    /// Gives the owner the role, and returns the position of the console passkey with which she has signed in.
+    pub async fn sign_in_with_console_passkey(&mut self, index: Index) -> Option<usize> {
         self.grant_role(index).await?;
         self.next_step().await;
         self.choose(index, |it| it.status == Status::Usable && self.is_confirmed(it.id))
@@ -50,7 +54,7 @@ impl Model {
     }
 
     pub async fn report_confirmations(&mut self, index: Index) -> Option<()> {
-        let first = self.sign_in_with_role_key(index).await?;
+        let first = self.sign_in_with_console_passkey(index).await?;
         let second = self.add_spare_key(index).await?;
         let third = self.add_spare_key(index).await?;
 

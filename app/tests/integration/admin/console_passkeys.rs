@@ -84,9 +84,9 @@ async fn key_must_be_approved_and_verified_in_the_same_session() {
     let phone = ada.enrol_totp().await;
     app.advance(MINUTE);
     let by_code = app.visitor().await.sign_in_with_totp(&phone).await;
-    let (unapproved, _) = add_key(&by_code, 3).await;
+    let (waiting, _) = add_key(&by_code, 3).await;
 
-    for id in [elsewhere, unapproved] {
+    for id in [elsewhere, waiting] {
         assert_eq!(by_code.confirm_for_role(id, &mut key).await.refusal(), Refusal::NotEnrolled);
     }
 }
@@ -127,7 +127,7 @@ async fn report_undoes_a_chain_of_confirmations_but_not_earlier_ones_or_an_opera
         ada.step_up_with(key).await;
         ada.confirm_for_role(id, &mut reported).await.done();
     }
-    app.portal.admin.accounts().approve_key(&ADA, &ada.fingerprint(vouched_id).await).await.done();
+    app.portal.admin.accounts().approve_key(&ADA, &ada.approval_code(vouched_id).await).await.done();
 
     let mailbox_reader = app.visitor().await.context;
     let details = app.portal.reports.preview(&mailbox_reader, &link).await.done();
@@ -140,21 +140,21 @@ async fn report_undoes_a_chain_of_confirmations_but_not_earlier_ones_or_an_opera
 }
 
 #[tokio::test]
-async fn only_another_administrator_confirms_a_key_by_its_fingerprint() {
+async fn only_another_administrator_confirms_a_key_by_its_approval_code() {
     let app = TestApp::open().await;
     let (ada, _) = operator(&app, ADA, Role::Administrator).await;
     let (bob, _) = operator(&app, BOB, Role::Administrator).await;
     let (id, mut spare) = add_key(&ada, 2).await;
-    let fingerprint = ada.fingerprint(id).await;
+    let approval_code = ada.approval_code(id).await;
 
     let own = ada.as_operator().await.expect("an administrator").accounts();
-    assert_eq!(own.approve_key(&ADA, &fingerprint).await.refusal(), AccountRefusal::OwnAccount);
+    assert_eq!(own.approve_key(&ADA, &approval_code).await.refusal(), AccountRefusal::OwnAccount);
     assert_eq!(
-        own.grant_role(&ADA, Role::Administrator, Some(&fingerprint)).await.refusal(),
+        own.grant_role(&ADA, Role::Administrator, Some(&approval_code)).await.refusal(),
         AccountRefusal::OwnAccount
     );
     assert!(!opens_console(&app, &mut spare).await);
 
-    bob.as_operator_with_assertion().await.accounts().approve_key(&ADA, &fingerprint).await.done();
+    bob.as_operator_with_assertion().await.accounts().approve_key(&ADA, &approval_code).await.done();
     assert!(opens_console(&app, &mut spare).await);
 }

@@ -8,7 +8,7 @@ use postern_identity::sessions::SessionState;
 use postern_sign_in::factors::webauthn::{CeremonyForm, NoScript, ScriptNotes, SecurityKeys};
 use postern_web::ui::prelude::*;
 
-const PAGE: Page = Page::ROLE_KEY;
+const PAGE: Page = Page::CONSOLE_PASSKEY;
 
 pub fn routes() -> Routes {
     Routes::new()
@@ -38,7 +38,7 @@ impl Step {
             Self::Confirm
         } else if state.verified_at(key).is_none() {
             Self::Verify
-        } else if assurance::role_keys(user).next().is_none() {
+        } else if assurance::console_passkeys(user).next().is_none() {
             Self::AskOperator
         } else {
             Self::Approve
@@ -47,13 +47,13 @@ impl Step {
 }
 
 /// The view model of the page.
-pub(super) struct RoleKeyCard {
+pub(super) struct ConsolePasskeyCard {
     pub step: Step,
     pub key: FactorRecord,
     /// Present once the session has verified the key.
-    pub fingerprint: Option<String>,
+    pub approval_code: Option<String>,
     /// The names of the keys with which the role works.
-    pub role_keys: Vec<String>,
+    pub console_passkeys: Vec<String>,
     pub refusal: Option<Refusal>,
 }
 
@@ -71,11 +71,11 @@ async fn load_page() -> UiResult {
     }
 
     let flash = request.flash(PAGE).await?.filter(|flash| flash.echoed("id") == Some(id.as_str()));
-    let card = RoleKeyCard {
+    let card = ConsolePasskeyCard {
         step: Step::of(&state, key.id),
         key: key.clone(),
-        fingerprint: state.fingerprint(key),
-        role_keys: assurance::role_keys(state.user()).map(|key| key.name.clone()).collect(),
+        approval_code: state.approval_code(key),
+        console_passkeys: assurance::console_passkeys(state.user()).map(|key| key.name.clone()).collect(),
         refusal: flash.and_then(|flash| flash.refusal().cloned()),
     };
 
@@ -111,7 +111,7 @@ fn parse(id: &Input, answer: &Input) -> Result<(FactorId, AuthenticationResponse
     Ok((key, response))
 }
 
-impl RoleKeyCard {
+impl ConsolePasskeyCard {
     fn heading(&self) -> Message {
         let name = self.key.name.as_str();
         let text = match self.step {
@@ -159,7 +159,7 @@ impl RoleKeyCard {
     }
 
     fn notes(&self, origin: String, now: Timestamp) -> AnyView {
-        let note = self.refusal.as_ref().map(|refusal| describe(refusal, now, &RoleKeyWording));
+        let note = self.refusal.as_ref().map(|refusal| describe(refusal, now, &ConsolePasskeyWording));
         view! {
             <NoScript>{t!("role-key-no-scripts")}</NoScript>
             <ScriptNotes note origin />
@@ -183,7 +183,7 @@ impl RoleKeyCard {
     fn confirmation_form(&self) -> AnyView {
         let id = self.key.id.to_string();
         let options = format!("/api/v1/security-keys/{id}/role-confirmation");
-        let label = t!("role-key-confirm-with", name = self.role_keys.join(" / "));
+        let label = t!("role-key-confirm-with", name = self.console_passkeys.join(" / "));
         view! {
             <CeremonyForm action=ConfirmKey::PATH options ceremony="get">
                 <input type="hidden" name=field!(ConfirmKey.id) value=id />
@@ -194,20 +194,20 @@ impl RoleKeyCard {
     }
 
     fn operator_help(&self) -> AnyView {
-        let fingerprint = self.fingerprint.clone();
+        let approval_code = self.approval_code.clone();
         view! {
             <div class="panel">
                 <p>{t!("role-key-operator", "text")}</p>
-                <p><code class="fingerprint">{fingerprint}</code></p>
+                <p><code class="fingerprint">{approval_code}</code></p>
             </div>
         }
         .into_any()
     }
 }
 
-struct RoleKeyWording;
+struct ConsolePasskeyWording;
 
-impl Wording for RoleKeyWording {
+impl Wording for ConsolePasskeyWording {
     fn unknown_key(&self) -> Message {
         message!("role-key-other")
     }

@@ -7,18 +7,18 @@ use super::problems::{NO_ADMIN_TOKEN, TOO_MANY_ADMIN_TOKENS};
 use crate::error::{AdminError, RequestRefusal, wraps};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum ApiTokenRefusal {
+pub enum AdminTokenRefusal {
     Request(RequestRefusal),
     NotFound,
     /// The account has the maximum number of admin tokens.
     TooMany,
 }
 
-wraps!(ApiTokenRefusal);
+wraps!(AdminTokenRefusal);
 
-pub(super) type Result<T, E = AdminError<ApiTokenRefusal>> = std::result::Result<T, E>;
+pub(super) type Result<T, E = AdminError<AdminTokenRefusal>> = std::result::Result<T, E>;
 
-impl ApiTokenRefusal {
+impl AdminTokenRefusal {
     /// Explains the refusal in the current language.
     pub fn message(&self) -> String {
         match self {
@@ -29,7 +29,7 @@ impl ApiTokenRefusal {
     }
 }
 
-impl ToProblem for ApiTokenRefusal {
+impl ToProblem for AdminTokenRefusal {
     fn to_problem(&self) -> Problem {
         let kind = match self {
             Self::Request(refusal) => return refusal.to_problem(),

@@ -13,7 +13,7 @@ use postern_identity::backend::Backend;
 use postern_identity::email::AccountChange;
 use strum::VariantArray as _;
 
-use super::error::{ApiTokenRefusal, Result};
+use super::error::{AdminTokenRefusal, Result};
 use crate::administration::Administration;
 use crate::error::RequestRefusal;
 use crate::operator::{Operator, step_up};
@@ -37,7 +37,7 @@ pub struct NewAdminToken<'a> {
 
 /// Creates and revokes the admin tokens of the operator.
 #[derive(Clone)]
-pub struct ApiTokenService {
+pub struct AdminTokenService {
     operator: Operator,
     backend: Arc<Backend>,
     editor: Arc<AccountEditor>,
@@ -45,8 +45,8 @@ pub struct ApiTokenService {
 
 impl Administration {
     /// Returns the use cases for admin tokens.
-    pub fn api_tokens(&self) -> ApiTokenService {
-        ApiTokenService {
+    pub fn admin_tokens(&self) -> AdminTokenService {
+        AdminTokenService {
             operator: self.operator().clone(),
             backend: self.dependencies.backend.clone(),
             editor: self.dependencies.editor.clone(),
@@ -54,7 +54,7 @@ impl Administration {
     }
 }
 
-impl ApiTokenService {
+impl AdminTokenService {
     /// Returns the operator's session and key. Only a session with a fresh key manages tokens, never another token.
     ///
     /// # Errors
@@ -96,7 +96,7 @@ impl ApiTokenService {
             let time = tx.time_bounds();
             tokens.retain(|token| token.is_live(time.earliest) || token.is_live(time.latest));
             if tokens.len() >= MAX_TOKENS {
-                return Err(ApiTokenRefusal::TooMany.into());
+                return Err(AdminTokenRefusal::TooMany.into());
             }
 
             let expires_at = tx.now + Duration::from_hours(24 * new.days);

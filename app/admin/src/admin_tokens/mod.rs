@@ -4,5 +4,5 @@ mod error;
 pub(crate) mod problems;
 mod service;
 
-pub use error::ApiTokenRefusal;
-pub use service::{ApiTokenService, NewAdminToken};
+pub use error::AdminTokenRefusal;
+pub use service::{AdminTokenService, NewAdminToken};

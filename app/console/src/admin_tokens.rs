@@ -1,6 +1,6 @@
 //! `/admin/api-tokens`: the operator's own tokens for the admin API.
 
-use postern_admin::{Administration, ApiTokenRefusal, NewAdminToken, RequestRefusal, Result, parse};
+use postern_admin::{AdminTokenRefusal, Administration, NewAdminToken, RequestRefusal, Result, parse};
 use postern_core::model::{AdminToken, Permission};
 use postern_web::ui::path::API_REFERENCE;
 use postern_web::ui::prelude::*;
@@ -14,9 +14,9 @@ use super::{Frame, action_summary, authorize, done, requested_id};
 use crate::components::{id_url, page_reply, section_link};
 use crate::{ConsoleRoutes, paths};
 
-const LIST: Page = Page::ADMIN_API_TOKENS;
-const NEW: Page = paths::NEW_API_TOKEN;
-const REVOKE: Page = paths::REVOKE_API_TOKEN;
+const LIST: Page = Page::ADMIN_TOKENS;
+const NEW: Page = paths::NEW_ADMIN_TOKEN;
+const REVOKE: Page = paths::REVOKE_ADMIN_TOKEN;
 
 /// The lifetimes that are offered, and the one that is preselected, in days.
 const LIFETIMES: [u16; 4] = [7, 30, 90, 365];
@@ -39,12 +39,12 @@ async fn load_list(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.api_tokens().owner()?;
+    admin.admin_tokens().owner()?;
     Ok(page_reply(t!("console-create-api-token"), new_view(frame)))
 }
 
 async fn load_revoke(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.api_tokens().owner()?;
+    admin.admin_tokens().owner()?;
     let token = own_token(&requested_id()).await?;
     Ok(page_reply(t!("console-revoke-api-token"), revoke_view(frame, &token)))
 }
@@ -57,7 +57,7 @@ async fn own_tokens() -> Result<Vec<AdminToken>> {
 
 async fn own_token(id: &str) -> Result<AdminToken> {
     let token = own_tokens().await?.into_iter().find(|token| token.id.to_string() == id);
-    Ok(token.ok_or(ApiTokenRefusal::NotFound)?)
+    Ok(token.ok_or(AdminTokenRefusal::NotFound)?)
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-tokens/create", protocol = HtmlForm)]
@@ -69,7 +69,7 @@ async fn create(name: Input, #[server(default)] scope: Vec<String>, days: Input)
     let new = NewAdminToken { name: name.text(), scopes: &scopes, days: parse(days.text(), "days")? };
     // Loaded first, so that no error comes between creating the token and showing it.
     let frame = Frame::load(&admin, NEW).await?;
-    let token = admin.api_tokens().create(new).await?;
+    let token = admin.admin_tokens().create(new).await?;
     let page = created_view(frame, token.expose().clone());
     Ok(page_reply(t!("console-api-token-created"), page))
 }
@@ -85,9 +85,9 @@ async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
 #[server(prefix = "/forms", endpoint = "admin/api-tokens/revoke", protocol = HtmlForm)]
 async fn revoke(token: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.api_tokens().owner()?;
+    admin.admin_tokens().owner()?;
     let token = own_token(token.text()).await?;
-    admin.api_tokens().revoke(token.id).await?;
+    admin.admin_tokens().revoke(token.id).await?;
     Ok(done(LIST, t!("console-revoke-api-token", "done", name = token.name)))
 }
 
