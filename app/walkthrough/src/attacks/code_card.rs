@@ -1,4 +1,4 @@
-//! What the pages of the three kinds of code say about attacks.
+//! What the card of attacks says about email codes, TOTP and HOTP.
 
 use postern_core::factor::{email_code, totp};
 use postern_core::model::FactorKind;
