@@ -5,11 +5,14 @@
 //! | `service` | [`UserSessions`]: beginning, loading and ending a session |
 //! | `sign_in` | a pending sign-in, and the session that it opens |
 //! | `devices`, `device_id` | recognising a browser, and signing it out without a session |
-//! | `access` | auditing the first access to an application |
+//! | `application_access` | auditing the first access to an application |
 //! | `state` | what a session knows about its user |
 //! | `cleanup`, `tables` | the records that end with a session |
+//!
+//! A session ends when the record no longer lists it. So any change to an account can end all of them, as
+//! [`revoke_access`](postern_core::assurance::revoke_access) does.
 
-mod access;
+mod application_access;
 mod cleanup;
 mod device_id;
 mod devices;
@@ -18,7 +21,7 @@ mod sign_in;
 mod state;
 pub mod tables;
 
-pub use access::ApplicationAccess;
+pub use application_access::ApplicationAccess;
 pub use devices::SignInDevice;
 pub use service::UserSessions;
 pub use sign_in::{NewAccountSession, RECOVER, SignedIn, restored_address, session_origin};
