@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 /// The number of people, groups, applications or events on a page of their list.
 pub const PAGE_SIZE: usize = 50;
 
-/// The schema of [`DisplayAddress`].
+/// The schema of [`DisplayAddress`](postern_core::model::DisplayAddress).
 #[derive(ToSchema)]
 #[expect(dead_code, reason = "only describes another type")]
 pub(crate) struct AddressMembers {
