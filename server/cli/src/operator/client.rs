@@ -74,7 +74,7 @@ async fn receive(replies: impl Stream<Item = Reply>, mut on_reply: impl FnMut(Re
     while let Some(reply) = replies.next().await {
         match reply {
             Reply::Done(output) => return Ok(output),
-            Reply::Failed(failure) => bail!(failure),
+            Reply::Failed(failure) => bail!(failure.with_version_hint()),
             reply => on_reply(reply)?,
         }
     }

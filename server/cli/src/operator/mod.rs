@@ -284,6 +284,17 @@ mod tests {
     }
 
     #[test]
+    fn refusal_by_another_version_gets_one_hint() {
+        let hinted = |message: &str| Failure(message.to_owned()).with_version_hint().0;
+
+        let message = hinted("invalid request: unknown variant `action`");
+
+        assert!(message.contains("different versions"), "{message}");
+        assert_eq!(hinted(&message), message);
+        assert_eq!(hinted("no such account"), "no such account");
+    }
+
+    #[test]
     fn malformed_request_is_rejected() {
         for (command, args) in [
             ("drop", json!(null)),

@@ -488,3 +488,14 @@ impl Output {
 #[derive(Debug, Serialize, Deserialize, thiserror::Error)]
 #[error("{0}")]
 pub struct Failure(pub String);
+
+impl Failure {
+    /// Adds the likely cause to the refusal of a request that the portal could not decode. Both ends call this, because
+    /// either may be the older one.
+    pub(super) fn with_version_hint(self) -> Self {
+        const HINT: &str = "the command and the running portal may be different versions; restart the portal";
+
+        let needs_hint = self.0.starts_with("invalid request") && !self.0.ends_with(HINT);
+        if needs_hint { Self(format!("{self}; {HINT}")) } else { self }
+    }
+}

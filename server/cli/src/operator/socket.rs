@@ -188,7 +188,10 @@ async fn handle_connection(stream: UnixStream, services: Arc<OperatorServices>, 
     let run_request = async move {
         match serde_json::from_str(line.expose()) {
             Ok(request) => Box::pin(execute(&services, request, &user, Some(&*server), sender)).await,
-            Err(error) => _ = sender.send(Reply::Failed(Failure(format!("invalid request: {error}")))).await,
+            Err(error) => {
+                let failure = Failure(format!("invalid request: {error}")).with_version_hint();
+                _ = sender.send(Reply::Failed(failure)).await;
+            }
         }
     };
 
