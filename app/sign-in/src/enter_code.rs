@@ -4,7 +4,7 @@
 //! requests a code for somebody else's address could choose it, and mail scanners would learn it.
 
 use postern_core::metrics;
-use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+use postern_core::rules::session_timeouts::SESSION_LIFETIME;
 use postern_identity::email::CodeForm;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, ReturnAddress};
@@ -22,7 +22,7 @@ pub async fn remember_return_address(request: &RequestContext, sign_in: &SignIn,
     let key = note_key(page.path());
     let saved = match ReturnAddress::current() {
         Some(address) => {
-            sign_in.notes.put_with_ttl(&request.context, key, &address.destination, VISITOR_SESSION_LIFETIME).await
+            sign_in.notes.put_with_ttl(&request.context, key, &address.destination, SESSION_LIFETIME).await
         }
         None => sign_in.notes.delete(&request.context, key).await,
     };

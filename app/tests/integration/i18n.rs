@@ -7,7 +7,7 @@ use std::path::Path;
 use fluent_syntax::ast::{Entry, Expression, InlineExpression, Message, Pattern, PatternElement};
 use postern_core::factor::{hotp, totp};
 use postern_core::model::{Code, Language};
-use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+use postern_core::rules::session_timeouts::SESSION_LIFETIME;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 
 const ROOT: &str = env!("CARGO_MANIFEST_DIR");
@@ -157,7 +157,7 @@ fn numbers(message: &Message<String>) -> BTreeSet<u64> {
 
 #[test]
 fn limits_that_messages_write_out_are_those_of_the_code() {
-    let session = [VISITOR_SESSION_LIFETIME.as_secs() / 60];
+    let session = [SESSION_LIFETIME.as_secs() / 60];
     let step_up = [MAX_PROOF_AGE.as_secs() / 60];
     let lengths = [Code::SHORT, Code::LONG].map(u64::from);
     let periods = [*totp::PERIODS.start(), *totp::PERIODS.end()];

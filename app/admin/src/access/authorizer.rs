@@ -11,7 +11,7 @@ use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::metrics;
 use postern_core::model::{AdminTokenValue, Network, Permission, SessionContext};
-use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+use postern_core::rules::session_timeouts::SESSION_LIFETIME;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 use postern_identity::audit::{Actor, ActorKind, ActorToken};
 use postern_identity::sessions::SessionState;
@@ -121,7 +121,7 @@ impl Authorizer {
     /// Makes a session the demo's administrator for an hour. The sample company must exist, because its creation marks
     /// the store as a demo's.
     pub async fn admit_as_demo_administrator(&self, context: &SessionContext) -> Result<(), InternalError> {
-        self.notes().put_with_ttl(context, DEMO_NOTE, &true, VISITOR_SESSION_LIFETIME).await
+        self.notes().put_with_ttl(context, DEMO_NOTE, &true, SESSION_LIFETIME).await
     }
 
     /// Returns the demo's administrator, if the portal is a demo and the session was admitted. It cannot manage roles,

@@ -6,10 +6,6 @@ use std::time::Duration;
 use super::throttle::Policy;
 use crate::model::{PendingInvitation, Timestamp};
 
-/// Lifetime of a visitor's session and of all factors enrolled in it. It is also the default idle timeout of an
-/// account's session: see [`SessionTimeouts`](super::session_timeouts::SessionTimeouts).
-pub const VISITOR_SESSION_LIFETIME: Duration = Duration::from_hours(1);
-
 /// Precision with which the last use of a session is recorded, so that not every request causes a write.
 pub const LAST_SEEN_PRECISION: Duration = Duration::from_mins(1);
 

@@ -1,9 +1,12 @@
-//! When a signed-in session ends by itself (NIST SP 800-63B-4 §5.2).
+//! When a session ends by itself (NIST SP 800-63B-4 §5.2).
 
 use std::time::Duration;
 
-use super::limits::VISITOR_SESSION_LIFETIME;
 use crate::model::{SessionOrigin, Timestamp};
+
+/// The lifetime of a visitor's session and of all factors enrolled in it, and the default idle timeout of a signed-in
+/// session.
+pub const SESSION_LIFETIME: Duration = Duration::from_hours(1);
 
 /// The timeouts of signed-in sessions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,7 +20,7 @@ pub struct SessionTimeouts {
 /// The defaults of the settings `session.idle_timeout` and `session.max_lifetime`.
 impl Default for SessionTimeouts {
     fn default() -> Self {
-        Self { idle: VISITOR_SESSION_LIFETIME, max_lifetime: Duration::from_hours(12) }
+        Self { idle: SESSION_LIFETIME, max_lifetime: Duration::from_hours(12) }
     }
 }
 

@@ -8,7 +8,7 @@ use postern_core::model::Timestamp;
 use postern_core::port::{
     Commit, Expect, IDENTITY, Operation, RecordChange, Revision, Store, StoreDecorator, StoreError, Write, WriteOutcome,
 };
-use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+use postern_core::rules::session_timeouts::SESSION_LIFETIME;
 use postern_core::rules::settling::SettledTime;
 use postern_identity::accounts::address_of;
 use postern_identity::audit::{self, AuditEvent};
@@ -99,7 +99,7 @@ impl RecordingStore {
     fn postpone_expiry(&self, commit: &mut Commit) {
         for change in &mut commit.records {
             if let Operation::Put { expires_at: Some(expires_at), .. } = &mut change.operation {
-                *expires_at = self.backend.now() + VISITOR_SESSION_LIFETIME;
+                *expires_at = self.backend.now() + SESSION_LIFETIME;
             }
         }
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use postern_core::engine::{InternalError, RecordKey};
 use postern_core::model::{Email, SessionHandle};
 use postern_core::port::Key;
-use postern_core::rules::limits;
+use postern_core::rules::session_timeouts::SESSION_LIFETIME;
 
 use super::tables;
 use crate::backend::Backend;
@@ -34,7 +34,7 @@ impl DemoOutbox {
     pub async fn deliver(&self, email: &Email) -> Result<(), InternalError> {
         let log = email.requested_by.map_or_else(tables::shared_outbox, tables::outbox);
         let now = self.backend.now();
-        let latest = now + limits::VISITOR_SESSION_LIFETIME;
+        let latest = now + SESSION_LIFETIME;
         let expires_at = email.session_expires_at.map_or(latest, |at| at.min(latest));
         self.backend.records.append(&log, email, MAX_EMAILS, expires_at, now).await
     }

@@ -14,6 +14,7 @@ use postern_core::model::{
 use postern_core::port::{Count, Expect, Revision, Window, WriteOutcome};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
+use postern_core::rules::session_timeouts::SESSION_LIFETIME;
 
 use super::state::SessionState;
 use super::tables::returning_browser_sessions;
@@ -72,7 +73,7 @@ impl UserSessions {
         let handle = entropy.id();
         let user = entropy.id();
         let kind = SessionKind::Visitor;
-        let ends_at = now + limits::VISITOR_SESSION_LIFETIME;
+        let ends_at = now + SESSION_LIFETIME;
         Session { handle, user, kind, started_at: now, expires_at: ends_at, pending: None, generation: 0 }
     }
 

@@ -9,6 +9,7 @@ use postern_core::model::{
     UserId,
 };
 use postern_core::rules::limits;
+use postern_core::rules::session_timeouts::SESSION_LIFETIME;
 
 use super::devices::SignInDevice;
 use super::service::UserSessions;
@@ -88,7 +89,7 @@ impl UserSessions {
         let session = Session {
             user: self.backend.entropy.id(),
             started_at: now,
-            expires_at: now + limits::VISITOR_SESSION_LIFETIME,
+            expires_at: now + SESSION_LIFETIME,
             ..context.session.clone()
         };
         SessionContext { session, ..context.clone() }

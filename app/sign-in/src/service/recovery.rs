@@ -8,7 +8,7 @@ use postern_core::model::{
     AccessCode, EmailAddress, NextAttempt, PendingSignIn, Refusal, SessionContext, Timestamp, User, UserId,
 };
 use postern_core::port::Window;
-use postern_core::rules::limits;
+use postern_core::rules::session_timeouts::SESSION_LIFETIME;
 use postern_identity::accounts::records::RecoveryTicket;
 use postern_identity::accounts::{AuthEvent, FoundAccount, address_of, log_result, tables};
 use postern_identity::email::CodeForm;
@@ -45,7 +45,7 @@ impl SignIn {
     /// As [`Self::read_recovery_link`] and `EmailCodes::send`.
     pub async fn begin_recovery(&self, context: &SessionContext, text: &str) -> Result<SendReceipt> {
         let address = self.read_recovery_link(text).await?;
-        self.notes.put_with_ttl(context, RECOVER, &text, limits::VISITOR_SESSION_LIFETIME).await?;
+        self.notes.put_with_ttl(context, RECOVER, &text, SESSION_LIFETIME).await?;
         self.email_codes.send(context, CodeForm::SignIn, &address.to_string()).await
     }
 
@@ -75,7 +75,7 @@ impl SignIn {
         context: &SessionContext,
         address: &EmailAddress,
     ) -> Result<SendReceipt> {
-        self.notes.put_with_ttl(context, HAS_ACCESS_CODE, &true, limits::VISITOR_SESSION_LIFETIME).await?;
+        self.notes.put_with_ttl(context, HAS_ACCESS_CODE, &true, SESSION_LIFETIME).await?;
         self.email_codes.send(context, CodeForm::SignIn, &address.to_string()).await
     }
 

@@ -1,6 +1,6 @@
 //! The session beside a step and below the overview: its level, its remaining time, and the buttons that end it.
 
-use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+use postern_core::rules::session_timeouts::SESSION_LIFETIME;
 use postern_identity::i18n::SLOT;
 use postern_identity::sessions::SessionState;
 use postern_web::ui::path::{END_SESSION, SIGN_OUT};
@@ -63,7 +63,7 @@ pub fn SessionBar(expires_in_secs: u64) -> impl IntoView {
         <progress
             class="bar"
             aria-label=t!("session-bar")
-            max=VISITOR_SESSION_LIFETIME.as_secs().to_string()
+            max=SESSION_LIFETIME.as_secs().to_string()
             value=expires_in_secs.to_string()
             data-drain=""
         ></progress>

@@ -10,7 +10,7 @@ use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::metrics;
 use postern_core::model::{Browser, IdRotation, Network, Refusal, Session, SessionContext, SessionKind};
 use postern_core::port::{Durability, StoreError};
-use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+use postern_core::rules::session_timeouts::SESSION_LIFETIME;
 use postern_identity::audit::AuditedApplication;
 use postern_identity::backend::Backend;
 use postern_identity::sessions::{SessionState, SignedIn, UserSessions};
@@ -140,7 +140,7 @@ impl Sessions {
 
     /// The cookie outlives every session, so that a page can report that the session has ended.
     fn cookie_max_age(&self) -> Duration {
-        self.backend.settings.session_timeouts.max_lifetime.max(VISITOR_SESSION_LIFETIME) + EXPIRED_RETENTION
+        self.backend.settings.session_timeouts.max_lifetime.max(SESSION_LIFETIME) + EXPIRED_RETENTION
     }
 
     fn cookie(&self, value: String, max_age: Duration) -> Cookie<'static> {

@@ -4,7 +4,7 @@ use http::{StatusCode, header};
 use leptos::prelude::*;
 use postern_core::engine::UseCaseError;
 use postern_core::model::Refusal;
-use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+use postern_core::rules::session_timeouts::SESSION_LIFETIME;
 use postern_core::rules::session_timeouts::SessionTimeouts;
 use postern_identity::i18n::{Message, SLOT, time};
 
@@ -65,7 +65,7 @@ impl ErrorPage {
             Self::AlreadySubmitted => message!("error-already-submitted"),
             Self::PageTooOld => message!("error-page-too-old"),
             Self::SessionExpired => {
-                message!("error-session-expired", lifetime = time::timeout(VISITOR_SESSION_LIFETIME))
+                message!("error-session-expired", lifetime = time::timeout(SESSION_LIFETIME))
             }
             Self::SignedOut => {
                 let idle = time::timeout(timeouts.idle);
