@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use postern_core::assurance::AccountAction;
+use postern_core::assurance::OwnerAction;
 use postern_core::engine::Result;
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
@@ -109,7 +109,7 @@ impl Accounts {
         } = state.require_account()?;
         self.editor
             .update(context, |user, effects| {
-                self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
+                self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
                 effects.record(user, context, &EMAIL, &AccountChange::Exported)
             })
             .await?;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use postern_core::assurance::{self, AccountAction};
+use postern_core::assurance::{self, OwnerAction};
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{KIND as EMAIL, LEVEL, Purpose};
 use postern_core::factor::security_key;
@@ -105,7 +105,7 @@ impl Accounts {
         let is_signed_in = self.repository.is_signed_in_on(context.session.user, device).await?;
         self.editor
             .update(context, |user, effects| {
-                self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
+                self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
                 if !is_signed_in || user.session(context.session.handle).is_some_and(|own| own.is_on(device)) {
                     return Ok(());
                 }
@@ -133,7 +133,7 @@ impl Accounts {
 
         self.editor
             .update(context, |user, effects| {
-                self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
+                self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
                 assurance::count_sign_out(user, current, None)?;
                 let ends_others = has_other_devices || user.sessions.len() > 1 || !user.admin_tokens().is_empty();
 
@@ -246,7 +246,7 @@ impl Accounts {
         loop {
             let mut edit = self.editor.edit_own(&mut tx, context).await?;
             edit.user.account.as_ref().ok_or(Refusal::NoSession)?;
-            self.policy.authorize(AccountAction::ChangeAddress, context, &edit.user, tx.now)?;
+            self.policy.authorize(OwnerAction::ChangeAddress, context, &edit.user, tx.now)?;
             let address: EmailAddress = address.parse().map_err(Refusal::from)?;
             self.editor.release_address(&mut tx, &address, Some(edit.id)).await?;
             edit.effects.record(&edit.user, context, &EMAIL, &AccountChange::AddressReleased(address.masked()))?;
@@ -296,7 +296,7 @@ impl Accounts {
                 }
 
                 let old_name = std::mem::replace(&mut account.display_name, name.clone());
-                self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
+                self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
 
                 let new_event = |action| effects.session_event(action, user, context);
                 let event = AuditEvent::account_renamed(new_event, old_name.as_deref(), name.as_deref());
@@ -337,7 +337,7 @@ impl Accounts {
         if user.account.is_none() {
             return Err(Refusal::NoSession.into());
         }
-        self.policy.authorize(AccountAction::Delete, context, user, now)?;
+        self.policy.authorize(OwnerAction::Delete, context, user, now)?;
         let address = address_of(user)?.ok_or(Refusal::NoSession)?;
         let is_confirmed =
             confirmation.parse::<EmailAddress>().is_ok_and(|parsed| parsed.normalized() == address.normalized());
@@ -381,7 +381,7 @@ impl Accounts {
         self.editor
             .update(context, |user, effects| {
                 let factor = user.suspended().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?.clone();
-                let authorized_by = self.policy.authorize(AccountAction::KeepFactor(id), context, user, effects.now)?;
+                let authorized_by = self.policy.authorize(OwnerAction::KeepFactor(id), context, user, effects.now)?;
                 let needs_level_3 = self.policy.needs_level_3(context.session.user, user);
                 assurance::keep_factor(user, id, authorized_by, needs_level_3, effects.now);
 
@@ -404,7 +404,7 @@ impl Accounts {
                 let waiting = user.factors.iter().filter(|factor| factor.provenance.needs_approval);
                 let key =
                     security_key::find_by_approval_code(waiting, approval_code).ok_or(Refusal::NotEnrolled)?.clone();
-                self.policy.authorize(AccountAction::ApproveKey, context, user, effects.now)?;
+                self.policy.authorize(OwnerAction::ApproveKey, context, user, effects.now)?;
                 assurance::approve_key(user, key.id, effects.now);
                 effects.record(user, context, &key.kind, &AccountChange::KeyApproved(key.name.clone()))?;
                 Ok(key.name)
@@ -419,7 +419,7 @@ impl Accounts {
     pub async fn remove_app_password(&self, context: &SessionContext, id: AppPasswordId) -> Result<()> {
         self.editor
             .update(context, |user, effects| {
-                self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
+                self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
                 let passwords = &mut user.account.as_mut().ok_or(Refusal::NoSession)?.app_passwords;
                 let Some(index) = passwords.iter().position(|password| password.id == id) else {
                     return Ok(());
@@ -432,9 +432,9 @@ impl Accounts {
 }
 
 /// Returns the action that a change to the address `new` is.
-fn address_action(user: &User, new: Option<&EmailAddress>) -> AccountAction {
+fn address_action(user: &User, new: Option<&EmailAddress>) -> OwnerAction {
     match proposed_address(user).zip(new) {
-        Some((proposed, new)) if proposed.normalized() == new.normalized() => AccountAction::ConfirmProposedAddress,
-        _ => AccountAction::ChangeAddress,
+        Some((proposed, new)) if proposed.normalized() == new.normalized() => OwnerAction::ConfirmProposedAddress,
+        _ => OwnerAction::ChangeAddress,
     }
 }

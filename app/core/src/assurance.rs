@@ -16,9 +16,9 @@ use crate::rules::step_up::{self, MAX_PROOF_AGE};
 /// How often one proof can end later sign-ins: enough to sign out a suspicious device, and then all others.
 const MAX_SIGN_OUTS: u8 = 2;
 
-/// An account change that requires authorisation.
+/// A change that an owner makes to their own account, and that requires authorisation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AccountAction {
+pub enum OwnerAction {
     /// Enrolling a second factor.
     AddFactor,
     /// Removing a usable or suspended factor.
@@ -96,17 +96,17 @@ pub fn fresh_level(user: &User, session: SessionHandle, now: Timestamp) -> Optio
     step_up::level_within(MAX_PROOF_AGE, user.proofs(session), now)
 }
 
-fn needed_level(action: AccountAction, user: &User) -> FactorLevel {
+fn needed_level(action: OwnerAction, user: &User) -> FactorLevel {
     let required = required_level(user);
     let review_level =
         |id| user.suspended().find(|factor| factor.id == id).map(|factor| factor.provenance.authorized_by);
     let needed = match action {
-        AccountAction::AddFactor | AccountAction::Manage => None,
-        AccountAction::RemoveFactor(id) => user.any_factor(id).map(factor_level).max(review_level(id)),
-        AccountAction::KeepFactor(id) => review_level(id),
-        AccountAction::ApproveKey => Some(FactorLevel::Key),
-        AccountAction::ChangeAddress | AccountAction::ConfirmProposedAddress | AccountAction::Delete => Some(required),
-        AccountAction::CreateAppPassword(level) => Some(FactorLevel::from_number(level)),
+        OwnerAction::AddFactor | OwnerAction::Manage => None,
+        OwnerAction::RemoveFactor(id) => user.any_factor(id).map(factor_level).max(review_level(id)),
+        OwnerAction::KeepFactor(id) => review_level(id),
+        OwnerAction::ApproveKey => Some(FactorLevel::Key),
+        OwnerAction::ChangeAddress | OwnerAction::ConfirmProposedAddress | OwnerAction::Delete => Some(required),
+        OwnerAction::CreateAppPassword(level) => Some(FactorLevel::from_number(level)),
     };
     needed.unwrap_or_default().max(required.min(FactorLevel::Code))
 }
@@ -118,12 +118,12 @@ fn needed_level(action: AccountAction, user: &User) -> FactorLevel {
 /// [`Refusal::StepUp`] if step-up is required; [`Refusal::ApprovedKeyNeeded`] or [`Refusal::SecondFactorNeeded`] if no
 /// usable factor is strong enough.
 pub fn authorize(
-    action: AccountAction,
+    action: OwnerAction,
     user: &User,
     session: SessionHandle,
     now: Timestamp,
 ) -> Result<FactorLevel, Refusal> {
-    if action == AccountAction::AddFactor && is_recovering(user, session, now) {
+    if action == OwnerAction::AddFactor && is_recovering(user, session, now) {
         return Ok(FactorLevel::Key);
     }
     let needed = needed_level(action, user);
@@ -144,7 +144,7 @@ pub fn authorize(
 ///
 /// [`Refusal::StepUp`] if the proof is used up, which no other session can cause.
 pub fn count_sign_out(user: &mut User, actor: SessionHandle, device: Option<DeviceHandle>) -> Result<(), Refusal> {
-    let needed = needed_level(AccountAction::Manage, user);
+    let needed = needed_level(OwnerAction::Manage, user);
     let mut origins = user.sessions.iter().filter_map(|session| session.origin.as_ref());
     let signed_in_at = origins.find(|origin| Some(origin.device) == device).map(|origin| origin.at);
 

@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::assurance::AccountAction;
+use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{
     Activation, ApiKey, ApiSecret, Client, EmailAddress, Network, Refusal, Secret, Session, SessionContext,
@@ -93,7 +93,7 @@ impl Clients {
         let mut tx = self.backend.begin();
         loop {
             let edit = self.editor.edit_own(&mut tx, context).await?;
-            self.policy.authorize(AccountAction::Manage, context, &edit.user, tx.now)?;
+            self.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
             let owner = address_of(&edit.user)?.filter(|_| edit.user.has_proved_address());
             let owner = owner.ok_or(ClientRefusal::AddressNotProved)?;
             let actor = Actor::account(ActorKind::Session, context.session.user, &edit.user);
@@ -168,7 +168,7 @@ impl Clients {
         let state = self.sessions.load_state(context).await?;
         let owner = self.owner(&state).await?;
         if context.is_signed_in() {
-            self.policy.authorize(AccountAction::Manage, context, state.user(), state.now)?;
+            self.policy.authorize(OwnerAction::Manage, context, state.user(), state.now)?;
         }
 
         self.show_secret(context.network, &owner, key).await

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_core::assurance::AccountAction;
+use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::{Factors, email_code};
 use postern_core::model::{
@@ -263,7 +263,7 @@ impl Clients {
     /// Requires step-up for signed-in users, and otherwise an email verification within the last 10 minutes.
     pub(super) fn check_may_disable(&self, context: &SessionContext, state: &SessionState) -> Result<()> {
         if context.is_signed_in() {
-            self.policy.authorize(AccountAction::Manage, context, state.user(), state.now)?;
+            self.policy.authorize(OwnerAction::Manage, context, state.user(), state.now)?;
             return Ok(());
         }
         match state.factor_by_kind(&email_code::KIND).and_then(|record| state.verified_at(record.id)) {
@@ -301,7 +301,7 @@ impl Clients {
             let found = tx.get(&slot.key).await?.filter(|client| client.awaits_review_by(account_id));
             let mut client = found.ok_or(ClientRefusal::UnknownApiKey)?;
             let mut edit = self.editor.edit(&mut tx, account_id).await?.ok_or(Refusal::NoSession)?;
-            self.policy.authorize(AccountAction::Manage, context, &edit.user, tx.now)?;
+            self.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
 
             let actor = Actor::account(ActorKind::Session, account_id, &edit.user);
             let account = edit.user.account.as_mut().ok_or(Refusal::NoSession)?;

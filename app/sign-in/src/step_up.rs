@@ -1,6 +1,6 @@
 //! `/step-up`: re-authenticates the user before a sensitive change, then offers to resubmit the interrupted form.
 
-use postern_core::assurance::AccountAction;
+use postern_core::assurance::OwnerAction;
 use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
 use postern_core::model::{FactorId, FactorKind, FactorLevel};
@@ -53,7 +53,7 @@ async fn load_page() -> UiResult {
     let back = origin.or(form_page).unwrap_or_else(|| Page::ACCOUNT.to_string());
 
     let may_manage =
-        || sign_in.policy.authorize(AccountAction::Manage, &request.context, state.user(), state.now).is_ok();
+        || sign_in.policy.authorize(OwnerAction::Manage, &request.context, state.user(), state.now).is_ok();
     let step = match form {
         Some(form) if is_confirmed && may_manage() => confirmed_step(form),
         form => {

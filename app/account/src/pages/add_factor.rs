@@ -1,7 +1,7 @@
 //! The card on which an account chooses a sign-in method to add. Five pages show it, for different reasons.
 
 use postern_core::assurance;
-use postern_core::assurance::AccountAction;
+use postern_core::assurance::OwnerAction;
 use postern_core::factor::security_key::{self, RegistrationResponse};
 use postern_core::factor::{Factor, totp};
 use postern_core::model::{FactorKind, FactorLevel, Refusal, Timestamp};
@@ -155,7 +155,7 @@ async fn create_passkey(answer: Input) -> UiResult {
     let state = request.state().await?;
     state.require_account()?;
     // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
-    policy.authorize(AccountAction::AddFactor, &request.context, state.user(), state.now)?;
+    policy.authorize(OwnerAction::AddFactor, &request.context, state.user(), state.now)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
     let key = security_keys.finish_registration(&request.context, &answer, None).await?;
     after_setup(&request, &recovery_codes, key.id).await

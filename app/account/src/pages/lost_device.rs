@@ -4,7 +4,7 @@
 //! removals that can be authorised without the factor in question.
 
 use postern_core::assurance;
-use postern_core::assurance::AccountAction;
+use postern_core::assurance::OwnerAction;
 use postern_core::factor::{hotp, recovery_codes, security_key};
 use postern_core::model::{FactorKind, FactorLevel, Refusal, Timestamp};
 use postern_identity::i18n::support_contact;
@@ -73,7 +73,7 @@ async fn load_page() -> UiResult {
         codes_left: state.recovery_codes_left()?.map_or(0, |(left, _)| left),
         // Without a second factor, a step-up asks for an email code, which cannot be lost.
         is_confirmed: !state.has_second_factor()
-            || accounts.policy.authorize(AccountAction::Manage, &request.context, state.user(), state.now).is_ok(),
+            || accounts.policy.authorize(OwnerAction::Manage, &request.context, state.user(), state.now).is_ok(),
         has_fresh_key,
         new_key_needs_approval: !has_fresh_key
             && accounts.policy.new_key_needs_approval(state.session.user, state.user(), state.now),

@@ -1,6 +1,6 @@
 //! `/account/profile`: name, email address, export and deletion.
 
-use postern_core::assurance::AccountAction;
+use postern_core::assurance::OwnerAction;
 use postern_core::model::Timestamp;
 use postern_identity::i18n::SLOT;
 use postern_web::ui::prelude::*;
@@ -53,8 +53,8 @@ async fn load_page() -> UiResult {
         user_name: account.user_name.to_string(),
         display_name: account.display_name.clone(),
         created_at: account.created_at,
-        may_change_address: may(AccountAction::ChangeAddress),
-        may_delete: may(AccountAction::Delete),
+        may_change_address: may(OwnerAction::ChangeAddress),
+        may_delete: may(OwnerAction::Delete),
         directory: account.source_entry().map(|_| FromDirectory {
             sets_name: account.has_name_from_directory(),
             proposed_address: accounts.proposed_address(&state).map(ToString::to_string),

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use postern_core::assurance::{self, AccountAction};
+use postern_core::assurance::{self, OwnerAction};
 use postern_core::engine::Result;
 use postern_core::factor::{Factor, Factors, email_code};
 use postern_core::model::{EventKind, FactorId, FactorKind, FactorRecord, FactorState, Refusal, SessionContext, User};
@@ -41,7 +41,7 @@ impl FactorEditor {
         let id: FactorId = self.backend.entropy.id();
         self.editor
             .update(context, |user, effects| {
-                self.policy.authorize(AccountAction::AddFactor, context, user, effects.now)?;
+                self.policy.authorize(OwnerAction::AddFactor, context, user, effects.now)?;
                 user.factors.retain(|factor| factor.kind != *kind || factor.confirmed_at.is_some());
                 if user.factors.iter().filter(|factor| factor.kind == *kind).count() >= limit {
                     return Err(Refusal::AlreadyEnrolled.into());
@@ -88,7 +88,7 @@ impl FactorEditor {
         let name = checked_name(name)?;
         self.editor
             .update(context, |user, effects| {
-                self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
+                self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
                 let factor = user.factors.iter_mut().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?;
                 if !self.is_renamable(&factor.kind) {
                     return Err(Refusal::FixedName.into());
@@ -120,7 +120,7 @@ impl FactorEditor {
             }
 
             if confirmed_at.is_some() && user.account.is_some() {
-                self.policy.authorize(AccountAction::RemoveFactor(id), context, user, effects.now)?;
+                self.policy.authorize(OwnerAction::RemoveFactor(id), context, user, effects.now)?;
                 assurance::remove_as_owner(user, id, handle)?;
                 if self.policy.lacks_second_factor(user) {
                     return Err(Refusal::SecondFactorNeeded.into());

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use postern_core::assurance::{self, AccountAction};
+use postern_core::assurance::{self, OwnerAction};
 use postern_core::model::{
     Account, EnrolmentWindow, FactorLevel, GroupId, Refusal, SessionContext, Timestamp, User, UserId,
 };
@@ -34,7 +34,7 @@ impl AccountPolicy {
     /// or the account policy refuses it or asks for a step-up. Refuses anonymous users if the walkthrough is closed to them.
     pub fn authorize(
         &self,
-        action: AccountAction,
+        action: OwnerAction,
         context: &SessionContext,
         user: &User,
         now: Timestamp,
@@ -45,7 +45,7 @@ impl AccountPolicy {
         if self.is_reserved_for_operators(action, user) {
             return Err(Refusal::OperatorOnly);
         }
-        if action != AccountAction::AddFactor && self.lacks_second_factor(user) {
+        if action != OwnerAction::AddFactor && self.lacks_second_factor(user) {
             return Err(Refusal::SecondFactorNeeded);
         }
         if self.has_missed_enrolment(user, now) && !assurance::is_recovering(user, context.session.handle, now) {
@@ -56,10 +56,10 @@ impl AccountPolicy {
 
     /// Returns whether the portal does not let the owner do this. An account cannot be deleted while it has a role or an
     /// end date, or follows the directory.
-    pub fn is_reserved_for_operators(&self, action: AccountAction, user: &User) -> bool {
+    pub fn is_reserved_for_operators(&self, action: OwnerAction, user: &User) -> bool {
         match action {
-            AccountAction::ChangeAddress => !self.backend.settings.allow_address_change,
-            AccountAction::Delete => {
+            OwnerAction::ChangeAddress => !self.backend.settings.allow_address_change,
+            OwnerAction::Delete => {
                 let is_synced = user.account.as_ref().is_some_and(|account| account.directory.is_some());
                 !self.backend.settings.allow_deletion || user.role().is_some() || user.ends_at().is_some() || is_synced
             }

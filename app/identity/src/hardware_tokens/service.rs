@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use postern_core::assurance::{self, AccountAction};
+use postern_core::assurance::{self, OwnerAction};
 use postern_core::engine::{InternalError, Paged, Result, Transaction};
 use postern_core::factor::hotp;
 use postern_core::model::{
@@ -156,7 +156,7 @@ impl HardwareTokens {
         // The assignment is checked before the inventory and again in the write, so a reassignment cannot overtake this.
         let factor = Self::unconfirmed(state.user()).find(|token| token.serial == serial).map(|token| token.factor);
         let factor = factor.ok_or(Refusal::NotEnrolled)?;
-        self.policy.authorize(AccountAction::AddFactor, context, state.user(), state.now)?;
+        self.policy.authorize(OwnerAction::AddFactor, context, state.user(), state.now)?;
         let record = self.load(serial).await?.filter(|it| it.user == Some(id));
         let token = record.ok_or(Refusal::NotEnrolled)?.state;
 
@@ -170,7 +170,7 @@ impl HardwareTokens {
         let name = t!("hardware-token-name", serial = serial);
 
         let confirmed = self.editor.update(context, |user, effects| {
-            let authorized_by = self.policy.authorize(AccountAction::AddFactor, context, user, effects.now)?;
+            let authorized_by = self.policy.authorize(OwnerAction::AddFactor, context, user, effects.now)?;
             let assigned = Self::unconfirmed(user).find(|token| token.factor == factor).ok_or(Refusal::NotEnrolled)?;
             let limit = if kind == hotp::KIND { 1 } else { limits::MAX_APPS };
             if user.all_factors().filter(|it| it.kind == kind && it.confirmed_at.is_some()).count() >= limit {

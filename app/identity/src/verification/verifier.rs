@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use postern_core::assurance::{self, AccountAction};
+use postern_core::assurance::{self, OwnerAction};
 use postern_core::engine::{
     self, CountedAttempt, InternalError, RecordKey, Records, Result, Transaction, UseCaseError, VerificationContext,
     Verified,
@@ -205,7 +205,7 @@ impl VerificationContext for UserVerification<'_> {
     fn admit(&self, user: &User, now: Timestamp) -> Result<Self::PriorState, Refusal> {
         self.request.check(user, self.verifier.backend.settings.session_timeouts, now)?;
         let context = self.request.context;
-        let may_add = self.verifier.policy.authorize(AccountAction::AddFactor, context, user, now);
+        let may_add = self.verifier.policy.authorize(OwnerAction::AddFactor, context, user, now);
         let privileges = Privileges::for_session(user, context.session.handle, now);
         Ok(PriorState { privileges, may_add, derived: Derived::of(user, now) })
     }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use postern_core::assurance::AccountAction;
+use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
@@ -139,7 +139,7 @@ impl Gate {
         self.editor
             .update(context, |user, effects| {
                 let level = levels.values().copied().max().unwrap_or_default();
-                self.policy.authorize(AccountAction::CreateAppPassword(level), context, user, effects.now)?;
+                self.policy.authorize(OwnerAction::CreateAppPassword(level), context, user, effects.now)?;
                 let address = address_of(user)?.ok_or(Refusal::NoSession)?;
                 let account = user.account.as_mut().ok_or(Refusal::NoSession)?;
 

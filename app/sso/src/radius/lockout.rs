@@ -1,6 +1,6 @@
 //! Lifts the lockout of an application. Only the owner and operators can.
 
-use postern_core::assurance::AccountAction;
+use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, Result};
 use postern_core::model::{Event, EventKind, SessionContext, Timestamp, UserId};
 use postern_core::rules::limits;
@@ -27,7 +27,7 @@ impl Radius {
             if !edit.user.account.as_ref().is_some_and(|account| account.radius_failures.is_locked(&application.id)) {
                 return Ok(None);
             }
-            self.policy.authorize(AccountAction::Manage, context, &edit.user, tx.now)?;
+            self.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
 
             clear_application(&mut edit, &application.id);
             let source = context.network.into();

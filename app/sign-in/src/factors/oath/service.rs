@@ -4,7 +4,7 @@ use std::marker::PhantomData;
 use std::sync::Arc;
 
 use data_encoding::HEXUPPER;
-use postern_core::assurance::{self, AccountAction};
+use postern_core::assurance::{self, OwnerAction};
 use postern_core::engine::Result;
 use postern_core::factor::oath::Algorithm;
 use postern_core::factor::otpauth::{Provisioning, checked_label_name};
@@ -164,7 +164,7 @@ impl<S: OathSetting> OathService<S> {
     pub fn status(&self, state: &SessionState) -> Result<Status<S>> {
         let mut confirmed = Vec::new();
         let may_add = state.account().is_none()
-            || assurance::authorize(AccountAction::AddFactor, state.user(), state.session.handle, state.now).is_ok();
+            || assurance::authorize(OwnerAction::AddFactor, state.user(), state.session.handle, state.now).is_ok();
         for record in state.factors().filter(|factor| factor.kind == S::KIND) {
             let enrolment = self.read(record)?;
             if record.confirmed_at.is_some() {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_core::assurance::{self, AccountAction};
+use postern_core::assurance::{self, OwnerAction};
 use postern_core::engine::{self, Result};
 use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, generate_code_set};
 use postern_core::factor::{self, Submission};
@@ -80,7 +80,7 @@ impl RecoveryCodeService {
         let state = self.sessions.load_state(context).await?;
         state.require_account()?;
         // Check early to avoid needless hashing. The transaction checks again.
-        self.policy.authorize(AccountAction::Manage, context, state.user(), state.now)?;
+        self.policy.authorize(OwnerAction::Manage, context, state.user(), state.now)?;
         if !state.has_second_factor() {
             return Err(Refusal::SecondFactorNeeded.into());
         }
@@ -98,7 +98,7 @@ impl RecoveryCodeService {
 
         let set_id: FactorId = self.backend.entropy.id();
         let pending_set = self.editor.update(context, |user, effects| {
-            let level = self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
+            let level = self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
             if user.suspended().any(|factor| factor.kind == KIND) {
                 return Err(Refusal::Suspended.into());
             }
@@ -152,7 +152,7 @@ impl RecoveryCodeService {
 
                 // Keep the factor ID, so that sessions authenticated with an old recovery code stay valid.
                 let renewed = record(current.id, &next.set, effects.now);
-                let level = self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
+                let level = self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
                 assurance::add_factor(user, renewed, level, context.session.handle, effects.now);
                 effects.record(user, context, &KIND, &AccountChange::CodesRenewed)
             })

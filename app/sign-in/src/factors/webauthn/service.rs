@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use data_encoding::BASE64URL_NOPAD;
 use http::HeaderMap;
-use postern_core::assurance::{self, AccountAction};
+use postern_core::assurance::{self, OwnerAction};
 use postern_core::engine::ceremony::{self, CeremonyKind, KeyAttempt};
 use postern_core::engine::{self, InternalError, Result, UseCaseError};
 use postern_core::factor::Submission;
@@ -108,7 +108,7 @@ impl SecurityKeys {
     ) -> Result<CreationChallengeResponse> {
         let name = name.map(checked_name).transpose()?;
         let state = self.sessions.load_state(context).await?;
-        self.policy.authorize(AccountAction::AddFactor, context, state.user(), state.now)?;
+        self.policy.authorize(OwnerAction::AddFactor, context, state.user(), state.now)?;
 
         // Registering again would overwrite a suspended passkey on its authenticator, so those are excluded too.
         let keys = all_credentials(state.user())?;
@@ -171,7 +171,7 @@ impl SecurityKeys {
         let name = name.or(initial_name);
 
         let added = self.editor.update(context, |user, effects| {
-            let authorized_by = self.policy.authorize(AccountAction::AddFactor, context, user, effects.now)?;
+            let authorized_by = self.policy.authorize(OwnerAction::AddFactor, context, user, effects.now)?;
             let name = check_new_key(user, &state, name.as_deref())?;
 
             let handle = context.session.handle;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use postern_core::assurance::AccountAction;
+use postern_core::assurance::OwnerAction;
 use postern_core::factor::security_key::{AuthenticationResponse, KIND, RegistrationResponse};
 use postern_core::model::Refusal;
 use postern_identity::accounts::{AccountPolicy, checked_name};
@@ -23,7 +23,7 @@ pub(super) async fn register(name: Input, answer: Input) -> UiResult {
     let name = name.optional().map(checked_name).transpose()?;
     // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
     let state = request.state().await?;
-    policy.authorize(AccountAction::AddFactor, &request.context, state.user(), state.now)?;
+    policy.authorize(OwnerAction::AddFactor, &request.context, state.user(), state.now)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
     let key = keys.finish_registration(&request.context, &answer, name.as_deref()).await?;
     if request.context.is_signed_in() {
