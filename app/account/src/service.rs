@@ -137,12 +137,10 @@ impl Accounts {
                 assurance::count_sign_out(user, current, None)?;
                 let ends_others = has_other_devices || user.sessions.len() > 1 || !user.admin_tokens().is_empty();
 
+                assurance::end_sessions(user, Some(current));
                 if let Some(account) = &mut user.account {
                     account.forget_devices_except(&context.browser.devices);
-                    account.end_sign_ins();
-                    account.revoke_admin_tokens();
                 }
-                user.end_other_sessions(current);
 
                 if ends_others {
                     return effects.record(user, context, &EMAIL, &AccountChange::SessionsEnded);

@@ -365,20 +365,33 @@ fn credential_id(factor: &FactorRecord) -> Option<Vec<u8>> {
     security_key::State::of(factor).map(|key| key.credential_id)
 }
 
-/// Revokes all sessions except `actor`, their pending enrolments, and all pending sign-ins, trusted browsers, app
-/// passwords, OpenID Connect grants and admin tokens.
-pub fn revoke_access(user: &mut User, actor: Option<SessionHandle>) {
+/// Ends all sessions except `actor`, and all pending sign-ins, trusted browsers, OpenID Connect grants and admin tokens.
+///
+/// - An operator who ends an account's sessions ends exactly this.
+/// - An owner who ends the other sessions also
+///   [forgets the other returning browsers](crate::model::Account::forget_devices_except).
+/// - [`revoke_access`] also ends app passwords and pending enrolments. It follows a first second factor, a report, a
+///   recovery, disabling, and an operator's reset of the factors or change of the address.
+/// - An owner's change of address keeps admin tokens, and so calls [`User::end_other_sessions`] instead.
+pub fn end_sessions(user: &mut User, actor: Option<SessionHandle>) {
     match actor {
         Some(actor) => user.end_other_sessions(actor),
         None => user.sessions.clear(),
     }
-    user.factors
-        .retain(|factor| factor.confirmed_at.is_some() || actor.is_some_and(|actor| factor.is_visible_to(actor)));
     if let Some(account) = &mut user.account {
         account.end_sign_ins();
         account.trusted_browsers.clear();
-        account.app_passwords.clear();
         account.revoke_admin_tokens();
+    }
+}
+
+/// Like [`end_sessions`], and also revokes all app passwords and the pending enrolments of the ended sessions.
+pub fn revoke_access(user: &mut User, actor: Option<SessionHandle>) {
+    end_sessions(user, actor);
+    user.factors
+        .retain(|factor| factor.confirmed_at.is_some() || actor.is_some_and(|actor| factor.is_visible_to(actor)));
+    if let Some(account) = &mut user.account {
+        account.app_passwords.clear();
     }
 }
 

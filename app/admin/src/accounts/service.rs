@@ -374,18 +374,12 @@ impl AccountService {
     ///
     /// Fails if the account is not found, or the operator may not change it.
     pub async fn end_all_sessions(&self, account: AccountRef<'_>) -> Result<()> {
+        let id = self.targets.find_target(SupportAccounts, account).await?.id;
         self.targets
-            .update_account(
-                self.targets.find_target(SupportAccounts, account).await?.id,
-                |UserEdit { user, .. }| {
-                    user.sessions.clear();
-                    let account = account_mut(user)?;
-                    account.end_sign_ins();
-                    account.trusted_browsers.clear();
-                    account.revoke_admin_tokens();
-                    Ok(self.targets.notified_change(AccountChange::SessionsEnded))
-                },
-            )
+            .update_account(id, |edit| {
+                assurance::end_sessions(&mut edit.user, None);
+                Ok(self.targets.notified_change(AccountChange::SessionsEnded))
+            })
             .await
     }
 

@@ -9,8 +9,8 @@
 //! | `state` | what a session knows about its user |
 //! | `cleanup`, `tables` | the records that end with a session |
 //!
-//! A session ends when the record no longer lists it. So any change to an account can end all of them, as
-//! [`revoke_access`](postern_core::assurance::revoke_access) does.
+//! A session ends when the record no longer lists it. So any change to an account can end all of them:
+//! [`end_sessions`](postern_core::assurance::end_sessions) does, and lists what else ends on each occasion.
 
 mod application_access;
 mod cleanup;
