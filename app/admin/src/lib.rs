@@ -111,7 +111,7 @@ pub use invitations::{
     PlannedInvitation, parse_groups,
 };
 pub use operator::Operator;
-pub use overview::{Administrators, NamedPeople, Overview, OverviewService, RejectedInvitations, Totals};
+pub use overview::{Administrators, Overview, OverviewService, Totals};
 pub use people::{BulkEntry, BulkPreview, BulkResults, ListedPerson, MAX_BULK, PeopleList, PeopleService, Selection};
 pub use refusal::{AdminRefusal, Result};
 pub use status_api::{Admin, AdminAuthenticator, LogFilter, LogFilters, Login};

@@ -12,7 +12,7 @@ use serde_json::json;
 
 use super::error::{InvitationRefusal, Result};
 use super::invitees::InviteeFile;
-use super::service::{EarlierGroups, InvitationService, Staged};
+use super::service::{EarlierGroups, InvitationService, PlannedInvitation};
 use super::views::{Invitation, InvitationReport};
 use crate::digest::plan_digest;
 use crate::email::EmailRefusal;
@@ -22,7 +22,7 @@ use crate::groups::{GroupRefusal, MAX_GROUPS};
 /// A file that has been checked.
 struct ImportPlan {
     /// The people to invite, each with the result of a trial.
-    trials: Vec<(Invitee, Staged)>,
+    trials: Vec<(Invitee, PlannedInvitation)>,
     /// Says who is not invited.
     report: InvitationReport,
     digest: String,
@@ -36,15 +36,6 @@ pub struct ImportPreview {
     pub report: InvitationReport,
     /// Identifies these invitations, for [`InvitationService::import_as_previewed`].
     pub digest: String,
-}
-
-#[derive(Clone, Debug)]
-pub struct PlannedInvitation {
-    pub invitation: Invitation,
-    /// Whether it creates the account. Otherwise it replaces an earlier invitation.
-    pub is_new: bool,
-    /// Whether the file gives the user name. One that Postern chooses can differ from that of the preview.
-    pub has_chosen_user_name: bool,
 }
 
 impl InvitationService {
@@ -103,10 +94,9 @@ impl InvitationService {
     pub async fn preview_import(&self, csv: &str, groups: &[GroupName], language: Language) -> Result<ImportPreview> {
         let ImportPlan { trials, mut report, digest } = self.try_import(csv, groups, language, None).await?;
         let mut people = Vec::new();
-        for (invitee, Staged { invitation, earlier_groups, is_new, .. }) in trials {
-            report.add(&invitation, &earlier_groups);
-            let has_chosen_user_name = invitee.user_name.is_some();
-            people.push(PlannedInvitation { invitation, is_new, has_chosen_user_name });
+        for (_, planned) in trials {
+            report.add(&planned.invitation, &planned.earlier_groups);
+            people.push(planned);
         }
         Ok(ImportPreview { people, report, digest })
     }
@@ -192,8 +182,8 @@ impl InvitationService {
 }
 
 /// Leaves out what differs from one trial to the next: the expiry, and the user names that Postern chooses.
-fn import_digest(trials: &[(Invitee, Staged)], groups: &Groups) -> String {
-    let rows = trials.iter().map(|(invitee, Staged { invitation, earlier_groups, is_new, .. })| {
+fn import_digest(trials: &[(Invitee, PlannedInvitation)], groups: &Groups) -> String {
+    let rows = trials.iter().map(|(invitee, PlannedInvitation { invitation, earlier_groups, is_new, .. })| {
         let user_name = invitee.user_name.as_ref().map(ToString::to_string);
         let address = invitee.address.normalized();
         let Invitation { display_name, groups, ends_at, .. } = invitation;

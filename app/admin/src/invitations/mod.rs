@@ -9,8 +9,8 @@ mod service;
 mod views;
 
 pub use error::InvitationRefusal;
-pub use import::{ImportPreview, PlannedInvitation};
+pub use import::ImportPreview;
 pub use invitees::{InviteeFields, parse_groups};
-pub use service::InvitationService;
 pub(crate) use service::has_administrators_grants;
+pub use service::{InvitationService, PlannedInvitation};
 pub use views::{Invitation, InvitationReport};

@@ -35,8 +35,9 @@ use crate::targets::{AccountRef, Targets, account_mut};
 /// The number of invitations on a page.
 const PAGE_SIZE: usize = 200;
 
-/// An invitation that is part of a transaction.
-pub(super) struct Staged {
+/// An invitation that is part of a transaction. A preview never commits it.
+#[derive(Clone, Debug)]
+pub struct PlannedInvitation {
     pub invitation: Invitation,
     /// The groups that the account had before.
     pub earlier_groups: Vec<GroupName>,
@@ -44,6 +45,8 @@ pub(super) struct Staged {
     pub is_repetition: bool,
     /// Whether the invitation creates the account.
     pub is_new: bool,
+    /// Whether the operator gives the user name. One that Postern chooses can differ from that of a preview.
+    pub has_chosen_user_name: bool,
 }
 
 /// What an invitation does to the groups of somebody who was invited before.
@@ -189,7 +192,11 @@ impl InvitationService {
         Ok(())
     }
 
-    pub(super) async fn commit_invitation(&self, invitee: &Invitee, earlier_groups: EarlierGroups) -> Result<Staged> {
+    pub(super) async fn commit_invitation(
+        &self,
+        invitee: &Invitee,
+        earlier_groups: EarlierGroups,
+    ) -> Result<PlannedInvitation> {
         let mut tx = self.backend.begin();
         loop {
             let staged = self.stage_invitation(&mut tx, invitee, earlier_groups).await?;
@@ -207,7 +214,7 @@ impl InvitationService {
         tx: &mut Transaction<'_>,
         invitee: &Invitee,
         earlier_groups: EarlierGroups,
-    ) -> Result<Staged> {
+    ) -> Result<PlannedInvitation> {
         let issuer = self.operator.issue(tx).await?;
         let invited = self.edit_invited(tx, &invitee.address).await?;
         let is_new = invited.is_none();
@@ -261,7 +268,13 @@ impl InvitationService {
         let invitation = Invitation { created_groups: groups.created, ..sent };
 
         self.editor.save(tx, edit).await?;
-        Ok(Staged { invitation, earlier_groups: groups.all.names(&earlier.groups), is_repetition, is_new })
+        Ok(PlannedInvitation {
+            invitation,
+            earlier_groups: groups.all.names(&earlier.groups),
+            is_repetition,
+            is_new,
+            has_chosen_user_name: invitee.user_name.is_some(),
+        })
     }
 
     /// Gives an invited account the names and the language of `invitee`.

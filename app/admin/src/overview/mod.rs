@@ -3,4 +3,4 @@
 mod service;
 mod tables;
 
-pub use service::{Administrators, NamedPeople, Overview, OverviewService, RejectedInvitations, Totals};
+pub use service::{Administrators, Overview, OverviewService, Totals};

@@ -37,13 +37,14 @@ pub struct Overview {
     pub not_enrolled: Vec<String>,
     /// Whether one of those named can still add one, so that a reminder helps.
     pub can_remind: bool,
-    /// The active people who have a key that is waiting for approval.
-    pub waiting_keys: NamedPeople,
-    /// The people whose end date is near.
-    pub ending_soon: NamedPeople,
+    /// The names of the active people who have a key that is waiting for approval.
+    pub waiting_keys: StatusMatches<String>,
+    /// The names of the people whose end date is near.
+    pub ending_soon: StatusMatches<String>,
     pub administrators: Administrators,
-    pub expired_invitations: NamedPeople,
-    pub rejected_invitations: RejectedInvitations,
+    pub expired_invitations: StatusMatches<String>,
+    /// The invited people whose invitation the mail server has rejected.
+    pub rejected_invitations: StatusMatches<AccountSummary>,
     /// The ids and names of the applications that still accept a secret that was replaced.
     pub previous_secrets: Vec<(String, String)>,
     /// Since when the signing keys have been in use, if they should be rotated.
@@ -54,22 +55,6 @@ pub struct Overview {
     pub is_checklist_hidden: bool,
     /// The day on which the history of the demo's sample company ends.
     pub last_sample_day: Option<Timestamp>,
-}
-
-/// How many people have a status, and who some of them are.
-#[derive(Default)]
-pub struct NamedPeople {
-    pub people: usize,
-    /// The first of their names.
-    pub names: Vec<String>,
-}
-
-/// The invited people whose invitation the mail server has rejected.
-#[derive(Clone, Debug, Default)]
-pub struct RejectedInvitations {
-    pub count: usize,
-    /// The first three by name.
-    pub first: Vec<AccountSummary>,
 }
 
 /// The enabled accounts that have the role of administrator.
@@ -171,8 +156,8 @@ impl OverviewService {
             waiting_keys: self.named_people(waiting_keys).await?,
             administrators: self.administrators().await?,
             expired_invitations: self.named_people(expired).await?,
-            rejected_invitations: RejectedInvitations {
-                count: rejected.total,
+            rejected_invitations: StatusMatches {
+                total: rejected.total,
                 first: self.inspection.load_summaries(&rejected.first).await?,
             },
             previous_secrets,
@@ -195,9 +180,9 @@ impl OverviewService {
         Ok(())
     }
 
-    async fn named_people(&self, matches: StatusMatches) -> Result<NamedPeople> {
-        let names = self.repository.load_accounts(&matches.first).await?.iter().map(name).collect();
-        Ok(NamedPeople { people: matches.total, names })
+    async fn named_people(&self, matches: StatusMatches) -> Result<StatusMatches<String>> {
+        let first = self.repository.load_accounts(&matches.first).await?.iter().map(name).collect();
+        Ok(StatusMatches { total: matches.total, first })
     }
 
     async fn old_signing_keys_since(&self, catalog: &Catalog) -> Result<Option<Timestamp>> {

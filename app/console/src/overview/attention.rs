@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use postern_admin::checks::{Check, Severity};
-use postern_admin::{Administrators, NamedPeople, Overview, RejectedInvitations};
+use postern_admin::{AccountSummary, Administrators, Overview};
 use postern_core::model::{Permission, Timestamp};
 use postern_directory::EntryProblemKind;
 use postern_identity::i18n::{self, Message};
-use postern_identity::people::StatusFilter;
+use postern_identity::people::{StatusFilter, StatusMatches};
 use postern_web::ui::prelude::*;
 use strum::VariantArray as _;
 
@@ -169,21 +169,21 @@ fn show_people(status: StatusFilter) -> NavLink {
     NavLink::new(t!("console-overview-show-people"), people_url(status))
 }
 
-fn waiting_keys(waiting: &NamedPeople) -> Option<Problem> {
-    let count = waiting.people;
+fn waiting_keys(waiting: &StatusMatches<String>) -> Option<Problem> {
+    let count = waiting.total;
     let title = t_count!("console-problem-waiting-keys", count = count);
-    warning_about(IconName::Key, title, &waiting.names, count, show_people(StatusFilter::KeyWaiting))
+    warning_about(IconName::Key, title, &waiting.first, count, show_people(StatusFilter::KeyWaiting))
 }
 
-fn coming_end_dates(ending: &NamedPeople) -> Option<Problem> {
-    let count = ending.people;
+fn coming_end_dates(ending: &StatusMatches<String>) -> Option<Problem> {
+    let count = ending.total;
     let title = t_count!("console-problem-end-dates", count = count);
-    warning_about(IconName::Clock, title, &ending.names, count, show_people(StatusFilter::EndingSoon))
+    warning_about(IconName::Clock, title, &ending.first, count, show_people(StatusFilter::EndingSoon))
 }
 
-fn rejected_invitations(frame: &Frame, rejected: &RejectedInvitations) -> Option<Problem> {
+fn rejected_invitations(frame: &Frame, rejected: &StatusMatches<AccountSummary>) -> Option<Problem> {
     let first = rejected.first.first()?;
-    let action = match rejected.count {
+    let action = match rejected.total {
         1 if frame.has(Permission::ManageAccounts) => {
             NavLink::new(t!("console-problem-rejected", "correct"), person_url(&first.id))
         }
@@ -191,7 +191,7 @@ fn rejected_invitations(frame: &Frame, rejected: &RejectedInvitations) -> Option
         _ => show_people(StatusFilter::Rejected),
     };
 
-    let count = rejected.count;
+    let count = rejected.total;
     let addresses: Vec<_> = rejected.first.iter().map(|person| person.address.ascii_address.clone()).collect();
 
     Some(Problem {
@@ -218,7 +218,7 @@ fn not_enrolled(frame: &Frame, overview: &Overview) -> Option<Problem> {
     warning_about(IconName::User, title, &overview.not_enrolled, count, action)
 }
 
-fn expired_invitations(frame: &Frame, expired: &NamedPeople) -> Option<Problem> {
+fn expired_invitations(frame: &Frame, expired: &StatusMatches<String>) -> Option<Problem> {
     let status = StatusFilter::INVITATION_EXPIRED;
     let action = if frame.has(Permission::SupportAccounts) {
         let href = url(paths::PEOPLE, &[("status", status.name()), ("select", "all")]);
@@ -227,9 +227,9 @@ fn expired_invitations(frame: &Frame, expired: &NamedPeople) -> Option<Problem> 
         show_people(status)
     };
 
-    let count = expired.people;
+    let count = expired.total;
     let title = t_count!("console-problem-expired", count = count);
-    warning_about(IconName::Mail, title, &expired.names, count, action)
+    warning_about(IconName::Mail, title, &expired.first, count, action)
 }
 
 /// Leads to the first of the applications, because each needs a decision of its own.

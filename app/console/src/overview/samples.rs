@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use postern_admin::checks::{Check, Severity};
 use postern_admin::status_api::BackupStatus;
-use postern_admin::{Administrators, NamedPeople, Overview, RejectedInvitations};
+use postern_admin::{Administrators, Overview};
 use postern_core::model::Role;
 use postern_identity::audit::{DailyCounts, Usage};
-use postern_identity::people::Coverage;
+use postern_identity::people::{Coverage, StatusMatches};
 use postern_web::ui::path::Page;
 use postern_web::ui::samples::{Samples, at};
 
@@ -44,17 +44,21 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     });
 }
 
+const fn nobody<T>() -> StatusMatches<T> {
+    StatusMatches { total: 0, first: Vec::new() }
+}
+
 fn empty() -> Report {
     let overview = Overview {
         days: (0..3).rev().map(|ago| (at() - DAY * ago, DailyCounts::default())).collect(),
         coverage: Coverage::default(),
         not_enrolled: Vec::new(),
         can_remind: true,
-        waiting_keys: NamedPeople::default(),
-        ending_soon: NamedPeople::default(),
+        waiting_keys: nobody(),
+        ending_soon: nobody(),
         administrators: Administrators { with_key: 0, without_key: None },
-        expired_invitations: NamedPeople::default(),
-        rejected_invitations: RejectedInvitations::default(),
+        expired_invitations: nobody(),
+        rejected_invitations: nobody(),
         previous_secrets: Vec::new(),
         old_signing_keys_since: None,
         passkey_applications: 0,
@@ -72,11 +76,11 @@ fn troubled() -> Report {
         coverage: Coverage { with_key: 31, with_code: 13, not_enrolled: 4, invited: 3, disabled: 1 },
         not_enrolled: vec!["Chloé Martin".into(), "Felix Brandt".into(), "hugo".into()],
         can_remind: true,
-        ending_soon: NamedPeople { people: 1, names: vec!["Bruno Keller".into()] },
-        waiting_keys: NamedPeople { people: 1, names: vec!["Carmen Ruiz".into()] },
+        ending_soon: StatusMatches { total: 1, first: vec!["Bruno Keller".into()] },
+        waiting_keys: StatusMatches { total: 1, first: vec!["Carmen Ruiz".into()] },
         administrators: Administrators { with_key: 1, without_key: None },
-        expired_invitations: NamedPeople { people: 2, names: vec!["Pavel Dvořák".into(), "Uma Patel".into()] },
-        rejected_invitations: RejectedInvitations::default(),
+        expired_invitations: StatusMatches { total: 2, first: vec!["Pavel Dvořák".into(), "Uma Patel".into()] },
+        rejected_invitations: nobody(),
         previous_secrets: vec![("forge".into(), "Forge".into())],
         old_signing_keys_since: Some(at() - DAY * 400),
         passkey_applications: 1,

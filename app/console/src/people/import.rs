@@ -179,7 +179,7 @@ fn planned_people(people: Vec<PlannedInvitation>) -> AnyView {
 }
 
 fn planned_person(person: PlannedInvitation, has_end_dates: bool) -> Vec<AnyView> {
-    let PlannedInvitation { invitation, is_new, has_chosen_user_name } = person;
+    let PlannedInvitation { invitation, is_new, has_chosen_user_name, .. } = person;
     let user_name = has_chosen_user_name.then(|| view! { " "<span class="hint">{invitation.user_name}</span> });
     let groups: Vec<String> = invitation.groups.into_iter().map(String::from).collect();
     let (text, tone) =

@@ -188,6 +188,12 @@ fn preview() -> ImportPreview {
         external_addresses: vec!["bruno@example.org".to_owned()],
     };
 
-    let people = vec![PlannedInvitation { invitation, is_new: false, has_chosen_user_name: true }];
+    let people = vec![PlannedInvitation {
+        invitation,
+        earlier_groups: Vec::new(),
+        is_repetition: false,
+        is_new: false,
+        has_chosen_user_name: true,
+    }];
     ImportPreview { people, report, digest: String::new() }
 }

@@ -29,11 +29,11 @@ pub struct PeoplePage {
     pub counts: StatusCounts,
 }
 
-/// The accounts that have a status.
-pub struct StatusMatches {
+/// The accounts that have a status. `T` is what is known of each.
+pub struct StatusMatches<T = UserId> {
     pub total: usize,
     /// The first of them by name.
-    pub first: Vec<UserId>,
+    pub first: Vec<T>,
 }
 
 /// How many accounts there are, and how well they are protected.

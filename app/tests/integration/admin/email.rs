@@ -58,7 +58,7 @@ async fn outcome(app: &TestApp) -> (EmailKind, EmailStatus) {
 }
 
 async fn rejected_count(app: &TestApp) -> usize {
-    app.portal.admin.overview().load().await.expect("an overview").rejected_invitations.count
+    app.portal.admin.overview().load().await.expect("an overview").rejected_invitations.total
 }
 
 /// Returns the number of records with this name.
@@ -85,7 +85,7 @@ async fn rejected_invitation_is_listed_with_the_reply_until_it_is_sent_again() {
     record(&app, &invite(&app, "bob@example.org").await, Ok(())).await;
     record(&app, &invitation, Err(&rejection())).await;
     let rejected = app.portal.admin.overview().load().await.expect("an overview").rejected_invitations;
-    assert_eq!((rejected.count, rejected.first[0].address.address.as_str()), (1, ADA));
+    assert_eq!((rejected.total, rejected.first[0].address.address.as_str()), (1, ADA));
     assert_eq!(rejected.first[0].last_email.as_ref().and_then(|it| it.reply.as_deref()), Some(NO_MAILBOX));
 
     record(&app, &code_email(&app, ADA).await, Ok(())).await;

@@ -283,6 +283,6 @@ async fn end_date_needs_attention_during_its_last_14_days() {
 
     for (days, people) in [(0, 0), (1, 1), (14, 0)] {
         app.advance(HOUR * 24 * days);
-        assert_eq!(app.portal.admin.overview().load().await.done().ending_soon.people, people);
+        assert_eq!(app.portal.admin.overview().load().await.done().ending_soon.total, people);
     }
 }

@@ -58,12 +58,12 @@ async fn first_key_after_the_window_waits_for_an_operator() {
     browser.step_up_with(&mut key).await;
     assert!(PAYROLL.authorize(&browser).await.is_none(), "a later window has approved the key");
     assert!(app.diagnose(ADA).await.contains(&Reason::ApprovedKeyNeeded));
-    assert_eq!(admin.overview().load().await.done().waiting_keys.people, 1);
+    assert_eq!(admin.overview().load().await.done().waiting_keys.total, 1);
 
     admin.accounts().approve_key(&ADA, &approval_code).await.done();
     browser.step_up_with(&mut key).await;
     assert!(PAYROLL.authorize(&browser).await.is_some());
-    assert_eq!(admin.overview().load().await.done().waiting_keys.people, 0);
+    assert_eq!(admin.overview().load().await.done().waiting_keys.total, 0);
 }
 
 #[tokio::test]

@@ -198,7 +198,7 @@ async fn rejected_invitation_needs_attention() {
     let mut browser = operator(&app, Some(Role::Auditor)).await;
     app.mail.set_behavior(SmtpBehavior::RejectsRecipient(550));
     invite(&app, GRACE).await;
-    while app.services().admin.overview().load().await.expect("a store").rejected_invitations.count == 0 {
+    while app.services().admin.overview().load().await.expect("a store").rejected_invitations.total == 0 {
         tokio::time::sleep(POLL_INTERVAL).await;
     }
     assert_eq!(problems(&mut browser).await, ["An invitation was rejected"]);
