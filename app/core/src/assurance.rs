@@ -557,6 +557,12 @@ pub fn allows_passkey_sign_in(key: &FactorRecord) -> Result<bool, Unreadable> {
     Ok(key.provenance.verified_user_with_email || security_key::State::read(&key.state)?.verified_at_registration)
 }
 
+/// Returns whether the factor is a key that signs in without an email code.
+pub fn is_passkey(factor: &FactorRecord) -> bool {
+    security_key::State::of(factor).is_some_and(|key| key.discoverable != Some(false))
+        && allows_passkey_sign_in(factor).unwrap_or(false)
+}
+
 /// Enables passkey-only sign-in for a security key that performed user verification in an email-verified session.
 /// Ignores other factor kinds.
 ///

@@ -78,14 +78,13 @@ impl Method {
         };
 
         let role = state.user().role().filter(|_| key.is_some());
-        let is_discoverable = key.is_some_and(|key| key.discoverable != Some(false));
         let kind = if is_token { hotp::KIND } else { record.kind.clone() };
 
         Self {
             record: record.clone(),
             kind_name: catalog.label(&kind).name,
             authenticator,
-            is_passkey: is_discoverable && assurance::allows_passkey_sign_in(record).unwrap_or(false),
+            is_passkey: assurance::is_passkey(record),
             approval_code: state.approval_code(record),
             is_confirmed_for_role: role.map(|grant| grant.is_confirmed(record.id)),
         }

@@ -291,7 +291,7 @@ impl DiagnosisService {
         }
 
         // Failed attempts do not count against a sign-in with a passkey.
-        let has_passkey = records.iter().any(|record| is_passkey(record));
+        let has_passkey = records.iter().any(|record| assurance::is_passkey(record));
         for kind in self.factors.kinds() {
             if !records.iter().any(|record| record.kind == kind) {
                 continue;
@@ -453,11 +453,6 @@ fn find_defect(record: &FactorRecord, supported: &Factors, rp_id: &str) -> Optio
         factor.code_digits(&record.state).map(|_| None)
     };
     defect.unwrap_or(Some(Reason::FactorDamaged { name }))
-}
-
-fn is_passkey(record: &FactorRecord) -> bool {
-    security_key::State::of(record).is_some_and(|key| key.discoverable != Some(false))
-        && assurance::allows_passkey_sign_in(record).unwrap_or(false)
 }
 
 #[cfg(test)]
