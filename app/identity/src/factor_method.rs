@@ -30,7 +30,7 @@ pub trait FactorMethod: Factor {
         request: VerificationRequest<'_>,
         answer: &str,
     ) -> Result<Passed> {
-        let code: Code = answer.parse().map_err(|_| Refusal::NotACode)?;
+        let code: Code = answer.parse()?;
         identity.verifier.verify(request, &self.kind(), &Submission::Code(&code)).await
     }
 }

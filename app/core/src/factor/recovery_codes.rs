@@ -13,7 +13,7 @@ pub use super::verifier::HashedCode;
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
 use crate::model::typed_text::code_chars;
 use crate::model::{
-    Argon2Params, FactorId, FactorKind, FactorLevel, FactorState, Secret, SessionHandle, Timestamp, secret,
+    Argon2Params, FactorId, FactorKind, FactorLevel, FactorState, Refusal, Secret, SessionHandle, Timestamp, secret,
 };
 
 /// The identifier of this factor kind.
@@ -34,11 +34,6 @@ const MAX_INPUT_CHARS: usize = 128;
 /// other 80 bits are secret.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecoveryCode(Secret<String>);
-
-/// Error returned when the input is not a recovery code.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a recovery code must have 20 letters and digits")]
-pub struct RecoveryCodeError;
 
 impl RecoveryCode {
     /// Generates a uniformly random code. There is no modulo bias, because 32 divides 256.
@@ -72,20 +67,20 @@ impl RecoveryCode {
 }
 
 impl FromStr for RecoveryCode {
-    type Err = RecoveryCodeError;
+    type Err = Refusal;
 
     /// Parses user input. Ignores case, whitespace, dashes and invisible characters, accepts any Unicode decimal digit,
     /// and reads `o` as 0 and `i` and `l` as 1.
-    fn from_str(input: &str) -> Result<Self, RecoveryCodeError> {
+    fn from_str(input: &str) -> Result<Self, Refusal> {
         // Preallocate, because reallocation would leave copies of the code in memory.
         let mut code = Zeroizing::new(String::with_capacity(CODE_LEN));
-        for c in code_chars(input, MAX_INPUT_CHARS).ok_or(RecoveryCodeError)? {
+        for c in code_chars(input, MAX_INPUT_CHARS).ok_or(Refusal::NotACode)? {
             if code.len() == CODE_LEN {
-                return Err(RecoveryCodeError);
+                return Err(Refusal::NotACode);
             }
-            code.push(canonical(c).ok_or(RecoveryCodeError)?);
+            code.push(canonical(c).ok_or(Refusal::NotACode)?);
         }
-        if code.len() == CODE_LEN { Ok(Self(Secret::new(std::mem::take(&mut code)))) } else { Err(RecoveryCodeError) }
+        if code.len() == CODE_LEN { Ok(Self(Secret::new(std::mem::take(&mut code)))) } else { Err(Refusal::NotACode) }
     }
 }
 

@@ -2,8 +2,8 @@
 
 use std::str::FromStr;
 
-use super::Secret;
 use super::typed_text::code_chars;
+use super::{Refusal, Secret};
 
 /// A one-time code of 6 or 8 digits. Parsing ignores white space, dashes and invisible characters, and accepts decimal
 /// digits of every script.
@@ -12,11 +12,6 @@ pub struct Code(Secret<String>);
 
 /// The maximum input length, in characters.
 const MAX_INPUT_CHARS: usize = 64;
-
-/// Error returned when the input is not a one-time code.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a code must have {} or {} digits", Code::SHORT, Code::LONG)]
-pub struct CodeError;
 
 impl Code {
     /// The usual number of digits.
@@ -31,14 +26,14 @@ impl Code {
 }
 
 impl FromStr for Code {
-    type Err = CodeError;
+    type Err = Refusal;
 
-    fn from_str(input: &str) -> Result<Self, CodeError> {
-        let digits = Secret::new(code_chars(input, MAX_INPUT_CHARS).ok_or(CodeError)?.collect::<String>());
+    fn from_str(input: &str) -> Result<Self, Refusal> {
+        let digits = Secret::new(code_chars(input, MAX_INPUT_CHARS).ok_or(Refusal::NotACode)?.collect::<String>());
         let length = u8::try_from(digits.expose().len());
         let is_valid =
             matches!(length, Ok(Self::SHORT | Self::LONG)) && digits.expose().bytes().all(|b| b.is_ascii_digit());
-        if is_valid { Ok(Self(digits)) } else { Err(CodeError) }
+        if is_valid { Ok(Self(digits)) } else { Err(Refusal::NotACode) }
     }
 }
 
@@ -79,7 +74,7 @@ mod tests {
             "四八二九一三",
             long.as_str(),
         ] {
-            assert_eq!(bad.parse::<Code>().err(), Some(CodeError), "{bad:?}");
+            assert_eq!(bad.parse::<Code>().err(), Some(Refusal::NotACode), "{bad:?}");
         }
     }
 }

@@ -50,7 +50,7 @@ pub use client::{
     SuspensionCause, Usage,
 };
 pub use client_options::ClientOptions;
-pub use code::{Code, CodeError};
+pub use code::Code;
 pub use context::{Browser, BrowserName, IdRotation, Network, PendingSignIn, Session, SessionContext, SessionKind};
 pub use credential::CredentialKind;
 pub use directory::{DirectoryLink, EntryStatus, SourceEntry, normalized_login_name};

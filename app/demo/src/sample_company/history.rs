@@ -190,7 +190,7 @@ impl History {
         admin.hardware_tokens().assign_free(&token.serial, address).await?;
 
         self.clock.advance(STEP);
-        let code = |counter| token.state.key().code(counter).expose().parse::<Code>().map_err(|_| Refusal::NotACode);
+        let code = |counter| token.state.key().code(counter).expose().parse::<Code>();
         hardware_tokens.confirm(context, &token.serial, &code(0)?, &code(1)?).await?;
         Ok(())
     }
@@ -240,5 +240,5 @@ impl History {
 fn mistyped(code: &Code) -> Result<Code, Refusal> {
     let (first, rest) = code.digits().split_at(1);
     let other = if first == "0" { "1" } else { "0" };
-    format!("{other}{rest}").parse().map_err(|_| Refusal::NotACode)
+    format!("{other}{rest}").parse()
 }

@@ -162,7 +162,7 @@ impl Simulation {
     /// Returns the code that an app or a token shows now.
     pub fn current_code(&self, factor: &FactorRecord) -> Result<Code> {
         let entry = DemoCode::new(factor, 0, self.backend.now())?.ok_or(Refusal::NotEnrolled)?;
-        Ok(entry.code().expose().parse().map_err(|_| Refusal::NotACode)?)
+        Ok(entry.code().expose().parse()?)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use data_encoding::BASE64;
 use postern_core::factor::totp::Setting;
-use postern_sign_in::factors::oath::api::{Algorithm, code, reject_secret};
+use postern_sign_in::factors::oath::api::{Algorithm, reject_secret};
 use postern_web::api::prelude::*;
 
 use super::shared::{VALID, Valid, user_id};
@@ -139,7 +139,7 @@ struct Code {
     ),
 )]
 async fn validate(caller: Caller, Path(uuid): Path<String>, Json(body): Json<Code>) -> ApiResult<Json<Valid>> {
-    let verified = async { caller.verify_totp(&user_id(&uuid)?, &code(&body.code)?).await };
+    let verified = async { caller.verify_totp(&user_id(&uuid)?, &body.code.parse()?).await };
     verified.await.map_err(Problem::from).map_err(|problem| {
         if caller.client.options.refuses_with_401 { problems::as_unauthorized(problem) } else { problem }
     })?;

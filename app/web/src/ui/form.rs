@@ -129,7 +129,7 @@ impl Input {
     ///
     /// [`Refusal::Missing`] if the field is blank, [`Refusal::NotACode`] if it is malformed.
     pub fn code(&self) -> Result<Code, Refusal> {
-        self.required()?.parse().map_err(|_| Refusal::NotACode)
+        self.required()?.parse()
     }
 }
 

@@ -134,7 +134,7 @@ fn otp_submission_is_rejected() {
 mod parsing {
     use super::super::*;
 
-    fn read(input: &str) -> Result<String, RecoveryCodeError> {
+    fn read(input: &str) -> Result<String, Refusal> {
         input.parse::<RecoveryCode>().map(|code| code.grouped().expose().clone())
     }
 
@@ -175,7 +175,7 @@ mod parsing {
             "482913",
             long.as_str(),
         ] {
-            assert_eq!(read(input), Err(RecoveryCodeError), "{input:?}");
+            assert_eq!(read(input), Err(Refusal::NotACode), "{input:?}");
         }
     }
 

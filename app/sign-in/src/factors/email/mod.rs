@@ -45,7 +45,7 @@ impl FactorMethod for EmailModule {
         if request.new_session.is_some() {
             return Err(Refusal::NotEnrolled.into());
         }
-        let code = answer.parse().map_err(|_| Refusal::NotACode)?;
+        let code = answer.parse()?;
         EmailCodes::new(identity).verify(request.context, &code).await
     }
 }

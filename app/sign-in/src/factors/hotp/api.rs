@@ -7,7 +7,7 @@ use postern_identity::verification::Passed;
 use postern_web::api::prelude::*;
 
 use super::service::HotpService;
-use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, code, is_correct, reject_secret};
+use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, is_correct, reject_secret};
 
 const TAG: Tag = Tag {
     name: "Hardware token",
@@ -148,7 +148,7 @@ async fn resync(
     ActiveSession { context, .. }: ActiveSession,
     Json(TwoOtps { otp, next_otp }): Json<TwoOtps>,
 ) -> HotpResult {
-    respond(service.resync(&context, &code(&otp)?, &code(&next_otp)?).await, &service, &context).await
+    respond(service.resync(&context, &otp.parse()?, &next_otp.parse()?).await, &service, &context).await
 }
 
 /// The result of a verification, and the counter.

@@ -31,17 +31,9 @@ impl Otp {
     ///
     /// # Errors
     /// Fails with [`Refusal::NotACode`] if `otp` does not have the form of a code.
-    pub fn code(&self) -> Result<Code> {
-        code(&self.otp)
+    pub fn code(&self) -> Result<Code, Refusal> {
+        self.otp.parse()
     }
-}
-
-/// Parses a one-time code.
-///
-/// # Errors
-/// Fails with [`Refusal::NotACode`] if `input` does not have the form of a code.
-pub fn code(input: &str) -> Result<Code> {
-    input.parse().map_err(|_| Refusal::NotACode.into())
 }
 
 /// A pending enrolment: the secret as an `otpauth:` URI, in base32 and as a QR code.

@@ -8,7 +8,7 @@ use async_trait::async_trait;
 use postern_core::engine::Result;
 use postern_core::factor::recovery_codes::{RecoveryCode, RecoveryCodes};
 use postern_core::factor::{Factor, FactorWrapper};
-use postern_core::model::{Hint, Refusal};
+use postern_core::model::Hint;
 use postern_identity::factor_method::FactorMethod;
 use postern_identity::i18n::Message;
 use postern_identity::services::IdentityServices;
@@ -61,7 +61,7 @@ impl FactorMethod for RecoveryModule {
         request: VerificationRequest<'_>,
         answer: &str,
     ) -> Result<Passed> {
-        let code: RecoveryCode = answer.parse().map_err(|_| Refusal::NotACode)?;
+        let code: RecoveryCode = answer.parse()?;
         RecoveryCodeService::new(identity).verify(request, &code).await
     }
 }

@@ -60,6 +60,6 @@ async fn relay(codes: &EmailCodes, request: &RequestContext) -> Result<EmailAddr
 }
 
 async fn submit(codes: &EmailCodes, context: &SessionContext, code: &str) -> Result<EmailAddress> {
-    let code: Code = code.parse().map_err(|_| Refusal::NotACode)?;
+    let code: Code = code.parse()?;
     codes.consume(context, Purpose::Prove, &code).await
 }

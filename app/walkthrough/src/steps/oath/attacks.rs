@@ -79,7 +79,7 @@ async fn load_factor(request: &RequestContext, kind: &FactorKind) -> Result<Fact
 }
 
 fn verify(factor: &FactorRecord, code: &Secret<String>, at: Timestamp) -> Result<()> {
-    let code: Code = code.expose().parse().map_err(|_| Refusal::NotACode)?;
+    let code: Code = code.expose().parse()?;
     let catalog = catalog();
     let verifier = catalog.get(&factor.kind).ok_or(Refusal::NotEnrolled)?;
 
