@@ -9,7 +9,11 @@ use super::service::{PendingSignInState, SignIn};
 
 pub fn routes() -> Routes {
     // Unlike other codes, a refused one stays in its field, so that it can be read back instead of dictated again.
-    Routes::new().form_without_expiry::<VerifyAccessCode>(Page::SIGN_IN, &[field!(VerifyAccessCode.access_code)])
+    Routes::new().form_with::<VerifyAccessCode>(
+        SessionPolicy::Start,
+        Page::SIGN_IN,
+        &[field!(VerifyAccessCode.access_code)],
+    )
 }
 
 /// Returns whether to show this step. While there is an access code it comes first, so that nobody types it into the

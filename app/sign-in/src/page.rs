@@ -37,11 +37,11 @@ pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(
 pub fn routes(factors: &FactorCatalog) -> Routes {
     verification_routes::<VerifyFactor>(factors, FactorLevel::Code, SessionPolicy::Start, PAGE)
         .sign_in_step(SessionPolicy::StartOrTransient, PAGE, load_page)
-        .form_without_expiry::<SendCode>(PAGE, &[field!(SendCode.address)])
-        .form_without_expiry::<VerifyCode>(PAGE, &[])
-        .form_without_expiry::<ResendCode>(PAGE, &[])
-        .form_without_expiry::<Cancel>(PAGE, &[])
-        .form_without_session_limit::<VerifyPasskey>(PAGE, &[])
+        .form_with::<SendCode>(SessionPolicy::Start, PAGE, &[field!(SendCode.address)])
+        .form_with::<VerifyCode>(SessionPolicy::Start, PAGE, &[])
+        .form_with::<ResendCode>(SessionPolicy::Start, PAGE, &[])
+        .form_with::<Cancel>(SessionPolicy::Start, PAGE, &[])
+        .form_with::<VerifyPasskey>(SessionPolicy::StartOrTransient, PAGE, &[])
 }
 
 async fn load_page() -> UiResult {

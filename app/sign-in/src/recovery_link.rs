@@ -12,8 +12,8 @@ use crate::paths;
 pub fn routes() -> Routes {
     Routes::new()
         .page(paths::RECOVER, load_page)
-        .form_without_expiry::<Recover>(paths::RECOVER, &[])
-        .form_without_expiry::<RecoverByCode>(paths::RECOVER, &[field!(RecoverByCode.address)])
+        .form_with::<Recover>(SessionPolicy::Start, paths::RECOVER, &[])
+        .form_with::<RecoverByCode>(SessionPolicy::Start, paths::RECOVER, &[field!(RecoverByCode.address)])
 }
 
 async fn load_page() -> UiResult {

@@ -10,8 +10,8 @@ pub fn routes() -> Routes {
     Routes::new()
         .sign_in_step(SessionPolicy::StartOrTransient, Page::SIGN_OUT, load_sign_out_page)
         .public_page(paths::SESSION_ENDED, || async { Ok(ErrorPage::Ended.reply(StatusCode::OK, &site(), "/")) })
-        .form_without_session_limit::<SignOut>(Page::SIGN_IN, &[])
-        .form_with::<BeginSession>(SessionPolicy::Optional)
+        .form_with::<SignOut>(SessionPolicy::StartOrTransient, Page::SIGN_IN, &[])
+        .form_with::<BeginSession>(SessionPolicy::Optional, None, &[])
         .form::<EndSession>(paths::SESSION_ENDED, &[])
 }
 

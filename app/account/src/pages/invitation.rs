@@ -19,7 +19,7 @@ const MAX_APPLICATIONS: usize = 8;
 pub fn routes(accounts: Accounts, sign_in: SignIn) -> Routes {
     Routes::new()
         .page(PAGE, load_page)
-        .form_without_expiry::<AcceptInvitation>(PAGE, &[])
+        .form_with::<AcceptInvitation>(SessionPolicy::Start, PAGE, &[])
         .provide(accounts)
         .provide(sign_in)
 }

@@ -10,7 +10,7 @@ use postern_web::ui::{current_session, error_reply};
 use crate::service::Accounts;
 
 pub fn routes() -> Routes {
-    Routes::new().form_with::<ChooseLanguage>(SessionPolicy::Optional)
+    Routes::new().form_with::<ChooseLanguage>(SessionPolicy::Optional, None, &[])
 }
 
 /// Stores the language in a cookie and, if the browser is signed in, in the account. Then returns to `page`.

@@ -20,8 +20,8 @@ const RESULT_SESSION_KEY: &str = "/not-me/report";
 pub fn routes(reports: Reports, notes: Notes) -> Routes {
     Routes::new()
         .page_with(SessionPolicy::StartOrTransient, PAGE, load_page)
-        .form_without_expiry::<RestoreAddress>(PAGE, &[])
-        .form_without_session_limit::<Report>(PAGE, &[])
+        .form_with::<RestoreAddress>(SessionPolicy::Start, PAGE, &[])
+        .form_with::<Report>(SessionPolicy::StartOrTransient, PAGE, &[])
         .provide(reports)
         .provide(notes)
 }

@@ -15,7 +15,7 @@ const PAGE: Page = paths::APPLICATION_ICON;
 pub fn routes() -> Routes {
     Routes::new()
         .console_page(PAGE, load_page)
-        .binary_upload_form::<UploadIcon>(PAGE, &[field!(UploadIcon.id)])
+        .upload_form::<UploadIcon>(FileKind::Binary, PAGE, &[field!(UploadIcon.id)])
         .form::<RemoveIcon>(paths::APPLICATION, &[field!(RemoveIcon.id)])
         .with_summary(async |form: RemoveIcon| summarize(t!("console-app-icon", "remove"), &form.id).await)
 }

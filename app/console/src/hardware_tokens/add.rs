@@ -20,7 +20,7 @@ pub fn routes() -> Routes {
     Routes::new()
         .console_page(IMPORT, load_import)
         .console_page(NEW, load_new)
-        .upload_form::<Import>(IMPORT, &[])
+        .upload_form::<Import>(FileKind::Text, IMPORT, &[])
         .form::<Add>(NEW, &echoed)
 }
 

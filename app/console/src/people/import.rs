@@ -29,8 +29,8 @@ const EXAMPLE: &str = "email,name,groups\nada@example.org,Ada King,staff;it\nben
 pub fn routes() -> Routes {
     Routes::new()
         .console_page(PAGE, load_page)
-        .upload_form::<Preview>(PAGE, &[field!(Preview.groups)])
-        .upload_form::<Import>(PAGE, &[field!(Import.groups)])
+        .upload_form::<Preview>(FileKind::Text, PAGE, &[field!(Preview.groups)])
+        .upload_form::<Import>(FileKind::Text, PAGE, &[field!(Import.groups)])
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {

@@ -16,7 +16,11 @@ pub(super) const ADDRESS: &str = field!(SaveDetails.address);
 const USER_NAME: &str = field!(SaveDetails.username);
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, load_page).form_without_expiry::<SaveDetails>(PAGE, &[NAME, ADDRESS, USER_NAME])
+    Routes::new().page(PAGE, load_page).form_with::<SaveDetails>(
+        SessionPolicy::Start,
+        PAGE,
+        &[NAME, ADDRESS, USER_NAME],
+    )
 }
 
 async fn load_page() -> UiResult {

@@ -27,7 +27,10 @@ const OPTIONS: &str = "/setup/passkey-options";
 
 pub fn routes(setup: Setup) -> Routes {
     let options = post(move |State(site): State<Site>, request: Parts| passkey_options(setup.clone(), site, request));
-    Routes::new().page(PAGE, load_page).form_without_expiry::<CreateAdministrator>(PAGE, &[]).route(OPTIONS, options)
+    Routes::new()
+        .page(PAGE, load_page)
+        .form_with::<CreateAdministrator>(SessionPolicy::Start, PAGE, &[])
+        .route(OPTIONS, options)
 }
 
 async fn load_page() -> UiResult {

@@ -22,7 +22,7 @@ pub fn routes() -> Routes {
     Routes::new()
         .page_with(SessionPolicy::StartOrTransient, LOGOUT, load_page)
         .route(LOGOUT, redirect_post(LOGOUT))
-        .form_without_session_limit::<Confirm>(Page::SIGN_IN, &[])
+        .form_with::<Confirm>(SessionPolicy::StartOrTransient, Page::SIGN_IN, &[])
 }
 
 /// A logout request that an application has verifiably sent, or that leads only to one of its own pages.

@@ -39,8 +39,8 @@ pub fn routes() -> Routes {
         .page_with(SessionPolicy::StartOrTransient, AUTHORIZE, begin)
         .route(AUTHORIZE, redirect_post(AUTHORIZE))
         .page_with(SessionPolicy::StartOrTransient, Page::AUTHORIZATION, || resume(false))
-        .form_without_expiry::<Proceed>(Page::AUTHORIZATION, &[])
-        .form_without_expiry::<SwitchAccount>(Page::AUTHORIZATION, &[])
+        .form_with::<Proceed>(SessionPolicy::Start, Page::AUTHORIZATION, &[])
+        .form_with::<SwitchAccount>(SessionPolicy::Start, Page::AUTHORIZATION, &[])
 }
 
 /// Turns a `POST` into a `GET`, because browsers send no session cookie with a `POST` from another site.

@@ -90,7 +90,7 @@ impl Input {
         Some(self.text().trim()).filter(|text| !text.is_empty())
     }
 
-    /// Returns the file of a [binary upload](super::Routes::binary_upload_form), or `None` if the field is no file.
+    /// Returns the file of a [binary upload](super::FileKind::Binary), or `None` if the field is no file.
     pub fn bytes(&self) -> Option<Vec<u8>> {
         BASE64URL_NOPAD.decode(self.text().as_bytes()).ok()
     }

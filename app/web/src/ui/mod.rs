@@ -55,7 +55,7 @@ pub use endpoint::KeepOpener;
 pub use error_page::{ErrorPage, error_reply};
 pub use flash::FlashRefusal;
 pub use form::{FormBody, HtmlForm, Input, action};
-pub use multipart::decode_text;
+pub use multipart::{FileKind, decode_text};
 pub use notice::{Follow, Notice, SignedInAs, demo_needs_link, demo_not_shared, other_host};
 pub use pending_step_up::{PendingStepUp, handle_refusal};
 pub use refused_form::ActionSummary;
@@ -81,7 +81,8 @@ pub mod prelude {
     pub use super::refusals::{DefaultWording, Wording, describe};
     pub use super::site::{contact, site};
     pub use super::{
-        ActionSummary, GuardedRoutes, HtmlForm, Input, Reply, Routes, SessionPolicy, UiError, UiResult, action, extract,
+        ActionSummary, FileKind, GuardedRoutes, HtmlForm, Input, Reply, Routes, SessionPolicy, UiError, UiResult,
+        action, extract,
     };
     pub use super::{next_page, returning_to, with_return_address};
     pub use crate::{field, fields};

@@ -19,7 +19,7 @@ pub(super) const MAX_PUBLIC_BYTES: usize = 64 * 1024;
 
 /// How an uploaded file becomes the value of a field.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum FileKind {
+pub enum FileKind {
     /// By [`decode_text`].
     Text,
     /// As base64url, for [`Input::bytes`](super::Input::bytes).

@@ -128,20 +128,22 @@ impl Routes {
     /// Adds a form that requires a session. On error or step-up, only the `echoed` fields are saved to repopulate
     /// `page`.
     pub fn form<F: ServerForm>(self, page: Page, echoed: &[&'static str]) -> Self {
-        self.add_form::<F>(SessionPolicy::Required, F::PATH.to_owned(), Some(page), echoed)
+        self.form_with::<F>(SessionPolicy::Required, page, echoed)
     }
 
-    /// Like [`form`](Self::form), for a form that works however long its page was open: it starts a session if its own
-    /// has ended, and accepts an expired submission token. It must need nothing from the session and be harmless if
-    /// repeated.
-    pub fn form_without_expiry<F: ServerForm>(self, page: Page, echoed: &[&'static str]) -> Self {
-        self.add_form::<F>(SessionPolicy::Start, F::PATH.to_owned(), Some(page), echoed)
-    }
-
-    /// Like [`form_without_expiry`](Self::form_without_expiry), and the form also works if the network may start no
-    /// more sessions, because no neighbour may stop a revocation or a passkey.
-    pub fn form_without_session_limit<F: ServerForm>(self, page: Page, echoed: &[&'static str]) -> Self {
-        self.add_form::<F>(SessionPolicy::StartOrTransient, F::PATH.to_owned(), Some(page), echoed)
+    /// Like [`form`](Self::form), with any session policy. Without a `page`, the form has no flash messages.
+    ///
+    /// With [`SessionPolicy::Start`], the form works however long its page was open: it starts a session if its own has
+    /// ended, and accepts an expired submission token. It must need nothing from the session and be harmless if
+    /// repeated. With [`SessionPolicy::StartOrTransient`], it also works if the network may start no more sessions,
+    /// because no neighbour may stop a revocation or a passkey.
+    pub fn form_with<F: ServerForm>(
+        self,
+        policy: SessionPolicy,
+        page: impl Into<Option<Page>>,
+        echoed: &[&'static str],
+    ) -> Self {
+        self.add_form::<F>(policy, F::PATH.to_owned(), page.into(), echoed)
     }
 
     /// Like [`form`](Self::form), for a form that several pages share: `scope` replaces the parameter in its path.
@@ -154,17 +156,8 @@ impl Routes {
         self.add_form::<F>(policy, action::<F>(scope), Some(page), &[])
     }
 
-    /// Like [`form`](Self::form), for a form with a text file: its body may be large. Render it with `multipart=true`.
-    pub fn upload_form<F: ServerForm>(self, page: Page, echoed: &[&'static str]) -> Self {
-        self.add_upload_form::<F>(FileKind::Text, page, echoed)
-    }
-
-    /// Like [`upload_form`](Self::upload_form), for a file that is read with [`Input::bytes`](super::Input::bytes).
-    pub fn binary_upload_form<F: ServerForm>(self, page: Page, echoed: &[&'static str]) -> Self {
-        self.add_upload_form::<F>(FileKind::Binary, page, echoed)
-    }
-
-    fn add_upload_form<F: ServerForm>(self, kind: FileKind, page: Page, echoed: &[&'static str]) -> Self {
+    /// Like [`form`](Self::form), for a form with a file: its body may be large. Render it with `multipart=true`.
+    pub fn upload_form<F: ServerForm>(self, kind: FileKind, page: Page, echoed: &[&'static str]) -> Self {
         let mut upload = Self::new().form::<F>(page, echoed);
         for form in &mut upload.forms {
             form.handler.file = Some(kind);
@@ -190,12 +183,7 @@ impl Routes {
 
     /// Adds a form without a session. It has no flash messages and renders errors itself.
     pub fn public_form<F: ServerForm>(self) -> Self {
-        self.form_with::<F>(SessionPolicy::Anonymous)
-    }
-
-    /// Adds a form without flash messages, with any session policy.
-    pub fn form_with<F: ServerForm>(self, policy: SessionPolicy) -> Self {
-        self.add_form::<F>(policy, F::PATH.to_owned(), None, &[])
+        self.form_with::<F>(SessionPolicy::Anonymous, None, &[])
     }
 
     fn add_form<F: ServerForm>(

@@ -26,8 +26,8 @@ pub enum Loss {
 pub fn routes() -> Routes {
     Routes::new()
         .page(paths::SAMPLE_EMPLOYEE, load_confirmation)
-        .form_without_expiry::<SignInAsEmployee>(COMPANY_PAGE, &[])
-        .form_without_expiry::<OpenConsole>(COMPANY_PAGE, &[])
+        .form_with::<SignInAsEmployee>(SessionPolicy::Start, COMPANY_PAGE, &[])
+        .form_with::<OpenConsole>(SessionPolicy::Start, COMPANY_PAGE, &[])
 }
 
 /// Makes the session the demo's administrator. It keeps its walkthrough or its account.

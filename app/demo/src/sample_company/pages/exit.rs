@@ -9,7 +9,7 @@ use crate::sample_company::company::EMPLOYEE;
 pub const STEPS: [Page; 4] = [Page::EMAIL_CODE, Page::TOTP, Page::HOTP, Page::SECURITY_KEYS];
 
 pub fn routes() -> Routes {
-    Routes::new().form_without_expiry::<Leave>(Page::OVERVIEW, &[])
+    Routes::new().form_with::<Leave>(SessionPolicy::Start, Page::OVERVIEW, &[])
 }
 
 /// Returns whether the request is signed in as the employee.

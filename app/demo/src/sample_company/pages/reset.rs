@@ -12,7 +12,7 @@ use crate::sample_company::SampleCompany;
 pub fn routes() -> Routes {
     Routes::new()
         .page(Page::SAMPLE_RESET, || async { Ok(Reply::page(t!("sample-company-reset"), &[], view())) })
-        .form_without_expiry::<ResetCompany>(PAGE, &[])
+        .form_with::<ResetCompany>(SessionPolicy::Start, PAGE, &[])
 }
 
 #[server(prefix = "/forms", endpoint = "sample-company/reset", protocol = HtmlForm)]
