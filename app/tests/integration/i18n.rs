@@ -167,7 +167,7 @@ fn limits_that_messages_write_out_are_those_of_the_code() {
         (&step_up, &["step-up-reason", "step-up-confirmed", "clients-again-intro"]),
         (&step_up, &["save-account-address-stale", "save-account-factor-stale"]),
         (&step_up, &["recovery-enrol-intro", "recovery-have-factor-ready"]),
-        (&lengths, &["refusal-malformed", "oath-bad-setting", "totp-bad-setting", "hotp-bad-setting"]),
+        (&lengths, &["refusal-malformed", "totp-bad-setting", "hotp-bad-setting"]),
         (&periods, &["totp-interval-hint", "totp-bad-setting"]),
         (&look_aheads, &["hotp-look-ahead-hint", "hotp-bad-setting"]),
     ];

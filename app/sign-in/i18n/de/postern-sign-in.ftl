@@ -67,8 +67,6 @@ oath-attempts-left =
         [one] Noch { $count } Versuch, dann müssen Sie warten.
        *[other] Noch { $count } Versuche, dann müssen Sie warten.
     }
-oath-bad-setting = Diese Einstellungen sind nicht möglich.
-    .text = Wählen Sie 6 oder 8 Ziffern.
 oath-missing = Geben Sie den Code ein.
     .text = Ihre App zeigt ihn an.
 oath-malformed = Das ist kein Code aus der App.
@@ -104,8 +102,8 @@ totp-label-requirement = ein Code von Ihrem Telefon
 totp-label-use = Authenticator-App verwenden
 totp-label-after-removal = Löschen Sie den Eintrag auch in Ihrer App.
 totp-challenge = Code aus der App
-totp-scan-heading = Authenticator-App verbinden
-totp-scan-intro = Scannen Sie den QR-Code mit Ihrer App. Geben Sie dann den Code ein, den die App zeigt.
+totp-scan = Authenticator-App verbinden
+    .text = Scannen Sie den QR-Code mit Ihrer App. Geben Sie dann den Code ein, den die App zeigt.
 totp-bad-setting = Diese Einstellungen sind nicht möglich.
     .text = Wählen Sie 6 oder 8 Ziffern und ein Intervall von 30 bis 60 Sekunden.
 totp-wrong = Dieser Code ist nicht richtig.
@@ -124,8 +122,8 @@ hotp-code = Code vom Token
 hotp-missing = Geben Sie den Code ein.
     .text = Ihr Token zeigt ihn an, wenn Sie die Taste drücken.
 hotp-malformed = Das ist kein Code vom Token.
-hotp-scan-heading = Hardware-Token verbinden
-hotp-scan-intro = Scannen Sie den QR-Code mit einer App, die Zähler unterstützt. Erzeugen Sie dann einen Code und geben Sie ihn hier ein.
+hotp-scan = Hardware-Token verbinden
+    .text = Scannen Sie den QR-Code mit einer App, die Zähler unterstützt. Erzeugen Sie dann einen Code und geben Sie ihn hier ein.
 hotp-resync = Token nicht synchron?
 hotp-resync-text = Wenn Sie viele Codes erzeugen, ohne sie einzugeben, erkennt dieses Portal neue nicht mehr. Erzeugen Sie zwei Codes direkt nacheinander und geben Sie beide ein.
 hotp-resync-first = Erster Code

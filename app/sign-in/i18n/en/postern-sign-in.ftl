@@ -67,8 +67,6 @@ oath-attempts-left =
         [one] { $count } attempt left before you have to wait.
        *[other] { $count } attempts left before you have to wait.
     }
-oath-bad-setting = Those settings are not possible.
-    .text = Choose 6 or 8 digits.
 oath-missing = Enter the code.
     .text = Your app shows it.
 oath-malformed = That is not a code from the app.
@@ -104,8 +102,8 @@ totp-label-requirement = a code from your phone
 totp-label-use = Use an authenticator app
 totp-label-after-removal = Also delete the entry from your app.
 totp-challenge = Code from the app
-totp-scan-heading = Connect your authenticator app
-totp-scan-intro = Scan the QR code with your app. Then enter the code that the app shows.
+totp-scan = Connect your authenticator app
+    .text = Scan the QR code with your app. Then enter the code that the app shows.
 totp-bad-setting = Those settings are not possible.
     .text = Choose 6 or 8 digits and an interval of 30 to 60 seconds.
 totp-wrong = That code is not correct.
@@ -124,8 +122,8 @@ hotp-code = Code from the token
 hotp-missing = Enter the code.
     .text = Your token shows it when you press its button.
 hotp-malformed = That is not a code from the token.
-hotp-scan-heading = Connect your hardware token
-hotp-scan-intro = Scan the QR code with an app that supports counters. Then create a code and enter it here.
+hotp-scan = Connect your hardware token
+    .text = Scan the QR code with an app that supports counters. Then create a code and enter it here.
 hotp-resync = Token out of sync?
 hotp-resync-text = If you create many codes without entering them, this portal no longer recognises new ones. Create two codes, one directly after the other, and enter both.
 hotp-resync-first = First code

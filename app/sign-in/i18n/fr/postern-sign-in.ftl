@@ -67,8 +67,6 @@ oath-attempts-left =
         [one] Il vous reste { $count } tentative avant de devoir patienter.
        *[other] Il vous reste { $count } tentatives avant de devoir patienter.
     }
-oath-bad-setting = Ces paramètres ne sont pas valides.
-    .text = Choisissez 6 ou 8 chiffres.
 oath-missing = Saisissez le code.
     .text = Il s’affiche dans votre application.
 oath-malformed = Ce n’est pas un code de l’application.
@@ -104,8 +102,8 @@ totp-label-requirement = un code de votre téléphone
 totp-label-use = Utiliser une application d’authentification
 totp-label-after-removal = Supprimez aussi l’entrée dans votre application.
 totp-challenge = Code de l’application
-totp-scan-heading = Associez votre application d’authentification
-totp-scan-intro = Scannez le code QR avec votre application, puis saisissez le code qu’elle affiche.
+totp-scan = Associez votre application d’authentification
+    .text = Scannez le code QR avec votre application, puis saisissez le code qu’elle affiche.
 totp-bad-setting = Ces paramètres ne sont pas valides.
     .text = Choisissez 6 ou 8 chiffres et un intervalle de 30 à 60 secondes.
 totp-wrong = Ce code est incorrect.
@@ -124,8 +122,8 @@ hotp-code = Code du jeton
 hotp-missing = Saisissez le code.
     .text = Votre jeton l’affiche quand vous appuyez sur son bouton.
 hotp-malformed = Ce n’est pas un code du jeton.
-hotp-scan-heading = Associez votre jeton matériel
-hotp-scan-intro = Scannez le code QR avec une application qui gère les compteurs. Générez ensuite un code et saisissez-le ici.
+hotp-scan = Associez votre jeton matériel
+    .text = Scannez le code QR avec une application qui gère les compteurs. Générez ensuite un code et saisissez-le ici.
 hotp-resync = Jeton désynchronisé ?
 hotp-resync-text = Si vous générez beaucoup de codes sans les saisir, ce portail ne reconnaît plus les suivants. Générez deux codes consécutifs et saisissez-les.
 hotp-resync-first = Premier code

@@ -2,7 +2,6 @@
 //! codes.
 
 mod api;
-mod page;
 pub(super) mod resync;
 mod service;
 

@@ -8,7 +8,7 @@ use postern_web::ui::prelude::*;
 
 use super::service::{HotpService, HotpStatus};
 use crate::factors::code_hint::code_hint;
-use crate::factors::oath::{CodeWording, FormScope, OathPage as _, after_verification};
+use crate::factors::oath::{CodeWording, FormScope, OathSetting as _, after_verification};
 use crate::paths;
 
 const PAGE: Page = Page::RESYNC_TOKEN;
@@ -46,8 +46,7 @@ async fn resync_token(code: Input, next_code: Input) -> UiResult {
 }
 
 fn answer_state(setting: Setting, flash: &FlashMessage, next_attempt: NextAttempt, now: Timestamp) -> AnswerState {
-    let wording = CodeWording { wrong: message!("hotp-not-in-a-row"), ..setting.enrolment_wording() };
-    AnswerState::new(flash.refusal(), next_attempt, now, &wording)
+    AnswerState::new(flash.refusal(), next_attempt, now, &CodeWording::for_resync(setting.format()))
 }
 
 #[component]

@@ -9,38 +9,33 @@ use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 
 use super::code_form::{Check, CodeForm, FormScope};
-use super::messages::CodeWording;
+use super::messages::{CodeWording, scan_message};
 use super::qr_code::{enrolment_qr_code, manual_entry};
 use super::service::{Enrolment, OathService, OathSetting, Status};
+use crate::paths;
 
 /// The scripts of a page with a QR code and a code form.
 pub const SCRIPTS: &[&str] = &["countdown.js", "copy.js", "submit-code.js"];
 
-/// The parts of the page that differ between TOTP and HOTP.
-pub trait OathPage: OathSetting {
-    /// The page on which an account adds this kind.
-    const ADD_PAGE: Page;
-
-    /// Returns the heading and the instructions beside the QR code.
-    fn scan_message() -> Message;
-
-    /// Returns the error messages for the code that confirms an enrolment.
-    fn enrolment_wording(self) -> CodeWording;
+/// Returns the page on which an account adds this kind.
+fn add_page<S: OathSetting>() -> Page {
+    if S::KIND == hotp::KIND { paths::ADD_TOKEN } else { Page::ADD_APP }
 }
 
-pub fn routes<S: OathPage>(identity: &IdentityServices) -> Routes {
+pub fn routes<S: OathSetting>(identity: &IdentityServices) -> Routes {
+    let page = add_page::<S>();
     Routes::new()
-        .sign_in_step(SessionPolicy::StartWithoutCookie, S::ADD_PAGE, load_page::<S>)
-        .form_at::<Check>(scope(&S::KIND), S::ADD_PAGE, &[])
-        .form_at::<BeginAdding>(scope(&S::KIND), S::ADD_PAGE, &[])
+        .sign_in_step(SessionPolicy::StartWithoutCookie, page, load_page::<S>)
+        .form_at::<Check>(scope(&S::KIND), page, &[])
+        .form_at::<BeginAdding>(scope(&S::KIND), page, &[])
         .with_summary(async |_: BeginAdding| Ok(ActionSummary::add_factor(t!("oath-show"))))
-        .provide(FormScope::new(S::KIND, S::ADD_PAGE, identity))
+        .provide(FormScope::new(S::KIND, page, identity))
         .provide(OathService::<S>::new(identity))
         .provide(Begin(|| Box::pin(begin::<S>())))
 }
 
 /// Returns the action of the form that creates a secret and leads to its QR code.
-pub fn add_action<S: OathPage>() -> String {
+pub fn add_action<S: OathSetting>() -> String {
     action::<BeginAdding>(scope(&S::KIND))
 }
 
@@ -58,7 +53,7 @@ async fn begin_adding() -> UiResult {
     begin().await
 }
 
-async fn begin<S: OathPage>() -> UiResult {
+async fn begin<S: OathSetting>() -> UiResult {
     let (request, service) = context::<OathService<S>>()?;
     let state = request.state().await?;
     state.require_account()?;
@@ -67,7 +62,7 @@ async fn begin<S: OathPage>() -> UiResult {
         let name = unused_name(&state, &S::default_name());
         service.begin_named_enrolment(&request.context, S::default(), None, Some(&name)).await?;
     }
-    Ok(Reply::redirect(S::ADD_PAGE))
+    Ok(Reply::redirect(add_page::<S>()))
 }
 
 /// Returns `name`, with a number if the account has a factor of that name.
@@ -81,13 +76,13 @@ fn unused_name(state: &SessionState, name: &str) -> String {
     candidate
 }
 
-async fn load_page<S: OathPage>() -> UiResult {
+async fn load_page<S: OathSetting>() -> UiResult {
     let (request, service) = context::<OathService<S>>()?;
     let state = request.state().await?;
     state.require_account()?;
 
-    let flash = request.flash(S::ADD_PAGE).await?.unwrap_or_default();
-    let wording = S::default().enrolment_wording();
+    let flash = request.flash(add_page::<S>()).await?.unwrap_or_default();
+    let wording = CodeWording::for_enrolment(S::default());
     let page = if let Status::Pending(enrolment) = service.status(&state)? {
         let next_attempt =
             service.verifier.next_attempt(request.context.session.user, &S::KIND, request.app.now()).await?;
@@ -103,11 +98,11 @@ async fn load_page<S: OathPage>() -> UiResult {
         start_card::<S>(refusal.map(|refusal| describe(refusal, state.now, &wording)))
     };
 
-    Ok(Reply::page(S::scan_message().title, SCRIPTS, page))
+    Ok(Reply::page(scan_message(&S::KIND).title, SCRIPTS, page))
 }
 
-fn scan_card<S: OathPage>(enrolment: &Enrolment<S>, answer: AnswerState) -> AnyView {
-    let Message { title, text } = S::scan_message();
+fn scan_card<S: OathSetting>(enrolment: &Enrolment<S>, answer: AnswerState) -> AnyView {
+    let Message { title, text } = scan_message(&S::KIND);
     let note = answer.note.clone();
     let qr_code = enrolment_qr_code(&enrolment.provisioning);
     let manual = manual_entry(&enrolment.provisioning, None);
@@ -131,10 +126,10 @@ fn scan_card<S: OathPage>(enrolment: &Enrolment<S>, answer: AnswerState) -> AnyV
 }
 
 /// The card for a session that has no secret to scan.
-fn start_card<S: OathPage>(note: Option<NoteView>) -> AnyView {
+fn start_card<S: OathSetting>(note: Option<NoteView>) -> AnyView {
     view! {
         <CardPage>
-            <Heading title=S::scan_message().title />
+            <Heading title={scan_message(&S::KIND).title} />
             <Note note />
             <ButtonForm action={add_action::<S>()} label=t!("oath-show") />
             <div class="links">{other_methods()}</div>
@@ -148,16 +143,16 @@ fn other_methods() -> AnyView {
 }
 
 #[cfg(debug_assertions)]
-pub fn samples<S: OathPage>(samples: &mut postern_web::ui::samples::Samples) {
+pub fn samples<S: OathSetting>(samples: &mut postern_web::ui::samples::Samples) {
     use postern_core::model::NextAttempt;
     use postern_web::ui::samples::at;
 
     let enrolment = super::samples::enrolment(S::default());
-    let wording = S::default().enrolment_wording();
+    let wording = CodeWording::for_enrolment(S::default());
     for (name, flash) in [("scan", FlashMessage::default()), ("scan-wrong", super::samples::wrong(4, None))] {
         let answer = AnswerState::new(flash.refusal(), NextAttempt::Left(4), at(), &wording);
-        samples.add(format!("add-{}-{name}", S::KIND), S::ADD_PAGE, || scan_card(&enrolment, answer));
+        samples.add(format!("add-{}-{name}", S::KIND), add_page::<S>(), || scan_card(&enrolment, answer));
     }
     let expired = describe(&Refusal::NotEnrolled, at(), &wording);
-    samples.add(format!("add-{}-expired", S::KIND), S::ADD_PAGE, || start_card::<S>(Some(expired)));
+    samples.add(format!("add-{}-expired", S::KIND), add_page::<S>(), || start_card::<S>(Some(expired)));
 }

@@ -16,7 +16,7 @@ pub fn challenge_form(request: ChallengeRequest<'_>, label: String, wrong: Messa
     let digits = request.choice.digits;
     let format = CodeFormat { algorithm: Algorithm::default(), digits: digits.unwrap_or(6), period: None };
     let kind = request.choice.kind.clone();
-    let answer = request.state(&CodeWording { kind, format, wrong, bad_setting: message!("oath-bad-setting") });
+    let answer = request.state(&CodeWording { kind, format, wrong });
 
     let hint = code_hint(&answer, Some(t!("challenge-code-hint").into_any()));
     let panel = hooks().and_then(|hooks| hooks.authenticator_panel(&request.choice.kind));

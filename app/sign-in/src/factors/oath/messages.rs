@@ -7,22 +7,37 @@ use postern_identity::i18n::{CountdownMessage, Message, time};
 use postern_web::ui::components::NoteText;
 use postern_web::ui::refusals::Wording;
 
-use super::service::CodeFormat;
+use super::service::{CodeFormat, OathSetting};
 
 /// Returns the label of the field for a code.
 pub fn code_label(kind: &FactorKind) -> String {
     if *kind == hotp::KIND { t!("hotp-code") } else { t!("oath-code") }
 }
 
-/// Error messages for OTP forms. `wrong` and `bad_setting` differ between TOTP and HOTP.
+/// Returns the heading and the instructions beside the QR code.
+pub fn scan_message(kind: &FactorKind) -> Message {
+    if *kind == hotp::KIND { message!("hotp-scan") } else { message!("totp-scan") }
+}
+
+/// Error messages for OTP forms.
 pub struct CodeWording {
     pub kind: FactorKind,
     pub format: CodeFormat,
     pub wrong: Message,
-    pub bad_setting: Message,
 }
 
 impl CodeWording {
+    /// Returns the messages for the code that confirms an enrolment.
+    pub fn for_enrolment<S: OathSetting>(setting: S) -> Self {
+        let wrong = if S::KIND == hotp::KIND { message!("hotp-wrong-first") } else { message!("totp-wrong") };
+        Self { kind: S::KIND, format: setting.format(), wrong }
+    }
+
+    /// Returns the messages for the two codes that resynchronise a token.
+    pub fn for_resync(format: CodeFormat) -> Self {
+        Self { kind: hotp::KIND, format, wrong: message!("hotp-not-in-a-row") }
+    }
+
     fn is_token(&self) -> bool {
         self.kind == hotp::KIND
     }
@@ -87,8 +102,10 @@ impl Wording for CodeWording {
     fn bad_setting(&self, member: &str) -> Message {
         if member == postern_identity::accounts::FACTOR_NAME_FIELD {
             message!("refusal-bad-name")
+        } else if self.is_token() {
+            message!("hotp-bad-setting")
         } else {
-            self.bad_setting.clone()
+            message!("totp-bad-setting")
         }
     }
 }

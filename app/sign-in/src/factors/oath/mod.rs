@@ -10,8 +10,8 @@ mod qr_code;
 pub mod samples;
 mod service;
 
-pub use add::{OathPage, SCRIPTS};
+pub use add::SCRIPTS;
 pub use code_form::{Check, CodeForm, FormScope, after_verification};
-pub use messages::CodeWording;
+pub use messages::{CodeWording, scan_message};
 pub use qr_code::{enrolment_qr_code, manual_entry};
 pub use service::{CodeFormat, Enrolment, OathService, OathSetting, Status};

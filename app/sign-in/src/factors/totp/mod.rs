@@ -1,7 +1,6 @@
 //! Authenticator apps: codes that change with time (TOTP, RFC 6238). [`postern_core::factor::totp`] verifies the codes.
 
 mod api;
-mod page;
 mod service;
 
 use postern_core::factor::totp::{Setting, Totp};

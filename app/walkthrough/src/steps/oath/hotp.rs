@@ -6,7 +6,7 @@ use postern_core::model::{FactorState, Hint, Refusal, Timestamp};
 use postern_identity::i18n::Message;
 use postern_identity::services::IdentityServices;
 use postern_sign_in::factors::hotp::{HotpService, HotpStatus, ResyncFields};
-use postern_sign_in::factors::oath::{OathPage as _, after_verification};
+use postern_sign_in::factors::oath::{CodeWording, OathSetting as _, after_verification, scan_message};
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 
@@ -69,12 +69,11 @@ pub(super) async fn resync(code: Input, next_code: Input) -> UiResult {
 fn HotpPage(status: HotpStatus, page: PageState) -> impl IntoView {
     let setting = status.setting();
     let was_resync = page.flash.is_from(Resync::PATH);
-    let mut wording = setting.enrolment_wording();
-    if was_resync {
-        wording.wrong = message!("hotp-not-in-a-row");
-    } else if !matches!(status, HotpStatus::Pending(_)) {
-        wording.wrong = message!("hotp-wrong");
-    }
+    let wording = match status {
+        _ if was_resync => CodeWording::for_resync(setting.format()),
+        HotpStatus::Pending(_) => CodeWording::for_enrolment(setting),
+        _ => CodeWording { wrong: message!("hotp-wrong"), ..CodeWording::for_enrolment(setting) },
+    };
     let note = page.note(&status, &wording);
 
     // Show the error only on the form that was submitted.
@@ -101,7 +100,7 @@ fn HotpPage(status: HotpStatus, page: PageState) -> impl IntoView {
                     <ResyncForm answer=resync_answer open autofocus=open />
                 </EnrolmentCard>
             };
-            let Message { title, text } = Setting::scan_message();
+            let Message { title, text } = scan_message(&Setting::KIND);
             (title, text, card.into_any())
         }
         HotpStatus::Enrolled(mut tokens) => {

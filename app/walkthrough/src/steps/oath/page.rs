@@ -7,7 +7,7 @@ use postern_core::model::{FactorKind, FactorState, Hint, NextAttempt, Refusal, T
 use postern_identity::i18n::Message;
 use postern_identity::services::IdentityServices;
 use postern_identity::verification::Verifier;
-use postern_sign_in::factors::oath::{Check, FormScope, OathPage, OathService, SCRIPTS, Status};
+use postern_sign_in::factors::oath::{Check, FormScope, OathService, OathSetting, SCRIPTS, Status};
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 
@@ -18,7 +18,7 @@ use crate::attacks::{AttackLog, CodeAttacks};
 use crate::progress::{NextStep, with_rail};
 
 /// The parts of the step that differ between TOTP and HOTP.
-pub trait OathStep: OathPage {
+pub trait OathStep: OathSetting {
     const PAGE: Page;
 
     /// Returns the success message for a form submission.

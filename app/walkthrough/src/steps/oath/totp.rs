@@ -5,7 +5,7 @@ use postern_core::factor::totp::{Setting, State};
 use postern_core::model::{FactorState, Timestamp};
 use postern_identity::i18n::Message;
 use postern_identity::services::IdentityServices;
-use postern_sign_in::factors::oath::OathPage as _;
+use postern_sign_in::factors::oath::{CodeWording, OathSetting as _, scan_message};
 use postern_sign_in::factors::totp::{TotpService, TotpStatus};
 use postern_web::ui::prelude::*;
 
@@ -65,7 +65,7 @@ async fn begin(algorithm: Input, digits: Input, period: Input) -> UiResult {
 fn TotpPage(status: TotpStatus, page: PageState) -> impl IntoView {
     // One countdown serves all authenticator apps; it is accurate unless their periods differ.
     let setting = status.setting();
-    let wording = setting.enrolment_wording();
+    let wording = CodeWording::for_enrolment(setting);
     let answer = page.answer(&wording);
     let note = page.note(&status, &wording);
 
@@ -80,7 +80,7 @@ fn TotpPage(status: TotpStatus, page: PageState) -> impl IntoView {
         TotpStatus::None => (t!("totp-label-set-up"), t!("totp-choose-intro"), view! { <Settings page /> }.into_any()),
         TotpStatus::Pending(enrolment) => {
             let card = view! { <EnrolmentCard page enrolment answer setting=summary(setting) hint=hint() /> };
-            let Message { title, text } = Setting::scan_message();
+            let Message { title, text } = scan_message(&Setting::KIND);
             (title, text, card.into_any())
         }
         TotpStatus::Enrolled(apps) => {
