@@ -182,8 +182,7 @@ impl DemoAuthenticator {
 
     async fn load(&self, browser: Option<DeviceId>) -> Result<Vec<Entry>> {
         let Some(browser) = browser else { return Ok(Vec::new()) };
-        let record = self.backend.records.load(&tables::entries(browser), self.backend.now()).await?;
-        Ok(record.map(|(entries, _)| entries).unwrap_or_default())
+        Ok(self.backend.get(&tables::entries(browser)).await?.unwrap_or_default())
     }
 
     /// Changes the entries. The last write wins, because a browser has one user.

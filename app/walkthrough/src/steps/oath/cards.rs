@@ -17,13 +17,11 @@ use crate::steps::heading::StepHeading;
 #[component]
 pub fn StepLayout(
     page: PageState,
-    is_enrolled: bool,
     title: String,
     lede: String,
     note: Option<NoteView>,
     card: AnyView,
 ) -> impl IntoView {
-    let next = page.next_step.filter(|_| is_enrolled);
     let explanation = page.explanation.map(|explanation| view! { <ExplanationCard explanation /> });
     let attacks = page.attacks.map(|attacks| attack_card(&attacks, &page.kind));
 
@@ -31,7 +29,7 @@ pub fn StepLayout(
     let (success, refusal) = if note.as_ref().is_some_and(NoteView::is_alert) { (None, note) } else { (note, None) };
 
     view! {
-        <StepHeading title lede next />
+        <StepHeading title lede next=page.next_step />
         <Note note=success />
         {explanation}
         {attacks}

@@ -44,7 +44,60 @@ impl OathStep for Setting {
     }
 
     fn view(status: HotpStatus, page: PageState) -> AnyView {
-        view! { <HotpPage status page /> }.into_any()
+        let setting = status.setting();
+        let was_resync = page.flash.is_from(Resync::PATH);
+        let wording = match status {
+            _ if was_resync => CodeWording::for_resync(setting.format()),
+            HotpStatus::Pending(_) => CodeWording::for_enrolment(setting),
+            _ => CodeWording { wrong: message!("hotp-wrong"), ..CodeWording::for_enrolment(setting) },
+        };
+        let note = page.note(&status, &wording);
+
+        // Show the error only on the form that was submitted.
+        let sent = page.answer(&wording);
+        let idle = AnswerState::new(None, page.next_attempt, page.now, &wording);
+        let (answer, resync_answer) = if was_resync { (idle, sent) } else { (sent, idle) };
+
+        let algorithm = setting.algorithm.name();
+        let digits = setting.digits;
+        let counter = setting.initial_count.to_string();
+        let hint = t!("hotp-next-code").into_any();
+
+        let layout = page.clone();
+        let (title, lede, card) = match status {
+            HotpStatus::None => {
+                (t!("hotp-label-set-up"), t!("hotp-choose-intro"), view! { <Settings page /> }.into_any())
+            }
+            HotpStatus::Pending(enrolment) => {
+                let is_ahead = matches!(page.hint(), Some(Hint::Counter { app_at, expected }) if app_at >= expected);
+                let open = is_ahead || was_resync;
+                let setting = t!("hotp-scan-setting", algorithm = algorithm, digits = digits, counter = counter);
+                let card = view! {
+                    <EnrolmentCard page enrolment answer setting hint>
+                        <ResyncForm answer=resync_answer open autofocus=open />
+                    </EnrolmentCard>
+                };
+                let Message { title, text } = scan_message(&Self::KIND);
+                (title, text, card.into_any())
+            }
+            HotpStatus::Enrolled(mut tokens) => {
+                let (record, _) = tokens.remove(0);
+                // Counter drift is only diagnosed during enrolment, so offer resynchronisation after any wrong code.
+                let open = was_resync || matches!(page.flash.refusal(), Some(Refusal::Wrong { .. }));
+                let name = Some(record.name.clone());
+                let look_ahead = setting.resync_threshold;
+                let setting = t!("hotp-setting", algorithm = algorithm, digits = digits, look_ahead = look_ahead);
+                let card = view! {
+                    <ConfirmedCard page name digits=Some(digits) answer hint remove_label=t!("hotp-remove-now")>
+                        <FactorFacts record setting><Fact name=t!("hotp-counter-next")>{counter}</Fact></FactorFacts>
+                        <ResyncForm answer=resync_answer open autofocus=was_resync />
+                    </ConfirmedCard>
+                };
+                (t!("hotp-confirmed-heading"), t!("hotp-confirmed-intro"), card.into_any())
+            }
+        };
+
+        view! { <StepLayout page=layout title lede note card /> }.into_any()
     }
 }
 
@@ -63,64 +116,6 @@ pub(super) async fn resync(code: Input, next_code: Input) -> UiResult {
     let (request, service) = context::<HotpService>()?;
     let passed = service.resync(&request.context, &code.code()?, &next_code.code()?).await?;
     after_verification(passed, Outcome::FactorResynced).await
-}
-
-#[component]
-fn HotpPage(status: HotpStatus, page: PageState) -> impl IntoView {
-    let setting = status.setting();
-    let was_resync = page.flash.is_from(Resync::PATH);
-    let wording = match status {
-        _ if was_resync => CodeWording::for_resync(setting.format()),
-        HotpStatus::Pending(_) => CodeWording::for_enrolment(setting),
-        _ => CodeWording { wrong: message!("hotp-wrong"), ..CodeWording::for_enrolment(setting) },
-    };
-    let note = page.note(&status, &wording);
-
-    // Show the error only on the form that was submitted.
-    let sent = page.answer(&wording);
-    let idle = AnswerState::new(None, page.next_attempt, page.now, &wording);
-    let (answer, resync_answer) = if was_resync { (idle, sent) } else { (sent, idle) };
-
-    let algorithm = setting.algorithm.name();
-    let digits = setting.digits;
-    let counter = setting.initial_count.to_string();
-    let hint = t!("hotp-next-code").into_any();
-
-    let is_enrolled = matches!(status, HotpStatus::Enrolled(_));
-    let layout = page.clone();
-
-    let (title, lede, card) = match status {
-        HotpStatus::None => (t!("hotp-label-set-up"), t!("hotp-choose-intro"), view! { <Settings page /> }.into_any()),
-        HotpStatus::Pending(enrolment) => {
-            let is_ahead = matches!(page.hint(), Some(Hint::Counter { app_at, expected }) if app_at >= expected);
-            let open = is_ahead || was_resync;
-            let setting = t!("hotp-scan-setting", algorithm = algorithm, digits = digits, counter = counter);
-            let card = view! {
-                <EnrolmentCard page enrolment answer setting hint>
-                    <ResyncForm answer=resync_answer open autofocus=open />
-                </EnrolmentCard>
-            };
-            let Message { title, text } = scan_message(&Setting::KIND);
-            (title, text, card.into_any())
-        }
-        HotpStatus::Enrolled(mut tokens) => {
-            let (record, _) = tokens.remove(0);
-            // Counter drift is only diagnosed during enrolment, so offer resynchronisation after any wrong code.
-            let open = was_resync || matches!(page.flash.refusal(), Some(Refusal::Wrong { .. }));
-            let name = Some(record.name.clone());
-            let look_ahead = setting.resync_threshold;
-            let setting = t!("hotp-setting", algorithm = algorithm, digits = digits, look_ahead = look_ahead);
-            let card = view! {
-                <ConfirmedCard page name digits=Some(digits) answer hint remove_label=t!("hotp-remove-now")>
-                    <FactorFacts record setting><Fact name=t!("hotp-counter-next")>{counter}</Fact></FactorFacts>
-                    <ResyncForm answer=resync_answer open autofocus=was_resync />
-                </ConfirmedCard>
-            };
-            (t!("hotp-confirmed-heading"), t!("hotp-confirmed-intro"), card.into_any())
-        }
-    };
-
-    view! { <StepLayout page=layout is_enrolled title lede note card /> }
 }
 
 #[component]

@@ -52,6 +52,7 @@ pub struct PageState {
     pub flash: FlashMessage,
     pub next_attempt: NextAttempt,
     pub now: Timestamp,
+    /// Present only for a confirmed factor.
     pub next_step: Option<NextStep>,
     /// Present only for a visitor's confirmed factor.
     pub explanation: Option<Explanation>,
@@ -94,6 +95,7 @@ async fn load_page<S: OathStep>() -> UiResult {
     let verifier = expect_context::<Arc<Verifier>>();
     let flash = request.flash(S::PAGE).await?.unwrap_or_default();
     let state = request.state().await?;
+    let status = service.status(&state)?;
     let outcome = flash.outcome();
 
     let throwaway = state.enrolled().find(|factor| factor.kind == S::KIND && state.account().is_none());
@@ -109,8 +111,8 @@ async fn load_page<S: OathStep>() -> UiResult {
         kind: S::KIND,
         flash,
         now: state.now,
-        next_step: NextStep::after(&state, S::PAGE),
+        next_step: NextStep::after(&state, S::PAGE).filter(|_| matches!(status, Status::Enrolled(_))),
     };
-    let content = S::view(service.status(&state)?, page);
+    let content = S::view(status, page);
     Ok(Reply::page(S::default_name(), SCRIPTS, with_rail(&state, S::PAGE, outcome, content)?))
 }

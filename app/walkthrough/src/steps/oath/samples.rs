@@ -134,7 +134,7 @@ fn add<S: OathStep>(samples: &mut Samples, name: &str, setting: S, flash: FlashM
         Some(Refusal::Blocked) => NextAttempt::Never,
         _ => NextAttempt::Left(5),
     };
-    let next_step = NextStep::find(&steps, S::PAGE, true);
+    let next_step = NextStep::find(&steps, S::PAGE, true).filter(|_| is_enrolled);
     let explanation = (name.ends_with("-confirmed") && !is_account).then(|| explanation(setting));
     let attacks = explanation.is_some().then(|| CodeAttacks::sample(S::KIND));
     let page = PageState { kind: S::KIND, flash, next_attempt, now: after(0), next_step, explanation, attacks };

@@ -49,7 +49,43 @@ impl OathStep for Setting {
     }
 
     fn view(status: TotpStatus, page: PageState) -> AnyView {
-        view! { <TotpPage status page /> }.into_any()
+        // One countdown serves all authenticator apps; it is accurate unless their periods differ.
+        let setting = status.setting();
+        let wording = CodeWording::for_enrolment(setting);
+        let answer = page.answer(&wording);
+        let note = page.note(&status, &wording);
+
+        let secs = setting.period - page.now.unix_secs() % setting.period;
+        let at_end = OnExpiry::Restart(setting.period);
+        let hint = || view! { <Countdown text=countdown!("totp-next-code") secs at_end /> }.into_any();
+
+        let layout = page.clone();
+        let (title, lede, card) = match status {
+            TotpStatus::None => {
+                (t!("totp-label-set-up"), t!("totp-choose-intro"), view! { <Settings page /> }.into_any())
+            }
+            TotpStatus::Pending(enrolment) => {
+                let card = view! { <EnrolmentCard page enrolment answer setting=summary(setting) hint=hint() /> };
+                let Message { title, text } = scan_message(&Self::KIND);
+                (title, text, card.into_any())
+            }
+            TotpStatus::Enrolled(apps) => {
+                let (title, name) = match apps.as_slice() {
+                    [(record, _)] => (t!("totp-confirmed-heading"), Some(record.name.clone())),
+                    _ => (t!("totp-several-heading"), None),
+                };
+                let digits = apps.iter().all(|(_, app)| app.digits == setting.digits).then_some(setting.digits);
+                let facts = apps.into_iter().map(|(record, app)| view! { <FactorFacts record setting=summary(app) /> });
+                let card = view! {
+                    <ConfirmedCard page name digits answer hint=hint() remove_label=t!("totp-remove-now")>
+                        {facts.collect_view()}
+                    </ConfirmedCard>
+                };
+                (title, t!("totp-confirmed-intro"), card.into_any())
+            }
+        };
+
+        view! { <StepLayout page=layout title lede note card /> }.into_any()
     }
 }
 
@@ -59,47 +95,6 @@ async fn begin(algorithm: Input, digits: Input, period: Input) -> UiResult {
     let setting = Setting::validate(algorithm.optional(), digits.number("digits")?, period.number("interval")?)?;
     service.begin_enrolment(&request.context, setting, None).await?;
     Ok(Reply::redirect(Page::TOTP))
-}
-
-#[component]
-fn TotpPage(status: TotpStatus, page: PageState) -> impl IntoView {
-    // One countdown serves all authenticator apps; it is accurate unless their periods differ.
-    let setting = status.setting();
-    let wording = CodeWording::for_enrolment(setting);
-    let answer = page.answer(&wording);
-    let note = page.note(&status, &wording);
-
-    let secs = setting.period - page.now.unix_secs() % setting.period;
-    let at_end = OnExpiry::Restart(setting.period);
-    let hint = || view! { <Countdown text=countdown!("totp-next-code") secs at_end /> }.into_any();
-
-    let is_enrolled = matches!(status, TotpStatus::Enrolled(_));
-    let layout = page.clone();
-
-    let (title, lede, card) = match status {
-        TotpStatus::None => (t!("totp-label-set-up"), t!("totp-choose-intro"), view! { <Settings page /> }.into_any()),
-        TotpStatus::Pending(enrolment) => {
-            let card = view! { <EnrolmentCard page enrolment answer setting=summary(setting) hint=hint() /> };
-            let Message { title, text } = scan_message(&Setting::KIND);
-            (title, text, card.into_any())
-        }
-        TotpStatus::Enrolled(apps) => {
-            let (title, name) = match apps.as_slice() {
-                [(record, _)] => (t!("totp-confirmed-heading"), Some(record.name.clone())),
-                _ => (t!("totp-several-heading"), None),
-            };
-            let digits = apps.iter().all(|(_, app)| app.digits == setting.digits).then_some(setting.digits);
-            let facts = apps.into_iter().map(|(record, app)| view! { <FactorFacts record setting=summary(app) /> });
-            let card = view! {
-                <ConfirmedCard page name digits answer hint=hint() remove_label=t!("totp-remove-now")>
-                    {facts.collect_view()}
-                </ConfirmedCard>
-            };
-            (title, t!("totp-confirmed-intro"), card.into_any())
-        }
-    };
-
-    view! { <StepLayout page=layout is_enrolled title lede note card /> }
 }
 
 #[component]
