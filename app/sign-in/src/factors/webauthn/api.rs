@@ -90,7 +90,7 @@ async fn finish_registration(
     ActiveSession { context, .. }: ActiveSession,
     Json(response): Json<RegistrationResponse>,
 ) -> ApiResult<impl IntoResponse> {
-    let KeyAdded { id, name, .. } = keys.finish_registration(&context, &response, None).await?;
+    let KeyAdded { id, name } = keys.finish_registration(&context, &response, None).await?;
     Ok((StatusCode::CREATED, Json(KeySummary { id: id.to_string(), name })))
 }
 

@@ -17,8 +17,7 @@ use postern_core::model::{
 };
 use postern_core::rules::limits;
 use postern_identity::accounts::{
-    AccountEditor, AccountPolicy, AuthEvent, FactorEditor, FoundAccount, Privileges, UserRepository, checked_name,
-    log_result,
+    AccountEditor, AccountPolicy, AuthEvent, FactorEditor, FoundAccount, UserRepository, checked_name, log_result,
 };
 use postern_identity::backend::Backend;
 use postern_identity::email::AccountChange;
@@ -42,8 +41,6 @@ pub struct Key {
 pub struct KeyAdded {
     pub id: FactorId,
     pub name: String,
-    /// Whether the assurance level increased, which requires rotating the session ID.
-    pub elevated: bool,
 }
 
 /// A pending registration and the name requested for the security key.
@@ -175,7 +172,6 @@ impl SecurityKeys {
             let name = check_new_key(user, &state, name.as_deref())?;
 
             let handle = context.session.handle;
-            let before = Privileges::for_session(user, handle, effects.now);
             let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), effects.now);
             let needs_level_3 = self.policy.needs_level_3(context.session.user, user);
             let level = assurance::add_key(user, key, authorized_by, needs_level_3, handle, effects.now);
@@ -183,9 +179,8 @@ impl SecurityKeys {
                 user.record_proof(handle, Proof::new(id, level, effects.now));
             }
 
-            let elevated = Privileges::for_session(user, handle, effects.now).exceed(before);
             effects.record(user, context, &KIND, &AccountChange::enrolment(user, name.clone(), state.provider()))?;
-            Ok(KeyAdded { id, name, elevated })
+            Ok(KeyAdded { id, name })
         });
         added.await
     }
