@@ -128,11 +128,16 @@ async fn send_code(address: Input) -> UiResult {
     }
 
     let receipt = request_code(&request, &sign_in, &context, Some(address)).await?;
-    Ok(if receipt.is_for_known_addresses_only {
+    Ok(code_requested(&receipt))
+}
+
+/// Continues with the field for the email code, and says so if the email may have been withheld.
+pub fn code_requested(receipt: &SendReceipt) -> Reply {
+    if receipt.is_for_known_addresses_only {
         Reply::done(Outcome::CodeSentIfKnown, PAGE)
     } else {
         Reply::redirect(PAGE)
-    })
+    }
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/resend", protocol = HtmlForm)]
@@ -334,9 +339,9 @@ impl FirstStep {
 }
 
 pub fn code_step(sent: SentCodeView) -> AnyView {
+    let heading = sent.heading();
     view! {
-        <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
-        <Note note=sent.note.clone() />
+        {heading}
         <CodeEntryCard sent verify=VerifyCode::PATH resend=ResendCode::PATH another=Cancel::PATH />
     }
     .into_any()

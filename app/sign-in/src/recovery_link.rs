@@ -4,7 +4,7 @@ use postern_core::engine::UseCaseError;
 use postern_core::model::{EmailAddress, Refusal, Timestamp};
 use postern_web::ui::prelude::*;
 
-use super::page::SignInWording;
+use super::page::{SignInWording, code_requested};
 use super::service::SignIn;
 use crate::factors::email::cards::AddressForm;
 use crate::paths;
@@ -53,11 +53,7 @@ async fn recover_by_code(address: Input) -> UiResult {
 
     let request = request.start_over().await?;
     let receipt = sign_in.begin_recovery_by_code(&request.context, &address).await?;
-    Ok(if receipt.is_for_known_addresses_only {
-        Reply::done(Outcome::CodeSentIfKnown, Page::SIGN_IN)
-    } else {
-        Reply::redirect(Page::SIGN_IN)
-    })
+    Ok(code_requested(&receipt))
 }
 
 pub fn address_step(flash: &FlashMessage, now: Timestamp) -> AnyView {

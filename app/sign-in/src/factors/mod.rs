@@ -5,6 +5,7 @@
 mod code_hint;
 pub mod email;
 pub mod hotp;
+mod naming;
 pub mod oath;
 pub mod recovery;
 pub mod totp;

@@ -83,6 +83,15 @@ impl SentCodeView {
             needs_resend: matches!(refusal, Some(Refusal::NoPendingCode | Refusal::CodeVoid { .. })),
         }
     }
+
+    /// Renders the heading of a page that asks for the code, and the note below it.
+    pub fn heading(&self) -> AnyView {
+        view! {
+            <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &self.address) />
+            <Note note=self.note.clone() />
+        }
+        .into_any()
+    }
 }
 
 /// The email address input and its submit button.

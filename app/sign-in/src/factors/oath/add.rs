@@ -4,7 +4,6 @@ use postern_core::factor::hotp;
 use postern_core::model::{FactorKind, Refusal};
 use postern_identity::i18n::Message;
 use postern_identity::services::IdentityServices;
-use postern_identity::sessions::SessionState;
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 
@@ -12,6 +11,7 @@ use super::code_form::{Check, CodeForm, FormScope};
 use super::messages::{CodeWording, scan_message};
 use super::qr_code::{enrolment_qr_code, manual_entry};
 use super::service::{Enrolment, OathService, OathSetting, Status};
+use crate::factors::naming::unused_name;
 use crate::paths;
 
 /// The scripts of a page with a QR code and a code form.
@@ -59,21 +59,11 @@ async fn begin<S: OathSetting>() -> UiResult {
     state.require_account()?;
     // A secret that may have been scanned already is kept, for somebody who went back or has two tabs.
     if !matches!(service.status(&state)?, Status::Pending(_)) {
-        let name = unused_name(&state, &S::default_name());
+        let is_taken = |name: &str| state.enrolled().chain(state.suspended()).any(|factor| factor.name == name);
+        let name = unused_name(&S::default_name(), is_taken);
         service.begin_named_enrolment(&request.context, S::default(), None, Some(&name)).await?;
     }
     Ok(Reply::redirect(add_page::<S>()))
-}
-
-/// Returns `name`, with a number if the account has a factor of that name.
-fn unused_name(state: &SessionState, name: &str) -> String {
-    let mut candidate = name.to_owned();
-    let mut number = 1;
-    while state.enrolled().chain(state.suspended()).any(|factor| factor.name == candidate) {
-        number += 1;
-        candidate = format!("{name} {number}");
-    }
-    candidate
 }
 
 async fn load_page<S: OathSetting>() -> UiResult {

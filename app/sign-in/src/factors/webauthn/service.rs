@@ -28,6 +28,7 @@ use postern_web::session::CurrentSession;
 use serde::{Deserialize, Serialize};
 
 use super::ceremony_cookie::CeremonyCookie;
+use crate::factors::naming::unused_name;
 
 /// A registered security key with its decoded state.
 #[derive(Clone, Debug)]
@@ -502,9 +503,7 @@ pub fn default_name(keys: &[Key], new: &State) -> String {
         None if new.is_hardware_key() => t!("webauthn-default-name"),
         None => t!("webauthn-default-name", "passkey"),
     };
-    let numbered = (2..=keys.len() + 1).map(|number| format!("{base} {number}"));
-    let is_free = |name: &String| keys.iter().all(|key| key.record.name != *name);
-    std::iter::once(base.clone()).chain(numbered).find(is_free).unwrap_or_default()
+    unused_name(&base, |name| keys.iter().any(|key| key.record.name == name))
 }
 
 /// Parses a factor's id.

@@ -76,9 +76,9 @@ pub fn EmailCodePage(
     match (pending, verified, flash.refusal()) {
         (Some(code), ..) if !edits_address => {
             let sent = SentCodeView::new(&code, Some(&flash), now);
+            let heading = sent.heading();
             view! {
-                <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
-                <Note note=sent.note.clone() />
+                {heading}
                 <CodeEntryCard
                     sent
                     verify={action::<VerifyCode>(SCOPE)}

@@ -1,0 +1,12 @@
+//! The default names of new factors.
+
+/// Returns `name`, with the first free number from 2 if it is taken.
+pub fn unused_name(name: &str, is_taken: impl Fn(&str) -> bool) -> String {
+    let mut candidate = name.to_owned();
+    let mut number = 1;
+    while is_taken(&candidate) {
+        number += 1;
+        candidate = format!("{name} {number}");
+    }
+    candidate
+}
