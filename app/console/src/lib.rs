@@ -184,7 +184,7 @@ async fn authorize_session(
     Ok(by_role?)
 }
 
-/// Returns the use cases with the permissions of the current request.
+/// Returns the use cases with the permissions of the current request. The first call uses up the assertion for a form.
 async fn authorize() -> Result<Administration> {
     let (request, authorizer) = context::<Authorizer>()?;
     let state = if request.context.is_signed_in() { Some(request.state().await?) } else { None };
@@ -195,7 +195,7 @@ async fn authorize() -> Result<Administration> {
 
     if let Some(FormBody(body)) = with_context(FormBody::clone) {
         admin = admin.with_parameters(url::form_urlencoded::parse(&body));
-        if let Some(factor) = PendingStepUp::verified_for(&request, parts.uri.path(), &body).await? {
+        if let Some(factor) = PendingStepUp::take_verification(&request, parts.uri.path(), &body).await? {
             admin = admin.with_assertion(factor);
         }
     }

@@ -94,17 +94,21 @@ impl PendingStepUp {
         Ok(None)
     }
 
-    /// Returns the factor that was verified for exactly this submission of the form at `path`, in this browser.
+    /// Returns the factor that was verified for exactly this submission of the form at `path`, in this browser. Only one
+    /// call gets it, also among concurrent requests.
     ///
     /// # Errors
     /// Fails as [`load`](Self::load) does.
-    pub async fn verified_for(
+    pub async fn take_verification(
         request: &RequestContext,
         path: &str,
         body: &[u8],
     ) -> Result<Option<FactorId>, InternalError> {
-        let pending = Self::load(request).await?;
-        Ok(pending.filter(|pending| pending.form.is_resubmitted_by(path, body)).and_then(|it| it.verified_with))
+        let pending = Self::load(request).await?.filter(|pending| pending.form.is_resubmitted_by(path, body));
+        let Some(Self { verified_with: Some(factor), nonce, .. }) = pending else { return Ok(None) };
+
+        let is_first = request.app.notes.reserve(&request.context, &own_note(&nonce), 1).await?;
+        Ok(is_first.then_some(factor))
     }
 
     /// Deletes the form that waits for this browser if its path is `path`, so that it is not offered a second time.

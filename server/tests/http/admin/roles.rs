@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use Role::{Administrator, Auditor, HelpDesk};
+use futures::future::join_all;
 use postern_core::model::{Permission, Role};
 use postern_identity::applications::ApplicationFields;
 use postern_testing::Authenticator;
@@ -342,6 +343,22 @@ async fn assertion_for_a_role_covers_no_other_change_and_a_code_does_not_replace
     let verified = thief.post_form("/forms/step-up/totp", &[("code", &code)]).await;
     assert!(thief.follow(verified).await.has_form(GRANT_ROLE), "the code is right");
     assert_eq!(post_grant_role(&mut thief).await.location().as_deref(), Some("/step-up"));
+}
+
+#[tokio::test]
+async fn concurrent_copies_of_a_form_share_no_assertion() {
+    let app = TestApp::open(Backend::Embedded).await;
+    signed_in(&app, GRACE).await;
+    let (mut ada, mut key) = operator_with_key(&app, Some(Administrator)).await;
+    let fields = [("id", GRACE), ("role", "auditor")];
+    let interrupted = ada.post_form(GRANT_ROLE, &fields).await;
+    verify_key(&mut ada, &mut key, interrupted).await;
+
+    let mut copies = vec![ada; 8];
+    let responses = join_all(copies.iter_mut().map(|copy| copy.post_form(GRANT_ROLE, &fields))).await;
+
+    let granted = responses.iter().filter(|response| response.location().as_deref() != Some("/step-up"));
+    assert_eq!(granted.count(), 1);
 }
 
 #[tokio::test]
