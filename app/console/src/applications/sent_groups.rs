@@ -231,7 +231,9 @@ fn form(
 
 /// Lists the names that were typed into rows that somebody else has changed or removed.
 fn conflicts_banner(entered: &FlashMessage, shown: &Baseline, shown_at: &[Option<usize>]) -> Option<AnyView> {
-    let typed = entered.echoed_values(field!(SendGroups.sent_as)).enumerate().filter(|it| !shown.contains("name", it));
+    // A form without rows is echoed with one empty name.
+    let typed = entered.echoed_values(field!(SendGroups.sent_as)).enumerate().filter(|(_, name)| !name.is_empty());
+    let typed = typed.filter(|it| !shown.contains("name", it));
     let names: Vec<&str> =
         typed.filter(|(position, _)| !shown_at.contains(&Some(*position))).map(|(_, name)| name).collect();
     if names.is_empty() {

@@ -51,6 +51,17 @@ async fn refused_name_is_marked_on_its_tab_and_can_be_corrected() {
 }
 
 #[tokio::test]
+async fn refused_first_row_is_no_conflict() {
+    let (_app, mut browser, page) = tab_with_list().await;
+    let page = browser.submit(&page, FORM, &[("send_all", "yes")]).await;
+
+    let page = browser.submit(&page, FORM, &[("new_group", "*")]).await;
+
+    assert!(page.text().contains("Each row needs a group"));
+    assert!(!page.text().contains("changed meanwhile"));
+}
+
+#[tokio::test]
 async fn outdated_form_does_not_give_its_names_to_other_rows() {
     let (app, mut browser, page) = tab_with_list().await;
     let change = serde_json::from_str(r#"{ "send_groups": ["*=user"] }"#).expect("settings");
