@@ -71,6 +71,14 @@ async fn mistake_in_a_new_application_is_refused_with_the_reason() {
 }
 
 #[tokio::test]
+async fn raised_level_warns_of_paths_that_keep_a_weaker_rule() {
+    let postern = portal().await;
+    expect(&postern, "apps add Wiki --host wiki.example.org --path '/old level=2'", 0, &[]);
+
+    expect(&postern, "apps update Wiki --level 3 --dry-run", 0, &["keep a weaker rule of their own: /old"]);
+}
+
+#[tokio::test]
 async fn dry_run_names_those_who_are_affected_and_a_level_can_start_later() {
     let postern = portal().await;
     expect(&postern, "apps add Wiki --host wiki.example.org", 0, &[]);
