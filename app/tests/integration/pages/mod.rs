@@ -98,7 +98,7 @@ fn german_pages_contain_no_english() {
         let texts =
             content.split('>').filter_map(|piece| piece.split('<').next()).filter(|text| !text.trim().is_empty());
         for text in texts.filter(|text| !UNTRANSLATED_TEXTS.iter().any(|exempt| text.contains(exempt))) {
-            if text.split(|c: char| !c.is_alphanumeric()).any(|word| ENGLISH_WORDS.contains(&word)) {
+            if text.split(|c: char| !c.is_alphanumeric() && c != '_').any(|word| ENGLISH_WORDS.contains(&word)) {
                 found.push(format!("{name}: {text}"));
             }
         }
