@@ -44,7 +44,7 @@ fn define(action: AccountAction) -> Option<Command> {
             command("Signs an account out everywhere", &["accounts end-sessions ada@example.org"])
         }
         AccountAction::SignOutDevice => command(
-            "Ends the session and the tokens of one browser or program",
+            "Ends the session and the OpenID tokens of one browser or program",
             &["accounts sign-out-device ada@example.org p9Qmdm3yT0mXcJ9mUuVZ1g"],
         )
         .arg(id::<DeviceHandle>("The device's id, from `accounts show`")),

@@ -85,7 +85,7 @@ pub enum AccountsCommand {
     /// Shows sign-in methods, sessions and activity
     #[command(after_help = examples(&["accounts show ada@example.org"]))]
     Show(Account),
-    /// Explains why a user cannot sign in
+    /// Explains why an account cannot sign in
     #[command(after_help = examples(&["accounts why ada@example.org --from 192.0.2.7"]))]
     Why {
         #[command(flatten)]
@@ -201,7 +201,7 @@ pub enum HardwareTokensCommand {
         #[command(flatten)]
         account: Account,
     },
-    /// Takes a token away from its user
+    /// Takes a token away from its account
     #[command(after_help = examples(&["hardware-tokens unassign 987654321"]))]
     Unassign {
         /// The token's serial number

@@ -7,6 +7,7 @@ use postern_admin::{
     Invitation, IssuedRecoveryLink, Reason,
 };
 use postern_backup::{OLD_KEY_GRACE_PERIOD, RotationCounts};
+use postern_core::factor::security_key;
 use postern_core::model::typed_text::is_invisible;
 use postern_core::model::{ApiKey, DisplayAddress, GroupName, Role, Secret, SendLimit};
 use postern_directory::{LinkStatus, LinkView};
@@ -180,7 +181,7 @@ pub fn accounts(accounts: &[AccountSummary]) -> String {
             address(&account.address),
             account.created_at.clone(),
             or_never(account.last_used_at.as_deref()),
-            list(&account.factors),
+            list(&account.factors.iter().map(|kind| method_name(kind)).collect::<Vec<_>>()),
             account.sessions.to_string(),
             account.app_passwords.to_string(),
             account.user_name.clone(),
@@ -345,7 +346,13 @@ fn factor(factor: &FactorView) -> String {
         factor.suspended.then(|| "suspended".to_owned()),
     ];
     let details = details.into_iter().flatten().collect::<Vec<_>>().join(", ");
-    format!("  {}: {}{left}, added {}, {used}\n    {details}", factor.kind, sanitize(&factor.name), factor.added_at)
+    let method = method_name(&factor.kind);
+    format!("  {method}: {}{left}, added {}, {used}\n    {details}", sanitize(&factor.name), factor.added_at)
+}
+
+/// Returns the name of a kind of factor. The API and the store call passkeys `security-key`.
+fn method_name(kind: &str) -> &str {
+    if kind == security_key::KIND.as_str() { "passkey" } else { kind }
 }
 
 fn device(device: &DeviceView) -> String {

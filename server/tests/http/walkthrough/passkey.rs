@@ -106,7 +106,7 @@ async fn real_portal_explains_the_assertion_and_has_no_demo_key() {
     assert!(values[1].starts_with(&challenge[..8]), "{values:?}");
     assert_eq!(values[2..5], ["Yes", "No", "0"]);
     assert!(values[5].starts_with("ES256 6ff03b94"), "{values:?}");
-    assert!(page.text().contains("This key does not count") && !page.text().contains("simulated"));
+    assert!(page.text().contains("This passkey has no counter") && !page.text().contains("simulated"));
     assert!(page.has_form(REPLAY) && !page.has_form(PHISHING));
 }
 
