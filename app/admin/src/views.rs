@@ -7,9 +7,9 @@ use utoipa::ToSchema;
 /// The number of people, groups, applications or events on a page of their list.
 pub const PAGE_SIZE: usize = 50;
 
-/// The schema of [`DisplayAddress`](postern_core::model::DisplayAddress).
+/// An email address as it is shown.
 #[derive(ToSchema)]
-#[expect(dead_code, reason = "only describes another type")]
+#[expect(dead_code, reason = "only describes `DisplayAddress`")]
 pub(crate) struct AddressMembers {
     /// The email address as it was typed.
     address: String,

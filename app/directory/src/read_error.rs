@@ -17,7 +17,7 @@ pub struct ReadError {
     pub detail: String,
 }
 
-/// The kinds of [`ReadError`], by what helps against them.
+/// Why the directory could not be read, by what helps against it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 #[schema(as = DirectoryReadErrorKind)]
