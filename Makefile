@@ -69,7 +69,7 @@ test: setup-test rust modules playwright ## Installs missing tools and tests eve
 
 test-all: setup-test-slow test lint test-slow ## Runs test, lint and test-slow, as CI does
 
-test-slow: setup-test-slow book build ## Tests proxies, failovers, crashes, other clients and accessibility; needs micromamba
+test-slow: setup-test-slow book build ## Tests proxies, failovers, crashes and other clients; needs micromamba
 	$(call step,licences and sources,.tools/bin/cargo-deny --locked check licenses bans sources)
 	$(call step,slow Rust tests,$(CARGO_TEST) --tests -- $(SLOW) --skip $(REDIS_COPIES))
 	$(call step,system tests and API fuzzing$(if $(SKIPPED), except tests that need root or /dev/net/tun: $(SKIPPED)),\
@@ -77,11 +77,11 @@ test-slow: setup-test-slow book build ## Tests proxies, failovers, crashes, othe
 	trap 'wait; cat "$(FUZZ_LOG)"' EXIT; $(SYSTEM_TESTS) --skip $(INTEROP); wait $$fuzzer)
 	$(call step,slow browser tests,cd end2end; $(DEBUG_BINARY) npm run --silent test:slow)
 
-test-extended: setup-test-slow build ## Repeats tests on Redis and in German, and checks the rustdoc; needs micromamba
+test-extended: setup-test-slow build ## Repeats tests on Redis, and checks accessibility and the rustdoc; needs micromamba
 	$(call step,documentation,RUSTDOCFLAGS=-Dwarnings cargo doc --locked --workspace --no-deps)
 	$(call step,documentation tests,$(CARGO_TEST) --doc)
 	$(call step,HTTP tests on Redis,$(CARGO_TEST) --tests -- $(REDIS_COPIES))
-	$(call step,accessibility in German,cd end2end; $(DEBUG_BINARY) npm run --silent test:german)
+	$(call step,accessibility sweep,cd end2end; $(DEBUG_BINARY) npm run --silent test:sweep)
 
 setup-%:
 	$(call step,set-up for $*,.ci/setup $*)

@@ -1,4 +1,4 @@
-// The slow tier: the tests with the tag @slow. These are the accessibility sweep, external clients, and further
+// The slow tier: the tests with the tag @slow. These are the accessibility sweep (@sweep), external clients, and further
 // cases and variants (by keyboard, other keys, other algorithms) of the features that the fast tier tests.
 import { defineConfig } from "@playwright/test";
 import type { Options } from "./fixtures/test.ts";

@@ -1,5 +1,5 @@
-// Accessibility and layout. The fast tier checks the main pages, the slow tier every page in every state, and
-// `make test-extended` the same in German.
+// Accessibility and layout. The fast tier checks the main pages, and `make test-extended` every page in every state, in
+// English and in German.
 import { allScenarios } from "../../visual/all-scenarios.ts";
 import { COMPANY } from "../../visual/company.ts";
 import { companyScenarios } from "../../visual/company-scenarios.ts";
@@ -19,7 +19,7 @@ test("walkthrough and account pages pass axe and do not overflow", async ({ visi
 });
 
 for (const [language, locale, tag] of [["English", "en-GB", "@en"], ["German", "de-DE", "@de"]] as const) {
-  test.describe(`in ${language}`, { tag: ["@slow", tag] }, () => {
+  test.describe(`in ${language}`, { tag: ["@slow", "@sweep", tag] }, () => {
     test.use({ locale });
 
     for (const [name, scenario] of allScenarios) {
