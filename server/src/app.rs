@@ -41,7 +41,7 @@ use postern_sso::radius::REQUESTS_METRIC;
 use postern_store::OpenStore;
 use postern_tasks::{Tasks, applications, audit, clock, directory, logout, upkeep};
 use postern_vault::{Vaults, sweep_vaults};
-use postern_web::session::{EncryptedSessionStore, Sessions};
+use postern_web::session::Sessions;
 use postern_web::ui::factor::FactorCatalog;
 use tokio::net::TcpListener;
 use tokio::sync::Notify;
@@ -207,15 +207,11 @@ impl App {
         let open_streams = streams.clone();
         self.tasks.add_graceful(|shutdown| shutdown.map(move |()| open_streams.close()));
 
-        let session_store = match self.store.session_records(Arc::clone(&platform.clock)) {
-            Some(records) => EncryptedSessionStore::with_records(records, services.backend.clone()),
-            None => EncryptedSessionStore::new(services.backend.clone()),
-        };
         self.router = router::router(RouterConfig {
             config,
             services,
             factors: factor_modules(config, platform),
-            sessions: Arc::new(Sessions::new(session_store, services.identity.sessions.clone())),
+            sessions: Arc::new(Sessions::new(services.backend.clone(), services.identity.sessions.clone())),
             vaults,
             streams,
             health: self.health.clone(),
@@ -423,6 +419,7 @@ async fn open_services(
 
     let adapters = Adapters {
         store: store.store(),
+        session_records: store.session_records(Arc::clone(&platform.clock)),
         clock: Arc::clone(&platform.clock),
         entropy: Arc::clone(&platform.entropy),
         blocking_pool: Arc::new(Workers::per_core()?),

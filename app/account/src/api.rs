@@ -26,8 +26,8 @@ pub(super) fn routes() -> ApiRouter<Arc<UserSessions>> {
 struct SessionResponse {
     #[schema(format = DateTime, example = "2026-11-22T05:00:00Z")]
     created_at: String,
-    /// Sessions without an account last 60 minutes. By default, account sessions last up to 12 hours, and end after
-    /// 60 minutes without use.
+    /// When the session ends unless it is used again. Without an account, it lasts 60 minutes in any case. By default,
+    /// use renews an account's session for 60 minutes, up to 12 hours after the sign-in.
     #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
     expires_at: String,
     /// The assurance level: 0 for no factor, 1 for email, 2 for email plus a one-time code or trusted browser, 3 for
@@ -83,7 +83,7 @@ async fn show(State(sessions): State<Arc<UserSessions>>, request: Parts) -> ApiR
     });
     Ok(Json(SessionResponse {
         created_at: context.session.started_at.rfc3339(),
-        expires_at: context.session.expires_at.rfc3339(),
+        expires_at: state.expires_at().rfc3339(),
         level: state.level.number(),
         factors: factors.collect(),
     }))

@@ -10,6 +10,7 @@ use postern_core::port::{Entropy, Expect, Key, LoadedRecord, Store, StoreError, 
 use postern_core::seal::{LookupKey, MasterBytes, Sealer};
 use postern_identity::audit;
 use postern_identity::backend::{Adapters, Backend, Settings, portal_key};
+use postern_identity::sessions::StoredSessions;
 use zeroize::Zeroizing;
 
 use super::demo::check_not_demo;
@@ -55,9 +56,13 @@ pub async fn open_store(
     master_keys::register_newest(store, &sealer, now).await?;
     let restored_at = restored_at(store, now).await?;
 
-    let Adapters { store, clock, entropy, blocking_pool, .. } = adapters;
+    let Adapters { store, session_records, clock, entropy, blocking_pool, .. } = adapters;
     let records = Records { store: Arc::clone(&store), sealer: Arc::new(sealer), entropy: Arc::clone(&entropy) };
-    Ok((Backend { settings, store, clock, entropy, blocking_pool, records, lookup, restored_at }, identity))
+    let session_records =
+        session_records.unwrap_or_else(|| Arc::new(StoredSessions { store: store.clone(), clock: clock.clone() }));
+    let backend =
+        Backend { settings, store, clock, entropy, blocking_pool, records, session_records, lookup, restored_at };
+    Ok((backend, identity))
 }
 
 /// The key and the value of a record.

@@ -7,8 +7,8 @@ use postern_core::engine::{InternalError, RecordKey, Records, Transaction};
 use postern_core::metrics;
 use postern_core::model::{Network, TimeBounds, Timestamp};
 use postern_core::port::{
-    BlockingPool, Clock, Count, Entropy, JobId, Key, Lane, LeasedJob, LoadedRecord, NewJob, PORTAL_SLOT, Store,
-    StoreError, Window,
+    BlockingPool, Clock, Count, Entropy, JobId, Key, Lane, LeasedJob, LoadedRecord, NewJob, PORTAL_SLOT,
+    SessionRecords, Store, StoreError, Window,
 };
 use postern_core::seal::LookupKey;
 use serde::Serialize;
@@ -40,6 +40,8 @@ pub const CODE_REPLAY_WINDOW: Duration = Duration::from_mins(3);
 #[derive(Clone)]
 pub struct Adapters {
     pub store: Arc<dyn Store>,
+    /// `None` keeps sessions in `store`.
+    pub session_records: Option<Arc<dyn SessionRecords>>,
     pub clock: Arc<dyn Clock>,
     pub entropy: Arc<dyn Entropy>,
     pub blocking_pool: Arc<dyn BlockingPool>,
@@ -55,6 +57,7 @@ pub struct Backend {
     pub entropy: Arc<dyn Entropy>,
     pub blocking_pool: Arc<dyn BlockingPool>,
     pub records: Records,
+    pub session_records: Arc<dyn SessionRecords>,
     pub lookup: LookupKey,
     /// Set if the store was restored from a backup shortly before startup.
     pub restored_at: Option<Timestamp>,

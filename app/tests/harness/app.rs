@@ -98,6 +98,7 @@ impl TestApp {
         let entropy = Arc::new(SeededEntropy::new(seed));
         let adapters = Adapters {
             store: decorate(store.clone(), seed),
+            session_records: None,
             clock: clock.clone(),
             entropy: entropy.clone(),
             blocking_pool,

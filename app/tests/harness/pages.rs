@@ -11,7 +11,7 @@ use postern_admin::status_api::HealthyProcess;
 use postern_identity::sessions::SignedIn;
 use postern_sign_in::factors;
 use postern_web::api::Description;
-use postern_web::session::{EncryptedSessionStore, LazySession, Sessions, cookies};
+use postern_web::session::{LazySession, Sessions, cookies};
 use postern_web::ui::{Assets, SiteData};
 use scraper::{Html, Selector};
 use tower::ServiceExt as _;
@@ -85,10 +85,9 @@ impl Pages {
             Assets::default(),
             false,
         );
-        let store = EncryptedSessionStore::new(portal.backend.clone());
         Self {
             router: Description::new(ORIGIN).register(routes.into_router()).with_state(site),
-            sessions: Arc::new(Sessions::new(store, portal.identity.sessions.clone())),
+            sessions: Arc::new(Sessions::new(portal.backend.clone(), portal.identity.sessions.clone())),
         }
     }
 

@@ -222,9 +222,9 @@ impl OpenStore {
     }
 
     /// Returns the storage for sessions on Redis. `None` for the embedded store, in which they are ordinary records.
-    pub fn session_records(&self, clock: Arc<dyn Clock>) -> Option<impl SessionRecords + use<>> {
+    pub fn session_records(&self, clock: Arc<dyn Clock>) -> Option<Arc<dyn SessionRecords>> {
         let Adapter::Redis(redis) = &self.adapter else { return None };
-        Some(TimedSessions::new(RedisSessions::new(redis, clock)))
+        Some(Arc::new(TimedSessions::new(RedisSessions::new(redis, clock))))
     }
 
     /// Waits for an unrecoverable store error and returns its message. Never resolves for Redis, which reconnects.

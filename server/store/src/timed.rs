@@ -4,8 +4,8 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use postern_core::model::Timestamp;
-use postern_core::port::{HashedSessionId, STORE_OPERATIONS, SessionRecords, Store, StoreDecorator, WriteOutcome};
+use postern_core::model::{HashedSessionId, Timestamp};
+use postern_core::port::{STORE_OPERATIONS, SessionRecords, Store, StoreDecorator, WriteOutcome};
 use postern_platform::telemetry::metrics::Operation;
 
 use super::error::Result;
@@ -70,6 +70,10 @@ impl<S: SessionRecords> SessionRecords for TimedSessions<S> {
 
     async fn update(&self, id: HashedSessionId, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<()> {
         self.save.timed(self.inner.update(id, ciphertext, expires_at)).await
+    }
+
+    async fn renew(&self, id: HashedSessionId, expires_at: Timestamp) -> Result<()> {
+        self.save.timed(self.inner.renew(id, expires_at)).await
     }
 
     async fn get(&self, id: HashedSessionId) -> Result<Option<Vec<u8>>> {

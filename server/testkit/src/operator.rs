@@ -64,6 +64,7 @@ impl Postern {
         let store = self.process.store().await;
         let adapters = Adapters {
             store: Arc::clone(&store),
+            session_records: None,
             clock: Arc::new(SystemClock),
             entropy: Arc::new(SystemEntropy),
             blocking_pool: Arc::new(InlinePool),

@@ -20,7 +20,7 @@ use postern_quorum::Streams;
 use postern_sign_in::factors;
 use postern_testing::{InlinePool, ManualClock, MemoryStore};
 use postern_vault::Vaults;
-use postern_web::session::{EncryptedSessionStore, Sessions};
+use postern_web::session::Sessions;
 use reqwest::Method;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
@@ -56,6 +56,7 @@ impl TestPortal {
         let clock = Arc::new(ManualClock::default());
         let adapters = Adapters {
             store: Arc::clone(&store),
+            session_records: None,
             clock: clock.clone(),
             entropy: Arc::new(SystemEntropy),
             blocking_pool,
@@ -66,10 +67,7 @@ impl TestPortal {
         let factors = factors::built_in(1);
         let portal = Services::open(adapters, &[Secret::new([7; 32])], settings, factors.methods()).await;
         let portal = Arc::new(portal.expect("the services start"));
-        let sessions = Arc::new(Sessions::new(
-            EncryptedSessionStore::new(portal.backend.clone()),
-            portal.identity.sessions.clone(),
-        ));
+        let sessions = Arc::new(Sessions::new(portal.backend.clone(), portal.identity.sessions.clone()));
         let shared_store = Arc::clone(&store);
         let shared_portal = Arc::clone(&portal);
         let router = router::router(RouterConfig {

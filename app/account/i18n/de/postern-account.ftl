@@ -222,6 +222,7 @@ account-admin-tokens = Admin-Tokens
     .manage = Tokens verwalten
 account-this-device = Dieses Gerät
 account-last-active = Aktiv: { $time }
+account-session-ends = Sitzungsende ohne Aktivität: { $time }
 account-sign-out-label = Abmelden: { $device }, { $network }
 account-end-others = Alle anderen Geräte abmelden
 account-from = von { $network }

@@ -222,6 +222,7 @@ account-admin-tokens = Admin tokens
     .manage = Manage tokens
 account-this-device = This device
 account-last-active = Active { $time }
+account-session-ends = Session ends at { $time } if unused
 account-sign-out-label = Sign out: { $device }, { $network }
 account-end-others = Sign out all other devices
 account-from = from { $network }

@@ -222,6 +222,7 @@ account-admin-tokens = Jetons d’administration
     .manage = Gérer les jetons
 account-this-device = Cet appareil
 account-last-active = Dernière activité : { $time }
+account-session-ends = Fin de session sans activité : { $time }
 account-sign-out-label = Se déconnecter : { $device }, { $network }
 account-end-others = Déconnecter tous les autres appareils
 account-from = origine : { $network }

@@ -1,5 +1,7 @@
 //! The account pages in each of their states.
 
+use std::time::Duration;
+
 use postern_core::factor::{email_code, hotp, security_key, totp};
 use postern_core::model::{
     AddressError, AdminToken, AdminTokenValue, AppPassword, AppPasswordValue, BrowserName, Event, EventKind,
@@ -162,6 +164,7 @@ fn access() -> Access {
 
     Access {
         current: Some([1; 16].into()),
+        expires_at: at() + Duration::from_hours(1),
         devices: vec![
             device(1, firefox.clone(), "192.0.2.7", 0, &["Chat", "Wiki"]),
             device(2, safari.clone(), "2001:db8:85a3:8d3::/64", 900, &["Chat"]),

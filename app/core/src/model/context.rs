@@ -8,7 +8,10 @@ use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 
 use serde::{Deserialize, Serialize};
 
-use super::{DeviceHandle, DeviceId, EmailAddress, FactorId, Language, Refusal, SessionHandle, Timestamp, UserId};
+use super::{
+    DeviceHandle, DeviceId, EmailAddress, FactorId, HashedSessionId, Language, Refusal, SessionHandle, Timestamp,
+    UserId,
+};
 
 /// A browser session. Stored encrypted and keyed by a hash of the session id, which is never stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -110,9 +113,21 @@ pub struct IdRotation(Arc<RotationState>);
 struct RotationState {
     is_requested: AtomicBool,
     generation: AtomicU32,
+    next_id: Option<HashedSessionId>,
 }
 
 impl IdRotation {
+    /// Prepares a rotation to `next_id`. The id is chosen in advance, so that the write that makes a rotation necessary
+    /// can also [record it](super::SessionOrigin::id).
+    pub fn new(next_id: HashedSessionId) -> Self {
+        Self(Arc::new(RotationState { next_id: Some(next_id), ..RotationState::default() }))
+    }
+
+    /// Returns the id that a rotation would give the session, or `None` if this request cannot set its cookie.
+    pub fn next_id(&self) -> Option<HashedSessionId> {
+        self.0.next_id
+    }
+
     /// Asks for a new session id.
     pub fn request(&self) {
         self.0.is_requested.store(true, Ordering::Relaxed);

@@ -72,6 +72,10 @@ id! {
     UserId
 }
 id! {
+    /// The hash of the id in a session's cookie, which is the key of its record. The id itself is never stored.
+    HashedSessionId
+}
+id! {
     /// A stable session identifier that survives session id rotation. Not a credential.
     SessionHandle
 }

@@ -60,8 +60,8 @@ pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};
 pub use factor::{FactorKind, FactorLevel, FactorRecord, FactorState, Provenance};
 pub use group::{Group, GroupName, InvalidGroup, MAX_MEMBERSHIPS};
 pub use id::{
-    AppPasswordId, ClientId, DeviceHandle, DeviceId, DrillId, FactorId, GrantId, GroupId, IdError, QuorumId,
-    SessionHandle, UserId,
+    AppPasswordId, ClientId, DeviceHandle, DeviceId, DrillId, FactorId, GrantId, GroupId, HashedSessionId, IdError,
+    QuorumId, SessionHandle, UserId,
 };
 pub use invitation::PendingInvitation;
 pub use key_error::KeyResponseError;

@@ -5,8 +5,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     Account, ActionCounts, AdminToken, BrowserName, DeviceHandle, FactorId, FactorKind, FactorLevel, FactorRecord,
-    Issuer, OpenedApplications, PendingInvitation, Role, RoleGrant, Session, SessionHandle, SessionKind, SubjectId,
-    Timestamp,
+    HashedSessionId, Issuer, OpenedApplications, PendingInvitation, Role, RoleGrant, Session, SessionContext,
+    SessionHandle, SessionKind, SubjectId, Timestamp,
 };
 
 /// A successful factor verification in a session. Used to compute access levels and step-up requirements.
@@ -81,6 +81,9 @@ pub struct SessionOrigin {
     /// so a copy of the cookie gains nothing in the moment between that write and the rotation of the id.
     #[serde(default)]
     pub generation: u32,
+    /// The id of this generation, by which the gate renews the session's record without seeing its cookie.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub id: Option<HashedSessionId>,
     /// The generation of the sign-in, or of the last time that the session ended all others. Gate cookies of earlier
     /// generations are invalid.
     #[serde(default)]
@@ -285,6 +288,15 @@ impl User {
     pub fn advance_generation(&mut self, handle: SessionHandle) {
         if let Some(origin) = self.session_origin_mut(handle) {
             origin.generation += 1;
+        }
+    }
+
+    /// Records the id that the session of `context` is about to get, if this change has advanced its generation.
+    pub fn record_next_id(&mut self, context: &SessionContext) {
+        if let Some(origin) = self.session_origin_mut(context.session.handle)
+            && origin.generation > context.generation()
+        {
+            origin.id = context.rotation.next_id();
         }
     }
 

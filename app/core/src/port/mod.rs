@@ -14,7 +14,7 @@ use crate::model::{Email, Timestamp};
 
 pub use decorator::{STORE_OPERATIONS, StoreDecorator};
 pub use reservation::{Reservation, ReservationId};
-pub use sessions::{HashedSessionId, SessionRecords};
+pub use sessions::SessionRecords;
 pub use status::{MailServer, StoreMemory, StoreStatus};
 pub use store::{
     Commit, Content, Count, Durability, Expect, IDENTITY, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord,

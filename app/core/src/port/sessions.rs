@@ -3,11 +3,7 @@
 use async_trait::async_trait;
 
 use super::store::{StoreError, WriteOutcome};
-use crate::model::Timestamp;
-
-/// The hash of the id in a session's cookie. The id itself is never stored.
-#[derive(Clone, Copy, Debug)]
-pub struct HashedSessionId(pub i128);
+use crate::model::{HashedSessionId, Timestamp};
 
 /// Storage for encrypted sessions. It reports which of several concurrent callers created or deleted a record. Every
 /// method fails if the store is unavailable.
@@ -31,6 +27,8 @@ pub trait SessionRecords: Send + Sync {
     }
     /// Overwrites a record if it exists.
     async fn update(&self, id: HashedSessionId, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<(), StoreError>;
+    /// Changes the expiry of a record if it exists. The change may be [deferred](super::Durability::Deferred).
+    async fn renew(&self, id: HashedSessionId, expires_at: Timestamp) -> Result<(), StoreError>;
     /// Returns a record, possibly one that has just expired.
     async fn get(&self, id: HashedSessionId) -> Result<Option<Vec<u8>>, StoreError>;
     /// Deletes a record. Returns `false` if it did not exist.

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::model::{SessionOrigin, Timestamp};
+use crate::model::{Session, SessionKind, SessionOrigin, Timestamp};
 
 /// The lifetime of a visitor's session and of all factors enrolled in it, and the default idle timeout of a signed-in
 /// session.
@@ -25,6 +25,17 @@ impl Default for SessionTimeouts {
 }
 
 impl SessionTimeouts {
+    /// Returns when a session ends unless it is used again. Use does not extend a visitor's session.
+    pub fn expiry(self, session: &Session, last_used_at: Timestamp) -> Timestamp {
+        if session.kind == SessionKind::Visitor {
+            return session.expires_at;
+        }
+
+        // The setting may have been lowered since the sign-in.
+        let absolute = session.expires_at.min(session.started_at + self.max_lifetime);
+        absolute.min(last_used_at + self.idle)
+    }
+
     /// Returns whether a session is within both timeouts. Future timestamps beyond the allowed clock skew invalidate
     /// it.
     pub fn is_live(self, origin: &SessionOrigin, now: Timestamp) -> bool {

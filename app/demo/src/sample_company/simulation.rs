@@ -110,6 +110,7 @@ impl Simulation {
                 ..portal.settings.clone()
             },
             store: store.clone(),
+            session_records: Arc::clone(&portal.session_records),
             clock,
             entropy: Arc::clone(&portal.entropy),
             blocking_pool: Arc::clone(&portal.blocking_pool),

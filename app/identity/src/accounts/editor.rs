@@ -286,6 +286,7 @@ impl AccountEditor {
             if is_elevated {
                 edit.user.advance_generation(handle);
             }
+            edit.user.record_next_id(context);
             let generation = edit.user.generation(handle);
 
             self.save(&mut tx, edit).await?;

@@ -7,7 +7,7 @@
 //! | `devices`, `device_id` | recognising a browser, and signing it out without a session |
 //! | `application_access` | auditing the first access to an application |
 //! | `state` | what a session knows about its user |
-//! | `cleanup`, `tables` | the records that end with a session |
+//! | `repository`, `cleanup`, `tables` | a session's own record, and those that end with it |
 //!
 //! A session ends when the record no longer lists it. So any change to an account can end all of them:
 //! [`end_sessions`](postern_core::assurance::end_sessions) does, and lists what else ends on each occasion.
@@ -16,6 +16,7 @@ mod application_access;
 mod cleanup;
 mod device_id;
 mod devices;
+mod repository;
 mod service;
 mod sign_in;
 mod state;
@@ -23,6 +24,7 @@ pub mod tables;
 
 pub use application_access::ApplicationAccess;
 pub use devices::SignInDevice;
+pub use repository::StoredSessions;
 pub use service::UserSessions;
 pub use sign_in::{NewAccountSession, RECOVER, SignedIn, restored_address, session_origin};
 pub use state::SessionState;

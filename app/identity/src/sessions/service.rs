@@ -111,8 +111,7 @@ impl UserSessions {
         }
     }
 
-    /// Validates a signed-in session and updates its last-seen time, at most once a minute. Returns `None` for
-    /// anonymous sessions.
+    /// Validates a signed-in session and renews it, at most once a minute. Returns `None` for anonymous sessions.
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
@@ -134,10 +133,16 @@ impl UserSessions {
             return Err(Refusal::NoSession.into());
         }
 
-        let mut sessions = user.sessions.iter_mut().filter(|session| session.handle == context.session.handle);
-        if let Some(origin) = sessions.next().and_then(|session| session.origin.as_mut())
+        if let Some(origin) = user.session_origin_mut(context.session.handle)
             && origin.seen_at + limits::LAST_SEEN_PRECISION <= now
         {
+            // The record comes first, so that it lasts at least as long as the account says.
+            if let Some(id) = origin.id {
+                let expires_at = self.backend.settings.session_timeouts.expiry(&context.session, now);
+                let renewed = self.backend.session_records.renew(id, expires_at).await;
+                self.backend.check_last_use_write(renewed.map_err(InternalError::from))?;
+            }
+
             origin.seen_at = now;
             origin.network = context.network.to_string();
             // If this write fails or is lost, a later request updates the time. The session can only end sooner.

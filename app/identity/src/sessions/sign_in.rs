@@ -278,6 +278,7 @@ pub fn session_origin(signed_in_context: &SessionContext, device: DeviceHandle) 
         opened: OpenedApplications::default(),
         device,
         generation: signed_in_context.session.generation,
+        id: signed_in_context.rotation.next_id(),
         first_generation: signed_in_context.session.generation,
         actions: ActionCounts::default(),
     }

@@ -124,6 +124,13 @@ impl SessionState {
         second_factors.all(|proof| proof.factor == factor) && self.verified_at(factor).is_some()
     }
 
+    /// Returns when the session ends unless it is used again.
+    pub fn expires_at(&self) -> Timestamp {
+        let origin = self.user.session_origin(self.session.handle);
+        let expiry = self.timeouts.expiry(&self.session, origin.map_or(self.now, |origin| origin.seen_at));
+        self.user.ends_at().map_or(expiry, |end_date| end_date.min(expiry))
+    }
+
     /// Returns the browser of a signed-in session.
     pub fn device(&self) -> Option<DeviceHandle> {
         self.user.session_origin(self.session.handle).map(|origin| origin.device)

@@ -2,9 +2,14 @@
 
 use postern_core::engine::{KIB, RecordKey};
 use postern_core::factor::email_code::{PendingEmailCode, Purpose};
-use postern_core::model::{EmailAddress, Network, SessionHandle};
+use postern_core::model::{EmailAddress, HashedSessionId, Network, SessionHandle};
 use postern_core::port::Key;
 use postern_core::seal::LookupKey;
+
+/// The record that a session's cookie refers to. The session store of `postern-web` encodes and encrypts it.
+pub fn session(id: HashedSessionId) -> Key {
+    Key::new(format_args!("session:{id}"), "record")
+}
 
 /// The window of the sessions that an account's browsers begin in a network. `account` is the hash in their device ids.
 pub(super) fn returning_browser_sessions(lookup: &LookupKey, account: u32, network: Network) -> Key {

@@ -306,6 +306,7 @@ impl VerificationContext for UserVerification<'_> {
         if passed.elevated && opens.is_none() {
             user.advance_generation(handle);
         }
+        user.record_next_id(context);
         let generation = user.generation(handle);
 
         verifier.editor.save(tx, edit).await?;

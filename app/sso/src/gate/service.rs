@@ -120,7 +120,7 @@ impl Gate {
         requirements
     }
 
-    /// Authorizes a request using its gate cookie. Costs at most one store read, and one write a minute per session.
+    /// Authorizes a request using its gate cookie. Costs at most one store read, and one renewal a minute per session.
     ///
     /// # Errors
     ///

@@ -19,7 +19,7 @@ use tower_sessions::session::{Error, Id, Record};
 use tower_sessions::{Expiry, Session as StoredSession};
 
 use super::accounts_cookie::AccountsCookie;
-use super::repository::{EncryptedSessionStore, to_date};
+use super::repository::{EncryptedSessionStore, hash_id, to_date};
 use super::submissions::{Submissions, Submitter};
 use super::{address_cookie, browser, cookies, tables};
 
@@ -27,8 +27,8 @@ use super::{address_cookie, browser, cookies, tables};
 /// and a string is the only one that can be stored without encoding the session a second time.
 const SESSION_KEY: &str = "session";
 
-/// How long an expired account session stays stored, so that a page can say "signed out". It grants nothing.
-const EXPIRED_RETENTION: Duration = Duration::from_hours(1);
+/// How long the cookie outlives every session, so that a page can report that the session has ended.
+const COOKIE_MARGIN: Duration = Duration::from_hours(1);
 
 /// How long after an id rotation requests with the old id may still be in flight.
 const ROTATION_GRACE: Duration = Duration::from_secs(2);
@@ -46,12 +46,11 @@ pub struct Sessions {
 }
 
 impl Sessions {
-    pub fn new(store: EncryptedSessionStore, service: Arc<UserSessions>) -> Self {
-        let backend = Arc::clone(&store.backend);
+    pub fn new(backend: Arc<Backend>, service: Arc<UserSessions>) -> Self {
         let accounts_cookie = AccountsCookie::new(&backend.lookup);
         Self {
             submissions: Submissions::new(backend.clone()),
-            repository: Arc::new(store),
+            repository: Arc::new(EncryptedSessionStore::new(backend.clone())),
             backend,
             service,
             accounts_cookie,
@@ -76,6 +75,7 @@ impl Sessions {
         let ids = self.ids(headers);
         let (stored, session) = self.find(&ids).await?.unzip();
         let https = self.backend.is_https();
+        let next_id = Id::default();
         Ok(CurrentSession(Arc::new(Inner {
             stored: stored.unwrap_or_else(|| self.open(None)),
             presented_ids: ids,
@@ -84,7 +84,8 @@ impl Sessions {
                 accounts: self.accounts_cookie.read(headers, https),
                 ..browser::from_headers(headers, https)
             },
-            rotation: IdRotation::default(),
+            next_id,
+            rotation: IdRotation::new(hash_id(&next_id)),
             state: Mutex::new(State { session, ..State::default() }),
             sessions: self,
         })))
@@ -99,7 +100,10 @@ impl Sessions {
         for id in ids {
             let stored = self.open(Some(*id));
             if let Some(Value::String(text)) = stored.get_value(SESSION_KEY).await.map_err(to_internal_error)? {
-                return Ok(Some((stored, serde_json::from_str(&text).map_err(to_internal_error)?)));
+                let session: Session = serde_json::from_str(&text).map_err(to_internal_error)?;
+                if self.backend.now() < session.expires_at {
+                    return Ok(Some((stored, session)));
+                }
             }
         }
         Ok(None)
@@ -113,9 +117,9 @@ impl Sessions {
     ///
     /// Unlike [`StoredSession::cycle_id`], this deletes the old record last, so that an outage loses no session.
     /// Only that deletion waits for the disk, and takes the writes before it along.
-    async fn rotate(&self, old: &StoredSession, old_id: Id) -> Result<Option<Id>, Error> {
+    async fn rotate(&self, old: &StoredSession, old_id: Id, new_id: Id) -> Result<Option<Id>, Error> {
         metrics::best_effort("id rotation marker", self.repository.mark_rotated(old_id, ROTATION_GRACE).await);
-        let new_id = self.create_deferred(old).await?;
+        let new_id = self.create(old, new_id, Durability::Deferred).await?;
         if self.repository.remove(&old_id).await? {
             return Ok(Some(new_id));
         }
@@ -124,12 +128,11 @@ impl Sessions {
         Ok(None)
     }
 
-    /// Stores the data of `session` under a new id, without waiting for the disk.
-    async fn create_deferred(&self, session: &StoredSession) -> Result<Id, Error> {
+    /// Stores the data of `session` under a new id, and returns that id.
+    async fn create(&self, session: &StoredSession, id: Id, durability: Durability) -> Result<Id, Error> {
         let entry = session.get_value(SESSION_KEY).await?.map(|value| (SESSION_KEY.to_owned(), value));
-        let mut record =
-            Record { id: Id::default(), data: entry.into_iter().collect(), expiry_date: session.expiry_date() };
-        self.repository.insert(&mut record, Durability::Deferred).await?;
+        let mut record = Record { id, data: entry.into_iter().collect(), expiry_date: session.expiry_date() };
+        self.repository.insert(&mut record, durability).await?;
         Ok(record.id)
     }
 
@@ -138,9 +141,8 @@ impl Sessions {
         self.backend.exists(&tables::rotated(&self.backend.lookup, id)).await
     }
 
-    /// The cookie outlives every session, so that a page can report that the session has ended.
     fn cookie_max_age(&self) -> Duration {
-        self.backend.settings.session_timeouts.max_lifetime.max(SESSION_LIFETIME) + EXPIRED_RETENTION
+        self.backend.settings.session_timeouts.max_lifetime.max(SESSION_LIFETIME) + COOKIE_MARGIN
     }
 
     fn cookie(&self, value: String, max_age: Duration) -> Cookie<'static> {
@@ -159,6 +161,8 @@ struct Inner {
     presented_ids: Vec<Id>,
     network: Network,
     browser: Browser,
+    /// The id that the session gets if this request begins or rotates it.
+    next_id: Id,
     /// Shared with every [`SessionContext`] of this request.
     rotation: IdRotation,
     state: Mutex<State>,
@@ -231,7 +235,11 @@ impl CurrentSession {
     /// Fails if the account cannot be read.
     pub async fn resume(&self) -> Result<SessionStatus> {
         let sessions = &self.0.sessions;
-        let Some(context) = self.context() else { return Ok(SessionStatus::Missing) };
+        let Some(context) = self.context() else {
+            // The record expires with the session, so only the browser knows that it was signed in.
+            let was_signed_in = !self.0.browser.accounts.is_empty();
+            return Ok(if was_signed_in { SessionStatus::SignedOut } else { SessionStatus::Missing });
+        };
         if context.session.check_live(sessions.backend.now()).is_ok() {
             match sessions.service.touch(&context).await {
                 Err(UseCaseError::Refused(_)) => {
@@ -389,7 +397,7 @@ impl CurrentSession {
 
     /// Saves the session if modified. Returns the new ID if one was created.
     async fn save(&self, mut session: Session, is_read_only: bool) -> Result<Option<Id>, InternalError> {
-        let Inner { sessions, stored, presented_ids, rotation, .. } = &*self.0;
+        let Inner { sessions, stored, presented_ids, next_id, rotation, .. } = &*self.0;
         if !stored.is_modified() && !rotation.is_requested() {
             return Ok(None);
         }
@@ -399,18 +407,18 @@ impl CurrentSession {
             self.insert(&session).await?;
         }
 
-        let retention = if session.kind == SessionKind::Account { EXPIRED_RETENTION } else { Duration::ZERO };
-        stored.set_expiry(Some(Expiry::AtDateTime(to_date(session.expires_at + retention))));
+        let expires_at = sessions.backend.settings.session_timeouts.expiry(&session, sessions.backend.now());
+        stored.set_expiry(Some(Expiry::AtDateTime(to_date(expires_at))));
 
         let new_id = match stored.id() {
-            Some(id) if rotation.is_requested() => sessions.rotate(stored, id).await,
+            Some(id) if rotation.is_requested() => sessions.rotate(stored, id, *next_id).await,
             Some(_) => stored.save().await.map(|()| None),
             // This request raced with an ID rotation and must not overwrite the new cookie.
             None if sessions.was_just_rotated(presented_ids.first().copied()).await? => Ok(None),
             None if is_read_only && session.kind == SessionKind::Visitor => {
-                sessions.create_deferred(stored).await.map(Some)
+                sessions.create(stored, *next_id, Durability::Deferred).await.map(Some)
             }
-            None => stored.save().await.map(|()| stored.id()),
+            None => sessions.create(stored, *next_id, Durability::Immediate).await.map(Some),
         };
         new_id.map_err(to_internal_error)
     }

@@ -1,5 +1,5 @@
-//! The session store behind tower-sessions. Records are encrypted, keyed by a hash of the session id, and expire by the
-//! application's clock. A deleted record is never written again.
+//! The session store behind tower-sessions. Records are encrypted, and keyed by a hash of the session id. A deleted
+//! record is never written again.
 
 use std::fmt;
 use std::sync::Arc;
@@ -7,11 +7,10 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use postern_core::engine::records;
-use postern_core::model::Timestamp;
-use postern_core::port::{
-    Commit, Durability, Expect, HashedSessionId, SessionRecords, StoreError, Write, WriteOutcome,
-};
+use postern_core::model::{HashedSessionId, Timestamp};
+use postern_core::port::{Commit, Durability, Expect, StoreError, Write, WriteOutcome};
 use postern_identity::backend::Backend;
+use postern_identity::sessions::tables::session as session_key;
 use sha2::{Digest, Sha256};
 use time::OffsetDateTime;
 use tower_sessions::SessionStore;
@@ -23,30 +22,24 @@ use super::tables::{self, SessionRecord};
 /// How many ids are tried for a new session. Repeated collisions of 128 random bits mean that the store is broken.
 const MAX_COLLISIONS: usize = 8;
 
-/// A [`SessionStore`] that encrypts sessions before passing them to [`SessionRecords`].
+/// A [`SessionStore`] that encrypts sessions before passing them to [`Backend::session_records`].
 pub struct EncryptedSessionStore {
-    records: Box<dyn SessionRecords>,
-    pub(super) backend: Arc<Backend>,
+    backend: Arc<Backend>,
 }
 
 impl EncryptedSessionStore {
-    /// Creates a session store backed by the application's main store.
-    pub fn new(backend: Arc<Backend>) -> Self {
-        Self::with_records(StoreRecords(backend.clone()), backend)
-    }
-
-    /// Creates a session store backed by `records`.
-    pub fn with_records(records: impl SessionRecords + 'static, backend: Arc<Backend>) -> Self {
-        Self { records: Box::new(records), backend }
+    pub const fn new(backend: Arc<Backend>) -> Self {
+        Self { backend }
     }
 
     /// Stores a new session, and changes its id if that is taken.
     pub(super) async fn insert(&self, record: &mut Record, durability: Durability) -> Result<(), Error> {
+        let records = &self.backend.session_records;
         for _ in 0..MAX_COLLISIONS {
             let (id, ciphertext) = self.encrypt(record)?;
             let inserted = match durability {
-                Durability::Immediate => self.records.insert(id, ciphertext, expires_at(record)).await,
-                Durability::Deferred => self.records.insert_deferred(id, ciphertext, expires_at(record)).await,
+                Durability::Immediate => records.insert(id, ciphertext, expires_at(record)).await,
+                Durability::Deferred => records.insert_deferred(id, ciphertext, expires_at(record)).await,
             };
             if inserted.map_err(backend_error)?.is_done() {
                 return Ok(());
@@ -58,7 +51,7 @@ impl EncryptedSessionStore {
 
     /// Deletes a session. Of several concurrent callers, only one gets `true`.
     pub async fn remove(&self, id: &Id) -> Result<bool, Error> {
-        self.records.remove(hash_id(id)).await.map_err(backend_error)
+        self.backend.session_records.remove(hash_id(id)).await.map_err(backend_error)
     }
 
     /// Remembers for `ttl` that a session has moved away from `id`, without waiting for the disk.
@@ -75,7 +68,7 @@ impl EncryptedSessionStore {
         let Backend { records, entropy, .. } = &*self.backend;
         let plaintext = rmp_serde::to_vec(&(&record.data, expires_at(record)));
         let plaintext = plaintext.map_err(|error| Error::Encode(error.to_string()))?;
-        Ok((id, records.sealer.seal(&tables::session(id), &plaintext, &**entropy)))
+        Ok((id, records.sealer.seal(&session_key(id), &plaintext, &**entropy)))
     }
 }
 
@@ -87,20 +80,23 @@ impl SessionStore for EncryptedSessionStore {
 
     async fn save(&self, record: &Record) -> Result<(), Error> {
         let (id, ciphertext) = self.encrypt(record)?;
-        self.records.update(id, ciphertext, expires_at(record)).await.map_err(backend_error)
+        self.backend.session_records.update(id, ciphertext, expires_at(record)).await.map_err(backend_error)
     }
 
-    /// Treats an unreadable record as missing, so that its browser can start a new session.
+    /// Treats an unreadable record as missing, so that its browser can start a new session. The caller decides whether
+    /// the session has ended: `expiry_date` is that of the last save, which a renewal may have extended.
     async fn load(&self, id: &Id) -> Result<Option<Record>, Error> {
         let hashed_id = hash_id(id);
-        let Some(ciphertext) = self.records.get(hashed_id).await.map_err(backend_error)? else { return Ok(None) };
-        let key = tables::session(hashed_id);
+        let Some(ciphertext) = self.backend.session_records.get(hashed_id).await.map_err(backend_error)? else {
+            return Ok(None);
+        };
+        let key = session_key(hashed_id);
         let Ok((data, expires_at)) = records::open::<SessionRecord>(&self.backend.records.sealer, &key, &ciphertext)
         else {
             tracing::warn!("a session record cannot be decrypted");
             return Ok(None);
         };
-        Ok((self.backend.now() < expires_at).then(|| Record { id: *id, data, expiry_date: to_date(expires_at) }))
+        Ok(Some(Record { id: *id, data, expiry_date: to_date(expires_at) }))
     }
 
     async fn delete(&self, id: &Id) -> Result<(), Error> {
@@ -114,72 +110,14 @@ impl fmt::Debug for EncryptedSessionStore {
     }
 }
 
-/// Session records in the application's store.
-struct StoreRecords(Arc<Backend>);
-
-impl StoreRecords {
-    async fn write(
-        &self,
-        id: HashedSessionId,
-        expect: Expect,
-        ciphertext: Vec<u8>,
-        expires_at: Timestamp,
-    ) -> Result<WriteOutcome<()>, StoreError> {
-        let write = Write::new(tables::session(id), expect, ciphertext, Some(expires_at));
-        let outcome = self.0.store.write(write, self.0.now()).await?;
-        Ok(WriteOutcome::done_if(outcome.is_done()))
-    }
-}
-
-#[async_trait]
-impl SessionRecords for StoreRecords {
-    async fn insert(
-        &self,
-        id: HashedSessionId,
-        ciphertext: Vec<u8>,
-        expires_at: Timestamp,
-    ) -> Result<WriteOutcome<()>, StoreError> {
-        self.write(id, Expect::Absent, ciphertext, expires_at).await
-    }
-
-    async fn insert_deferred(
-        &self,
-        id: HashedSessionId,
-        ciphertext: Vec<u8>,
-        expires_at: Timestamp,
-    ) -> Result<WriteOutcome<()>, StoreError> {
-        let write = Write::new(tables::session(id), Expect::Absent, ciphertext, Some(expires_at));
-        let outcome = self.0.store.commit(Commit::deferred(write), self.0.now()).await?;
-        Ok(WriteOutcome::done_if(outcome.is_done()))
-    }
-
-    async fn update(&self, id: HashedSessionId, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<(), StoreError> {
-        let stored = self.0.store.load(&tables::session(id), self.0.now()).await?;
-        if let Some(stored) = stored {
-            // On a conflict the concurrent save or delete wins, as if it had come later.
-            self.write(id, Expect::Revision(stored.revision), ciphertext, expires_at).await?.ignore_conflict();
-        }
-        Ok(())
-    }
-
-    async fn get(&self, id: HashedSessionId) -> Result<Option<Vec<u8>>, StoreError> {
-        let stored = self.0.store.load(&tables::session(id), self.0.now()).await?;
-        Ok(stored.map(|stored| stored.value))
-    }
-
-    async fn remove(&self, id: HashedSessionId) -> Result<bool, StoreError> {
-        self.0.store.remove(&tables::session(id), self.0.now()).await
-    }
-}
-
 fn backend_error(error: StoreError) -> Error {
     Error::Backend(error.into_reason())
 }
 
 /// Returns the first 128 bits of the SHA-256 of a session id. Finding a preimage is as hard as guessing the id.
-fn hash_id(id: &Id) -> HashedSessionId {
+pub(super) fn hash_id(id: &Id) -> HashedSessionId {
     let digest = Sha256::digest(id.0.to_le_bytes());
-    HashedSessionId(i128::from_le_bytes(std::array::from_fn(|index| digest[index])))
+    HashedSessionId::from(std::array::from_fn(|index| digest[index]))
 }
 
 fn expires_at(record: &Record) -> Timestamp {

@@ -5,13 +5,13 @@ use std::fmt::Display;
 
 use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{DeviceHandle, EmailAddress, SessionHandle, Timestamp, UserId};
-use postern_core::port::{HashedSessionId, Key};
+use postern_core::port::Key;
 use postern_core::seal::LookupKey;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use tower_sessions::session::Id;
 
-/// The data of a session as tower-sessions has it, and when the session expires.
+/// The data of a session as tower-sessions has it, and its expiry when it was saved.
 pub(super) type SessionRecord = (HashMap<String, Value>, Timestamp);
 
 /// How far a form submission has got.
@@ -24,11 +24,6 @@ pub(super) enum Marker {
 /// The response to a form submission, encrypted with a key that is derived from the request.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Outcome(#[serde(with = "serde_bytes")] pub Vec<u8>);
-
-/// A [`SessionRecord`], by the hash of its id. The session store encodes and encrypts it itself.
-pub(super) fn session(id: HashedSessionId) -> Key {
-    Key::new(format_args!("session:{}", Id(id.0)), "record")
-}
 
 /// Exists for a moment after a session has moved from `id` to a new one. Its value has no meaning.
 pub(super) fn rotated(lookup: &LookupKey, id: Id) -> Key {

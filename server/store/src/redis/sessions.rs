@@ -10,8 +10,8 @@ use async_trait::async_trait;
 use data_encoding::BASE64_NOPAD;
 use fred::interfaces::KeysInterface as _;
 use fred::prelude::Client;
-use postern_core::model::Timestamp;
-use postern_core::port::{Clock, HashedSessionId, SessionRecords, WriteOutcome};
+use postern_core::model::{HashedSessionId, Timestamp};
+use postern_core::port::{Clock, SessionRecords, WriteOutcome};
 use time::OffsetDateTime;
 use tower_sessions::SessionStore;
 use tower_sessions::session::{Id, Record};
@@ -56,9 +56,13 @@ impl RedisSessions {
         self.store.send(&key, ack, command).await.map_err(to_store_error)?.map_err(unavailable)
     }
 
+    fn ttl(&self, expires_at: Timestamp) -> Duration {
+        self.clock.now().until(expires_at) + TTL_MARGIN
+    }
+
     #[expect(clippy::disallowed_methods, reason = "Redis expires keys by the system clock, not by ours")]
     fn record(&self, id: Id, ciphertext: &[u8], expires_at: Timestamp) -> Record {
-        let ttl = (self.clock.now().until(expires_at) + TTL_MARGIN).try_into().unwrap_or(time::Duration::DAY);
+        let ttl = self.ttl(expires_at).try_into().unwrap_or(time::Duration::DAY);
         let data = [(CIPHERTEXT_FIELD.to_owned(), BASE64_NOPAD.encode(ciphertext).into())].into();
         Record { id, data, expiry_date: OffsetDateTime::now_utc().saturating_add(ttl) }
     }
@@ -72,7 +76,7 @@ impl SessionRecords for RedisSessions {
         ciphertext: Vec<u8>,
         expires_at: Timestamp,
     ) -> Result<WriteOutcome<()>> {
-        let record = &self.record(Id(id.0), &ciphertext, expires_at);
+        let record = &self.record(library_id(id), &ciphertext, expires_at);
         let create = |sessions: RedisSessionStore<Client>| async move {
             let mut record = record.clone();
             sessions.create(&mut record).await?;
@@ -81,7 +85,7 @@ impl SessionRecords for RedisSessions {
         let id = self.send(record.id, Ack::Replicas, create).await?;
         // On an ID collision, the library stores the record under a new ID, where it could not be decrypted.
         if id != record.id {
-            self.remove(HashedSessionId(id.0)).await?;
+            self.remove(id.0.to_le_bytes().into()).await?;
         }
         Ok(WriteOutcome::done_if(id == record.id))
     }
@@ -89,12 +93,20 @@ impl SessionRecords for RedisSessions {
     async fn update(&self, id: HashedSessionId, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<()> {
         self.store.check_fence().await?;
 
-        let record = &self.record(Id(id.0), &ciphertext, expires_at);
+        let record = &self.record(library_id(id), &ciphertext, expires_at);
         self.send(record.id, Ack::Replicas, |sessions| async move { sessions.save(record).await }).await
     }
 
+    /// Sends `PEXPIRE` directly, because the library can only rewrite the whole record.
+    async fn renew(&self, id: HashedSessionId, expires_at: Timestamp) -> Result<()> {
+        let key = &id.to_string();
+        let millis = i64::try_from(self.ttl(expires_at).as_millis()).unwrap_or(i64::MAX);
+        let command = |client: super::client::Client| async move { client.pexpire::<(), _>(key, millis, None).await };
+        self.store.send(key, Ack::Primary, command).await.map_err(to_store_error)
+    }
+
     async fn get(&self, id: HashedSessionId) -> Result<Option<Vec<u8>>> {
-        let id = Id(id.0);
+        let id = library_id(id);
         let record = self.send(id, Ack::Primary, |sessions| async move { sessions.load(&id).await }).await?;
         let decode = |record: Record| BASE64_NOPAD.decode(record.data.get(CIPHERTEXT_FIELD)?.as_str()?.as_bytes()).ok();
         Ok(record.and_then(decode))
@@ -102,8 +114,13 @@ impl SessionRecords for RedisSessions {
 
     /// Sends `DEL` directly, because the library does not report whether the key existed.
     async fn remove(&self, id: HashedSessionId) -> Result<bool> {
-        let key = &Id(id.0).to_string();
+        let key = &id.to_string();
         let deleted = self.store.send(key, Ack::Replicas, |client| async move { client.del::<i64, _>(key).await });
         Ok(deleted.await.map_err(to_store_error)? == 1)
     }
+}
+
+/// Returns the id that the library writes as the same text.
+const fn library_id(id: HashedSessionId) -> Id {
+    Id(i128::from_le_bytes(*id.as_bytes()))
 }

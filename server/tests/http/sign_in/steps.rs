@@ -51,7 +51,7 @@ on_each_store! {
         for id in &ids {
             let mut stale = browser.clone();
             stale.set_session_id(id);
-            stale.get("/account").await.page(401, "Your session has ended");
+            stale.get("/account").await.page(401, "You are signed out");
             stale.api_get("/session").await.problem(401, "no-session");
         }
         assert!(is_signed_in(&browser, &last).await);

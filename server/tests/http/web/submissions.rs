@@ -270,10 +270,10 @@ async fn duplicate_that_waited_does_not_use_a_session_that_ended_meanwhile() {
     let mut browser = Browser::new(([127, 0, 0, 1], 0).into(), "http://localhost:3000").in_process(&router);
     browser.get("/").await;
     let id = browser.session_id().to_owned();
-    let store = || EncryptedSessionStore::new(portal.backend.clone());
     let cookie = HeaderMap::from_iter([(header::COOKIE, format!("postern={id}").parse().expect("a header"))]);
-    let session =
-        Arc::new(Sessions::new(store(), portal.identity.sessions.clone())).load(&cookie, Network::LOCAL).await;
+    let session = Arc::new(Sessions::new(portal.backend.clone(), portal.identity.sessions.clone()))
+        .load(&cookie, Network::LOCAL)
+        .await;
     let handle = session.expect("a store").context().expect("a session").session.handle;
 
     let token = portal.submissions.new_token();
@@ -287,7 +287,8 @@ async fn duplicate_that_waited_does_not_use_a_session_that_ended_meanwhile() {
         assert!(futures::poll!(&mut duplicate).is_pending());
         tokio::task::yield_now().await;
     }
-    assert!(store().remove(&id.parse().expect("an id")).await.expect("a store"));
+    let store = EncryptedSessionStore::new(portal.backend.clone());
+    assert!(store.remove(&id.parse().expect("an id")).await.expect("a store"));
     portal.submissions.release(&submission, lease).await.expect("a store");
     assert_eq!(duplicate.await.status, 401);
 }

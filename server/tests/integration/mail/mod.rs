@@ -317,6 +317,7 @@ async fn demo_outbox_is_per_session_newest_first_and_expires_after_an_hour() {
     let clock = Arc::new(ManualClock::default());
     let adapters = Adapters {
         store: Arc::new(MemoryStore::default()),
+        session_records: None,
         clock: clock.clone(),
         entropy: Arc::new(SeededEntropy::new(1)),
         blocking_pool: Arc::new(InlinePool),

@@ -4,9 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_backup::{current_stamp, version_key};
-use postern_core::port::{
-    Clock as _, HashedSessionId, Key, Lane, LogEntry, NewJob, SessionRecords as _, Store as _, StoreError,
-};
+use postern_core::port::{Clock as _, Key, Lane, LogEntry, NewJob, SessionRecords as _, Store as _, StoreError};
 use postern_platform::SystemClock;
 use postern_store::{RedisSessions, RedisStore};
 use testkit::process::{MASTER_KEY, Process};
@@ -32,7 +30,7 @@ async fn assert_fenced(url: &str) {
         older.replace_entries(&key, &[vec![1]], &[vec![2]]).await.err(),
         older.enqueue(NewJob { lane: Lane::Urgent, value: vec![2], due: now, expires_at: later }, now).await.err(),
         older.lease(Lane::Urgent, later, now).await.err(),
-        sessions.update(HashedSessionId(1), vec![2], later).await.err(),
+        sessions.update([1; 16].into(), vec![2], later).await.err(),
     ];
     assert!(errors.iter().all(|error| matches!(error, Some(StoreError::WrongState(_)))), "{errors:#?}");
     assert_eq!(newer.load(&key, now).await.expect("a store").expect("a record").value, [1]);

@@ -39,6 +39,7 @@ async fn fixture(store: Arc<dyn Store>, redis: Option<RedisStore>, backend: Back
     let clock = Arc::new(ManualClock::default());
     let adapters = Adapters {
         store,
+        session_records: redis.map(|redis| Arc::new(RedisSessions::new(&redis, clock.clone())) as _),
         clock: clock.clone(),
         entropy: Arc::new(SystemEntropy),
         blocking_pool: Arc::new(InlinePool),
@@ -46,14 +47,9 @@ async fn fixture(store: Arc<dyn Store>, redis: Option<RedisStore>, backend: Back
     };
     let portal = Services::open(adapters, &[Secret::new([7; 32])], Settings::default(), Vec::new()).await;
     let portal = Arc::new(portal.expect("the services start"));
-    let sessions = || match &redis {
-        Some(redis) => {
-            EncryptedSessionStore::with_records(RedisSessions::new(redis, clock.clone()), portal.backend.clone())
-        }
-        None => EncryptedSessionStore::new(portal.backend.clone()),
-    };
-    let service = Arc::new(Sessions::new(sessions(), portal.identity.sessions.clone()));
-    Fixture { sessions: Arc::new(sessions()), service, clock, backend: Arc::new(backend) }
+    let sessions = Arc::new(EncryptedSessionStore::new(portal.backend.clone()));
+    let service = Arc::new(Sessions::new(portal.backend.clone(), portal.identity.sessions.clone()));
+    Fixture { sessions, service, clock, backend: Arc::new(backend) }
 }
 
 /// Returns a fixture that stores sessions in Redis and everything else in memory.

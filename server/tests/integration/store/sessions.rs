@@ -34,14 +34,12 @@ async fn load_value(fixture: &Fixture, id: &Id) -> Option<Value> {
 #[tokio::test]
 async fn session_expiry_uses_the_application_clock() {
     on_both_stores(async |fixture| {
-        let mut record = record(&fixture.clock);
-        fixture.sessions.create(&mut record).await.expect("the store responds");
-        assert_eq!(fixture.sessions.load(&record.id).await.expect("the store responds"), Some(record.clone()));
+        let id = begin(&fixture).await;
         let end = fixture.clock.now() + HOUR;
         fixture.clock.set(end - TICK);
-        assert_eq!(load_value(&fixture, &record.id).await, Some(json!(SECRET)));
+        assert!(load_session(&fixture, id).await.is_some());
         fixture.clock.set(end);
-        assert_eq!(load_value(&fixture, &record.id).await, None);
+        assert_eq!(load_session(&fixture, id).await, None);
     })
     .await;
 }

@@ -72,6 +72,8 @@ async fn summarize_remove_app_password(form: RemoveAppPassword) -> UiResult<Acti
 /// The browsers and programs that have access to an account.
 pub struct Access {
     pub current: Option<DeviceHandle>,
+    /// When the current session ends unless it is used again.
+    pub expires_at: Timestamp,
     pub devices: Vec<Device>,
     pub trusted: Vec<TrustedBrowser>,
     pub app_passwords: Vec<ListedAppPassword>,
@@ -95,7 +97,7 @@ pub fn list_app_passwords(passwords: &[AppPassword]) -> Vec<ListedAppPassword> {
 
 #[component]
 pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
-    let Access { current, mut devices, mut trusted, app_passwords, offers_app_passwords } = access;
+    let Access { current, expires_at, mut devices, mut trusted, app_passwords, offers_app_passwords } = access;
     let revoke_all = (trusted.len() > 1).then(|| {
         view! { <ButtonForm action=RevokeTrust::PATH label=t!("account-revoke-trust-all") kind=Kind::Outlined /> }
     });
@@ -108,7 +110,7 @@ pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
     for device in devices {
         let trust = trusted.extract_if(.., |browser| browser.handle == Some(device.handle)).next();
         let is_current = Some(device.handle) == current;
-        rows.push(device_row(device, is_current, trust.as_ref(), now));
+        rows.push(device_row(device, is_current.then_some(expires_at), trust.as_ref(), now));
     }
     rows.extend(trusted.iter().map(|browser| trusted_row(browser, now)));
     rows.extend(app_passwords.into_iter().map(|password| app_password_row(password, now)));
@@ -125,14 +127,23 @@ pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
     }
 }
 
-/// Renders a device that is signed in. Any but the current one can be signed out.
-pub fn device_row(device: Device, is_current: bool, trust: Option<&TrustedBrowser>, now: Timestamp) -> AnyView {
+/// Renders a device that is signed in. The current one shows when its session ends, and the others can be signed out.
+pub fn device_row(
+    device: Device,
+    current_until: Option<Timestamp>,
+    trust: Option<&TrustedBrowser>,
+    now: Timestamp,
+) -> AnyView {
+    let is_current = current_until.is_some();
     let name = device.heading();
     let icon = device.icon();
     let mut badges = Vec::from_iter(is_current.then(|| positive_badge(t!("account-this-device"))));
     badges.extend(trust.map(|_| badge(t!("account-trusted"))));
 
-    let active = embed_time(&t!("account-last-active", time = SLOT), device.last_used_at, now);
+    let active = match current_until {
+        Some(at) => embed(&t!("account-session-ends", time = SLOT), view! { <TimeOfDay at /> }),
+        None => embed_time(&t!("account-last-active", time = SLOT), device.last_used_at, now),
+    };
     let mut facts = vec![active, device.network.clone().into_any()];
     facts.extend(trust.map(trusted_until));
 

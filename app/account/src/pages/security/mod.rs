@@ -123,6 +123,7 @@ async fn load_page() -> UiResult {
         }),
         access: Access {
             current: state.device(),
+            expires_at: state.expires_at(),
             devices: accounts.devices(&state).await?,
             trusted: accounts.trusted_browsers(&state).into_iter().cloned().collect(),
             app_passwords: list_app_passwords(&account.app_passwords),

@@ -5,4 +5,5 @@ mod applications;
 mod domains;
 pub mod flow;
 mod headers;
+mod renewal;
 mod return_address;

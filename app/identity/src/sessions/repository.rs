@@ -1,0 +1,79 @@
+//! The encrypted records of sessions, for a store that has no separate storage for them.
+
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use postern_core::model::{HashedSessionId, Timestamp};
+use postern_core::port::{Clock, Commit, Expect, SessionRecords, Store, StoreError, Write, WriteOutcome};
+
+use super::tables;
+
+/// Session records in the application's store.
+pub struct StoredSessions {
+    pub store: Arc<dyn Store>,
+    pub clock: Arc<dyn Clock>,
+}
+
+impl StoredSessions {
+    async fn write(
+        &self,
+        id: HashedSessionId,
+        expect: Expect,
+        ciphertext: Vec<u8>,
+        expires_at: Timestamp,
+    ) -> Result<WriteOutcome<()>, StoreError> {
+        let write = Write::new(tables::session(id), expect, ciphertext, Some(expires_at));
+        let outcome = self.store.write(write, self.clock.now()).await?;
+        Ok(WriteOutcome::done_if(outcome.is_done()))
+    }
+}
+
+#[async_trait]
+impl SessionRecords for StoredSessions {
+    async fn insert(
+        &self,
+        id: HashedSessionId,
+        ciphertext: Vec<u8>,
+        expires_at: Timestamp,
+    ) -> Result<WriteOutcome<()>, StoreError> {
+        self.write(id, Expect::Absent, ciphertext, expires_at).await
+    }
+
+    async fn insert_deferred(
+        &self,
+        id: HashedSessionId,
+        ciphertext: Vec<u8>,
+        expires_at: Timestamp,
+    ) -> Result<WriteOutcome<()>, StoreError> {
+        let write = Write::new(tables::session(id), Expect::Absent, ciphertext, Some(expires_at));
+        let outcome = self.store.commit(Commit::deferred(write), self.clock.now()).await?;
+        Ok(WriteOutcome::done_if(outcome.is_done()))
+    }
+
+    async fn update(&self, id: HashedSessionId, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<(), StoreError> {
+        let stored = self.store.load(&tables::session(id), self.clock.now()).await?;
+        if let Some(stored) = stored {
+            // On a conflict the concurrent save or delete wins, as if it had come later.
+            self.write(id, Expect::Revision(stored.revision), ciphertext, expires_at).await?.ignore_conflict();
+        }
+        Ok(())
+    }
+
+    async fn renew(&self, id: HashedSessionId, expires_at: Timestamp) -> Result<(), StoreError> {
+        let key = tables::session(id);
+        let now = self.clock.now();
+        let Some(stored) = self.store.load(&key, now).await? else { return Ok(()) };
+
+        let write = Write::new(key, Expect::Revision(stored.revision), stored.value, Some(expires_at));
+        self.store.commit(Commit::deferred(write), now).await.map(WriteOutcome::ignore_conflict)
+    }
+
+    async fn get(&self, id: HashedSessionId) -> Result<Option<Vec<u8>>, StoreError> {
+        let stored = self.store.load(&tables::session(id), self.clock.now()).await?;
+        Ok(stored.map(|stored| stored.value))
+    }
+
+    async fn remove(&self, id: HashedSessionId) -> Result<bool, StoreError> {
+        self.store.remove(&tables::session(id), self.clock.now()).await
+    }
+}
