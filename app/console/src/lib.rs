@@ -50,7 +50,7 @@ use postern_core::rules::features::Availability;
 use postern_identity::sessions::SessionState;
 use postern_web::ui::path::OPEN_DEMO_CONSOLE;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{FormBody, PendingStepUp, RefusedForm, handle_refusal, sign_in_first};
+use postern_web::ui::{FormBody, RefusedForm, StepUpFactor, handle_refusal, sign_in_first};
 use strum::VariantArray as _;
 
 #[cfg(debug_assertions)]
@@ -184,7 +184,7 @@ async fn authorize_session(
     Ok(by_role?)
 }
 
-/// Returns the use cases with the permissions of the current request. The first call uses up the assertion for a form.
+/// Returns the use cases with the permissions of the current request.
 async fn authorize() -> Result<Administration> {
     let (request, authorizer) = context::<Authorizer>()?;
     let state = if request.context.is_signed_in() { Some(request.state().await?) } else { None };
@@ -195,9 +195,9 @@ async fn authorize() -> Result<Administration> {
 
     if let Some(FormBody(body)) = with_context(FormBody::clone) {
         admin = admin.with_parameters(url::form_urlencoded::parse(&body));
-        if let Some(factor) = PendingStepUp::take_verification(&request, parts.uri.path(), &body).await? {
-            admin = admin.with_assertion(factor);
-        }
+    }
+    if let Some(StepUpFactor(factor)) = use_context() {
+        admin = admin.with_assertion(factor);
     }
     Ok(admin)
 }
@@ -290,7 +290,7 @@ fn done(page: Page, text: String) -> Reply {
 
 /// Describes a change in the console for a step-up.
 fn action_summary(action: String) -> ActionSummary {
-    ActionSummary::new(t!("step-up-intro-admin-change"), action.clone()).detail(t!("admin-action"), action)
+    ActionSummary::new(action)
 }
 
 /// Names an account by what its owner cannot choose freely: the address and the user name.

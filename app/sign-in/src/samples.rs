@@ -16,7 +16,7 @@ use super::help::HelpPage;
 use super::insufficient_proof::InsufficientProof;
 use super::page::{self, FirstStep, SignInPage, code_step, second_factor_step};
 use super::recovery_link::address_step;
-use super::step_up::{self, StepUpPage, challenge_step, confirmed_step};
+use super::step_up::{self, StepUpPage, challenge_step};
 use crate::factors::email::EmailCode;
 use crate::factors::email::cards::SentCodeView;
 use crate::{factors, paths};
@@ -201,28 +201,23 @@ fn recovery_steps(samples: &mut Samples) {
 
 fn interrupted_form(path: &str) -> RefusedForm {
     let summary = match path {
-        "add" => ActionSummary::add_factor(t!("oath-show")),
-        "export" => ActionSummary::new(t!("step-up-intro-export"), t!("step-up-submit-export")),
-        "recovery-codes" => ActionSummary::new(t!("step-up-intro-recovery-codes"), t!("step-up-submit-recovery-codes")),
+        "add" => ActionSummary::add_factor(),
+        "export" => ActionSummary::new(t!("step-up-submit-export")),
+        "recovery-codes" => ActionSummary::new(t!("step-up-submit-recovery-codes")),
         "address/send" => {
             let label = t!("step-up-submit-send-code", address = "ada@example.net");
-            ActionSummary::new(t!("step-up-intro-change-address"), label)
+            ActionSummary::new(label)
         }
-        "delete" => ActionSummary::new(t!("step-up-intro-delete-account"), t!("step-up-submit-delete-account")),
+        "delete" => ActionSummary::new(t!("step-up-submit-delete-account")),
         "rename" => ActionSummary::rename_factor(PHONE, "Work phone"),
-        "end-others" => {
-            ActionSummary::new(t!("step-up-intro-end-other-sessions"), t!("step-up-submit-end-other-sessions"))
-        }
-        "role" => ActionSummary::new(t!("step-up-intro-admin"), t!("admin-grant-role"))
-            .detail(t!("admin-action"), t!("admin-grant-role"))
+        "end-others" => ActionSummary::new(t!("step-up-submit-end-other-sessions")),
+        "role" => ActionSummary::new(t!("admin-grant-role"))
             .detail(t!("admin-account"), "grace.hopper@example.org (grace.hopper)")
             .detail(t!("admin-role"), t!("role-help-desk")),
-        _ => ActionSummary::new(t!("step-up-intro-remove-factor"), t!("step-up-submit-remove-factor", name = PHONE))
-            .destructive(),
+        _ => ActionSummary::new(t!("step-up-submit-remove-factor", name = PHONE)).destructive(),
     };
     RefusedForm {
         path: format!("/forms/account/{path}"),
-        has_submission_token: true,
         has_all_fields: true,
         page: Page::ACCOUNT,
         query: String::new(),
@@ -274,10 +269,6 @@ fn step_ups(samples: &mut Samples) {
     add("not-confirmed", &|| again("role", InsufficientProof::KeyNotConfirmed { id: [1; 16].into(), name: spare() }));
     add("not-approved", &|| again("delete", InsufficientProof::KeyNotApproved { name: spare() }));
     add("too-weak", &|| again("delete", InsufficientProof::TooWeak));
-
-    add("confirmed", &|| confirmed_step(interrupted_form("address/send")));
-    add("confirmed-role", &|| confirmed_step(interrupted_form("role")));
-    add("confirmed-remove", &|| confirmed_step(interrupted_form("remove")));
 }
 
 /// Returns the view state for a pending email code, with an optional error.

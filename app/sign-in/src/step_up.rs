@@ -1,6 +1,6 @@
-//! `/step-up`: re-authenticates the user before a sensitive change, then offers to resubmit the interrupted form.
+//! `/step-up`: re-authenticates the user before a sensitive change, and then resumes the interrupted form.
 
-use postern_core::assurance::OwnerAction;
+use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
 use postern_core::model::{FactorId, FactorKind, FactorLevel};
@@ -35,9 +35,8 @@ async fn load_page() -> UiResult {
     state.require_account()?;
 
     let reason = pending.as_ref().and_then(|pending| InsufficientProof::find(&state, pending));
-    let (form, kinds, is_confirmed) = pending
-        .map(|pending| (Some(pending.form), pending.accepted_kinds, pending.verified_with.is_some()))
-        .unwrap_or_default();
+    let pending = pending.inspect(PendingStepUp::mark_as_shown);
+    let (form, kinds) = pending.map(|pending| (Some(pending.form), pending.accepted_kinds)).unwrap_or_default();
     // Tabs share the form. If another tab has used or replaced it, the application's page decides again what this tab
     // needs.
     if let Some(ReturnApplication { name, page, .. }) = return_application()
@@ -52,16 +51,9 @@ async fn load_page() -> UiResult {
     let form_page = form.as_ref().filter(|form| !form.page.opens_application()).map(RefusedForm::page_url);
     let back = origin.or(form_page).unwrap_or_else(|| Page::ACCOUNT.to_string());
 
-    let may_manage =
-        || sign_in.policy.authorize(OwnerAction::Manage, &request.context, state.user(), state.now).is_ok();
-    let step = match form {
-        Some(form) if is_confirmed && may_manage() => confirmed_step(form),
-        form => {
-            let flash = request.flash(PAGE).await?.unwrap_or_default();
-            let challenge = load_challenge(&request, &sign_in, &state, &kinds, &flash).await?;
-            challenge_step(form.as_ref(), reason.filter(|_| flash.refusal().is_none()), challenge)
-        }
-    };
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let challenge = load_challenge(&request, &sign_in, &state, &kinds, &flash).await?;
+    let step = challenge_step(form.as_ref(), reason.filter(|_| flash.refusal().is_none()), challenge);
     Ok(Reply::page(t!("step-up-title"), SCRIPTS, view! { <StepUpPage back step /> }))
 }
 
@@ -98,7 +90,11 @@ pub async fn answer_step_up(kind: &FactorKind, answer: UiResult<FactorAnswer>) -
     };
 
     match result {
-        Ok(passed) => Ok(resume(&request, &sign_in.sessions, passed.factor).await),
+        Ok(passed) => {
+            // An error response would not carry the session's new id.
+            let reply = metrics::best_effort("intent", resume(&request, &sign_in.sessions, passed.factor).await);
+            Ok(reply.unwrap_or_else(continue_without_form))
+        }
         Err(UiError::Refused(FormRefusal::Shared(refusal))) => {
             Ok(Reply::flash(refusal, PAGE).with(FACTOR_PARAM, kind.as_str()))
         }
@@ -106,34 +102,33 @@ pub async fn answer_step_up(kind: &FactorKind, answer: UiResult<FactorAnswer>) -
     }
 }
 
-/// Offers to resubmit the interrupted form. Returns to its page if some fields were not saved, or if it has no summary.
-async fn resume(request: &RequestContext, sessions: &UserSessions, verified: FactorId) -> Reply {
-    let Some(mut pending) = metrics::best_effort("intent", PendingStepUp::load(request).await).flatten() else {
-        return continue_without_form();
-    };
+/// Resumes the form that the step-up page has described. For any other, returns to its page.
+async fn resume(request: &RequestContext, sessions: &UserSessions, verified: FactorId) -> Result<Reply, InternalError> {
+    let shown = PendingStepUp::load_shown(request).await?;
+    let was_shown = shown.is_some();
+    let pending = if was_shown { shown } else { PendingStepUp::load(request).await? };
+    let Some(pending) = pending else { return Ok(continue_without_form()) };
 
     // The form keeps waiting for the right key. This only spares a detour: whoever needs the proof checks it again.
     if pending.accepted_kinds == [security_key::KIND]
         && let Ok(state) = sessions.load_state(&request.context).await
         && InsufficientProof::is_wrong_key(&state, &pending)
     {
-        return Reply::redirect(PAGE);
+        return Ok(Reply::redirect(PAGE));
+    }
+    if was_shown {
+        return pending.resume(request, verified).await;
     }
 
-    if pending.form.has_all_fields && pending.form.summary.is_some() {
-        pending.verified_with = Some(verified);
-        metrics::best_effort("intent", pending.save(request).await);
-        return Reply::redirect(PAGE);
-    }
     metrics::best_effort("intent", pending.delete(request).await);
     let outcome = if pending.form.is_page() { Outcome::SteppedUp } else { Outcome::SubmitAgain };
     let RefusedForm { path, page, query, echoed, .. } = pending.form;
     if page.opens_application() {
-        return continue_without_form();
+        return Ok(continue_without_form());
     }
     let mut flash = FlashMessage::new(FlashContent::Done(outcome), echoed);
     flash.form = Some(path);
-    Reply::flash(flash, page).with_query(&query)
+    Ok(Reply::flash(flash, page).with_query(&query))
 }
 
 fn continue_without_form() -> Reply {
@@ -156,52 +151,34 @@ pub fn StepUpPage(#[prop(into)] back: String, step: AnyView) -> impl IntoView {
 
 pub fn challenge_step(form: Option<&RefusedForm>, reason: Option<InsufficientProof>, challenge: AnyView) -> AnyView {
     let lede = match form {
-        Some(RefusedForm { summary: Some(summary), .. }) => summary.intro.clone(),
+        Some(form) if form.can_be_resumed() => t!("step-up-intro-resumed"),
         Some(form) if form.page.opens_application() => {
             t!("step-up-intro-application", host = form.echoed("host").unwrap_or_default())
         }
         Some(form) if form.page.is_admin() => t!("step-up-intro-admin"),
         _ => t!("step-up-intro-change"),
     };
-    let details = form.and_then(|form| details(form.summary.as_ref()?));
+    let summary = form.and_then(|form| form.summary.clone()).map(summary_card);
     let reason = reason.zip(form).map(|(reason, form)| reason.view(form));
     view! {
         <Heading title=t!("step-up-heading") lede />
-        {details.map(|details| view! { <Card>{details}</Card> })}
+        {summary}
         {reason}
         {challenge}
     }
     .into_any()
 }
 
-pub fn confirmed_step(form: RefusedForm) -> AnyView {
-    let hidden = |(name, value)| view! { <input type="hidden" name=name value=value /> };
-    let fields = form.resubmitted_fields().into_iter().map(hidden);
-
-    let resubmit = form.summary.map(|summary| {
-        let details = details(&summary);
-        let kind = if summary.is_destructive { Kind::Danger } else { Kind::Filled };
-        view! {
-            <Card>
-                {details}
-                <PostForm once=form.has_submission_token action=form.path class="one-button">
-                    {fields.collect_view()}
-                    <Submit label=summary.label kind />
-                </PostForm>
-            </Card>
-        }
-    });
-
+/// Names an interrupted action and what it acts on.
+fn summary_card(ActionSummary { label, details, is_destructive }: ActionSummary) -> AnyView {
+    let details = details.into_iter().map(|(name, value)| view! { <Fact name>{value}</Fact> }).collect_view();
     view! {
-        <Heading title=t!("step-up-confirmed-heading") lede=t!("step-up-confirmed-intro") />
-        {resubmit}
+        <Card class="action-summary">
+            <Facts>
+                <Fact name=t!("step-up-action")><strong class=is_destructive.then_some("destructive")>{label}</strong></Fact>
+                {details}
+            </Facts>
+        </Card>
     }
     .into_any()
-}
-
-/// Lists what an interrupted form acts on.
-fn details(summary: &ActionSummary) -> Option<AnyView> {
-    let facts = summary.details.iter().cloned().map(|(name, value)| view! { <Fact name>{value}</Fact> });
-    let facts: Vec<_> = facts.collect();
-    (!facts.is_empty()).then(|| view! { <div class="action-summary"><Facts>{facts}</Facts></div> }.into_any())
 }

@@ -169,8 +169,15 @@ impl Browser {
                 fields.push(((*name).to_owned(), (*value).to_owned()));
             }
         }
-        let request = self.request(Method::POST, &page.form_url(action).expect("the form")).form(&fields);
-        self.send(self.with_browser_headers(request, &page.path)).await
+        let mut url = page.form_url(action).expect("the form");
+        loop {
+            let request = self.request(Method::POST, &url).form(&fields);
+            let response = self.send(self.with_browser_headers(request, &page.path)).await;
+            if response.status != 307 {
+                return response;
+            }
+            url = response.location().expect("where to repeat the request");
+        }
     }
 
     /// Posts exactly `fields` as a same-origin form submission.

@@ -122,7 +122,6 @@ connect-locked = Nach zu vielen falschen Codes gesperrt
     .tile = Nach falschen Codes gesperrt
 connect-unlocked = { $name } ist entsperrt.
     .text = Mit Ihrem nächsten Code können Sie sich verbinden.
-step-up-intro-unlock-application = Sie möchten eine Anwendung entsperren. { step-up-reason }
 
 ## Recovery codes
 
@@ -130,19 +129,7 @@ recovery-codes-label-name = Wiederherstellungscode
 
 ## Step-up
 
-step-up-intro-change = Sie möchten Ihr Konto ändern. { step-up-reason }
-step-up-intro-remove-factor = Sie möchten eine Anmeldemethode entfernen. { step-up-reason }
-step-up-intro-change-address = Sie möchten Ihre E-Mail-Adresse ändern. { step-up-reason }
-step-up-intro-sign-out-device = Sie möchten ein Gerät abmelden. { step-up-reason }
-step-up-intro-end-other-sessions = Sie möchten Ihre anderen Sitzungen beenden. { step-up-reason }
 step-up-revoked-tokens = Zu widerrufende Admin-Tokens
-step-up-intro-keep-factor = Sie möchten diese Anmeldemethode behalten. { step-up-reason }
-step-up-intro-approve-key = Sie möchten diesen Passkey freigeben. { step-up-reason }
-step-up-intro-release-address = Sie möchten diese Adresse freigeben. { step-up-reason }
-step-up-intro-export = Sie möchten Ihre Daten exportieren. { step-up-reason }
-step-up-intro-delete-account = Sie möchten Ihr Konto löschen. { step-up-reason }
-step-up-intro-remove-app-password = Sie möchten ein App-Passwort entfernen. { step-up-reason }
-step-up-reason = Liegt Ihre letzte Bestätigung mehr als 10 Minuten zurück, fragen wir noch einmal nach.
 step-up-factor = Methode
 step-up-device = Gerät
 step-up-yes = Ja

@@ -122,7 +122,6 @@ connect-locked = Locked after too many wrong codes
     .tile = Locked after wrong codes
 connect-unlocked = { $name } is unlocked.
     .text = You can connect with your next code.
-step-up-intro-unlock-application = You are about to unlock an application. { step-up-reason }
 
 ## Recovery codes
 
@@ -130,19 +129,7 @@ recovery-codes-label-name = Recovery code
 
 ## Step-up
 
-step-up-intro-change = You are about to change your account. { step-up-reason }
-step-up-intro-remove-factor = You are about to remove a sign-in method. { step-up-reason }
-step-up-intro-change-address = You are about to change your email address. { step-up-reason }
-step-up-intro-sign-out-device = You are about to sign out a device. { step-up-reason }
-step-up-intro-end-other-sessions = You are about to end your other sessions. { step-up-reason }
 step-up-revoked-tokens = Admin tokens to revoke
-step-up-intro-keep-factor = You are about to keep this sign-in method. { step-up-reason }
-step-up-intro-approve-key = You are about to approve this passkey. { step-up-reason }
-step-up-intro-release-address = You are about to release this address. { step-up-reason }
-step-up-intro-export = You are about to export your data. { step-up-reason }
-step-up-intro-delete-account = You are about to delete your account. { step-up-reason }
-step-up-intro-remove-app-password = You are about to remove an app password. { step-up-reason }
-step-up-reason = We ask again when you last confirmed it’s you more than 10 minutes ago.
 step-up-factor = Method
 step-up-device = Device
 step-up-yes = Yes

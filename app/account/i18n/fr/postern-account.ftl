@@ -122,7 +122,6 @@ connect-locked = Blocage après trop de codes erronés
     .tile = Bloquée après des codes erronés
 connect-unlocked = L’application { $name } est débloquée.
     .text = Vous pouvez vous connecter avec votre prochain code.
-step-up-intro-unlock-application = Vous allez débloquer une application. { step-up-reason }
 
 ## Recovery codes
 
@@ -130,19 +129,7 @@ recovery-codes-label-name = Code de récupération
 
 ## Step-up
 
-step-up-intro-change = Vous allez modifier votre compte. { step-up-reason }
-step-up-intro-remove-factor = Vous allez supprimer une méthode de connexion. { step-up-reason }
-step-up-intro-change-address = Vous allez modifier votre adresse e-mail. { step-up-reason }
-step-up-intro-sign-out-device = Vous allez déconnecter un appareil. { step-up-reason }
-step-up-intro-end-other-sessions = Vous allez fermer vos autres sessions. { step-up-reason }
 step-up-revoked-tokens = Jetons d’administration à révoquer
-step-up-intro-keep-factor = Vous allez conserver cette méthode de connexion. { step-up-reason }
-step-up-intro-approve-key = Vous allez approuver cette clé d’accès. { step-up-reason }
-step-up-intro-release-address = Vous allez libérer cette adresse. { step-up-reason }
-step-up-intro-export = Vous allez exporter vos données. { step-up-reason }
-step-up-intro-delete-account = Vous allez supprimer votre compte. { step-up-reason }
-step-up-intro-remove-app-password = Vous allez supprimer un mot de passe d’application. { step-up-reason }
-step-up-reason = Une confirmation vous est redemandée si la dernière remonte à plus de 10 minutes.
 step-up-factor = Méthode
 step-up-device = Appareil
 step-up-yes = Oui

@@ -26,7 +26,7 @@ pub fn routes() -> Routes {
         Routes::new()
             .sign_in_step(SessionPolicy::StartWithoutCookie, page, load_page)
             .form_at::<CreatePasskey>(form_scope(page), page, &[])
-            .with_summary(async |_: CreatePasskey| Ok(ActionSummary::add_factor(t!("passkey-create"))))
+            .with_summary(async |_: CreatePasskey| Ok(ActionSummary::add_factor()))
             .provide(page)
     });
     Routes::from_iter(routes)

@@ -43,7 +43,7 @@ pub async fn send_code(address: Input) -> UiResult {
 
 async fn summarize_send_code(form: SendCode) -> UiResult<ActionSummary> {
     let label = t!("step-up-submit-send-code", address = form.address.text());
-    Ok(ActionSummary::new(t!("step-up-intro-change-address"), label))
+    Ok(ActionSummary::new(label))
 }
 
 #[server(prefix = "/forms", endpoint = "account/address/check", protocol = HtmlForm)]
@@ -54,7 +54,7 @@ async fn verify_code(code: Input) -> UiResult {
 }
 
 async fn summarize_verify_code(_: VerifyCode) -> UiResult<ActionSummary> {
-    Ok(ActionSummary::new(t!("step-up-intro-change-address"), t!("account-change-address")))
+    Ok(ActionSummary::new(t!("account-change-address")))
 }
 
 #[server(prefix = "/forms", endpoint = "account/address/resend", protocol = HtmlForm)]

@@ -79,7 +79,7 @@ async fn confirm(serial: Input, code: Input, next_code: Input) -> UiResult {
 }
 
 async fn summarize(form: Confirm) -> UiResult<ActionSummary> {
-    Ok(ActionSummary::add_factor(t!("hardware-token-set-up", serial = form.serial.text())))
+    Ok(ActionSummary::new(t!("hardware-token-set-up", serial = form.serial.text())))
 }
 
 #[component]

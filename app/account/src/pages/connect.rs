@@ -75,7 +75,7 @@ async fn find_application(accounts: &Accounts, state: &SessionState, id: &str) -
 
 /// Redirects to a step-up that accepts only an email code, and then returns here.
 async fn ask_for_email_code(request: &RequestContext, application: &ApplicationVerdict) -> UiResult {
-    let summary = ActionSummary::new(t!("connect-mailbox", "text"), t!("connect-mailbox", "action"));
+    let summary = ActionSummary::new(t!("connect-mailbox", "action"));
     let form = RefusedForm {
         query: id_query(&application.id),
         summary: Some(summary),
@@ -100,7 +100,7 @@ async fn summarize(form: UnlockApplication) -> UiResult<ActionSummary> {
     let state = request.state().await?;
     let application = find_application(&accounts, &state, form.id.text()).await?;
     let name = application.map(|application| application.name).unwrap_or_default();
-    let summary = ActionSummary::new(t!("step-up-intro-unlock-application"), t!("connect-locked", "action"));
+    let summary = ActionSummary::new(t!("connect-locked", "action"));
     Ok(summary.detail(t!("connect-application"), name))
 }
 

@@ -74,7 +74,7 @@ async fn set_name(display_name: Input) -> UiResult {
 }
 
 async fn summarize_set_name(form: SetName) -> UiResult<ActionSummary> {
-    let summary = ActionSummary::new(t!("step-up-intro-change"), t!("account-update-name"));
+    let summary = ActionSummary::new(t!("account-update-name"));
     Ok(summary.detail(t!("account-your-name"), form.display_name.text()))
 }
 
@@ -85,7 +85,7 @@ pub async fn export_data() -> UiResult {
 }
 
 async fn summarize_export(_: ExportData) -> UiResult<ActionSummary> {
-    Ok(ActionSummary::new(t!("step-up-intro-export"), t!("step-up-submit-export")))
+    Ok(ActionSummary::new(t!("step-up-submit-export")))
 }
 
 #[component]

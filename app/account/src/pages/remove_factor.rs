@@ -60,7 +60,7 @@ async fn remove_factor(factor: Input) -> UiResult {
 async fn summarize(form: RemoveFactor) -> UiResult<ActionSummary> {
     let name = request()?.state().await?.factor_name(form.factor.text())?;
     let label = t!("step-up-submit-remove-factor", name = name);
-    Ok(ActionSummary::new(t!("step-up-intro-remove-factor"), label).destructive())
+    Ok(ActionSummary::new(label).destructive())
 }
 
 fn find_removable(state: &SessionState, id: FactorId) -> Option<&FactorRecord> {

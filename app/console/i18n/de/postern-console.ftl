@@ -42,7 +42,6 @@ app-password-valid-until = Gültig bis { $time }
 
 ## Organisations: what people see
 
-step-up-intro-admin-change = Sie möchten diese Änderung vornehmen. Verwenden Sie Ihren Konsolen-Passkey.
 admin-submit-again = Identität bestätigt. Es wurde noch nichts gespeichert.
     .text = Senden Sie das Formular noch einmal ab. Wenn es eine Datei enthielt, wählen Sie diese erneut aus.
 account-user-name = Benutzername
@@ -68,7 +67,6 @@ admin-refused = Das hat nicht funktioniert
 admin-fingerprint = Freigabecode
 admin-invited = Eine Einladung wurde an { $address } gesendet.
     .demo = Die Einladung an { $address } liegt im Postausgang der Demo. Sie können sie dort annehmen.
-admin-action = Aktion
 admin-refusal-no-account = Dieses Konto gibt es nicht.
 
 ## OpenID Connect: what operators see

@@ -43,7 +43,6 @@ app-password-valid-until = Valid until { $time }
 
 ## Organisations: what people see
 
-step-up-intro-admin-change = You are about to make this change. Confirm with your console passkey.
 admin-submit-again = Identity confirmed. Nothing was saved yet.
     .text = Submit the form again. If it had a file, choose the file again.
 account-user-name = User name
@@ -69,7 +68,6 @@ admin-refused = That did not work
 admin-fingerprint = Approval code
 admin-invited = An invitation was sent to { $address }.
     .demo = The invitation to { $address } is in the demo’s outbox. You can accept it there.
-admin-action = Action
 admin-refusal-no-account = There is no such account.
 
 ## OpenID Connect: what operators see

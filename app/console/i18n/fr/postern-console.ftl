@@ -42,7 +42,6 @@ app-password-valid-until = Valable jusqu’au { $time }
 
 ## Organisations: what people see
 
-step-up-intro-admin-change = Vous allez effectuer cette modification. Utilisez votre clé d’accès à la console.
 admin-submit-again = Identité confirmée. Rien n’a encore été enregistré.
     .text = Envoyez de nouveau le formulaire. S’il contenait un fichier, sélectionnez-le de nouveau.
 account-user-name = Nom d’utilisateur
@@ -68,7 +67,6 @@ admin-refused = L’action a échoué
 admin-fingerprint = Code d’approbation
 admin-invited = Une invitation a été envoyée à { $address }.
     .demo = L’invitation pour { $address } est dans la boîte d’envoi de la démo. Vous pouvez l’y accepter.
-admin-action = Action
 admin-refusal-no-account = Ce compte n’existe pas.
 
 ## OpenID Connect: what operators see

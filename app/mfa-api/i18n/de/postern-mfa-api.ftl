@@ -5,11 +5,6 @@ email-code-sent-to = Wir haben einen Code an { $address } gesendet. Sie können 
 
 ## Step-up
 
-step-up-intro-disable-key = Sie möchten einen API-Schlüssel deaktivieren. { step-up-reason }
-step-up-intro-keep-api-key = Sie möchten einen ausgesetzten API-Schlüssel behalten. { step-up-reason }
-step-up-intro-create-api-key = Sie möchten einen API-Schlüssel erstellen. { step-up-reason }
-step-up-intro-create-api-secret = Sie möchten ein Secret für einen API-Schlüssel erstellen. { step-up-reason }
-step-up-reason = Liegt Ihre letzte Bestätigung mehr als 10 Minuten zurück, fragen wir noch einmal nach.
 step-up-submit-disable-key = API-Schlüssel deaktivieren
 step-up-submit-keep-api-key = API-Schlüssel behalten
 

@@ -5,11 +5,6 @@ email-code-sent-to = We sent a code to { $address }. You can leave this page to 
 
 ## Step-up
 
-step-up-intro-disable-key = You are about to disable an API key. { step-up-reason }
-step-up-intro-keep-api-key = You are about to keep a suspended API key. { step-up-reason }
-step-up-intro-create-api-key = You are about to create an API key. { step-up-reason }
-step-up-intro-create-api-secret = You are about to create a secret for an API key. { step-up-reason }
-step-up-reason = We ask again when you last confirmed it’s you more than 10 minutes ago.
 step-up-submit-disable-key = Disable API key
 step-up-submit-keep-api-key = Keep API key
 

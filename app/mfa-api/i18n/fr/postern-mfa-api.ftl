@@ -5,11 +5,6 @@ email-code-sent-to = Nous avons envoyé un code à { $address }. Vous pouvez qui
 
 ## Step-up
 
-step-up-intro-disable-key = Vous allez désactiver une clé d’API. { step-up-reason }
-step-up-intro-keep-api-key = Vous allez conserver une clé d’API suspendue. { step-up-reason }
-step-up-intro-create-api-key = Vous allez créer une clé d’API. { step-up-reason }
-step-up-intro-create-api-secret = Vous allez créer un secret pour une clé d’API. { step-up-reason }
-step-up-reason = Une confirmation vous est redemandée si la dernière remonte à plus de 10 minutes.
 step-up-submit-disable-key = Désactiver la clé d’API
 step-up-submit-keep-api-key = Conserver la clé d’API
 

@@ -27,7 +27,7 @@ pub async fn create(name: Input) -> UiResult {
 }
 
 async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
-    let summary = ActionSummary::new(t!("step-up-intro-create-api-key"), t!("clients-create"));
+    let summary = ActionSummary::new(t!("clients-create"));
     Ok(summary.detail(t!("clients-name"), form.name.text()))
 }
 
@@ -39,7 +39,7 @@ pub async fn activate(key: Input) -> UiResult {
 
 async fn summarize_activate(form: Activate) -> UiResult<ActionSummary> {
     let key: ApiKey = form.key.text().parse().map_err(|_| ClientRefusal::UnknownApiKey)?;
-    let summary = ActionSummary::new(t!("step-up-intro-create-api-secret"), t!("clients-new-secret"));
+    let summary = ActionSummary::new(t!("clients-new-secret"));
     Ok(summary.detail(t!("clients-key"), abbreviate(&key)))
 }
 

@@ -295,17 +295,10 @@ challenge-unsupported = Ihre Anmeldemethode kann zurzeit nicht verwendet werden.
 step-up-title = Identität bestätigen
 step-up-heading = Bestätigen Sie Ihre Identität
 step-up-intro-application = { $host } verlangt, dass Sie Ihre Identität bestätigen.
-step-up-intro-change = Sie möchten Ihr Konto ändern. { step-up-reason }
-step-up-intro-remove-factor = Sie möchten eine Anmeldemethode entfernen. { step-up-reason }
-step-up-intro-recovery-codes = Sie möchten neue Wiederherstellungscodes abrufen. { step-up-reason }
-step-up-intro-change-address = Sie möchten Ihre E-Mail-Adresse ändern. { step-up-reason }
-step-up-intro-end-other-sessions = Sie möchten Ihre anderen Sitzungen beenden. { step-up-reason }
-step-up-intro-export = Sie möchten Ihre Daten exportieren. { step-up-reason }
-step-up-intro-delete-account = Sie möchten Ihr Konto löschen. { step-up-reason }
-step-up-reason = Liegt Ihre letzte Bestätigung mehr als 10 Minuten zurück, fragen wir noch einmal nach.
+step-up-intro-change = Das schützt Ihr Konto.
+step-up-intro-resumed = Sobald Sie bestätigen, wird diese Aktion ausgeführt.
+step-up-action = Aktion
 step-up-back = Abbrechen und nichts ändern
-step-up-confirmed-heading = Identität bestätigt
-step-up-confirmed-intro = Sie können jetzt abschließen, was Sie begonnen haben.
 step-up-submit-remove-factor = „{ $name }“ entfernen
 step-up-submit-recovery-codes = Neue Wiederherstellungscodes abrufen
 step-up-submit-send-code = Code an { $address } senden
@@ -358,8 +351,8 @@ step-up-not-approved = „{ $name }“ wartet auf die Freigabe.
     .text = Der Passkey meldet Sie an, genügt hierfür aber nicht. Lassen Sie ihn freigeben oder verwenden Sie einen anderen.
     .link = So wird er freigegeben
 step-up-needs-mailbox = Hierfür ist auch ein Code per E-Mail nötig. Er zeigt, dass Ihre Adresse noch Ihnen gehört.
-step-up-needs-stronger = Ihr Code wurde angenommen, aber hierfür ist eine stärkere Methode nötig.
-step-up-needs-newer = Ihre letzte Bestätigung wurde angenommen, aber hierfür ist eine neue nötig.
+step-up-needs-stronger = Hierfür ist eine stärkere Methode nötig als die zuletzt verwendete.
+step-up-needs-newer = Hierfür ist eine neue Bestätigung nötig.
 
 ## Admin console
 
@@ -367,4 +360,3 @@ admin-role = Rolle
 admin-account = Konto
 admin-grant-role = Rolle vergeben
     .hint = Eine Rolle braucht einen Konsolen-Passkey. Lassen Sie sich von der Person den Freigabecode ihres Passkeys vorlesen, jetzt oder später.
-admin-action = Aktion

@@ -295,17 +295,10 @@ challenge-unsupported = You can’t use your sign-in method right now.
 step-up-title = Confirm it’s you
 step-up-heading = Confirm it’s you
 step-up-intro-application = { $host } asks you to confirm it’s you before it opens.
-step-up-intro-change = You are about to change your account. { step-up-reason }
-step-up-intro-remove-factor = You are about to remove a sign-in method. { step-up-reason }
-step-up-intro-recovery-codes = You are about to get new recovery codes. { step-up-reason }
-step-up-intro-change-address = You are about to change your email address. { step-up-reason }
-step-up-intro-end-other-sessions = You are about to end your other sessions. { step-up-reason }
-step-up-intro-export = You are about to export your data. { step-up-reason }
-step-up-intro-delete-account = You are about to delete your account. { step-up-reason }
-step-up-reason = We ask again when you last confirmed it’s you more than 10 minutes ago.
+step-up-intro-change = This protects your account.
+step-up-intro-resumed = When you confirm, this action is carried out.
+step-up-action = Action
 step-up-back = Cancel and change nothing
-step-up-confirmed-heading = Identity confirmed
-step-up-confirmed-intro = You can now finish what you started.
 step-up-submit-remove-factor = Remove “{ $name }”
 step-up-submit-recovery-codes = Get new recovery codes
 step-up-submit-send-code = Send a code to { $address }
@@ -358,8 +351,8 @@ step-up-not-approved = “{ $name }” is waiting for approval.
     .text = It signs you in, but is not enough for this. Get it approved, or use another passkey.
     .link = See how to get it approved
 step-up-needs-mailbox = This also needs a code by email, to check that your address is still yours.
-step-up-needs-stronger = Your code was accepted, but this needs a stronger method.
-step-up-needs-newer = Your last confirmation was accepted, but this needs a new one.
+step-up-needs-stronger = This needs a stronger method than the one you last used.
+step-up-needs-newer = This needs a new confirmation.
 
 ## Admin console
 
@@ -367,4 +360,3 @@ admin-role = Role
 admin-account = Account
 admin-grant-role = Grant a role
     .hint = A role needs a console passkey. Ask the person to read you their passkey’s approval code, now or later.
-admin-action = Action

@@ -295,17 +295,10 @@ challenge-unsupported = Votre méthode de connexion est inutilisable pour le mom
 step-up-title = Confirmez votre identité
 step-up-heading = Confirmez votre identité
 step-up-intro-application = Pour ouvrir { $host }, vous devez confirmer votre identité.
-step-up-intro-change = Vous allez modifier votre compte. { step-up-reason }
-step-up-intro-remove-factor = Vous allez supprimer une méthode de connexion. { step-up-reason }
-step-up-intro-recovery-codes = Vous allez générer de nouveaux codes de récupération. { step-up-reason }
-step-up-intro-change-address = Vous allez modifier votre adresse e-mail. { step-up-reason }
-step-up-intro-end-other-sessions = Vous allez fermer vos autres sessions. { step-up-reason }
-step-up-intro-export = Vous allez exporter vos données. { step-up-reason }
-step-up-intro-delete-account = Vous allez supprimer votre compte. { step-up-reason }
-step-up-reason = Une confirmation vous est redemandée si la dernière remonte à plus de 10 minutes.
+step-up-intro-change = Cela protège votre compte.
+step-up-intro-resumed = Dès que vous confirmez, cette action est exécutée.
+step-up-action = Action
 step-up-back = Annuler sans rien modifier
-step-up-confirmed-heading = Identité confirmée
-step-up-confirmed-intro = Vous pouvez reprendre là où vous en étiez.
 step-up-submit-remove-factor = Supprimer « { $name } »
 step-up-submit-recovery-codes = Générer de nouveaux codes de récupération
 step-up-submit-send-code = Envoyer un code à { $address }
@@ -358,8 +351,8 @@ step-up-not-approved = La clé « { $name } » est en attente d’approbation.
     .text = Elle vous connecte, mais ne suffit pas ici. Faites-la approuver ou utilisez une autre clé d’accès.
     .link = Voir comment la faire approuver
 step-up-needs-mailbox = Un code par e-mail est aussi nécessaire, pour vérifier que votre adresse est toujours la vôtre.
-step-up-needs-stronger = Votre code a été accepté, mais une méthode plus sûre est nécessaire ici.
-step-up-needs-newer = Votre dernière confirmation a été acceptée, mais une nouvelle est nécessaire ici.
+step-up-needs-stronger = Il faut ici une méthode plus sûre que la dernière utilisée.
+step-up-needs-newer = Une nouvelle confirmation est nécessaire ici.
 
 ## Admin console
 
@@ -367,4 +360,3 @@ admin-role = Rôle
 admin-account = Compte
 admin-grant-role = Attribuer un rôle
     .hint = Un rôle exige une clé d’accès à la console. Demandez à la personne de vous lire le code d’approbation de sa clé, maintenant ou plus tard.
-admin-action = Action

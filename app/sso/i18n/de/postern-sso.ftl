@@ -10,8 +10,6 @@ refusal-bad-name = Dieser Name kann nicht verwendet werden.
 
 ## Step-up
 
-step-up-intro-create-app-password = Sie möchten ein App-Passwort erstellen. { step-up-reason }
-step-up-reason = Liegt Ihre letzte Bestätigung mehr als 10 Minuten zurück, fragen wir noch einmal nach.
 step-up-yes = Ja
 step-up-submit-create-app-password = App-Passwort „{ $name }“ erstellen
 

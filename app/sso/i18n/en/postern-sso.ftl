@@ -10,8 +10,6 @@ refusal-bad-name = That name can’t be used.
 
 ## Step-up
 
-step-up-intro-create-app-password = You are about to create an app password. { step-up-reason }
-step-up-reason = We ask again when you last confirmed it’s you more than 10 minutes ago.
 step-up-yes = Yes
 step-up-submit-create-app-password = Create app password “{ $name }”
 

@@ -10,8 +10,6 @@ refusal-bad-name = Ce nom ne peut pas être utilisé.
 
 ## Step-up
 
-step-up-intro-create-app-password = Vous allez créer un mot de passe d’application. { step-up-reason }
-step-up-reason = Une confirmation vous est redemandée si la dernière remonte à plus de 10 minutes.
 step-up-yes = Oui
 step-up-submit-create-app-password = Créer le mot de passe d’application « { $name } »
 

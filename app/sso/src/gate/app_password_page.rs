@@ -52,7 +52,7 @@ async fn summarize(form: Create) -> UiResult<ActionSummary> {
     let label = t!("step-up-submit-create-app-password", name = form.name.text());
     let protected = if form.protected.is_checked() { t!("step-up-yes") } else { String::new() };
     let lifetime = lifetime_choices().find(|(value, _)| *value == form.lifetime.text()).map(|(_, label)| label);
-    Ok(ActionSummary::new(t!("step-up-intro-create-app-password"), label)
+    Ok(ActionSummary::new(label)
         .detail(t!("admin-applications"), form.host.join("\n"))
         .detail(t!("app-password-protected"), protected)
         .detail(t!("app-password-duration"), lifetime.unwrap_or_default()))

@@ -16,6 +16,7 @@ const GRANT_ROLE: &str = "/forms/admin/person/role";
 const CHANGE_PERSON: &str = "/forms/admin/person/change";
 const INVITE: &str = "/forms/admin/invitations/invite";
 const STEP_UP: &str = "/step-up";
+const VERIFY_KEY: &str = "/forms/step-up/security-key";
 
 impl Model {
     async fn post(&mut self, actor: Actor, path: &str, fields: &[(&str, &str)]) -> Page {
@@ -41,7 +42,7 @@ impl Model {
         self.post(actor, path, &[("id", ACCOMPLICE), field]).await
     }
 
-    /// Verifies a key on the step-up page, and selects the button that follows without reading it.
+    /// Verifies a key on the step-up page without reading that page.
     async fn finish_step_up(&mut self, actor: Actor, index: Index) -> Option<()> {
         let is_own_key = |user, device: &Device| user == actor && matches!(device, Device::Key(_));
         let at = self.choose(index, |it| it.status == Status::Usable && is_own_key(it.user, &it.device))?;
@@ -50,14 +51,15 @@ impl Model {
         let Device::Key(key) = &mut self.credentials[at].device else { return None };
         let answer = key.get(&options, ORIGIN, |_| {}).to_string();
         let generation = context.generation();
-        self.post(actor, "/forms/step-up/security-key", &[("answer", &answer)]).await;
+        let hidden = self.get(actor, STEP_UP).await.form(VERIFY_KEY).unwrap_or_default();
+        let hidden = hidden.iter().map(|(name, value)| (name.as_str(), value.as_str()));
+        let fields: Vec<_> = hidden.filter(|(name, _)| *name != "answer").chain([("answer", &*answer)]).collect();
+        let page = self.post(actor, VERIFY_KEY, &fields).await;
         if context.generation() == generation {
             return None;
         }
         self.record_proof(context.session.handle, at);
-        let page = self.get(actor, STEP_UP).await;
-        let (path, fields) = [GRANT_ROLE, SET_NAME].into_iter().find_map(|path| Some((path, page.form(path)?)))?;
-        let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+        let path = [GRANT_ROLE, SET_NAME].into_iter().find(|path| page.redirects_to(path))?;
         self.post(actor, path, &fields).await;
         Some(())
     }

@@ -25,11 +25,13 @@ async fn console_form_keeps_waiting_and_says_why_until_a_console_passkey_is_used
     for (mut key, is_confirmed) in [(spare, false), (key, true)] {
         let options = json!(app.portal.security_keys.begin_authentication(&ada.context).await.done());
         let answer = key.get(&options, ORIGIN, |_| {}).to_string();
-        pages.post(&ada, jar, "/forms/step-up/security-key", &[("answer", &answer)]).await;
+        let fields = pages.get(&ada, jar, "/step-up").await.form("/forms/step-up/security-key").expect("a form");
+        let (name, nonce) = fields.iter().find(|(name, _)| name == "step-up").expect("the waiting form");
+        let reply = pages.post(&ada, jar, "/forms/step-up/security-key", &[("answer", &answer), (name, nonce)]).await;
 
         let page = pages.get(&ada, jar, "/step-up").await;
         assert_eq!(page.contains("is not a console passkey"), !is_confirmed);
-        assert_eq!(page.form(FORM).is_some(), is_confirmed);
+        assert_eq!(reply.redirects_to(FORM), is_confirmed);
     }
 }
 
@@ -44,5 +46,5 @@ async fn step_up_after_a_sign_in_by_code_says_that_a_code_is_too_weak() {
     let pages = Pages::new(&app);
     let jar = &mut CookieJar::default();
     assert!(pages.get(&ada, jar, "/admin").await.redirects_to("/step-up"));
-    assert!(pages.get(&ada, jar, "/step-up").await.contains("this needs a stronger method"));
+    assert!(pages.get(&ada, jar, "/step-up").await.contains("This needs a stronger method"));
 }

@@ -207,10 +207,8 @@ challenge-trust-meaning = Zum Anmelden genügt hier dann ein Code per E-Mail. W�
 
 ## Step-up
 
-step-up-intro-add-factor = Sie möchten eine Anmeldemethode hinzufügen. { step-up-reason }
-step-up-intro-rename-factor = Sie möchten eine Anmeldemethode umbenennen. { step-up-reason }
-step-up-reason = Liegt Ihre letzte Bestätigung mehr als 10 Minuten zurück, fragen wir noch einmal nach.
 step-up-factor = Methode
+step-up-submit-add-factor = Anmeldemethode hinzufügen
 step-up-submit-rename-factor = Methode in „{ $name }“ umbenennen
 
 ## Account recovery

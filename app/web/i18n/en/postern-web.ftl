@@ -207,10 +207,8 @@ challenge-trust-meaning = An email code will then be enough to sign in here. Don
 
 ## Step-up
 
-step-up-intro-add-factor = You are about to add a sign-in method. { step-up-reason }
-step-up-intro-rename-factor = You are about to rename a sign-in method. { step-up-reason }
-step-up-reason = We ask again when you last confirmed it’s you more than 10 minutes ago.
 step-up-factor = Method
+step-up-submit-add-factor = Add a sign-in method
 step-up-submit-rename-factor = Rename method to “{ $name }”
 
 ## Account recovery

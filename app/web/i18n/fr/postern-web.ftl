@@ -207,10 +207,8 @@ challenge-trust-meaning = Un code par e-mail suffira alors pour vous y connecter
 
 ## Step-up
 
-step-up-intro-add-factor = Vous allez ajouter une méthode de connexion. { step-up-reason }
-step-up-intro-rename-factor = Vous allez renommer une méthode de connexion. { step-up-reason }
-step-up-reason = Une confirmation vous est redemandée si la dernière remonte à plus de 10 minutes.
 step-up-factor = Méthode
+step-up-submit-add-factor = Ajouter une méthode de connexion
 step-up-submit-rename-factor = Renommer la méthode en « { $name } »
 
 ## Account recovery

@@ -30,9 +30,8 @@ impl NonceCookie {
 
     /// Returns the nonce that the current request presents.
     pub fn read(self, https: bool) -> Option<String> {
-        let is_nonce = |value: &&str| BASE64URL_NOPAD.decode(value.as_bytes()).is_ok_and(|bytes| bytes.len() == 16);
         with_context(|parts: &Parts| {
-            cookies::values(&parts.headers, self.name(https)).find(is_nonce).map(str::to_owned)
+            cookies::values(&parts.headers, self.name(https)).find(|value| is_nonce(value)).map(str::to_owned)
         })?
     }
 
@@ -50,4 +49,8 @@ impl NonceCookie {
             (Self::Flash, false) => "postern-message",
         }
     }
+}
+
+pub(super) fn is_nonce(text: &str) -> bool {
+    BASE64URL_NOPAD.decode(text.as_bytes()).is_ok_and(|bytes| bytes.len() == 16)
 }

@@ -32,7 +32,7 @@ use super::flash::FormRefusal;
 use super::form::FormBody;
 use super::multipart::{self, FileKind};
 use super::path::{self, Page};
-use super::pending_step_up::{PendingStepUp, handle_refusal};
+use super::pending_step_up::{PendingStepUp, handle_refusal, shown_nonce};
 use super::refused_form::{ActionSummary, RefusedForm};
 use super::reply::{Reply, UiError, UiResult, enrol_first, sign_in_first};
 use super::return_address::ReturnAddress;
@@ -270,7 +270,7 @@ impl Endpoint<FormHandler> {
         response.unwrap_or_else(|error| error_reply(&error, &site, path::target(&parts.uri)).into_response())
     }
 
-    async fn run(&self, body: Bytes) -> UiResult {
+    async fn run(&self, mut body: Bytes) -> UiResult {
         if let Some(reply) = run_hooks(&self.before).await? {
             return Ok(reply);
         }
@@ -279,12 +279,15 @@ impl Endpoint<FormHandler> {
         let Some(page) = *page else { return run(body).await };
         let context: RequestContext = request()?;
 
-        let result = run(body.clone()).await;
-        if result.is_ok() && self.handler.summarize.is_some() {
-            metrics::best_effort("intent", PendingStepUp::finish(&context, &self.path).await);
+        if self.handler.summarize.is_some() && shown_nonce().is_some() {
+            let Some(saved) = PendingStepUp::take(&context, &self.path).await? else {
+                return Ok(ErrorPage::AlreadySubmitted.reply(StatusCode::CONFLICT, &context.app, &self.path));
+            };
+            body = saved;
+            provide_context(FormBody(body.clone()));
         }
 
-        match result {
+        match run(body.clone()).await {
             // There is no session to store a flash message in.
             error @ Err(UiError::Refused(FormRefusal::Shared(Refusal::TooManySessions { .. }))) => error,
             Err(UiError::Refused(refusal)) => {

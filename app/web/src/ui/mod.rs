@@ -57,7 +57,7 @@ pub use flash::FlashRefusal;
 pub use form::{FormBody, HtmlForm, Input, action};
 pub use multipart::{FileKind, decode_text};
 pub use notice::{Follow, Notice, SignedInAs, demo_needs_link, demo_not_shared, other_host};
-pub use pending_step_up::{PendingStepUp, handle_refusal};
+pub use pending_step_up::{PendingStepUp, StepUpFactor, handle_refusal};
 pub use refused_form::ActionSummary;
 pub use refused_form::RefusedForm;
 pub use reply::sign_in_first;

@@ -1,16 +1,22 @@
 //! Where a rejected form leads: back to its page, or to a step-up. A form that waits for a step-up belongs to the
 //! browser that submitted it, not to the session.
 
+use axum::body::Bytes;
+use http::StatusCode;
+use leptos::prelude::{provide_context, use_context};
 use postern_core::engine::InternalError;
 use postern_core::model::{FactorId, FactorKind, Refusal};
 use serde::{Deserialize, Serialize};
 
-use super::browser_nonce::NonceCookie;
+use super::browser_nonce::{NonceCookie, is_nonce};
+use super::components::{STEP_UP_FIELD, ShownStepUp};
 use super::context::RequestContext;
 use super::flash::{FlashContent, FlashMessage, FormRefusal};
+use super::form::FormBody;
 use super::path::Page;
 use super::refused_form::RefusedForm;
 use super::reply::Reply;
+use super::return_address::with_return_address;
 
 const NOTE: &str = "pending-step-up";
 
@@ -52,6 +58,10 @@ pub async fn handle_refusal(
     }
 }
 
+/// Context of a form that is resumed: the factor that was verified on the page that described it.
+#[derive(Clone, Copy)]
+pub struct StepUpFactor(pub FactorId);
+
 /// A form submission interrupted by a step-up.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct PendingStepUp {
@@ -60,7 +70,7 @@ pub struct PendingStepUp {
     pub accepted_kinds: Vec<FactorKind>,
     /// The factor that has completed the step-up, on the page that describes the form.
     #[serde(default)]
-    pub verified_with: Option<FactorId>,
+    verified_with: Option<FactorId>,
     nonce: String,
     /// The name of the note that holds this value.
     note: String,
@@ -85,7 +95,28 @@ impl PendingStepUp {
     /// Fails if the stored form is unreadable.
     pub async fn load(request: &RequestContext) -> Result<Option<Self>, InternalError> {
         let Some(nonce) = NonceCookie::StepUp.read(request.app.is_https()) else { return Ok(None) };
-        for note in [own_note(&nonce), NOTE.to_owned()] {
+        Self::find(request, &nonce).await
+    }
+
+    /// Makes the forms of the current page refer to this one, if the page describes it in full. The cookie cannot say
+    /// what a person has read, because another tab may replace it.
+    pub fn mark_as_shown(&self) {
+        if self.form.can_be_resumed() {
+            provide_context(ShownStepUp(self.nonce.clone()));
+        }
+    }
+
+    /// Returns the form that was [shown](Self::mark_as_shown) on the page that has sent this request, if it still waits.
+    ///
+    /// # Errors
+    /// Fails as [`load`](Self::load) does.
+    pub async fn load_shown(request: &RequestContext) -> Result<Option<Self>, InternalError> {
+        let Some(nonce) = shown_nonce() else { return Ok(None) };
+        Ok(Self::find(request, &nonce).await?.filter(|pending| pending.form.can_be_resumed()))
+    }
+
+    async fn find(request: &RequestContext, nonce: &str) -> Result<Option<Self>, InternalError> {
+        for note in [own_note(nonce), NOTE.to_owned()] {
             let found: Option<Self> = request.app.notes.get(&request.context, note).await?;
             if let Some(pending) = found.filter(|pending| pending.nonce == nonce) {
                 return Ok(Some(pending));
@@ -94,36 +125,34 @@ impl PendingStepUp {
         Ok(None)
     }
 
-    /// Returns the factor that was verified for exactly this submission of the form at `path`, in this browser. Only one
-    /// call gets it, also among concurrent requests.
-    ///
-    /// # Errors
-    /// Fails as [`load`](Self::load) does.
-    pub async fn take_verification(
-        request: &RequestContext,
-        path: &str,
-        body: &[u8],
-    ) -> Result<Option<FactorId>, InternalError> {
-        let pending = Self::load(request).await?.filter(|pending| pending.form.is_resubmitted_by(path, body));
-        let Some(Self { verified_with: Some(factor), nonce, .. }) = pending else { return Ok(None) };
-
-        let is_first = request.app.notes.reserve(&request.context, &own_note(&nonce), 1).await?;
-        Ok(is_first.then_some(factor))
-    }
-
-    /// Deletes the form that waits for this browser if its path is `path`, so that it is not offered a second time.
-    pub(super) async fn finish(request: &RequestContext, path: &str) -> Result<(), InternalError> {
-        match Self::load(request).await? {
-            Some(pending) if pending.form.path == path => pending.delete(request).await,
-            _ => Ok(()),
-        }
-    }
-
-    /// Stores the form in the session, where it waits for the step-up.
+    /// Records the factor that was verified for this form, and has the browser repeat its request at the form's path
+    /// (RFC 9110 §15.4.8). So the form runs under the new session id, and its failure cannot lose that id.
     ///
     /// # Errors
     /// Fails if the form exceeds its size limit.
-    pub async fn save(&self, request: &RequestContext) -> Result<(), InternalError> {
+    pub async fn resume(mut self, request: &RequestContext, verified: FactorId) -> Result<Reply, InternalError> {
+        self.verified_with = Some(verified);
+        self.save(request).await?;
+        Ok(Reply::redirect_to(&with_return_address(&self.form.path)).status(StatusCode::TEMPORARY_REDIRECT))
+    }
+
+    /// Returns the body of the form at `path` that this request [resumes](Self::resume), and provides its
+    /// [`StepUpFactor`]. Only one request gets them, also among concurrent ones.
+    pub(super) async fn take(request: &RequestContext, path: &str) -> Result<Option<Bytes>, InternalError> {
+        let pending = Self::load_shown(request).await?.filter(|pending| pending.form.path == path);
+        let Some(pending @ Self { verified_with: Some(factor), .. }) = pending else { return Ok(None) };
+
+        let is_first = request.app.notes.reserve(&request.context, &own_note(&pending.nonce), 1).await?;
+        if !is_first {
+            return Ok(None);
+        }
+        pending.delete(request).await?;
+
+        provide_context(StepUpFactor(factor));
+        Ok(Some(pending.form.echoed_body().into()))
+    }
+
+    async fn save(&self, request: &RequestContext) -> Result<(), InternalError> {
         request.app.notes.put(&request.context, &self.note, self).await
     }
 
@@ -131,6 +160,13 @@ impl PendingStepUp {
     pub async fn delete(&self, request: &RequestContext) -> Result<(), InternalError> {
         request.app.notes.delete(&request.context, &self.note).await
     }
+}
+
+/// Returns the nonce in the body of the current request, if that comes from a page that has shown a waiting form.
+pub(super) fn shown_nonce() -> Option<String> {
+    let FormBody(body) = use_context()?;
+    let (_, nonce) = url::form_urlencoded::parse(&body).find(|(name, _)| name == STEP_UP_FIELD)?;
+    is_nonce(&nonce).then(|| nonce.into_owned())
 }
 
 fn own_note(nonce: &str) -> String {

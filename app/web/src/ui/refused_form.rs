@@ -13,16 +13,14 @@ use super::path::Page;
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct RefusedForm {
     pub path: String,
-    /// Whether the form carried an idempotency token.
-    pub has_submission_token: bool,
-    /// Whether `echoed` holds every submitted field in full, so that the form can be resubmitted unchanged.
+    /// Whether `echoed` holds every submitted field in full, so that the form can be resumed.
     pub has_all_fields: bool,
     pub page: Page,
     /// The query string with which `page` shows what the form is about. Empty if it needs none.
     #[serde(default)]
     pub query: String,
     pub echoed: EchoedFields,
-    /// What the form does. Without it, a step-up returns to `page` instead of offering to resubmit the form.
+    /// What the form does. Without it, a step-up returns to `page` instead of resuming the form.
     pub summary: Option<ActionSummary>,
 }
 
@@ -46,7 +44,6 @@ impl RefusedForm {
         let has_only_echoed_fields = fields().all(|(name, _)| name == TOKEN_FIELD || echoed.contains(&&*name));
         Self {
             path: path.to_owned(),
-            has_submission_token: fields().any(|(name, _)| name == TOKEN_FIELD),
             has_all_fields: has_only_echoed_fields && truncated == submitted,
             page,
             query,
@@ -57,15 +54,7 @@ impl RefusedForm {
 
     /// Stands in for a form when it is a page that needs the step-up.
     pub fn for_page(page: Page, echoed: EchoedFields) -> Self {
-        Self {
-            path: page.to_string(),
-            has_submission_token: false,
-            has_all_fields: false,
-            page,
-            query: String::new(),
-            echoed,
-            summary: None,
-        }
+        Self { path: page.to_string(), has_all_fields: false, page, query: String::new(), echoed, summary: None }
     }
 
     /// Returns the URL of the page that has the form.
@@ -88,32 +77,24 @@ impl RefusedForm {
         !self.has_all_fields && is_full(&self.echoed)
     }
 
-    /// Returns the fields with which the form is resubmitted. Empty ones are left out, because a list of checkboxes that
+    /// Returns whether the form was saved and can be described in full.
+    pub const fn can_be_resumed(&self) -> bool {
+        self.has_all_fields && self.summary.is_some()
+    }
+
+    /// Returns the body with which the form is resumed. Empty fields are left out, because a list of checkboxes that
     /// was missing would otherwise come back with one empty entry.
-    pub fn resubmitted_fields(&self) -> EchoedFields {
-        self.echoed.iter().filter(|(_, value)| !value.is_empty()).cloned().collect()
-    }
-
-    /// Returns whether a request is the resubmission of this form, with no field changed, added or left out.
-    pub(super) fn is_resubmitted_by(&self, path: &str, body: &[u8]) -> bool {
-        let fields = form_urlencoded::parse(body).into_owned().filter(|(name, _)| name != TOKEN_FIELD);
-        let expected = self.resubmitted_fields().into_iter().map(|(name, value)| (name.to_string(), value));
-        self.path == path && fields.eq(expected)
-    }
-
-    /// Returns the body with which the form would be resubmitted.
     pub(super) fn echoed_body(&self) -> String {
-        form_urlencoded::Serializer::new(String::new()).extend_pairs(self.resubmitted_fields()).finish()
+        let fields = self.echoed.iter().filter(|(_, value)| !value.is_empty());
+        form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish()
     }
 }
 
-/// What a form does, and to what. A person reads this before a step-up, and again before the form is resubmitted.
+/// What a form does, and to what. A person reads this on the step-up page, and verifying a factor there authorises it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[must_use]
 pub struct ActionSummary {
-    /// The sentence that explains the step-up.
-    pub intro: String,
-    /// The label of the button that resubmits the form.
+    /// The name of the action, such as "Delete account".
     pub label: String,
     /// The names and values of what the form acts on.
     pub details: Vec<(String, String)>,
@@ -121,19 +102,18 @@ pub struct ActionSummary {
 }
 
 impl ActionSummary {
-    pub const fn new(intro: String, label: String) -> Self {
-        Self { intro, label, details: Vec::new(), is_destructive: false }
+    pub const fn new(label: String) -> Self {
+        Self { label, details: Vec::new(), is_destructive: false }
     }
 
     /// Describes the enrolment of a factor.
-    pub fn add_factor(label: String) -> Self {
-        Self::new(t!("step-up-intro-add-factor"), label)
+    pub fn add_factor() -> Self {
+        Self::new(t!("step-up-submit-add-factor"))
     }
 
     /// Describes the renaming of a factor.
     pub fn rename_factor(old_name: &str, new_name: &str) -> Self {
-        let label = t!("step-up-submit-rename-factor", name = new_name);
-        Self::new(t!("step-up-intro-rename-factor"), label).detail(t!("step-up-factor"), old_name)
+        Self::new(t!("step-up-submit-rename-factor", name = new_name)).detail(t!("step-up-factor"), old_name)
     }
 
     /// Adds a value, unless it is blank.

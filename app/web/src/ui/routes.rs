@@ -165,8 +165,8 @@ impl Routes {
         self.merge(upload)
     }
 
-    /// Describes the form that was added last, for when it needs a step-up. Only such a form can be resubmitted from
-    /// the step-up page. `summarize` gets the echoed fields.
+    /// Describes the form that was added last, for when it needs a step-up. Only such a form is resumed
+    /// after it. `summarize` gets the echoed fields.
     ///
     /// # Panics
     /// If the last form is not `F`.

@@ -132,12 +132,11 @@ async fn owner_unlocks_an_application_after_a_step_up() {
     let page = open_tile(&mut ada.browser, "Locked after wrong codes").await;
     let step_up = ada.browser.submit(&page, UNLOCK, &[]).await;
     step_up.page(200, "Confirm it’s you");
-    assert_eq!(step_up.texts("main dd"), ["VPN"]);
+    assert_eq!(step_up.texts("main dd")[1..], ["VPN"]);
     assert_eq!(client.log_in(ADA, &ada.next_code(&app)).await, Verdict::Reject);
 
     let code = ada.next_code(&app);
-    let confirmed = ada.browser.submit(&step_up, forms::STEP_UP, &[("code", &code)]).await;
-    let page = ada.browser.submit(&confirmed, UNLOCK, &[]).await;
+    let page = ada.browser.submit(&step_up, forms::STEP_UP, &[("code", &code)]).await;
     page.page(200, HEADING);
     assert!(page.text().contains("VPN is unlocked.") && !page.has_form(UNLOCK), "{}", page.text());
     assert_eq!(client.log_in(ADA, &ada.next_code(&app)).await, Verdict::Accept);

@@ -266,14 +266,13 @@ async fn step_up_resumes_and_names_only_the_form_of_its_own_browser() {
         let challenge = ada.follow(interrupted).await;
         let options = ada.api_post("/security-keys/authentication", json!({})).await.expect(200);
         let answer = key.get(&options, &ada.origin, |_| {}).to_string();
-        let page = ada.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
-        assert_eq!(page.has_form(GRANT_ROLE), resumes);
+        ada.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
         if resumes {
-            let expected = ["Grant role", "grace.hopper@example.org (grace.hopper)", "Auditor"];
-            assert_eq!(challenge.texts("main dd"), expected);
-            assert_eq!(page.texts("main dd"), expected);
-            ada.submit(&page, GRANT_ROLE, &[]).await;
-            assert!(!ada.open("/step-up").await.has_form(GRANT_ROLE), "the form is offered only once");
+            assert_eq!(
+                challenge.texts("main dd"),
+                ["Grant role", "grace.hopper@example.org (grace.hopper)", "Auditor"]
+            );
+            assert!(ada.open("/step-up").await.texts("main dd").is_empty(), "the form waits no longer");
         }
         let grace = app.services().admin.inspection().account(&GRACE).await.expect("an account");
         assert_eq!(grace.role, resumes.then_some(Auditor));
@@ -317,10 +316,9 @@ async fn each_use_of_a_role_is_granted_by_its_own_assertion_and_emailed_to_admin
 
         let before = json!(grace().await);
         let interrupted = ada.post_form(&path, &fields).await;
-        let page = verify_key(&mut ada, &mut key, interrupted).await;
         assert_eq!(json!(grace().await), before, "{form}");
 
-        ada.submit(&page, &path, &[]).await;
+        verify_key(&mut ada, &mut key, interrupted).await;
         assert_ne!(json!(grace().await), before, "{form}");
         wait_for_emails(&app, ADA, "Access to the admin console has changed", count).await;
     }
@@ -340,9 +338,11 @@ async fn assertion_for_a_role_covers_no_other_change_and_a_code_does_not_replace
 
     app.advance(60);
     let code = phone.code_at(app.unix_time());
-    let verified = thief.post_form("/forms/step-up/totp", &[("code", &code)]).await;
-    assert!(thief.follow(verified).await.has_form(GRANT_ROLE), "the code is right");
-    assert_eq!(post_grant_role(&mut thief).await.location().as_deref(), Some("/step-up"));
+    let nonce = thief.cookies["postern-step-up"].clone();
+    let fields = [("code", code.as_str()), ("step-up", &nonce)];
+    assert_eq!(thief.post_form(GRANT_ROLE, &fields).await.status, 409, "nothing was verified for this form");
+    assert_eq!(thief.post_form("/forms/step-up/totp", &fields).await.status, 307, "the code is right");
+    assert_eq!(thief.post_form(GRANT_ROLE, &fields).await.location().as_deref(), Some("/step-up"));
 }
 
 #[tokio::test]
@@ -350,14 +350,17 @@ async fn concurrent_copies_of_a_form_share_no_assertion() {
     let app = TestApp::open(Backend::Embedded).await;
     signed_in(&app, GRACE).await;
     let (mut ada, mut key) = operator_with_key(&app, Some(Administrator)).await;
-    let fields = [("id", GRACE), ("role", "auditor")];
-    let interrupted = ada.post_form(GRANT_ROLE, &fields).await;
-    verify_key(&mut ada, &mut key, interrupted).await;
+    post_grant_role(&mut ada).await;
+    let options = ada.api_post("/security-keys/authentication", json!({})).await.expect(200);
+    let answer = key.get(&options, &ada.origin, |_| {}).to_string();
+    let nonce = ada.cookies["postern-step-up"].clone();
+    let fields = [("answer", answer.as_str()), ("step-up", &nonce)];
+    ada.post_form("/forms/step-up/security-key", &fields).await;
 
     let mut copies = vec![ada; 8];
     let responses = join_all(copies.iter_mut().map(|copy| copy.post_form(GRANT_ROLE, &fields))).await;
 
-    let granted = responses.iter().filter(|response| response.location().as_deref() != Some("/step-up"));
+    let granted = responses.iter().filter(|response| response.status != 409);
     assert_eq!(granted.count(), 1);
 }
 

@@ -511,8 +511,7 @@ async fn application_without_a_checked_group_is_added_after_a_step_up() {
     let challenge = browser.follow(interrupted).await;
     let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
     let answer = key.get(&options, &browser.origin, |_| {}).to_string();
-    let page = browser.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
-    browser.post(&page, ADD_OPENID, &[]).await;
+    browser.post(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
     let added = app.services().admin.applications().get("Wiki").await.expect("an application").application;
     assert_eq!(added.settings.who, Some(vec!["everyone".to_owned()]));
 }

@@ -260,8 +260,7 @@ async fn conflict_is_resolved_on_a_page_that_names_entry_and_account() {
     assert_says(&question, &ada.dn);
     assert_says(&question, "(ada.byron)");
     let interrupted = portal.browser.post(&question, LINK, &[]).await;
-    let confirmed = verify_key(&mut portal.browser, &mut portal.key, interrupted).await;
-    portal.submit(&confirmed, LINK).await;
+    verify_key(&mut portal.browser, &mut portal.key, interrupted).await;
     assert!(portal.needs_attention().await.is_empty());
     assert_eq!(portal.browser.open(&url).await.path, PAGE);
 

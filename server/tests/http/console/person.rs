@@ -265,8 +265,7 @@ async fn step_up_names_the_groups_to_join_and_resumes_the_form() {
     assert_eq!(challenge.texts("main dd"), ["Change groups", "grace.hopper@example.org (grace.hopper)", "staff"]);
     let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
     let answer = key.get(&options, &browser.origin, |_| {}).to_string();
-    let page = browser.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
-    browser.submit(&page, SET_GROUPS, &[]).await;
+    browser.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
     assert_eq!(account(&app).await.groups, [group("staff")]);
 }
 

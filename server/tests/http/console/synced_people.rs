@@ -123,8 +123,7 @@ async fn returned_leaver_with_a_role_needs_attention_and_is_enabled_after_a_warn
     let question = portal.ask("enable").await.expect("a link");
     assert!(question.text().contains("This account has a role"), "{}", question.text());
     let interrupted = portal.administrator.post(&question, CHANGE, &[]).await;
-    let confirmed = verify_key(&mut portal.administrator, &mut portal.key, interrupted).await;
-    let page = portal.administrator.submit(&confirmed, CHANGE, &[]).await;
+    let page = verify_key(&mut portal.administrator, &mut portal.key, interrupted).await;
 
     assert!(page.text().contains("Grace Hopper was enabled."), "{}", page.text());
     assert_eq!(portal.account().await.disabled_by, []);

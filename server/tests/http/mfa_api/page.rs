@@ -145,10 +145,10 @@ on_each_store! {
 
         let page = owner.browser.submit(&page, forms::CREATE, &[("name", "Shop")]).await;
         page.page(200, "Confirm it’s you");
-        assert!(page.text().contains("create an API key") && page.text().contains("Shop"), "{}", page.text());
+        assert!(page.text().contains("Create key") && page.text().contains("Shop"), "{}", page.text());
         let code = owner.next_code(&app);
-        let page = owner.browser.submit(&page, testkit::account::forms::STEP_UP, &[("code", &code)]).await;
-        owner.browser.post(&page, forms::CREATE, &[]).await.page(200, "Your key for Shop");
+        let page = owner.browser.post(&page, testkit::account::forms::STEP_UP, &[("code", &code)]).await;
+        page.page(200, "Your key for Shop");
 
         app.advance(STALE_SECS);
         let page = owner.browser.open("/clients").await;
@@ -304,12 +304,10 @@ on_each_store! {
         let page = owner.browser.open(&disable_path).await;
         let page = owner.browser.submit(&page, forms::DISABLE, &[]).await;
         page.page(200, "Confirm it’s you");
-        assert!(page.text().contains("disable an API key"), "{}", page.text());
+        assert!(page.text().contains("Disable"), "{}", page.text());
         call(&app, &key, &secret).await.expect(200);
         let code = owner.next_code(&app);
         let page = owner.browser.submit(&page, testkit::account::forms::STEP_UP, &[("code", &code)]).await;
-        page.page(200, "Identity confirmed");
-        let page = owner.browser.submit(&page, forms::DISABLE, &[]).await;
         assert_eq!(page.texts(".pill"), ["Disabled"]);
         call(&app, &key, &secret).await.problem(401, "no-client");
     }
@@ -336,7 +334,7 @@ on_each_store! {
         call(&app, &key, &secret).await.problem(401, "no-client");
         let code = owner.next_code(&app);
         let page = browser.submit(&page, STEP_UP, &[("code", &code)]).await;
-        browser.submit(&page, forms::KEEP, &[]).await.page(200, "MFA API keys");
+        page.page(200, "MFA API keys");
         call(&app, &key, &secret).await.expect(200);
     }
 

@@ -15,29 +15,19 @@ use testkit::phone::Phone;
 /// One second past the step-up window.
 pub const STALE_SECS: u64 = 601;
 
-/// Follows the redirect to `/step-up`, verifies a TOTP code and returns the next page.
-async fn pass_step_up(app: &TestApp, owner: &mut Owner, rejected: TestResponse, action: &str) -> TestResponse {
+/// Follows the redirect to `/step-up`, which must name `action`.
+async fn open_step_up(owner: &mut Owner, rejected: TestResponse, action: &str) -> TestResponse {
     assert_eq!((rejected.status, rejected.location().as_deref()), (303, Some("/step-up")), "{rejected:?}");
-    let step_up_page = owner.browser.follow(rejected).await;
-    step_up_page.page(200, "Confirm it’s you");
-    assert!(step_up_page.text().contains(&format!("You are about to {action}.")), "{}", step_up_page.text());
-    let code = owner.next_code(app);
-    owner.browser.submit(&step_up_page, forms::STEP_UP, &[("code", &code)]).await
+    let page = owner.browser.follow(rejected).await;
+    page.page(200, "Confirm it’s you");
+    assert_eq!(page.texts(".action-summary strong"), [action]);
+    page
 }
 
-/// Like [`pass_step_up`], and asserts that the next page has a button to resubmit `form`.
-async fn step_up_to_confirmation(
-    app: &TestApp,
-    owner: &mut Owner,
-    rejected: TestResponse,
-    form: &str,
-    [action, button]: [&str; 2],
-) -> TestResponse {
-    let page = pass_step_up(app, owner, rejected, action).await;
-    page.page(200, "Identity confirmed");
-    assert_eq!(page.texts(&format!("form[action='{form}'] button")), [button]);
-    assert_eq!((page.flash_message(), page.texts("[aria-invalid]").len()), (None, 0), "nothing looks like an error");
-    page
+/// Verifies a TOTP code on a step-up page, and returns the next page.
+async fn pass_step_up(app: &TestApp, owner: &mut Owner, page: &TestResponse) -> TestResponse {
+    let code = owner.next_code(app);
+    owner.browser.submit(page, forms::STEP_UP, &[("code", &code)]).await
 }
 
 /// Adds a security key and returns its API path.
@@ -49,18 +39,28 @@ pub async fn add_key(browser: &mut Browser, key: &mut Authenticator) -> String {
 }
 
 on_each_store! {
-    async fn rename_resumes_after_step_up(backend: Backend) {
+    async fn step_up_finishes_the_action_of_its_own_tab(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         app.advance(STALE_SECS);
         let page = open_rename_page(&mut owner.browser).await;
         let rejected = owner.browser.post(&page, forms::RENAME, &[("name", "Blue telephone")]).await;
-        let action = ["rename a sign-in method", "Rename method to “Blue telephone”"];
-        let page = step_up_to_confirmation(&app, &mut owner, rejected, forms::RENAME, action).await;
-        assert!(!factors(&mut owner.browser).await.iter().any(|factor| factor["name"] == "Blue telephone"));
-        owner.browser.open("/step-up").await.page(200, "Identity confirmed");
-        owner.browser.submit(&page, forms::RENAME, &[]).await.page(200, "Security");
+        let first_tab = open_step_up(&mut owner, rejected, "Rename method to “Blue telephone”").await;
+        let rejected = owner.browser.post_form(forms::DELETE, &[("address", ADA)]).await;
+        open_step_up(&mut owner, rejected, "Delete account").await;
+
+        pass_step_up(&app, &mut owner, &first_tab).await.page(200, "Security");
         assert!(factors(&mut owner.browser).await.iter().any(|factor| factor["name"] == "Blue telephone"));
+    }
+
+    async fn step_up_that_named_no_action_finishes_none(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        app.advance(STALE_SECS);
+        let first_tab = owner.browser.open("/step-up").await;
+        owner.browser.post_form(forms::DELETE, &[("address", ADA)]).await;
+
+        assert!(pass_step_up(&app, &mut owner, &first_tab).await.has_form(forms::DELETE));
     }
 
     async fn address_change_resumes_after_step_up(backend: Backend) {
@@ -69,11 +69,9 @@ on_each_store! {
         app.advance(STALE_SECS);
         let page = owner.browser.open("/account/address").await;
         let rejected = owner.browser.post(&page, forms::ADDRESS_SEND, &[("address", GRACE)]).await;
-        let button = format!("Send a code to {GRACE}");
-        let action = ["change your email address", &button];
-        let next_page = step_up_to_confirmation(&app, &mut owner, rejected, forms::ADDRESS_SEND, action).await;
+        let page = open_step_up(&mut owner, rejected, &format!("Send a code to {GRACE}")).await;
         assert_eq!(codes_sent_to(&app, GRACE).len(), 0, "no email before the confirmation");
-        let page = owner.browser.submit(&next_page, forms::ADDRESS_SEND, &[]).await;
+        let page = pass_step_up(&app, &mut owner, &page).await;
         let code = wait_for_code(&app, GRACE, 0).await;
         app.advance(300);
         let expired = owner.browser.post(&page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
@@ -99,14 +97,15 @@ on_each_store! {
         let code = wait_for_code(&app, GRACE, 0).await;
         app.advance(180);
         let rejected = owner.browser.post(&page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
-        let next_page = pass_step_up(&app, &mut owner, rejected, "change your email address").await;
+        let page = owner.browser.follow(rejected).await;
+        let next_page = pass_step_up(&app, &mut owner, &page).await;
         assert_eq!(next_page.path, "/account/address", "the code is typed once more");
         let result_page = owner.browser.submit(&next_page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
         result_page.page(200, "Profile");
         assert!(result_page.text().contains(GRACE));
     }
 
-    async fn account_changes_require_step_up_and_confirmation(backend: Backend) {
+    async fn account_changes_wait_for_a_step_up_that_names_them(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         let mut other = owner.sign_in_again(&app, ADA).await;
@@ -114,25 +113,25 @@ on_each_store! {
         let page = owner.browser.open("/account/security").await;
         let handle = page.attribute("input[name='device']", "value").expect("a handle");
         let removal = format!("/account/remove?factor={id}");
-        let remove = ["remove a sign-in method", "Remove “Authenticator app”"];
+        let remove = "Remove “Authenticator app”";
         for (page_path, form, fields, action) in [
             (removal.as_str(), forms::REMOVE, vec![], remove),
-            ("/account/sessions", forms::END_OTHERS, vec![], ["end your other sessions", "End other sessions"]),
-            ("/account/security", forms::SIGN_OUT_DEVICE, vec![("device", handle.as_str())], ["sign out a device", "Sign out device"]),
-            ("/account/security", forms::NEW_CODES, vec![], ["get new recovery codes", "Get new recovery codes"]),
-            ("/account/profile", forms::EXPORT, vec![], ["export your data", "Export data"]),
-            ("/hotp", "/forms/hotp/begin", vec![], ["add a sign-in method", "Set up a hardware token"]),
-            ("/account/delete", forms::DELETE, vec![("address", ADA)], ["delete your account", "Delete account"]),
+            ("/account/sessions", forms::END_OTHERS, vec![], "End other sessions"),
+            ("/account/security", forms::SIGN_OUT_DEVICE, vec![("device", handle.as_str())], "Sign out device"),
+            ("/account/security", forms::NEW_CODES, vec![], "Get new recovery codes"),
+            ("/account/profile", forms::EXPORT, vec![], "Export data"),
+            ("/hotp", "/forms/hotp/begin", vec![], "Add a sign-in method"),
+            ("/account/delete", forms::DELETE, vec![("address", ADA)], "Delete account"),
         ] {
             app.advance(STALE_SECS);
             let page = owner.browser.open(page_path).await;
             let rejected = owner.browser.post(&page, form, &fields).await;
-            step_up_to_confirmation(&app, &mut owner, rejected, form, action).await;
+            open_step_up(&mut owner, rejected, action).await;
             assert_eq!((session_count(&mut owner.browser).await, session_count(&mut other).await), (2, 2), "{form}");
         }
         assert_eq!(factors(&mut owner.browser).await.len(), 2, "nothing was done");
         let page = owner.browser.open("/step-up").await;
-        owner.browser.submit(&page, forms::DELETE, &[]).await.page(200, "Sign in");
+        pass_step_up(&app, &mut owner, &page).await.page(200, "Sign in");
     }
 
     async fn step_up_falls_back_to_email_if_no_second_factor_is_enrolled(backend: Backend) {
@@ -148,8 +147,7 @@ on_each_store! {
         let page = browser.submit(&page, forms::STEP_UP_SEND, &[]).await;
         let code = wait_for_code(&app, ADA, 1).await;
         let next_page = browser.submit(&page, forms::STEP_UP_CHECK, &[("code", &code)]).await;
-        next_page.page(200, "Identity confirmed");
-        browser.submit(&next_page, "/forms/totp/begin", &[]).await.page(200, "");
+        assert!(next_page.body.contains("otpauth:"), "{}", next_page.text());
         browser.api_post("/totp", json!({})).await.expect(201);
     }
 
@@ -162,12 +160,12 @@ on_each_store! {
         for input in ["", "12345", &owner.phone.wrong_code_at(app.unix_time())] {
             let page = owner.browser.submit(&page, forms::STEP_UP, &[("code", input)]).await;
             page.page(200, "Confirm it’s you");
-            let intro_text = "You are about to rename a sign-in method.";
-            assert!(page.flash_message().is_some() && page.text().contains(intro_text), "{}", page.text());
+            let action = "Rename method to “Blue telephone”";
+            assert!(page.flash_message().is_some() && page.text().contains(action), "{}", page.text());
         }
         let code = owner.next_code(&app);
         let next_page = owner.browser.submit(&page, forms::STEP_UP, &[("code", &code)]).await;
-        next_page.page(200, "Identity confirmed");
+        next_page.page(200, "Security");
         assert!(next_page.body.contains("Blue telephone"));
     }
 

@@ -28,7 +28,7 @@ pub fn routes<S: OathSetting>(identity: &IdentityServices) -> Routes {
         .sign_in_step(SessionPolicy::StartWithoutCookie, page, load_page::<S>)
         .form_at::<Check>(scope(&S::KIND), page, &[])
         .form_at::<BeginAdding>(scope(&S::KIND), page, &[])
-        .with_summary(async |_: BeginAdding| Ok(ActionSummary::add_factor(t!("oath-show"))))
+        .with_summary(async |_: BeginAdding| Ok(ActionSummary::add_factor()))
         .provide(FormScope::new(S::KIND, page, identity))
         .provide(OathService::<S>::new(identity))
         .provide(Begin(|| Box::pin(begin::<S>())))

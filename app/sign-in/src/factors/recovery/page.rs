@@ -15,9 +15,9 @@ pub const SHEET_SCRIPTS: &[&str] = &["copy.js", "save.js"];
 pub fn routes(identity: &IdentityServices) -> Routes {
     Routes::new()
         .form::<GenerateCodes>(Page::SECURITY, &[])
-        .with_summary(async |_: GenerateCodes| Ok(summary(t!("step-up-submit-recovery-codes"))))
+        .with_summary(async |_: GenerateCodes| Ok(ActionSummary::new(t!("step-up-submit-recovery-codes"))))
         .form::<ActivateCodes>(Page::SECURITY, &[field!(ActivateCodes.set)])
-        .with_summary(async |_: ActivateCodes| Ok(summary(t!("recovery-codes-saved"))))
+        .with_summary(async |_: ActivateCodes| Ok(ActionSummary::new(t!("step-up-submit-recovery-codes"))))
         .provide(RecoveryCodeService::new(identity))
 }
 
@@ -33,10 +33,6 @@ async fn activate_codes(set: Input) -> UiResult {
     let (request, service) = context::<RecoveryCodeService>()?;
     service.activate(&request.context, set.text().parse().map_err(|_| Refusal::NotConfirmed)?).await?;
     Ok(Reply::done(Outcome::CodesRenewed, Page::SECURITY))
-}
-
-fn summary(label: String) -> ActionSummary {
-    ActionSummary::new(t!("step-up-intro-recovery-codes"), label)
 }
 
 /// Responds to a completed enrolment: shows initial recovery codes if there are none, or continues on the next page.

@@ -18,7 +18,7 @@ pub fn routes(identity: &IdentityServices) -> Routes {
     let echoed = [field!(Begin.algorithm), field!(Begin.digits), field!(Begin.counter), field!(Begin.look_ahead)];
     let forms = Routes::new()
         .form::<Begin>(Page::HOTP, &echoed)
-        .with_summary(async |_: Begin| Ok(ActionSummary::add_factor(t!("hotp-label-set-up"))))
+        .with_summary(async |_: Begin| Ok(ActionSummary::add_factor()))
         .form::<Resync>(Page::HOTP, &[]);
     page::routes::<Setting>(forms, identity)
 }

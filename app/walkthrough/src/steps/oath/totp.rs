@@ -19,9 +19,8 @@ struct Skew(u8);
 
 pub fn routes(identity: &IdentityServices, skew: u8) -> Routes {
     let echoed = [field!(Begin.algorithm), field!(Begin.digits), field!(Begin.period)];
-    let forms = Routes::new()
-        .form::<Begin>(Page::TOTP, &echoed)
-        .with_summary(async |_: Begin| Ok(ActionSummary::add_factor(t!("totp-label-set-up"))));
+    let forms =
+        Routes::new().form::<Begin>(Page::TOTP, &echoed).with_summary(async |_: Begin| Ok(ActionSummary::add_factor()));
     page::routes::<Setting>(forms, identity).provide(Skew(skew))
 }
 

@@ -30,7 +30,7 @@ pub fn routes(identity: &IdentityServices) -> Routes {
     let routes = Routes::new()
         .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
         .form::<Register>(PAGE, &[field!(Register.name)])
-        .with_summary(async |_: Register| Ok(ActionSummary::add_factor(t!("webauthn-label-set-up"))))
+        .with_summary(async |_: Register| Ok(ActionSummary::add_factor()))
         .form::<Authenticate>(PAGE, &[])
         .form::<Rename>(PAGE, &[field!(Rename.key), field!(Rename.name)])
         .with_summary(summarize_rename)

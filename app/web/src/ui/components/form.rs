@@ -15,6 +15,13 @@ pub const TOKEN_FIELD: &str = "submission";
 #[derive(Clone)]
 pub(in crate::ui) struct PageToken(pub String);
 
+/// Name of the hidden field that holds a [`ShownStepUp`].
+pub(in crate::ui) const STEP_UP_FIELD: &str = "step-up";
+
+/// Context with the nonce of the waiting form that the page describes.
+#[derive(Clone)]
+pub(in crate::ui) struct ShownStepUp(pub String);
+
 /// The visual weight of a button.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kind {
@@ -112,9 +119,12 @@ pub fn PostForm(
     }
 }
 
-/// Returns the hidden field with the submission token of the page.
+/// Returns the hidden fields that identify the page: its submission token, and the waiting form that it describes.
 pub fn submission_token() -> Option<AnyView> {
-    use_context().map(|PageToken(token)| view! { <input type="hidden" name=TOKEN_FIELD value=token /> }.into_any())
+    let PageToken(token) = use_context()?;
+    let step_up =
+        use_context().map(|ShownStepUp(nonce)| view! { <input type="hidden" name=STEP_UP_FIELD value=nonce /> });
+    Some(view! { <input type="hidden" name=TOKEN_FIELD value=token />{step_up} }.into_any())
 }
 
 /// A form that consists of one button and hidden fields.

@@ -135,7 +135,7 @@ impl FactorModule for Sms {
         let note_view = request.state(&DefaultWording).note.map(|note| view! { <Note note /> });
         let send = view! { <ButtonForm action=request.send_action() label="Send a code" /> };
         let verify = matches!(request.choice.delivery, Some(Delivery::Sent(_)))
-            .then(|| view! { <PostForm action=request.action><input name="code" /></PostForm> });
+            .then(|| view! { <PostForm once=true action=request.action><input name="code" /></PostForm> });
         ChallengeForm { note: note_view.into_any(), form: (verify, send).into_any() }
     }
 
@@ -201,8 +201,8 @@ async fn external_factor_kind_works_in_sign_in_step_up_account_page_and_api() {
     let step_up_page = browser.submit(&page, forms::NEW_CODES, &[]).await;
     step_up_page.page(200, "Confirm it’s you");
     let page = browser.submit(&step_up_page, "/forms/step-up/sms/send", &[]).await;
-    let next_page = browser.submit(&page, "/forms/step-up/sms", &[("code", &sms.last_code())]).await;
-    next_page.page(200, "Identity confirmed");
+    let next_page = browser.post(&page, "/forms/step-up/sms", &[("code", &sms.last_code())]).await;
+    assert!(next_page.status == 200 && next_page.path == forms::NEW_CODES, "{next_page:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
