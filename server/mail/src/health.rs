@@ -137,10 +137,10 @@ impl MailHealth {
         }
     }
 
-    /// Returns whether a delivery may start. `is_idle` says that no other is in progress.
-    pub(super) fn allows_delivery(&self, lane: Lane, is_idle: bool, now: Timestamp) -> bool {
+    /// Returns whether a delivery may start. `has_turn` says that there is no other to wait for.
+    pub(super) fn allows_delivery(&self, lane: Lane, has_turn: bool, now: Timestamp) -> bool {
         let outage = self.0.lock().outage.filter(|outage| outage.pause(lane).is_some());
-        outage.is_none_or(|outage| is_idle && !outage.is_paused(lane, now))
+        outage.is_none_or(|outage| has_turn && !outage.is_paused(lane, now))
     }
 
     /// Returns the minimum time from the last attempt to a probe, if there is an outage that a probe can end.

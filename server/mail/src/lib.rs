@@ -15,6 +15,7 @@ mod queue;
 mod reply;
 mod smtp;
 mod source;
+mod timeouts;
 mod tls;
 mod transport;
 
@@ -22,4 +23,5 @@ pub use health::{MailHealth, MailState};
 pub use queue::{Queue, QueueOptions};
 pub use smtp::{Smtp, probe, send_test_email};
 pub use source::{EmailSource, OpenEmailError, QueuedEmails};
+pub use timeouts::Timeouts;
 pub use transport::{Outbox, ReloadableTransport, Transport};

@@ -15,12 +15,13 @@ use tokio::time::{Instant, timeout};
 use super::auth::authenticate;
 use super::message::OutgoingMessage;
 use super::reply::{Failure, Step};
+use super::timeouts::Timeouts;
 use super::tls::Tls;
 
 /// How long an unused connection stays open.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
-/// Timeout for each of: beginning a transaction, naming the recipient, and sending the content.
-const SEND_TIMEOUT: Duration = Duration::from_secs(20);
+/// How long to try each address of the server before the next.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
 /// How long to wait for the reply to `QUIT` or `RSET`.
 const CLEANUP_TIMEOUT: Duration = Duration::from_secs(1);
 /// How many transactions a connection may abort. After 10 errors, Postfix delays each reply to whoever uses it next.
@@ -41,7 +42,6 @@ impl Connection {
 /// Connections to an SMTP server. There are no more of them than there have been parallel deliveries.
 pub(super) struct Pool {
     pub settings: SmtpSettings,
-    pub timeout: Duration,
     pub idle_timeout: Duration,
     tls: Option<Tls>,
     /// Unused connections with the time of their last use, oldest first.
@@ -52,25 +52,23 @@ impl Pool {
     pub fn new(settings: &SmtpSettings) -> Result<Self, Error> {
         let tls = || Tls::new(&settings.server.host, settings.trusted_pem.as_deref());
         let tls = (settings.server.encryption != SmtpEncryption::None).then(tls).transpose()?;
-        Ok(Self {
-            settings: settings.clone(),
-            tls,
-            timeout: SEND_TIMEOUT,
-            idle_timeout: IDLE_TIMEOUT,
-            idle: Mutex::default(),
-        })
+        Ok(Self { settings: settings.clone(), tls, idle_timeout: IDLE_TIMEOUT, idle: Mutex::default() })
     }
 
-    pub async fn send(&self, OutgoingMessage { to, data }: &OutgoingMessage) -> Result<(), Failure> {
-        let mut connection = self.begin_transaction_to(to, !data.is_ascii()).await?;
+    pub async fn send(
+        &self,
+        OutgoingMessage { to, data }: &OutgoingMessage,
+        timeouts: Timeouts,
+    ) -> Result<(), Failure> {
+        let mut connection = self.begin_transaction_to(to, !data.is_ascii(), timeouts.command).await?;
 
         let content = async {
-            connection.smtp.command(Data).await?;
+            run(Step::Content, timeouts.data, connection.smtp.command(Data)).await?;
             // lettre's `message` writes the last line separately. Nagle's algorithm holds that back until the server
             // has acknowledged the rest, which a delayed ACK postpones by 40 ms.
-            connection.smtp.command(data).await
+            run(Step::Content, timeouts.confirmation, connection.smtp.command(data)).await
         };
-        if let Err(failure) = self.run(Step::Content, content).await {
+        if let Err(failure) = content.await {
             return Err(self.abort(connection, failure).await);
         }
 
@@ -80,14 +78,14 @@ impl Pool {
 
     /// Asks whether the server accepts a recipient. Nothing is sent to it.
     pub async fn check_recipient(&self, to: &Address) -> Result<(), Failure> {
-        let connection = self.begin_transaction_to(to, false).await?;
+        let connection = self.begin_transaction_to(to, false, Timeouts::URGENT.command).await?;
         self.reset(connection).await;
         Ok(())
     }
 
     /// Asks whether the server accepts the login and the sender.
     pub async fn check_sender(&self) -> Result<(), Failure> {
-        self.begin_transaction(false).await?.quit().await;
+        self.begin_transaction(false, Timeouts::URGENT.command).await?.quit().await;
         Ok(())
     }
 
@@ -96,12 +94,6 @@ impl Pool {
         for (connection, _) in idle.extract_if(.., |(_, last_used)| last_used.elapsed() >= self.idle_timeout) {
             tokio::spawn(connection.quit());
         }
-    }
-
-    /// Runs a step within the timeout. lettre's timeout only covers connecting.
-    async fn run<T>(&self, step: Step, commands: impl Future<Output = Result<T, Error>>) -> Result<T, Failure> {
-        let result = timeout(self.timeout, commands).await.map_err(|_| Failure::Timeout(step, self.timeout))?;
-        result.map_err(|error| Failure::Smtp(step, error))
     }
 
     /// Ends a failed transaction, and returns its failure.
@@ -123,9 +115,14 @@ impl Pool {
     }
 
     /// Returns a connection on which `RCPT TO` was accepted.
-    async fn begin_transaction_to(&self, to: &Address, is_8bit: bool) -> Result<Box<Connection>, Failure> {
-        let mut connection = self.begin_transaction(is_8bit).await?;
-        let reply = self.run(Step::Recipient, connection.smtp.command(Rcpt::new(to.clone(), vec![]))).await;
+    async fn begin_transaction_to(
+        &self,
+        to: &Address,
+        is_8bit: bool,
+        limit: Duration,
+    ) -> Result<Box<Connection>, Failure> {
+        let mut connection = self.begin_transaction(is_8bit, limit).await?;
+        let reply = run(Step::Recipient, limit, connection.smtp.command(Rcpt::new(to.clone(), vec![]))).await;
         match reply {
             Ok(_) => Ok(connection),
             Err(failure) => Err(self.abort(connection, failure).await),
@@ -133,27 +130,22 @@ impl Pool {
     }
 
     /// Returns a connection on which `MAIL FROM` was accepted.
-    async fn begin_transaction(&self, is_8bit: bool) -> Result<Box<Connection>, Failure> {
-        let result = timeout(self.timeout, Box::pin(self.reuse_or_connect(is_8bit))).await;
-        result.map_err(|_| Failure::Timeout(Step::Greeting, self.timeout))?
-    }
-
-    async fn reuse_or_connect(&self, is_8bit: bool) -> Result<Box<Connection>, Failure> {
+    async fn begin_transaction(&self, is_8bit: bool, limit: Duration) -> Result<Box<Connection>, Failure> {
         self.close_idle_connections();
         let idle = self.idle.lock().pop();
         // The server may have closed the connection, or may limit the emails on each. Trying it saves the round trip of
         // a `NOOP`, and is safe because no part of the email has been sent yet.
         if let Some((mut connection, _)) = idle {
-            if self.send_mail_from(&mut connection.smtp, is_8bit).await.is_ok() {
+            if run(Step::Sender, limit, self.send_mail_from(&mut connection.smtp, is_8bit)).await.is_ok() {
                 return Ok(connection);
             }
             connection.quit().await;
         }
 
-        let mut connection = Box::new(Connection { smtp: self.connect().await?, resets: 0 });
-        if let Err(error) = self.send_mail_from(&mut connection.smtp, is_8bit).await {
+        let mut connection = Box::new(Connection { smtp: Box::pin(self.connect(limit)).await?, resets: 0 });
+        if let Err(failure) = run(Step::Sender, limit, self.send_mail_from(&mut connection.smtp, is_8bit)).await {
             connection.quit().await;
-            return Err(Failure::Smtp(Step::Sender, error));
+            return Err(failure);
         }
         Ok(connection)
     }
@@ -165,25 +157,32 @@ impl Pool {
     }
 
     /// Opens a connection, sets up TLS and logs in.
-    async fn connect(&self) -> Result<AsyncSmtpConnection, Failure> {
+    async fn connect(&self, limit: Duration) -> Result<AsyncSmtpConnection, Failure> {
         let SmtpServer { host, port, encryption, credentials } = &self.settings.server;
         let tls = self.tls.as_ref().map(|tls| tls.parameters.clone());
         let (implicit_tls, starttls) = if *encryption == SmtpEncryption::StartTls { (None, tls) } else { (tls, None) };
 
         let server = (host.as_str(), *port);
         let ehlo = ClientId::Domain(self.settings.ehlo_name.clone());
-        let connection = AsyncSmtpConnection::connect_tokio1(server, Some(SEND_TIMEOUT), &ehlo, implicit_tls, None);
-        let mut connection = connection.await.map_err(|error| Failure::Smtp(Step::Greeting, error))?;
+        let connection = AsyncSmtpConnection::connect_tokio1(server, Some(CONNECT_TIMEOUT), &ehlo, implicit_tls, None);
+        let mut connection = run(Step::Greeting, limit, connection).await?;
 
         if let Some(parameters) = starttls {
-            connection.starttls(parameters, &ehlo).await.map_err(|error| Failure::Smtp(Step::Greeting, error))?;
+            run(Step::Greeting, limit, connection.starttls(parameters, &ehlo)).await?;
         }
         if let Some(tls) = &self.tls {
             tls.check_pin(&connection)?;
         }
         if let Some(credentials) = credentials {
-            authenticate(&mut connection, &ehlo, credentials).await?;
+            let login = timeout(limit, authenticate(&mut connection, &ehlo, credentials));
+            login.await.map_err(|_| Failure::Timeout(Step::Login, limit))??;
         }
         Ok(connection)
     }
+}
+
+/// Runs a step within `limit`. lettre's timeout only covers connecting.
+async fn run<T>(step: Step, limit: Duration, commands: impl Future<Output = Result<T, Error>>) -> Result<T, Failure> {
+    let result = timeout(limit, commands).await.map_err(|_| Failure::Timeout(step, limit))?;
+    result.map_err(|error| Failure::Smtp(step, error))
 }

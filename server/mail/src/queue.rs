@@ -36,6 +36,10 @@ const MAX_DEFERRAL: Duration = Duration::from_hours(1);
 /// full speed.
 const INVITATION_PAUSE: Duration = Duration::from_secs(1);
 
+/// How long a code waits for the result of another attempt, where only one should be made at a time: at the start and
+/// during an outage. That attempt may take minutes.
+const MAX_WAIT_FOR_ATTEMPT: Duration = Duration::from_secs(10);
+
 /// Timing options for the mail queue worker.
 #[derive(Clone, Copy, Debug)]
 pub struct QueueOptions {
@@ -114,6 +118,8 @@ enum Feedback {
 struct Deliveries {
     urgent: JoinSet<Feedback>,
     bulk: JoinSet<Feedback>,
+    /// When the latest of them began.
+    started_at: Option<Timestamp>,
     /// When an invitation or a reminder was last deferred.
     invitation_deferred_at: Option<Timestamp>,
 }
@@ -125,6 +131,25 @@ impl Deliveries {
 
     fn is_empty(&self) -> bool {
         self.len() == 0
+    }
+
+    fn spawn(&mut self, lane: Lane, delivery: impl Future<Output = Feedback> + Send + 'static, now: Timestamp) {
+        let tasks = if lane == Lane::Urgent { &mut self.urgent } else { &mut self.bulk };
+        tasks.spawn(delivery);
+        self.started_at = Some(now);
+    }
+
+    /// Returns whether it is this lane's turn during an outage, when emails are tried one at a time. A code waits no
+    /// longer than [`MAX_WAIT_FOR_ATTEMPT`] for that.
+    fn has_turn(&self, lane: Lane, now: Timestamp) -> bool {
+        let is_recent = self.started_at.is_some_and(|at| (at..at + MAX_WAIT_FOR_ATTEMPT).contains(&now));
+        self.is_empty() || (lane == Lane::Urgent && !is_recent)
+    }
+
+    /// Returns how many deliveries count towards the limit. Slow bulk emails that began under a higher limit do not take
+    /// the share of urgent ones.
+    fn slots_in_use(&self, limit: &ConcurrencyLimit) -> usize {
+        self.urgent.len() + self.bulk.len().min(limit.bulk())
     }
 
     /// Waits for a delivery to end. Returns `None` if there is none.
@@ -185,7 +210,8 @@ impl Queue {
 
             // With a wrong password, the waiting emails would otherwise fail several logins at once.
             if self.is_probe_due(last_attempt) {
-                self.clone().probe(shutdown.clone()).await;
+                deliveries.spawn(Lane::Notification, self.clone().probe(shutdown.clone()), self.clock.now());
+                let _ = timeout(MAX_WAIT_FOR_ATTEMPT, deliveries.join_next()).await;
                 last_attempt = Some(Instant::now());
             }
 
@@ -200,7 +226,7 @@ impl Queue {
                 }
 
                 if deliveries.is_empty() && self.is_probe_due(last_attempt) {
-                    deliveries.bulk.spawn(self.clone().probe(shutdown.clone()));
+                    deliveries.spawn(Lane::Notification, self.clone().probe(shutdown.clone()), self.clock.now());
                 }
                 if !deliveries.is_empty() {
                     last_attempt = Some(Instant::now());
@@ -238,16 +264,14 @@ impl Queue {
         deliveries: &mut Deliveries,
         limit: &ConcurrencyLimit,
     ) -> Result<(), StoreError> {
-        while deliveries.len() < limit.total() {
-            if let Some(job) = self.lease(Lane::Urgent, deliveries).await? {
-                deliveries.urgent.spawn(self.clone().process(job));
-            } else if deliveries.bulk.len() < limit.bulk()
-                && let Some(job) = self.lease_bulk(deliveries).await?
-            {
-                deliveries.bulk.spawn(self.clone().process(job));
-            } else {
-                break;
+        while deliveries.slots_in_use(limit) < limit.total() {
+            let mut job = self.lease(Lane::Urgent, deliveries).await?;
+            if job.is_none() && deliveries.bulk.len() < limit.bulk() {
+                job = self.lease_bulk(deliveries).await?;
             }
+
+            let Some(job) = job else { break };
+            deliveries.spawn(job.id.lane, self.clone().process(job), self.clock.now());
         }
         Ok(())
     }
@@ -265,7 +289,7 @@ impl Queue {
         let now = self.clock.now();
         let is_paused = lane == Lane::Invitation
             && deliveries.invitation_deferred_at.is_some_and(|at| (at..at + INVITATION_PAUSE).contains(&now));
-        if is_paused || !self.health.allows_delivery(lane, deliveries.is_empty(), now) {
+        if is_paused || !self.health.allows_delivery(lane, deliveries.has_turn(lane, now), now) {
             return Ok(None);
         }
 
@@ -325,7 +349,7 @@ impl Queue {
             }
             Err(DeliveryError::RecipientDeferred(error) | DeliveryError::Unattributed(error)) => {
                 if job.lease_count == 1 {
-                    tracing::warn!(target: "postern::mail", to = ?email.to, %error, "email refused; will retry");
+                    tracing::warn!(target: "postern::mail", to = ?email.to, %error, "email not accepted; will retry");
                 }
                 self.retry_at(job, email, expires_at, error, now + self.options.retry_after_refusal(job)).await;
                 Feedback::Deferred(job.id.lane)

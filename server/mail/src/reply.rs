@@ -42,6 +42,10 @@ impl Failure {
         }
     }
 
+    pub fn has_reply(&self) -> bool {
+        self.reply().is_some()
+    }
+
     /// Returns whether the server has replied, and keeps the connection open (RFC 5321 §3.8, RFC 7504).
     pub fn is_refusal(&self) -> bool {
         self.reply().is_some_and(|(code, _)| !matches!(code, 421 | 521))
@@ -61,7 +65,7 @@ impl Failure {
     pub fn for_all_emails(&self, server: &str) -> DeliveryError {
         let message = match self {
             Self::Timeout(..) => format!("{server} {}", self.reason()),
-            _ if self.reply().is_some() => format!("{server} replied {}", self.reason()),
+            _ if self.has_reply() => format!("{server} replied {}", self.reason()),
             _ => format!("{server}: {}", self.reason()),
         };
 
@@ -70,6 +74,7 @@ impl Failure {
                 DeliveryError::LoginRefused(format!("{message} (check the credentials)"))
             }
             Step::Greeting | Step::Login | Step::Sender if !self.is_permanent() => DeliveryError::Transient(message),
+            _ if !self.has_reply() => DeliveryError::Transient(message),
             _ => DeliveryError::SenderRefused(format!("{message} (check mail.from and the provider's sending limits)")),
         }
     }

@@ -13,7 +13,7 @@ use lettre::Address;
 use lettre::transport::smtp::Error;
 use parking_lot::Mutex;
 use postern_config::{Config, Mail, SmtpServer, SmtpSettings};
-use postern_core::model::{Email, EmailAddress, Language, Timestamp};
+use postern_core::model::{Email, EmailAddress, EmailKind, Language, Timestamp};
 use postern_core::port::{DeliveryError, Entropy, MailServer, Mailer};
 use postern_identity::email::{self, Sender};
 use postern_identity::i18n;
@@ -23,11 +23,13 @@ use super::delivery_checks::DeliveryChecks;
 use super::message::OutgoingMessage;
 use super::pool::Pool;
 use super::reply::{Failure, Step};
+use super::timeouts::Timeouts;
 use super::transport::Transport;
 
 /// A client for one SMTP server.
 pub struct Smtp {
     pool: Pool,
+    timeouts: fn(EmailKind) -> Timeouts,
     /// The first recipient of an accepted email, whom nobody can displace, and the latest other one.
     known_recipients: Mutex<Vec<Address>>,
     /// Locked while one is being sent.
@@ -43,6 +45,7 @@ impl Smtp {
     pub fn new(settings: &SmtpSettings) -> Result<Self, Error> {
         Ok(Self {
             pool: Pool::new(settings)?,
+            timeouts: Timeouts::for_email,
             known_recipients: Mutex::default(),
             delivery_checks: tokio::sync::Mutex::default(),
         })
@@ -56,8 +59,8 @@ impl Smtp {
     }
 
     #[must_use]
-    pub const fn with_timeout(mut self, timeout: Duration) -> Self {
-        self.pool.timeout = timeout;
+    pub const fn with_timeouts(mut self, timeouts: fn(EmailKind) -> Timeouts) -> Self {
+        self.timeouts = timeouts;
         self
     }
 
@@ -105,7 +108,7 @@ impl Smtp {
             return DeliveryError::Unattributed(failure.reason());
         };
 
-        match self.pool.send(&message).await {
+        match self.pool.send(&message, Timeouts::URGENT).await {
             Ok(()) => {
                 checks.record(id, Instant::now());
                 failure.for_one_email()
@@ -138,13 +141,17 @@ impl Mailer for Smtp {
         let message = OutgoingMessage::new(email, &self.pool.settings.from, id)
             .map_err(|error| DeliveryError::Permanent(format!("cannot build the message: {error}")))?;
 
-        let Err(failure) = self.pool.send(&message).await else {
+        let Err(failure) = self.pool.send(&message, (self.timeouts)(email.kind)).await else {
             self.remember_recipient(message.to);
             return Ok(());
         };
         Err(match failure.step() {
             Step::Greeting | Step::Login | Step::Sender => self.outage(&failure),
             Step::Recipient => self.attribute_recipient_failure(&failure, &message.to).await,
+            // No reply is not a refusal: the server may have kept the email, and would keep a delivery check too.
+            Step::Content if !failure.has_reply() => {
+                DeliveryError::Unattributed(format!("the server did not confirm the email: {}", failure.reason()))
+            }
             Step::Content => self.attribute_content_failure(&failure, id).await,
         })
     }

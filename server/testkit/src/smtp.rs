@@ -60,6 +60,8 @@ pub enum SmtpBehavior {
     RejectsSender(u16, &'static str),
     /// Accepts connections and sends nothing.
     Silent,
+    /// Keeps each email, but does not reply to its final dot.
+    NeverConfirms,
 }
 
 #[derive(Clone, Debug)]
@@ -339,7 +341,8 @@ impl SharedState {
             }
             self.read_count.fetch_add(needs_read.into(), Ordering::SeqCst);
             let reply = session.process(&line);
-            if reply.action != Action::NoReply {
+            let is_withheld = line == b".\r\n" && self.behavior() == SmtpBehavior::NeverConfirms;
+            if reply.action != Action::NoReply && !is_withheld {
                 self.reply(&mut stream, &reply).await?;
             }
             match reply.action {

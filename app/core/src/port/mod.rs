@@ -69,8 +69,9 @@ pub enum DeliveryError {
     /// attempt may succeed.
     #[error("sender refused: {0}")]
     SenderRefused(String),
-    /// The server refuses this email, and it is unknown whether it would accept others. A later attempt may succeed.
-    #[error("refused: {0}")]
+    /// The server refuses this email or does not confirm it, and it is unknown whether it would accept others. A later
+    /// attempt may succeed.
+    #[error("not accepted: {0}")]
     Unattributed(String),
     /// The server defers this recipient only, with a 4xx reply (RFC 5321 §4.2.1), or does not relay to it. A later
     /// attempt may succeed.

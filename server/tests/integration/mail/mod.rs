@@ -15,10 +15,11 @@ use postern_config::{Config, ConfigSources, Mail};
 use postern_core::model::{Email, EmailAddress, EmailKind, Language, Secret, SessionHandle};
 use postern_core::port::{Clock, DeliveryError, Mailer};
 use postern_identity::backend::{Adapters, Settings};
-use postern_mail::{Outbox, Smtp, Transport};
+use postern_mail::{Outbox, Smtp, Timeouts, Transport};
 use postern_sign_in::factors;
 use postern_testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 use testkit::smtp::{ReceivedEmail, SmtpBehavior, SmtpEncryption, SmtpServer, SmtpStage};
+use testkit::wait::within;
 
 fn email(clock: &ManualClock) -> Email {
     Email {
@@ -276,14 +277,33 @@ async fn connection_that_the_server_closed_is_replaced_without_an_error() {
 }
 
 #[tokio::test]
-async fn delivery_to_a_silent_server_times_out() {
-    let clock = ManualClock::default();
+async fn code_waits_a_minute_for_the_greeting_and_other_emails_five() {
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::Silent);
-    let transport = transport(&server).with_timeout(Duration::from_millis(300));
-    let failure =
-        testkit::wait::within("a delivery without an answer", transport.deliver(&email(&clock), "email-id")).await;
-    assert!(matches!(failure, Err(DeliveryError::Transient(_))), "{failure:?}");
+    let in_milliseconds = |kind| Timeouts { command: Timeouts::for_email(kind).command / 1000, ..Timeouts::URGENT };
+    let transport = transport(&server).with_timeouts(in_milliseconds);
+
+    for (kind, expected) in [(EmailKind::Code, "after 0.06 s"), (EmailKind::Invitation, "after 0.3 s")] {
+        let email = Email { kind, ..email(&ManualClock::default()) };
+        let failure = transport.deliver(&email, "email-id").await.expect_err("no greeting");
+        assert!(matches!(&failure, DeliveryError::Transient(reason) if reason.ends_with(expected)), "{failure}");
+    }
+}
+
+#[tokio::test]
+async fn unconfirmed_email_is_a_temporary_failure_without_a_delivery_check() {
+    let server = SmtpServer::start().await;
+    server.set_behavior(SmtpBehavior::NeverConfirms);
+    let transport =
+        transport(&server).with_timeouts(|_| Timeouts { confirmation: Duration::from_millis(50), ..Timeouts::URGENT });
+
+    let result = within("the timeout", transport.deliver(&email(&ManualClock::default()), "email-id")).await;
+
+    assert!(
+        matches!(&result, Err(DeliveryError::Unattributed(reason)) if reason.contains("did not confirm")),
+        "{result:?}"
+    );
+    assert_eq!(server.connection_count(), 1);
 }
 
 #[tokio::test]

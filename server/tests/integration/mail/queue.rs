@@ -300,8 +300,7 @@ async fn shutdown_abandons_a_stalled_delivery_and_another_worker_retries_it() {
     server.set_behavior(SmtpBehavior::Silent);
     enqueue(&*store, &email(&clock), &clock).await;
     let options = QueueOptions { grace: Duration::ZERO, ..OPTIONS };
-    let worker =
-        Worker::with_options(&store, transport(&server).with_timeout(Duration::from_hours(1)), &clock, options);
+    let worker = Worker::with_options(&store, transport(&server), &clock, options);
     server.wait_for_connections(1).await;
     within("shutdown during a delivery", worker.stop()).await;
 
@@ -312,6 +311,29 @@ async fn shutdown_abandons_a_stalled_delivery_and_another_worker_retries_it() {
     assert!(server.received().is_empty(), "leased");
     clock.advance(OPTIONS.lease);
     assert_arrived(&server.wait_for(1).await[0]);
+    worker.stop().await;
+}
+
+#[tokio::test]
+async fn code_gets_past_a_notification_that_stalls_during_an_outage() {
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
+    let server = SmtpServer::start().await;
+    server.set_behavior(SmtpBehavior::LimitsConnections(0));
+    enqueue_in(&*store, Lane::Notification, &email(&clock), &clock).await;
+    let options = QueueOptions { grace: Duration::ZERO, probe_interval: Duration::MAX, ..OPTIONS };
+    let worker = Worker::with_options(&store, transport(&server), &clock, options);
+    until("the outage is noticed", async || !worker.health.is_up()).await;
+
+    server.set_behavior(SmtpBehavior::Silent);
+    clock.advance(Duration::from_secs(1));
+    server.wait_for_connections(2).await;
+
+    server.set_behavior(SmtpBehavior::Accepts);
+    let code = Email { subject: "code".to_owned().into(), ..email(&clock) };
+    enqueue(&*store, &code, &clock).await;
+    clock.advance(Duration::from_secs(10));
+    assert_eq!(server.wait_for(1).await[0].subject, "code");
     worker.stop().await;
 }
 

@@ -1,0 +1,29 @@
+//! How long the SMTP client waits for the server.
+
+use std::time::Duration;
+
+use postern_core::model::EmailKind;
+
+/// The timeouts of one SMTP session.
+#[derive(Clone, Copy, Debug)]
+pub struct Timeouts {
+    /// For each of: the greeting, `STARTTLS`, the login, `MAIL FROM` and `RCPT TO`.
+    pub command: Duration,
+    /// For the reply to `DATA`.
+    pub data: Duration,
+    /// For the content and the reply to its final dot. Giving up here may deliver the email twice.
+    pub confirmation: Duration,
+}
+
+impl Timeouts {
+    /// RFC 5321 §4.5.3.2.
+    const STANDARD: Self =
+        Self { command: Duration::from_mins(5), data: Duration::from_mins(2), confirmation: Duration::from_mins(10) };
+
+    /// For codes and checks. A code lives 5 minutes, so a new connection serves it better than a long wait.
+    pub const URGENT: Self = Self { command: Duration::from_mins(1), data: Duration::from_mins(1), ..Self::STANDARD };
+
+    pub const fn for_email(kind: EmailKind) -> Self {
+        if matches!(kind, EmailKind::Code | EmailKind::Test) { Self::URGENT } else { Self::STANDARD }
+    }
+}
