@@ -106,9 +106,9 @@ playwright: setup-test build
 test-browsers: setup-test-browsers build ## Runs smoke tests in Firefox and WebKitGTK
 	$(call step,Firefox and WebKitGTK,$(DEBUG_BINARY) end2end/browsers/run)
 
-test-interop: setup-test-interop build ## Tests with real applications, 389 Directory Server and OpenVPN; needs root and micromamba
+test-interop: setup-test-interop build ## Tests with real applications, Postfix, 389 Directory Server and OpenVPN; needs root and micromamba
 	$(call step,applications,cd end2end; $(DEBUG_BINARY) npm run --silent test:interop)
-	$(call step,directory and VPN$(if $(SKIPPED), except those that need /dev/net/tun: $(SKIPPED)),$(SYSTEM_TESTS) $(INTEROP))
+	$(call step,system tests$(if $(SKIPPED), except those that need /dev/net/tun: $(SKIPPED)),$(SYSTEM_TESTS) $(INTEROP))
 
 book: setup-book ## Builds the guides as a searchable book in target/book; needs micromamba
 	$(call step,book,.tools/bin/mdbook build docs)

@@ -19,6 +19,7 @@ pub mod openapi;
 pub mod operator;
 pub mod phone;
 pub mod portal;
+pub mod postfix;
 pub mod process;
 pub mod prometheus;
 pub mod radius;

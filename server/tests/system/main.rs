@@ -6,6 +6,7 @@ mod directory;
 mod directory_commands;
 mod flood;
 mod interop;
+mod postfix;
 mod radius;
 mod resharding;
 mod sentinel;
