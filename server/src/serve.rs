@@ -50,7 +50,7 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     };
     app.keep_settled_time().await;
 
-    if app.services.maintenance.is_store_new() && sources.demo_token.is_none() {
+    if app.services.maintenance.is_store_new() && !config.is_demo() {
         tracing::warn!(
             store = describe_store(config),
             "the store is empty: starting a new portal without accounts. If this is not the first start, stop Postern \

@@ -69,9 +69,12 @@ fn startup_fails_if_previously_used_redis_is_empty() {
 }
 
 #[test]
-fn start_on_an_empty_store_warns_and_names_it() {
+fn start_on_an_empty_store_warns_and_names_it_except_in_a_demo() {
     let warning = |postern: &mut Process| postern.stop().into_iter().find(|line| line.contains("the store is empty"));
-    let mut postern = Process::start(&[]);
+    assert_eq!(warning(&mut Process::start(&[])), None);
+
+    let mut postern =
+        Process::start(&[("POSTERN_SMTP_URL", "smtp://127.0.0.1:1"), ("POSTERN_MAIL_FROM", "mfa@example.org")]);
     let line = warning(&mut postern).expect("a warning");
     assert!(line.contains("WARN") && line.contains(&*postern.data_dir().to_string_lossy()), "{line}");
     postern.start_again();
