@@ -93,7 +93,7 @@ async fn change_people(
     let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish();
 
     match Box::pin(apply(&admin, action.text(), to.text(), &person)).await {
-        Ok(report) => Ok(bulk_result::show(&report, &ListQuery::parse(&query), next.text())),
+        Ok(report) => Ok(bulk_result::redirect(&report, &ListQuery::parse(&query), next.text())),
         // The page asks for the step-up, and keeps the selection and the group.
         Err(AdminError::Refused(refusal)) if refusal.is_step_up() && !query.is_empty() => {
             let others = pairs.filter(|(name, _)| name != "to");

@@ -27,7 +27,7 @@ pub struct BulkReport {
 }
 
 /// Redirects to the page. `next` is the cursor of further selected people, or empty.
-pub fn show(report: &BulkReport, list_query: &ListQuery, next: &str) -> Reply {
+pub fn redirect(report: &BulkReport, list_query: &ListQuery, next: &str) -> Reply {
     let query = list_query.url("", &[("cursor", next)]);
     Reply::flash(FlashMessage::custom(report), PAGE).with_query(query.trim_start_matches('?'))
 }

@@ -110,7 +110,7 @@ impl Verifier {
         kind: &FactorKind,
         now: Timestamp,
     ) -> Result<NextAttempt, InternalError> {
-        let throttle = self.throttle(id, kind, now).await?;
+        let throttle = self.load_throttle_state(id, kind, now).await?;
         Ok(if throttle.failures >= limits::FACTOR.blocked_at {
             let user = self.repository.load_or_default(id, now).await?;
             let is_unlocked = other_factor_verified_since_failure(&user, kind, throttle);
@@ -123,7 +123,12 @@ impl Verifier {
     }
 
     /// Returns the state of a user's attempt counter for a kind of factor.
-    async fn throttle(&self, id: UserId, kind: &FactorKind, now: Timestamp) -> Result<ThrottleState, InternalError> {
+    async fn load_throttle_state(
+        &self,
+        id: UserId,
+        kind: &FactorKind,
+        now: Timestamp,
+    ) -> Result<ThrottleState, InternalError> {
         let stored = self.backend.records.attempts(tables::attempts(id, kind)).state(now).await?;
         Ok(limits::FACTOR.bounded(stored, now))
     }
@@ -186,7 +191,7 @@ impl VerificationContext for UserVerification<'_> {
         let mut tx = Transaction::new(self.records(), now);
         let Some(user) = tx.get(&self.key).await? else { return Ok(false) };
 
-        let throttle = self.verifier.throttle(self.request.context.session.user, kind, now).await?;
+        let throttle = self.verifier.load_throttle_state(self.request.context.session.user, kind, now).await?;
         if throttle.failures < limits::FACTOR.blocked_at {
             return Ok(true);
         }
