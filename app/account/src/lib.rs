@@ -28,6 +28,7 @@ use postern_web::ui::Routes;
 pub use export::Export;
 pub use from_session::ClaimableFactor;
 pub use pages::confirm_token::routes as hardware_token_routes;
+pub use pages::home::HomeGuide;
 pub use pages::invitation::routes as invitation_routes;
 #[cfg(debug_assertions)]
 pub use pages::samples::samples;

@@ -7,7 +7,9 @@ test("employee opens three applications, steps up and finds that in the console,
   const heading = page.getByRole("heading", { level: 1 });
   await page.goto("/");
   await page.getByRole("button", { name: "Sign in as an employee" }).click();
-  await page.locator("a.tile").filter({ hasText: "Wiki" }).click();
+  await expect(page.getByRole("banner")).toContainText("Alder & Finch");
+  await expect(page.getByRole("heading", { name: "What to try" })).toBeVisible();
+  await page.getByRole("link", { name: "Open Wiki" }).click();
   await expect(heading).toHaveText("Hello, Zoë Martin");
 
   await page.getByRole("link", { name: "Open Payroll" }).click();

@@ -23,6 +23,10 @@ pub fn routes() -> GuardedRoutes {
         .require_enrolment()
 }
 
+/// Context that renders advice in place of the suggestion, for the employee of the demo's sample company.
+#[derive(Clone, Copy)]
+pub struct HomeGuide(pub fn() -> AnyView);
+
 /// The view model of the page.
 #[derive(Default)]
 pub(crate) struct Home {
@@ -72,6 +76,10 @@ async fn dismiss_suggestion() -> UiResult {
 #[component]
 pub(super) fn HomePage(home: Home) -> impl IntoView {
     let Home { note, suggestion, applications, has_waiting_key, tools, support, passkeys } = home;
+    let advice = match use_context() {
+        Some(HomeGuide(render)) => Some(render()),
+        None => suggestion.map(nudge),
+    };
     let tiles = if applications.is_empty() {
         let text = t!("applications-none", "text", contact = support_contact(support.as_deref()));
         view! { <Card class="empty"><h2>{t!("applications-none")}</h2><p class="quiet">{text}</p></Card> }.into_any()
@@ -88,7 +96,7 @@ pub(super) fn HomePage(home: Home) -> impl IntoView {
         <SingleColumn class="wide">
             <Heading title=t!("applications-heading") />
             <Note note />
-            {suggestion.map(nudge)}
+            {advice}
             {tiles}
             {tools}
             <Passkeys details=passkeys />

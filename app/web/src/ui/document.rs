@@ -48,6 +48,10 @@ struct DocumentEnd<'a> {
     document: &'a Document<'a>,
 }
 
+/// Context that replaces the portal's name in the title and the header, for the demo's sample company.
+#[derive(Clone, Copy)]
+pub struct OrganisationName(pub &'static str);
+
 /// What surrounds the content of a page. Each frame has its own stylesheet (`style/order`).
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Frame {
@@ -230,7 +234,7 @@ fn document(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyVie
     let has_role = with_context(RequestContext::has_role).unwrap_or_default();
 
     let document = Document {
-        portal: site.name(),
+        portal: use_context().map_or(site.name(), |OrganisationName(name)| name),
         origin: &site.origin(),
         assets: &site.assets,
         is_demo: site.demo,

@@ -50,7 +50,7 @@ pub use context::{RequestContext, SessionPolicy, context, query, request};
 pub use context::{current_session, resume_sign_in};
 pub use destination::{ApplicationRequest, Destination, PendingAuthorization, PendingId};
 pub use document::render_document;
-pub use document::tools;
+pub use document::{OrganisationName, tools};
 pub use endpoint::KeepOpener;
 pub use error_page::{ErrorPage, error_reply};
 pub use flash::FlashRefusal;

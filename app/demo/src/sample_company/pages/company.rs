@@ -5,6 +5,7 @@ use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 
 use super::cards::EntryCards;
+use super::guide::things_to_try;
 use crate::sample_company::company::{EMPLOYEE, NAME};
 use crate::sample_company::{CompanyRefusal, SampleCompany};
 
@@ -49,23 +50,14 @@ pub fn view(note: Option<NoteView>, created_at: Option<Timestamp>) -> AnyView {
             <p><ButtonLink label=t!("sample-company-reset") href=Page::SAMPLE_RESET.path() kind=Kind::Outlined /></p>
         }
         .into_any(),
-        None => view! { <p>{t!("sample-company-first-use")}</p> }.into_any(),
+        None => view! { <p>{t!("walkthrough-company-wait")}</p> }.into_any(),
     };
     view! {
         <SingleColumn class="wide sample-company">
             <Heading title=NAME lede=t!("sample-company-intro") />
             <Note note />
             <EntryCards />
-            <section>
-                <h2>{t!("sample-company-try")}</h2>
-                <ol class="steps">
-                    <li>{t!("sample-company-try", "wiki", name = EMPLOYEE)}</li>
-                    <li>{t!("sample-company-try", "payroll")}</li>
-                    <li>{t!("sample-company-try", "banking")}</li>
-                    <li>{t!("sample-company-try", "console", name = EMPLOYEE)}</li>
-                    <li>{t!("sample-company-try", "invite")}</li>
-                </ol>
-            </section>
+            <section>{things_to_try()}</section>
             <section>
                 <h2>{t!("sample-company-data")}</h2>
                 <p>{t!("sample-company-data", "text")}</p>

@@ -5,6 +5,7 @@ mod cards;
 mod company;
 mod entry;
 mod exit;
+mod guide;
 mod reset;
 #[cfg(debug_assertions)]
 pub mod samples;
@@ -29,8 +30,13 @@ pub const COMPANY_VIEWS: CompanyViews = CompanyViews {
 };
 
 /// Makes the walkthrough among `features` lead to the company, and its steps ask the employee to sign out first.
+/// Her other pages become those of the company.
 pub fn guard_walkthrough(features: Routes, company: SampleCompany) -> Routes {
-    features.intercept(&exit::STEPS, exit::ask_to_leave).provide(company).provide(COMPANY_VIEWS)
+    features
+        .intercept(&exit::STEPS, exit::ask_to_leave)
+        .before_pages(guide::provide_guide)
+        .provide(company)
+        .provide(COMPANY_VIEWS)
 }
 
 /// Returns the routes. They need the demo's authenticator as context.
@@ -42,6 +48,7 @@ pub fn routes(
     notes: Notes,
 ) -> Routes {
     Routes::from_iter([company::routes(), entry::routes(), exit::routes(), reset::routes(), application::routes()])
+        .before_pages(guide::provide_guide)
         .provide(company)
         .provide(Authorizer::new(admin))
         .provide(sessions)
