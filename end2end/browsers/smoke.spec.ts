@@ -114,5 +114,5 @@ test("registered security key verifies", { tag: "@firefox-only" }, async ({ port
   await browser.press("Create a passkey");
   await browser.waitForText("Security key is registered.");
   await browser.press("Try it now");
-  await browser.waitForText("User verification");
+  await browser.waitForText("Your passkey works");
 });

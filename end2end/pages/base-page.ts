@@ -51,6 +51,12 @@ export class BasePage {
     await this.page.locator("summary").filter({ hasText: t(summary) }).click();
   }
 
+  /** Opens a fold, if the page has it and it is closed. */
+  async reveal(summary: string) {
+    const closed = this.page.locator("details:not([open]) > summary").filter({ hasText: t(summary) });
+    if (await closed.isVisible()) await closed.click();
+  }
+
   /** Fills in a field, bypassing its length limit. */
   async fillUnrestricted(field: Locator, text: string) {
     await field.evaluate((input) => input.removeAttribute("maxlength"));

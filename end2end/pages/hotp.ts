@@ -33,11 +33,13 @@ export class Hotp extends BasePage {
   }
 
   async type(code: string) {
+    await this.reveal(texts.manage);
     await this.submitCode(this.code, code, /^(Confirm|Verify)$/);
   }
 
   /** Enters the codes as a USB token does, which presses Enter after each. */
   async resynchronise(first: string, second: string) {
+    await this.reveal(texts.manage);
     if (!(await this.page.getByLabel(t("First code")).isVisible())) await this.expand(texts.outOfSync);
     await this.page.getByLabel(t("First code")).focus();
     await this.page.keyboard.type(`${first}\n`);
@@ -45,12 +47,13 @@ export class Hotp extends BasePage {
   }
 
   async remove() {
+    await this.reveal(texts.manage);
     await this.expand("Remove");
     await this.press("Remove hardware token");
   }
 
   async expectEnrolled() {
-    await expect(this.heading).toHaveText(t("Your hardware token is set up"));
+    await expect(this.heading).toHaveText(t("Your hardware token works"));
   }
 
   async expectCounter(counter: number) {

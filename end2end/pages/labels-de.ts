@@ -174,6 +174,7 @@ export const GERMAN: Record<string, string | RegExp> = {
   "Type of code": "Art des Codes",
   "Use offline on this device": "Auf diesem Gerät offline verwenden",
   "Vault secret": "Geheimcode des Tresors",
+  "Verify again": "Erneut prüfen",
   "We sent a code a moment ago.": "Wir haben gerade erst einen Code gesendet.",
   "Wrong address? Change it": "Falsche Adresse? Ändern",
   "You are signed in": "Sie sind angemeldet",

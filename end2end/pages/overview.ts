@@ -16,19 +16,19 @@ export class Overview extends BasePage {
     return this.page.getByRole("list", { name: t("Methods") }).getByRole("listitem").filter({ has: this.page.getByRole("heading", { name: t(name) }) });
   }
 
-  async expectLevel(level: number, meaning: string) {
-    await expect(this.page.getByRole("region", { name: t("Your session") })).toContainText(`Level ${level} of 3: ${meaning}.`);
+  async expectLevel(level: number) {
+    await expect(this.page.getByRole("region", { name: t("Your session") })).toContainText(`Level ${level} of 3`);
   }
 
   /** Checks that the session has no factor. */
   async expectNotBegun() {
-    await expect(this.page.getByRole("link", { name: texts.start })).toBeVisible();
+    await expect(this.page.getByText(texts.start)).toBeVisible();
     await expect(this.method("Email code")).toContainText("Start here");
     await expect(this.page.getByRole("region", { name: t("Your session") })).toHaveCount(0);
   }
 
   async start() {
-    await this.followLink(texts.start);
+    await this.navigate(() => this.page.getByText(texts.start).click());
   }
 
   async startOver() {

@@ -17,7 +17,11 @@ export class Results extends BasePage {
     return this.page.locator(`[data-attack="${attack}"]`);
   }
 
+  async runAttacks() {
+    await this.navigate(() => this.page.locator(".run-attacks button").click());
+  }
+
   async expandComparison() {
-    await this.page.locator(".results-card summary").click();
+    await this.page.locator(".results-card > details > summary").click();
   }
 }

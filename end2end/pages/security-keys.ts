@@ -51,8 +51,7 @@ export class SecurityKeys extends BasePage {
 
   /** Opens the list of keys, which the walkthrough folds. */
   async expandKeys() {
-    const summary = this.page.locator("details:not([open]) > summary").filter({ hasText: t(MANAGE) });
-    if (await summary.isVisible()) await summary.click();
+    await this.reveal(MANAGE);
   }
 
   /** Tries to register a key that the browser refuses, which leaves the page open. */

@@ -1,11 +1,12 @@
 // The English texts and labels of the portal that tests look for.
 export const texts = {
   start: "Start the walkthrough",
-  toTotp: "Continue: authenticator app",
-  toHotp: "Continue: hardware token",
-  toPasskey: "Continue: passkey",
+  next: "Continue",
+  manage: "Verify again",
+  replay: "Send it again",
+  phish: "Try it through a fake site",
   toPhone: "demo authenticator",
-  backToHotp: "Back to the hardware token page",
+  backToHotp: "Go to the hardware token page",
   walkthrough: "Four ways to prove it’s you",
   allPassed: "All four methods work",
   demo: "No email is sent",

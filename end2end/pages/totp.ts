@@ -44,6 +44,7 @@ export class Totp extends BasePage {
   }
 
   async type(code: string) {
+    await this.reveal(texts.manage);
     await this.submitCode(this.code, code, /^(Confirm|Verify)$/);
   }
 
@@ -53,18 +54,20 @@ export class Totp extends BasePage {
   }
 
   async rename(name: string) {
+    await this.reveal(texts.manage);
     if (!(await this.page.getByLabel(t("New name")).isVisible())) await this.expand(texts.rename);
     await this.fillUnrestricted(this.page.getByLabel(t("New name")), name);
     await this.press("Save name");
   }
 
   async remove() {
+    await this.reveal(texts.manage);
     await this.expand("Remove");
     await this.press("Remove authenticator app");
   }
 
   async expectEnrolled() {
-    await expect(this.heading).toHaveText(t("Your authenticator app is set up"));
+    await expect(this.heading).toHaveText(t("Your authenticator app works"));
   }
 
   fact(name: string) {

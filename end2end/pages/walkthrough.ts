@@ -9,14 +9,13 @@ export const click = (role: Click["role"], name: string, path: string): Click =>
 
 /** The clicks that verify an email address, TOTP and HOTP, each with the path of the page that it opens. */
 export const CODE_CLICKS = [
-  click("link", texts.start, "/email-code"),
-  click("button", "Send code", "/email-code"),
+  click("button", texts.start, "/email-code"),
   click("button", texts.useCode, "/email-code"),
-  click("button", texts.toTotp, "/totp"),
+  click("button", texts.next, "/totp"),
   click("button", texts.useCode, "/totp"),
-  click("button", texts.toHotp, "/hotp"),
+  click("button", texts.next, "/hotp"),
   click("button", texts.useCode, "/hotp"),
-  click("link", texts.toPasskey, "/security-keys"),
+  click("link", texts.next, "/security-keys"),
 ];
 
 /** The clicks that register and verify a security key. */
@@ -26,10 +25,11 @@ export const DEMO_KEY_CLICK = click("button", "Use the demo key", "/security-key
 
 export const RESULTS_CLICK = click("link", "See your results", "/try/results");
 
-/** Performs clicks, and enters an address where one is needed. `before` runs with the target of each click. */
-export async function clickThrough({ page, overview, emailCode }: Visitor, clicks: Click[], before = async (_target: Locator) => {}) {
+export const ATTACKS_CLICK = click("button", "Run all 8 attacks", "/try/results");
+
+/** Performs clicks. `before` runs with the target of each click. */
+export async function clickThrough({ page, overview }: Visitor, clicks: Click[], before = async (_target: Locator) => {}) {
   for (const { role, name, path } of clicks) {
-    if (name === "Send code") await emailCode.address.fill("ada@example.org");
     const target = page.getByRole(role, { name, exact: true });
     await before(target);
     await overview.navigate(() => target.click());

@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import type { Locator } from "@playwright/test";
 import { type Page, expect } from "../fixtures/test.ts";
+import { texts } from "../pages/texts.ts";
 import { CODE_CLICKS, DEMO_KEY_CLICK, RESULTS_CLICK, click, clickThrough } from "../pages/walkthrough.ts";
 import { COMPANY } from "./company.ts";
 import { test } from "./console.ts";
@@ -42,15 +43,25 @@ test("walkthrough is recorded, one frame per click", async ({ visitor }, testInf
     frames.push(path);
   }
 
-  await page.setViewportSize({ width: 1160, height: 860 });
+  await page.setViewportSize({ width: 1160, height: 800 });
   await overview.open();
-  const phish = (path: string) => click("button", "Try it through a fake site", path);
-  // Each part ends on an outcome, which gets a frame of its own.
-  const parts = [[...CODE_CLICKS.slice(0, 3), phish("/email-code")], [...CODE_CLICKS.slice(3), DEMO_KEY_CLICK, phish("/security-keys")], [RESULTS_CLICK]];
-  for (const clicks of parts) {
-    await clickThrough(visitor, clicks, capture);
-    await capture();
-  }
+  const clicks = [
+    ...CODE_CLICKS.slice(0, 4),
+    click("button", texts.replay, "/totp"),
+    click("button", texts.phish, "/totp"),
+    ...CODE_CLICKS.slice(4),
+    DEMO_KEY_CLICK,
+    click("button", texts.phish, "/security-keys"),
+    RESULTS_CLICK,
+    click("button", "Run 5 more attacks", "/try/results"),
+  ];
+  await clickThrough(visitor, clicks, capture);
+
+  const verdict = visitor.results.cells("Phishing").last().locator("summary");
+  await capture();
+  await verdict.click();
+  await capture();
+
   const animation = ["-delay", String(FRAME_CENTISECONDS), "-loop", "0", ...frames];
   execFileSync("gm", ["convert", ...animation, "+dither", "-colors", "64", `${FOLDER}/walkthrough.gif`]);
 });

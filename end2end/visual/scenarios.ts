@@ -250,8 +250,14 @@ export const visitScenarios: Record<string, Scenario> = {
     await overview.open();
     await checkpoint("overview-passkey-left");
     await results.open();
+    await checkpoint("results-not-run");
+    await results.runAttacks();
+    await results.cells("Phishing").first().locator("summary").click();
     await results.expandComparison();
     await checkpoint("results");
+    await hotp.open();
+    await page.locator(".attacks + details > summary").click();
+    await checkpoint("hotp-attacked");
     await keys.open();
     await keys.register();
     await keys.verify();

@@ -7,17 +7,14 @@ use postern_web::ui::prelude::*;
 pub fn Comparison() -> impl IntoView {
     let threats = [t!("comparison-threat-theft"), t!("comparison-threat-mailbox")];
 
-    macro_rules! row {
-        ($id:literal, $protection:expr) => {{
-            let reasons = [t!($id, "theft"), t!($id, "mailbox")];
-            row(t!($id), $protection, reasons, threats.clone())
-        }};
-    }
+    let lock = || (Partly, t!("comparison-theft"));
+    let separate = || (Partly, t!("comparison-theft", "separate"));
+    let no_email = || (Yes, t!("comparison-mailbox"));
     let rows = [
-        row!("comparison-email", [Partly, No]),
-        row!("comparison-totp", [Partly, Yes]),
-        row!("comparison-hotp", [Partly, Yes]),
-        row!("comparison-webauthn", [Partly, Yes]),
+        row(t!("step-email"), [lock(), (No, t!("comparison-mailbox", "email"))], &threats),
+        row(t!("step-totp"), [lock(), no_email()], &threats),
+        row(t!("step-hotp"), [separate(), no_email()], &threats),
+        row(t!("step-passkey"), [separate(), no_email()], &threats),
     ];
     let threats = threats.map(|threat| view! { <th scope="col">{threat}</th> }).collect_view();
 
@@ -44,8 +41,8 @@ enum Protection {
     No,
 }
 
-fn row(factor: String, protection: [Protection; 2], reasons: [String; 2], threats: [String; 2]) -> AnyView {
-    let cells = protection.into_iter().zip(reasons).zip(threats).map(|((protection, reason), threat)| {
+fn row(factor: String, answers: [(Protection, String); 2], threats: &[String; 2]) -> AnyView {
+    let cells = answers.into_iter().zip(threats.clone()).map(|((protection, reason), threat)| {
         let (class, answer) = match protection {
             Yes => ("holds yes", t!("comparison-yes")),
             Partly => ("holds partly", t!("comparison-partly")),

@@ -3,11 +3,11 @@
 //!
 //! | module | contents |
 //! |---|---|
-//! | `steps` | one folder for each method, with its `page`, `attacks`, `explanation` and `samples` |
+//! | `steps` | one folder for each method, with its `page`, `explanation` and `samples` |
 //! | `overview`, `results` | the page before the steps, which can be the front page, and the page after them |
 //! | `comparison`, `session_card` | parts of those two pages |
 //! | `progress` | the order of the steps, how far a session has come, and the sidebar that shows it |
-//! | `attacks` | what the attacks of all steps share: their kinds, their log and their card |
+//! | `attacks` | the replay and the phishing attack on each method |
 //! | [`devices`] | the demo's mailbox, authenticator app, hardware tokens and key |
 //! | `hooks` | what this crate adds to the real pages |
 //! | `company` | what the demo's sample company adds to these pages |
@@ -39,7 +39,6 @@ mod steps;
 
 use postern_core::rules::features::Availability;
 use postern_identity::services::IdentityServices;
-use postern_sign_in::factors::email::EmailCodes;
 use postern_web::ui::Routes;
 use postern_web::ui::path::Page;
 
@@ -70,7 +69,7 @@ pub fn routes(identity: &IdentityServices, options: Options) -> Routes {
     let mut routes = Routes::new().merge(front).merge_guarded(steps);
 
     if availability != Availability::Off {
-        let results = results::routes().provide(EmailCodes::new(identity)).provide(options.store);
+        let results = results::routes(identity).provide(options.store);
         routes = routes.merge_guarded(overview::routes().merge(results).restrict(availability, Page::WALKTHROUGH));
     }
     if settings.is_demo {

@@ -9,6 +9,7 @@ use postern_web::ui::prelude::*;
 use crate::company::CompanyViews;
 use crate::comparison::Comparison;
 use crate::progress::{Door, NextStep, NextStepButton, SessionFooter, SessionView, Step, StepState};
+use crate::steps::StartDemo;
 
 const SCRIPTS: &[&str] = &["countdown.js"];
 
@@ -29,14 +30,14 @@ pub fn routes() -> Routes {
 async fn load_walkthrough(title: String) -> UiResult {
     let request = request()?;
     let state = request.state().await?;
-    let steps = Step::list(&state, Page::WALKTHROUGH, None);
     let company = use_context::<CompanyViews>();
     if let Some(company) = company
         && (company.is_employee)().await?
     {
-        return Ok(Reply::page(title, &[], employee_view(steps, company)));
+        return Ok(Reply::page(title, &[], employee_view(company)));
     }
 
+    let steps = Step::list(&state, Page::WALKTHROUGH, None);
     let can_save = state.address()?.is_some() && state.account().is_none();
     let session = SessionView::new(&state)?;
     Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage steps session can_save company /> }))
@@ -70,7 +71,7 @@ fn WalkthroughPage(
         None if company.is_some() => (t!("walkthrough-heading"), t!("walkthrough-intro-demo")),
         None => (t!("walkthrough-heading"), t!("walkthrough-intro")),
     };
-    let action = if has_begun { continue_action(&steps, is_visitor) } else { steps.first().map(start_action) };
+    let action = if has_begun { continue_action(&steps, is_visitor) } else { Some(start_action(company.is_some())) };
     let is_finished = steps.iter().all(|step| step.state != StepState::Next);
     let start_over = is_finished.then_some(StartOver::PATH);
 
@@ -87,10 +88,9 @@ fn WalkthroughPage(
 }
 
 /// Renders the page for the sample employee as for a new visitor, because her factors are not the visitor's progress.
-fn employee_view(mut steps: Vec<Step>, company: CompanyViews) -> AnyView {
-    for (index, step) in steps.iter_mut().enumerate() {
-        step.state = if index == 0 { StepState::Next } else { StepState::Closed };
-    }
+fn employee_view(company: CompanyViews) -> AnyView {
+    let mut steps = Step::all();
+    steps[0].state = StepState::Next;
     let action = (company.leave_action)();
     let offer = (company.offer)();
 
@@ -140,10 +140,15 @@ pub fn primary_action(button: AnyView, caption: String) -> AnyView {
     view! { <div class="next-step">{button}<p class="quiet">{caption}</p></div> }.into_any()
 }
 
-fn start_action(first: &Step) -> AnyView {
-    let href = first.page.path();
-    let button = view! { <ButtonLink label=t!("walkthrough-start") href icon=IconName::ArrowRight /> };
-    primary_action(button.into_any(), t!("walkthrough-start", "text"))
+fn start_action(is_demo: bool) -> AnyView {
+    let label = t!("walkthrough-start");
+    let icon = IconName::ArrowRight;
+    let button = if is_demo {
+        view! { <ButtonForm once=true action=StartDemo::PATH label icon /> }.into_any()
+    } else {
+        view! { <ButtonLink href=Page::EMAIL_CODE.path() label icon /> }.into_any()
+    };
+    primary_action(button, t!("walkthrough-start", "text"))
 }
 
 fn continue_action(steps: &[Step], is_visitor: bool) -> Option<AnyView> {

@@ -1,23 +1,41 @@
 //! `/try/results`: the end of the walkthrough, after any number of steps.
 
+use postern_identity::i18n::Message;
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::SessionState;
+use postern_sign_in::factors::email::EmailCodes;
 use postern_web::ui::prelude::*;
 
-use crate::attacks::{Attack, AttackLog, AttackOutcome};
+use crate::attacks::{Attack, AttackOutcome, AttackState, FAKE_SITE, Target, copied_answer};
 use crate::company::CompanyViews;
 use crate::comparison::Comparison;
-use crate::paths;
+use crate::devices::demo_key::DemoKey;
+use crate::paths::RESULTS;
 use crate::progress::{Door, Step, StepState};
 use crate::session_card::SessionCard;
 
-pub fn routes() -> Routes {
-    // An expired session says so, instead of showing four skipped steps.
-    Routes::new().page_with(SessionPolicy::StartWithoutCookie, paths::RESULTS, load_page)
+pub fn routes(identity: &IdentityServices) -> Routes {
+    Routes::new()
+        // An expired session says so, instead of showing four skipped steps.
+        .page_with(SessionPolicy::StartWithoutCookie, RESULTS, load_page)
+        .form::<RunAttacks>(RESULTS, &[])
+        .provide(EmailCodes::new(identity))
+        .provide(identity.backend.clone())
 }
 
-/// A step, with the outcome of each attack that the portal offers.
-struct StepResult {
+/// A row of the table. A skipped step has no target.
+struct Row {
     step: Step,
-    attacks: Vec<(Attack, Option<AttackOutcome>)>,
+    target: Option<Target>,
+}
+
+async fn load_rows(request: &RequestContext, state: &SessionState) -> UiResult<Vec<Row>> {
+    let mut rows = Vec::new();
+    for step in Step::all() {
+        let target = Target::load(request, state, &step.kind).await?;
+        rows.push(Row { step, target });
+    }
+    Ok(rows)
 }
 
 async fn load_page() -> UiResult {
@@ -27,35 +45,81 @@ async fn load_page() -> UiResult {
     }
 
     let state = request.state().await?;
-    let log = AttackLog::load(&request).await?;
-    let session = SessionCard::load(&request, &state, &log).await?;
+    let flash = request.flash(RESULTS).await?.unwrap_or_default();
+    let note = flash.refusal().map(|refusal| describe(refusal, state.now, &DefaultWording));
+    let rows = load_rows(&request, &state).await?;
+    let session = SessionCard::load(&request, &state).await?;
 
-    let steps = Step::list(&state, paths::RESULTS, None).into_iter().map(|step| {
-        let attacks = Attack::offered(request.app.demo).iter().map(|&it| (it, log.outcome(&step.kind, it))).collect();
-        StepResult { step, attacks }
-    });
-    Ok(Reply::page(t!("results-title"), &["countdown.js"], page_view(steps.collect(), session, use_context())))
+    Ok(Reply::page(t!("results-title"), &["countdown.js"], page_view(rows, note, session, use_context())))
 }
 
-fn page_view(steps: Vec<StepResult>, session: SessionCard, company: Option<CompanyViews>) -> AnyView {
-    let verified = steps.iter().filter(|result| result.step.state.is_passed()).count();
-    let title = t!("results-heading", verified = verified, total = steps.len());
-    let columns = Attack::offered(company.is_some()).iter().copied().map(column_heading).collect_view();
-    let rows = steps.into_iter().map(step_row).collect_view();
+/// Runs each attack that has no result yet.
+#[server(prefix = "/forms", endpoint = "try/attacks", protocol = HtmlForm)]
+async fn run_attacks() -> UiResult {
+    let request = request()?;
+    let state = request.state().await?;
+
+    for row in load_rows(&request, &state).await? {
+        let Some(target) = row.target else { continue };
+        for attack in Attack::ALL {
+            target.run(&request, &state, attack).await?;
+        }
+    }
+    Ok(Reply::redirect(RESULTS))
+}
+
+fn page_view(rows: Vec<Row>, note: Option<NoteView>, session: SessionCard, company: Option<CompanyViews>) -> AnyView {
+    let targets: Vec<_> = rows.iter().filter_map(|row| row.target.as_ref()).collect();
+    let states = || targets.iter().flat_map(|target| Attack::ALL.map(|attack| target.state(attack)));
+    let ready = states().filter(|state| *state == AttackState::Ready).count();
+    let done = states().filter(|state| matches!(state, AttackState::Done(_))).count();
+    let worked = states().filter(|state| *state == AttackState::Done(AttackOutcome::Worked)).count();
+
+    let (title, lede) = if ready > 0 || done == 0 {
+        (t!("results-heading", verified = targets.len(), total = rows.len()), t!("results-intro"))
+    } else {
+        let has_passkey = targets.iter().any(|target| target.is_passkey());
+        let lesson = if has_passkey { t!("results-worked", "passkey") } else { t!("results-worked", "codes") };
+        (t!("results-worked", worked = worked, total = done), lesson)
+    };
+    let banner = match ready {
+        0 => company.map(|company| (company.banner)()),
+        _ => Some(attack_banner(ready, done, company.is_some())),
+    };
 
     view! {
         <SingleColumn class="wide results">
-            <Heading title lede=t!("results-intro") />
+            <Heading title lede />
+            <Note note />
             <Card class="results-card">
                 <table class="results-table" aria-label=t!("results-title")>
-                    <thead><tr><th scope="col">{t!("results-title")}</th>{columns}</tr></thead>
-                    <tbody>{rows}</tbody>
+                    <thead><tr><th scope="col">{t!("results-title")}</th>{Attack::ALL.map(column_heading)}</tr></thead>
+                    <tbody>{rows.into_iter().map(step_row).collect_view()}</tbody>
                 </table>
-                <Comparison />
+                {(ready == 0).then(|| view! { <Comparison /> })}
             </Card>
+            {banner}
             {session.render()}
-            {company.map(|company| ((company.banner)(), install_link()))}
+            {company.is_some().then(install_link)}
         </SingleColumn>
+    }
+    .into_any()
+}
+
+/// Renders the button that runs the `ready` attacks, after `done` others.
+fn attack_banner(ready: usize, done: usize, is_demo: bool) -> AnyView {
+    let label =
+        if done == 0 { t!("results-run", "all", count = ready) } else { t!("results-run", "more", count = ready) };
+    let skip = is_demo.then(|| {
+        view! { <ButtonLink label=t!("results-run", "skip") href=Page::SAMPLE_COMPANY.path() kind=Kind::Quiet /> }
+    });
+
+    view! {
+        <div class="entry-banner run-attacks">
+            <p class="entry-words"><strong>{t!("results-run")}</strong>" "<span>{t!("results-run", "text")}</span></p>
+            {skip}
+            <ButtonForm once=true action=RunAttacks::PATH label />
+        </div>
     }
     .into_any()
 }
@@ -68,12 +132,13 @@ fn column_heading(attack: Attack) -> AnyView {
     view! { <th scope="col">{attack.name()}" "<span class="result-detail">{meaning}</span></th> }.into_any()
 }
 
-fn step_row(StepResult { step, attacks }: StepResult) -> AnyView {
-    let (door, cells) = if step.state.is_passed() {
-        let cells = attacks.into_iter().map(|(attack, outcome)| attack_cell(&step, attack, outcome));
-        (step.state, cells.collect_view().into_any())
+fn step_row(Row { step, target }: Row) -> AnyView {
+    let (door, cells) = if let Some(target) = target {
+        let cells = Attack::ALL.map(|attack| attack_cell(&target, attack, step.page));
+        (StepState::Passed(target.used_at), cells.into_any())
     } else {
-        (StepState::Skipped, skipped_cell(step.page.path(), attacks.len()))
+        let cell = view! { <td colspan="2"><Badge text=t!("factor-skipped") />" "{step_link(step.page)}</td> };
+        (StepState::Skipped, cell.into_any())
     };
 
     view! {
@@ -85,35 +150,51 @@ fn step_row(StepResult { step, attacks }: StepResult) -> AnyView {
     .into_any()
 }
 
-fn attack_cell(step: &Step, attack: Attack, outcome: Option<AttackOutcome>) -> AnyView {
-    let content = if let Some(outcome) = outcome {
-        let (class, icon) = if outcome == AttackOutcome::Worked {
-            ("status holds no", IconName::Warning)
-        } else {
-            ("status holds yes", IconName::ShieldCheck)
-        };
-        let reason = outcome.reason(attack, &step.kind);
-        view! {
-            <strong class=class><Icon name=icon />{outcome.verdict()}</strong>" "
-            <span class="result-detail">{reason}</span>
-        }
-        .into_any()
-    } else {
-        let href = format!("{}#{}", step.page, attack.id());
-        view! { <ButtonLink label=t!("results-try") href kind=Kind::Quiet /> }.into_any()
+fn attack_cell(target: &Target, attack: Attack, page: Page) -> AnyView {
+    let not_run = |text: String| view! { <p class="not-run">{text}</p> }.into_any();
+    let content = match target.state(attack) {
+        AttackState::Ready => not_run(t!("results-not-run")),
+        AttackState::NeedsDevice if target.is_email() => not_run(t!("results-not-run", "mailbox")),
+        AttackState::NeedsDevice => not_run(t!("results-not-run", "device")),
+        AttackState::NothingToReplay => step_link(page),
+        AttackState::Done(outcome) => evidence(target, attack, outcome),
     };
 
     view! { <td data-attack=attack.name()>{content}</td> }.into_any()
 }
 
-fn skipped_cell(path: &'static str, columns: usize) -> AnyView {
+/// Renders a verdict that opens to its reason and values. The shared name lets only one be open.
+fn evidence(target: &Target, attack: Attack, outcome: AttackOutcome) -> AnyView {
+    let Message { title, text } = outcome.reason(&target.kind);
+    let fake_site = view! { <code class="fake-site" dir="ltr">{FAKE_SITE}</code> }.into_any();
+    let portal = |origin: &str| view! { <code dir="ltr">{origin.to_owned()}</code> }.into_any();
+
+    let facts = match (attack, use_context::<DemoKey>()) {
+        (Attack::Replay, _) => [
+            (t!("attack-replay", "arrow"), copied_answer(target)),
+            (t!("manage-last-used"), view! { <TimeOfDay at=target.used_at /> }.into_any()),
+        ],
+        (Attack::Phishing, Some(key)) if target.is_passkey() => [
+            (t!("attack-wrong-site", "signed-for"), fake_site),
+            (t!("attack-wrong-site", "expected"), portal(key.origin())),
+        ],
+        (Attack::Phishing, _) => {
+            [(t!("attack-relayed", "entered"), fake_site), (t!("attack-portal"), portal(&target.origin))]
+        }
+    };
+    let facts = facts.map(|(name, value)| view! { <Fact name>{value}</Fact> });
+
     view! {
-        <td colspan=columns.to_string()>
-            <Badge text=t!("factor-skipped") />" "
-            <ButtonLink label=t!("results-do-step") href=path kind=Kind::Quiet />
-        </td>
+        <details class=outcome.class() name="evidence">
+            <summary>{outcome.verdict()}<Icon name=IconName::ChevronDown /></summary>
+            <div class="evidence"><p><b>{title}</b>" "{text}</p><Facts>{facts}</Facts></div>
+        </details>
     }
     .into_any()
+}
+
+fn step_link(page: Page) -> AnyView {
+    view! { <ButtonLink label=t!("results-do-step") href=page.path() kind=Kind::Quiet /> }.into_any()
 }
 
 fn install_link() -> AnyView {
@@ -129,22 +210,20 @@ fn install_link() -> AnyView {
 
 #[cfg(debug_assertions)]
 pub fn samples(samples: &mut postern_web::ui::samples::Samples, company: CompanyViews) {
-    use crate::progress::samples::{session, steps_with};
+    use crate::progress::samples::session;
     use crate::session_card::StoreKind;
 
-    let passed = StepState::Passed(postern_web::ui::samples::at());
-    let outcomes = [[Some(AttackOutcome::AlreadyUsed), None], [None, Some(AttackOutcome::Worked)]];
-
-    for (name, company) in [("results-demo", Some(company)), ("results-organisation", None)] {
-        let steps = steps_with(passed, passed, StepState::Next);
-        let steps = steps.into_iter().zip(outcomes.into_iter().cycle()).map(|(step, outcomes)| {
-            let attacks = Attack::offered(company.is_some()).iter().copied().zip(outcomes).collect();
-            StepResult { step, attacks }
+    for (name, company, outcomes) in [
+        ("results-demo", Some(company), vec![AttackOutcome::AlreadyUsed, AttackOutcome::Worked]),
+        ("results-organisation", None, vec![]),
+    ] {
+        let rows = Step::all().into_iter().enumerate().map(|(index, step)| {
+            let target = (index < 2).then(|| Target::sample(step.kind.clone(), company.is_some(), &outcomes));
+            Row { step, target }
         });
-        let steps = steps.collect();
 
-        let contents = vec![t!("results-holds", "address"), t!("results-holds", "totp")];
+        let contents = vec![t!("results-holds", "address")];
         let session = SessionCard { session: session(2), store: StoreKind::Redis, contents, can_save: true };
-        samples.add(name, paths::RESULTS, || page_view(steps, session, company));
+        samples.add(name, RESULTS, || page_view(rows.collect(), None, session, company));
     }
 }

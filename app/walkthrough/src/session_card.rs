@@ -1,8 +1,6 @@
 //! The card beside the results: what a visitor's session holds, in which store, and when it ends.
 
 use postern_core::factor::email_code::Purpose;
-use postern_core::factor::security_key::is_demo_key;
-use postern_core::factor::{hotp, security_key, totp};
 use postern_identity::sessions::SessionState;
 use postern_sign_in::factors::email::EmailCodes;
 use postern_web::ui::prelude::*;
@@ -29,12 +27,13 @@ pub struct SessionCard {
 }
 
 impl SessionCard {
-    pub async fn load(request: &RequestContext, state: &SessionState, log: &AttackLog) -> UiResult<Self> {
+    pub async fn load(request: &RequestContext, state: &SessionState) -> UiResult<Self> {
         let codes = expect_context::<EmailCodes>();
         let can_save = state.address()?.is_some();
         let has_address = can_save || codes.pending(&request.context, Purpose::Prove).await?.is_some();
 
-        let contents = contents(state, log, has_address);
+        let log = AttackLog::load(request).await?;
+        let contents = contents(state, &log, has_address);
         Ok(Self { session: SessionView::new(state)?, store: expect_context(), contents, can_save })
     }
 
@@ -72,16 +71,13 @@ impl SessionCard {
 /// Lists what the walkthrough has stored, unfinished enrolments included.
 fn contents(state: &SessionState, log: &AttackLog, has_address: bool) -> Vec<String> {
     let has_emails = use_context().is_some_and(|DemoEmails(emails)| !emails.is_empty());
-    let has_own_key = state.enrolled().any(|factor| factor.kind == security_key::KIND && !is_demo_key(factor));
+    let methods = catalog().iter().filter(|factor| state.factor_by_kind(&factor.kind()).is_some()).count();
     let has_answers = catalog().iter().any(|factor| log.last_answer(&factor.kind()).is_some());
 
     let lines = [
         (has_address, t!("results-holds", "address")),
         (has_emails, t!("results-holds", "emails")),
-        (state.factor_by_kind(&totp::KIND).is_some(), t!("results-holds", "totp")),
-        (state.factor_by_kind(&hotp::KIND).is_some(), t!("results-holds", "hotp")),
-        (has_own_key, t!("results-holds", "passkey")),
-        (state.enrolled().any(is_demo_key), t!("results-holds", "demo-key")),
+        (methods > 0, t!("results-holds", "methods", count = methods)),
         (has_answers, t!("results-holds", "answers")),
         (log.has_outcomes(), t!("results-holds", "outcomes")),
     ];

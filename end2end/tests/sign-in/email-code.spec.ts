@@ -36,7 +36,7 @@ test("wrong code uses an attempt, a malformed one does not, and the correct one 
   await expect(emailCode.code).toHaveAttribute("aria-invalid", "true");
   await expect(emailCode.code).toHaveValue("");
   await emailCode.type(` ${code.slice(0, 3)}-${code.slice(3)} `);
-  await emailCode.expectMessage(texts.accepted);
+  await emailCode.expectHeading(texts.addressConfirmed);
 });
 
 test("resending after the cooldown invalidates the previous code", { tag: "@slow" }, async ({ visitor, portal }) => {
@@ -56,7 +56,7 @@ test("resending after the cooldown invalidates the previous code", { tag: "@slow
   await emailCode.type(old);
   await emailCode.expectMessage(texts.wrongCode);
   await emailCode.type(fresh);
-  await emailCode.expectMessage(texts.accepted);
+  await emailCode.expectHeading(texts.addressConfirmed);
   await outbox.open();
   await expect(outbox.emails).toHaveCount(2);
 });

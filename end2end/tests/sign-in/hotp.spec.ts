@@ -52,5 +52,6 @@ test("counter above 2^53 is shown exactly", { tag: "@slow" }, async ({ visitor: 
   const key = await hotp.key();
   await hotp.type(oathtool(key, "9007199254740993"));
   await hotp.expectEnrolled();
+  await hotp.expand(texts.manage);
   await expect(hotp.page.getByText("9007199254740994", { exact: true })).toBeVisible();
 });

@@ -24,7 +24,7 @@ test.describe("mail server", () => {
     }
 
     await emailCode.type(`${code.slice(0, 3)} ${code.slice(3)} `);
-    await emailCode.expectMessage(texts.accepted);
+    await emailCode.expectHeading(texts.addressConfirmed);
     expect(portal.hasLoggedCode(code), portal.log).toBe(false);
     expect(portal.log).not.toMatch(/ada\.byron/i);
   });

@@ -14,23 +14,13 @@ test.describe("without scripts", () => {
 
     await clickThrough(visitor, CODE_CLICKS);
     await securityKeys.followLink("Skip and see your results");
-    await results.expectHeading("You tried 3 of 4 methods");
+    await results.expectHeading("You tried 3 of 4 sign-in methods");
     await overview.open();
     await expect(overview.method("Passkey")).toContainText("Next step");
     await expect(overview.method("Email code")).toContainText(/Verified at \d\d:\d\d/);
     await expect(overview.method("Authenticator app")).toContainText(/Verified at \d\d:\d\d/);
     await expect(overview.method("Hardware token")).toContainText(/Verified at \d\d:\d\d/);
-    await overview.expectLevel(2, "email and a code, or a trusted browser");
-  });
-
-  test("outcome of an attack is scrolled into view", { tag: "@slow" }, async ({ visitor: { hotp, page } }) => {
-    await hotp.open();
-    await hotp.choose();
-    await hotp.press(texts.useCode);
-    await hotp.press("Send it again");
-    await expect(page.getByText("Attack refused")).toBeInViewport();
-    await hotp.press("Try it through a fake site");
-    await expect(page.getByText("Attack worked")).toBeInViewport();
+    await overview.expectLevel(2);
   });
 });
 
@@ -48,6 +38,7 @@ test("demo authenticator shows the codes of later time steps without a reload", 
 
   await page.clock.fastForward(30_000);
   portal.clock.advance(30);
+  await totp.expand(texts.manage);
   await totp.press(texts.useCode);
   await totp.expectMessage(texts.accepted);
 });

@@ -5,26 +5,23 @@ import { SecurityKey } from "../../fixtures/security-key.ts";
 import { expect, test } from "../../fixtures/test.ts";
 import type { Visitor } from "../../pages/visitor.ts";
 import { texts } from "../../pages/texts.ts";
-import { CODE_CLICKS, DEMO_KEY_CLICK, KEY_CLICKS, RESULTS_CLICK, clickThrough } from "../../pages/walkthrough.ts";
+import { ATTACKS_CLICK, CODE_CLICKS, DEMO_KEY_CLICK, KEY_CLICKS, RESULTS_CLICK, clickThrough } from "../../pages/walkthrough.ts";
 
 test.use({ viewport: { width: 1280, height: 800 } });
 
 async function expectWithoutScrolling(target: Locator) {
-  const box = await target.boundingBox();
-  expect(box && box.y + box.height).toBeLessThanOrEqual(800);
+  expect(await target.page().evaluate(() => scrollY)).toBe(0);
+  await expect(target).toBeInViewport({ ratio: 1 });
 }
 
-test("demo walkthrough reaches level 3 in 10 clicks and can be restarted", { tag: "@redis" }, async ({ visitor }) => {
+test("demo walkthrough with a real passkey reaches level 3 and can be restarted", { tag: "@redis" }, async ({ visitor }) => {
   const { overview, results } = visitor;
-  const clicks = [...CODE_CLICKS, ...KEY_CLICKS];
-  expect(clicks).toHaveLength(10);
   await SecurityKey.plugIn(visitor.page);
   await overview.open();
 
-  await clickThrough(visitor, [...clicks, RESULTS_CLICK], expectWithoutScrolling);
+  await clickThrough(visitor, [...CODE_CLICKS, ...KEY_CLICKS, RESULTS_CLICK, ATTACKS_CLICK], expectWithoutScrolling);
 
-  await results.expectHeading("You tried 4 of 4 methods");
-  await expect(results.session).toContainText("The passkey’s public key");
+  await results.expectHeading("3 of 8 attacks worked");
   await overview.open();
   await isComplete(visitor);
   await expectRestart(visitor);
@@ -33,43 +30,66 @@ test("demo walkthrough reaches level 3 in 10 clicks and can be restarted", { tag
 test.describe("without a device or scripts", () => {
   test.use({ javaScriptEnabled: false });
 
-  test("demo walkthrough takes 9 clicks, and its results lead to every attack", { tag: ["@redis", "@slow"] }, async ({ visitor }) => {
-    const { overview, results } = visitor;
-    const clicks = [...CODE_CLICKS, DEMO_KEY_CLICK];
-    expect(clicks).toHaveLength(9);
-    await overview.open();
+  test("10 clicks lead from the front page to the filled table", { tag: "@redis" }, async ({ visitor }) => {
+    const { results } = visitor;
+    const clicks = [...CODE_CLICKS, DEMO_KEY_CLICK, RESULTS_CLICK, ATTACKS_CLICK];
+    expect(clicks).toHaveLength(10);
+    await visitor.at("/").open();
 
-    await clickThrough(visitor, [...clicks, RESULTS_CLICK], expectWithoutScrolling);
-    await results.expectHeading("You tried 4 of 4 methods");
+    await clickThrough(visitor, clicks, expectWithoutScrolling);
 
-    for (const [attack, button] of [["Replay", "Send it again"], ["Phishing", "Try it through a fake site"]] as const) {
-      for (const cell of await results.cells(attack).all()) {
-        await results.followLink("Try it", cell);
-        await results.press(button);
-        await clickThrough(visitor, [RESULTS_CLICK]);
-      }
-    }
+    await results.expectHeading("3 of 8 attacks worked");
     await expect(results.cells("Replay")).toContainText(["refused", "refused", "refused", "refused"]);
     await expect(results.cells("Phishing")).toContainText(["worked", "worked", "worked", "refused"]);
+
+    const passkey = results.cells("Phishing").last();
+    await passkey.getByText("Attack refused").click();
+    await expect(passkey.getByText("https://postern-login.example")).toBeVisible();
+  });
+
+  test("each step fits one screen with its attacks", { tag: "@slow" }, async ({ visitor }) => {
+    const { overview, page } = visitor;
+    await overview.open();
+
+    for (const step of [CODE_CLICKS.slice(0, 2), CODE_CLICKS.slice(2, 4), CODE_CLICKS.slice(4, 6), [...CODE_CLICKS.slice(6), DEMO_KEY_CLICK]]) {
+      await clickThrough(visitor, step);
+      await overview.press(texts.replay);
+      await overview.press(texts.phish);
+      await expectWithoutScrolling(page.getByRole("main"));
+    }
+  });
+
+  test("each main button is on the first screen of a phone, and stays in view after an attack", { tag: "@slow" }, async ({ visitor }) => {
+    const { overview, page } = visitor;
+    await page.setViewportSize({ width: 390, height: 844 });
+    await overview.open();
+
+    await clickThrough(visitor, [...CODE_CLICKS, DEMO_KEY_CLICK, RESULTS_CLICK], expectWithoutScrolling);
+    await expectWithoutScrolling(page.getByRole("button", { name: ATTACKS_CLICK.name }));
+
+    await visitor.totp.open();
+    await overview.press(texts.phish);
+    await expect(page.getByText("Attack worked")).toBeInViewport();
+    await expect(page.getByRole("link", { name: RESULTS_CLICK.name })).toBeInViewport();
   });
 });
 
 test("an older tab and Back keep the progress", { tag: "@slow" }, async ({ visitor }) => {
   const { overview, results, page } = visitor;
   await overview.open();
-  await clickThrough(visitor, CODE_CLICKS.slice(0, 3));
+  await clickThrough(visitor, CODE_CLICKS.slice(0, 2));
   const olderTab = await page.context().newPage();
   await olderTab.goto(page.url());
-  await clickThrough(visitor, CODE_CLICKS.slice(3));
+  await clickThrough(visitor, CODE_CLICKS.slice(2));
 
-  await olderTab.getByRole("button", { name: texts.toTotp }).click();
-  await expect(olderTab.getByRole("link", { name: texts.toPasskey })).toBeVisible();
+  await olderTab.getByRole("button", { name: texts.next }).click();
+  await expect(olderTab.getByRole("link", { name: texts.next })).toBeVisible();
   await page.goBack();
   await page.goBack();
-  await expect(page.getByRole("link", { name: texts.toPasskey })).toBeVisible();
+  await expect(page.getByRole("link", { name: texts.next })).toBeVisible();
 
   await results.open();
-  await results.expectHeading("You tried 3 of 4 methods");
+  await results.expectHeading("You tried 3 of 4 sign-in methods");
 });
 
 test("the steps and the time come before the form on a phone", { tag: "@slow" }, async ({ visitor: { emailCode, page } }) => {
@@ -95,16 +115,16 @@ test.describe("with external programs", () => {
     await expect.poll(() => mail?.emails.length).toBe(1);
     await emailCode.type(mail?.to("ada@example.org")?.subject?.match(/\d{6}/)?.[0] ?? "");
 
-    await emailCode.press(texts.toTotp);
+    await emailCode.press(texts.next);
     const app = TotpApp.fromUri(scan(await page.screenshot({ fullPage: true })));
     await totp.type(app.now());
 
-    await totp.press(texts.toHotp);
+    await totp.press(texts.next);
     const scanned = new URL(scan(await page.screenshot({ fullPage: true })));
     expect(scanned.searchParams.get("counter")).toBe("0");
     await hotp.type(hotpCode(scanned.searchParams.get("secret") ?? "", 0));
 
-    await hotp.followLink(texts.toPasskey);
+    await hotp.followLink(texts.next);
     await keys.register();
     await keys.verify();
     await overview.open();

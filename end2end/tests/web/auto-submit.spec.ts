@@ -15,10 +15,12 @@ test("complete code is submitted automatically until the user switches that off"
   await totp.code.pressSequentially(`${head} ${tail.slice(0, 2)}`);
   await totp.navigate(() => totp.code.pressSequentially(tail.slice(2)));
   await totp.expectEnrolled();
+  await totp.reveal(texts.manage);
 
   await expect(autoSubmit).toBeChecked();
   await autoSubmit.uncheck();
   await totp.reload();
+  await totp.reveal(texts.manage);
   await expect(autoSubmit).not.toBeChecked();
   const posts = totp.monitor.posts();
   // The second input would be lost if the first one submitted the form.

@@ -14,5 +14,5 @@ test("cross-origin form gets 403 and does not end the session", async ({ visitor
   await foreignSite.expectHeading(texts.foreignForm);
   expect(visitor.monitor.document(page).status).toBe(403);
   await foreignSite.followLink(texts.home);
-  await overview.expectLevel(1, "email only");
+  await overview.expectLevel(1);
 });

@@ -13,19 +13,17 @@ test.use({ javaScriptEnabled: false });
 test("email and TOTP verification work by keyboard", { tag: "@slow" }, async ({ visitor }) => {
   const { overview, emailCode, totp, page } = visitor;
   await overview.open();
-  await enter(overview, link(texts.start));
-
-  await tabTo(emailCode, emailCode.address);
-  await page.keyboard.type("ada@example.org");
-  await emailCode.navigate(() => page.keyboard.press("Enter"));
+  await enter(overview, button(texts.start));
   await emailCode.expectHeading(texts.enterEmailCode);
   await enter(emailCode, button(texts.useCode));
-  await emailCode.expectMessage(texts.accepted);
+  await emailCode.expectHeading(texts.addressConfirmed);
 
-  await enter(emailCode, button(texts.toTotp));
+  await enter(emailCode, button(texts.next));
   await enter(totp, button(texts.useCode));
   await totp.expectEnrolled();
 
+  await tabTo(totp, page.locator("summary").filter({ hasText: texts.manage }));
+  await page.keyboard.press("Enter");
   const summary = page.locator("summary").filter({ hasText: texts.rename });
   await tabTo(totp, summary);
   await page.keyboard.press("Enter");
@@ -56,6 +54,8 @@ test("HOTP enrolment and resynchronisation work by keyboard", { tag: "@slow" }, 
   const one = await phone.pressToken(19);
   const another = await phone.pressToken();
   await hotp.open();
+  await tabTo(hotp, page.locator("summary").filter({ hasText: texts.manage }));
+  await page.keyboard.press("Enter");
   await tabTo(hotp, page.locator("summary").filter({ hasText: texts.outOfSync }));
   await page.keyboard.press("Enter");
   await tabTo(hotp, page.getByLabel("First code"));

@@ -22,7 +22,7 @@ test.describe("on a phone", () => {
     await expect(restored.emailCode.heading).toHaveText(texts.enterEmailCode);
     await expect(restored.page.getByText("ada@example.org")).toBeVisible();
     await restored.emailCode.type(code);
-    await restored.emailCode.expectMessage(texts.accepted);
+    await restored.emailCode.expectHeading(texts.addressConfirmed);
   });
 
   test("link in the email opens the code page", { tag: "@slow" }, async ({ visitor }) => {

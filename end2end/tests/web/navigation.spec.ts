@@ -7,7 +7,6 @@ test("back, forward and reload do not resubmit a form", { tag: "@slow" }, async 
   const { emailCode, overview, page } = visitor;
   await overview.open();
   await overview.start();
-  await emailCode.requestCode("ada@example.org");
   await emailCode.type("12345");
   await emailCode.expectMessage(texts.notAnEmailCode);
   const posts = visitor.monitor.posts();
@@ -44,7 +43,7 @@ test("code entered again in a second tab is reported as used, and the address st
   await other.emailCode.open();
   await other.emailCode.expectHeading(texts.enterEmailCode);
   await visitor.emailCode.type(code);
-  await visitor.emailCode.expectMessage(texts.accepted);
+  await visitor.emailCode.expectHeading(texts.addressConfirmed);
   await other.emailCode.type(code);
   await other.emailCode.expectMessage(texts.codeUsedElsewhere);
   await other.emailCode.expectHeading(texts.addressConfirmed);

@@ -1,55 +1,141 @@
-//! The card "Try to attack it".
+//! The cards that draw each attack on a step, from the attacker to the portal, and the form that runs one.
 
-use postern_core::model::FactorKind;
+use postern_core::model::{FactorKind, Refusal};
+use postern_identity::i18n::{Message, SLOT};
+use postern_sign_in::factors::oath::code_label;
 use postern_web::ui::prelude::*;
 
-use super::outcome::{Attack, AttackOutcome};
+use super::outcome::{Attack, FAKE_SITE};
+use super::target::{AttackState, Target};
 
-/// An attack that a page offers.
-pub struct AttackRow {
-    pub attack: Attack,
-    /// What the attacker does, as one sentence.
-    pub description: String,
-    /// The path of the form that carries it out.
-    pub action: String,
-    pub outcome: Option<AttackOutcome>,
-    /// Shown below the outcome, if there is one: [`Facts`], paragraphs, or both.
-    pub details: Option<AnyView>,
-}
+/// Stands for an email code, which exists only while the attack runs.
+const HIDDEN_CODE: &str = "••••••";
 
-#[component]
-pub fn AttackCard(kind: FactorKind, rows: Vec<AttackRow>) -> impl IntoView {
-    (!rows.is_empty()).then(|| {
-        let rows = rows.into_iter().map(|row| attack_row(row, &kind)).collect_view();
-        view! {
-            <section class="card lesson">
-                <h2>{t!("attack-heading")}" "<span class="pill">{t!("attack-heading", "optional")}</span></h2>
-                {rows}
-            </section>
-        }
-    })
-}
+/// Context with the attack that a form runs, the kind of factor, and its step.
+#[derive(Clone)]
+struct FormScope(Attack, FactorKind, Page);
 
-fn attack_row(AttackRow { attack, description, action, outcome, details }: AttackRow, kind: &FactorKind) -> AnyView {
-    let label = match attack {
-        Attack::Replay => t!("attack-replay", "button"),
-        Attack::Phishing => t!("attack-phishing", "button"),
+/// Returns the forms of a step. Only the demo has a fake site.
+pub fn routes(kind: FactorKind, page: Page, is_demo: bool) -> Routes {
+    let form = |attack| {
+        let routes = Routes::new().form_at::<RunAttack>(scope(&kind, attack), page, &[]);
+        routes.provide(FormScope(attack, kind.clone(), page))
     };
-    let result = outcome.map(|outcome| {
-        let class = if outcome == AttackOutcome::Worked { "attack-outcome worked" } else { "attack-outcome" };
-        let title = format!("{}. {}", outcome.verdict(), outcome.reason(attack, kind));
-        view! { <div class=class><p class="strong">{title}</p>{details}</div> }
-    });
+    Attack::ALL.into_iter().filter(|attack| is_demo || *attack == Attack::Replay).map(form).collect()
+}
+
+fn scope(kind: &FactorKind, attack: Attack) -> String {
+    format!("{kind}/{}", attack.id())
+}
+
+#[server(prefix = "/forms", endpoint = "try/{scope}", protocol = HtmlForm)]
+async fn run_attack() -> UiResult {
+    let (request, FormScope(attack, kind, page)) = context()?;
+    let state = request.state().await?;
+
+    let target = Target::load(&request, &state, &kind).await?.ok_or(Refusal::NotEnrolled)?;
+    target.run(&request, &state, attack).await?;
+
+    request.clear_flash().await?;
+    Ok(Reply::redirect_to(&format!("{}#{}", with_return_address(page.path()), attack.id())))
+}
+
+pub fn attack_cards(target: &Target) -> AnyView {
+    view! { <div class="attacks">{Attack::ALL.map(|attack| card(target, attack))}</div> }.into_any()
+}
+
+fn card(target: &Target, attack: Attack) -> Option<AnyView> {
+    let (drawing, arrow, label) = match attack {
+        Attack::Replay => (attackers_copy(target), t!("attack-replay", "arrow"), t!("attack-replay", "button")),
+        Attack::Phishing => (fake_site(target), t!("attack-phishing", "arrow"), t!("attack-phishing", "button")),
+    };
+
+    let result = match target.state(attack) {
+        AttackState::NothingToReplay | AttackState::NeedsDevice => return None,
+        AttackState::Ready => {
+            let action = action::<RunAttack>(scope(&target.kind, attack));
+            view! { <ButtonForm once=true action label kind=Kind::Outlined /> }.into_any()
+        }
+        AttackState::Done(outcome) => {
+            let Message { title, text } = outcome.reason(&target.kind);
+            view! { <div class=outcome.class()>{outcome.verdict()}<p>{title}</p><p>{text}</p></div> }.into_any()
+        }
+    };
+
+    let card = view! {
+        <section class="card attack" id=attack.id()>
+            <h2>{attack.name()}</h2>
+            <p class="quiet">{description(target, attack)}</p>
+            {drawing}
+            <p class="attack-arrow"><Icon name=IconName::ArrowDown />{arrow}</p>
+            <div class="drawing">
+                <p class="drawing-bar"><b>{t!("attack-portal")}</b>" "{host(&target.origin)}</p>
+                {result}
+            </div>
+        </section>
+    };
+    Some(card.into_any())
+}
+
+fn description(target: &Target, attack: Attack) -> String {
+    match attack {
+        Attack::Replay if target.is_passkey() => t!("attack-replay", "passkey"),
+        Attack::Replay => t!("attack-replay", "code"),
+        Attack::Phishing if target.is_passkey() => t!("attack-phishing", "passkey"),
+        Attack::Phishing => t!("attack-phishing", "code"),
+    }
+}
+
+fn attackers_copy(target: &Target) -> AnyView {
+    let used = embed(&t!("attack-copy", "used", time = SLOT), view! { <TimeOfDay at=target.used_at /> });
 
     view! {
-        <div class="attack" id=attack.id()>
-            <div class="attack-words">
-                <h3>{attack.name()}</h3>
-                <p class="quiet">{description}</p>
+        <div class="drawing attacker">
+            <p class="drawing-bar"><b>{t!("attack-copy")}</b>" "<Badge text=t!("attack-simulated") tone=Tone::Warning /></p>
+            <div class="drawing-body">
+                <p class="drawn-field">{copied_answer(target)}</p>
+                <p class="quiet">{used}</p>
             </div>
-            <ButtonForm once=true action label kind=Kind::Outlined />
-            {result}
         </div>
     }
     .into_any()
+}
+
+/// Renders what a replay sends.
+pub fn copied_answer(target: &Target) -> AnyView {
+    if target.is_passkey() {
+        return t!("attack-copy", "passkey").into_any();
+    }
+    view! { <Digits code=target.used_answer.as_deref().unwrap_or(HIDDEN_CODE) /> }.into_any()
+}
+
+/// Draws the fake site. It is one image to a screen reader, and has nothing to focus.
+fn fake_site(target: &Target) -> AnyView {
+    let form = if target.is_passkey() {
+        view! { <p class="drawn-button"><Icon name=IconName::Key />{t!("demo-key", "use")}</p> }.into_any()
+    } else {
+        let label = if target.is_email() { t!("step-email") } else { code_label(&target.kind) };
+        view! {
+            <div class="drawn-form">
+                <b>{label}</b>
+                <p class="drawn-field"><Digits code=target.next_code.as_deref().unwrap_or(HIDDEN_CODE) /></p>
+                <p class="drawn-button">{t!("oath-verify")}</p>
+            </div>
+        }
+        .into_any()
+    };
+
+    view! {
+        <div class="drawing attacker browser" role="img" aria-label=t!("attack-phishing", "drawing", site = FAKE_SITE)>
+            <p class="drawing-bar">{host(FAKE_SITE)}<Badge text=t!("attack-simulated") tone=Tone::Warning /></p>
+            <div class="drawing-body"><p class="drawn-brand"><Mark />"Postern"</p>{form}</div>
+        </div>
+    }
+    .into_any()
+}
+
+/// Renders an origin without its scheme, as an address bar does.
+fn host(origin: &str) -> AnyView {
+    let host = origin.split_once("://").map_or(origin, |(_, host)| host);
+    view! { <code dir="ltr">{host.to_owned()}</code> }.into_any()
 }

@@ -1,12 +1,12 @@
-//! Runs attacks, and keeps their outcomes until the visitor's session ends. Accounts have neither.
+//! Keeps the last answers and the outcomes of attacks until the visitor's session ends. Accounts have neither.
 
 use std::collections::HashMap;
 
 use postern_core::engine::{InternalError, KIB, Result, Transaction};
 use postern_core::metrics;
-use postern_core::model::{FactorKind, Refusal, Secret};
+use postern_core::model::{FactorKind, Secret};
 use postern_identity::sessions::tables;
-use postern_web::ui::prelude::{Page, Reply, RequestContext, UiResult, with_return_address};
+use postern_web::ui::prelude::RequestContext;
 use serde::{Deserialize, Serialize};
 
 use super::outcome::{Attack, AttackOutcome};
@@ -27,18 +27,13 @@ struct FactorLog {
 impl AttackLog {
     /// Loads the log of the request's session.
     pub async fn load(request: &RequestContext) -> Result<Self, InternalError> {
-        if request.context.is_signed_in() {
-            return Ok(Self::default());
-        }
-
         let key = tables::attack_log::<Self>(request.context.session.handle);
         let stored = request.app.records().load(&key, request.app.now()).await?;
         Ok(stored.map(|(log, _)| log).unwrap_or_default())
     }
 
-    /// Returns the latest outcome of an attack on a kind of factor.
-    pub fn outcome(&self, kind: &FactorKind, attack: Attack) -> Option<AttackOutcome> {
-        self.0.get(kind)?.outcomes.get(&attack).copied()
+    pub fn outcomes(&self, kind: &FactorKind) -> HashMap<Attack, AttackOutcome> {
+        self.0.get(kind).map(|log| log.outcomes.clone()).unwrap_or_default()
     }
 
     pub fn has_outcomes(&self) -> bool {
@@ -61,27 +56,13 @@ pub async fn remember_answer(request: &RequestContext, kind: &FactorKind, answer
     metrics::best_effort("attack log", update(request, kind, |log| log.last_answer.clone_from(&answer)).await);
 }
 
-/// Awaits `verification`, records its outcome, and redirects to the attack on `page`. The verification must not count
-/// as an attempt, so that no attack locks a step.
-pub async fn run_attack<T>(
+pub async fn record_outcome(
     request: &RequestContext,
     kind: &FactorKind,
     attack: Attack,
-    page: Page,
-    verification: impl Future<Output = Result<T>>,
-) -> UiResult {
-    require_visitor(request)?;
-
-    let outcome = AttackOutcome::of(verification.await)?;
-    update(request, kind, |log| _ = log.outcomes.insert(attack, outcome)).await?;
-
-    request.clear_flash().await?;
-    Ok(Reply::redirect_to(&format!("{}#{}", with_return_address(page.path()), attack.id())))
-}
-
-/// Refuses an account, which may have signed in since the page was loaded: the visitor's factors are then gone.
-pub fn require_visitor(request: &RequestContext) -> Result<(), Refusal> {
-    if request.context.is_signed_in() { Err(Refusal::NotEnrolled) } else { Ok(()) }
+    outcome: AttackOutcome,
+) -> Result<(), InternalError> {
+    update(request, kind, |log| _ = log.outcomes.insert(attack, outcome)).await
 }
 
 /// Changes the log of one kind of factor. A crash may lose the change.

@@ -1,14 +1,21 @@
-//! The attacks that visitors can try on their own factors.
+//! The attacks that visitors can try on their own factors. None counts as an attempt, so none locks a step.
 //!
-//! Each step carries them out in its own `attacks.rs`. `outcome` names the attacks and their results, `log` runs and
-//! stores them, and `card` shows them. `code_card` fills that card for email codes, TOTP and HOTP.
+//! | module | contents |
+//! |---|---|
+//! | `outcome`, `log` | the attacks and their results, and where a session keeps them |
+//! | `target` | a verified method, which runs the attacks on it |
+//! | `email`, `oath`, `passkey` | how an attack reaches the verifier of each method |
+//! | `card` | the drawing of an attack on a step, and its form |
 
 mod card;
-mod code_card;
+mod email;
 mod log;
+mod oath;
 mod outcome;
+mod passkey;
+mod target;
 
-pub use card::{AttackCard, AttackRow};
-pub use code_card::CodeAttacks;
-pub use log::{AttackLog, remember_answer, require_visitor, run_attack};
+pub use card::{attack_cards, copied_answer, routes};
+pub use log::{AttackLog, remember_answer};
 pub use outcome::{Attack, AttackOutcome, FAKE_SITE};
+pub use target::{AttackState, Target};

@@ -1,8 +1,10 @@
 //! The kinds of attack, and what the verifier can make of them.
 
 use postern_core::engine::{Result, UseCaseError};
-use postern_core::factor::security_key;
+use postern_core::factor::{email_code, security_key};
 use postern_core::model::{FactorKind, KeyResponseError, Refusal};
+use postern_identity::i18n::Message;
+use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
 /// The origin of the simulated phishing site. Its top-level domain is reserved (RFC 2606 §2).
@@ -17,10 +19,7 @@ pub enum Attack {
 }
 
 impl Attack {
-    /// Returns the attacks of a portal's walkthrough. Phishing needs the demo's simulated devices.
-    pub const fn offered(is_demo: bool) -> &'static [Self] {
-        if is_demo { &[Self::Replay, Self::Phishing] } else { &[Self::Replay] }
-    }
+    pub const ALL: [Self; 2] = [Self::Replay, Self::Phishing];
 
     /// Returns the id of the attack's element on the page of a factor.
     pub const fn id(self) -> &'static str {
@@ -52,9 +51,9 @@ pub enum AttackOutcome {
 
 impl AttackOutcome {
     /// Classifies the result of a verification. An error that is no verdict on the answer is passed on.
-    pub(super) fn of<T>(verification: Result<T>) -> Result<Self> {
+    pub(super) fn of(verification: Result<()>) -> Result<Self> {
         let refusal = match verification {
-            Ok(_) => return Ok(Self::Worked),
+            Ok(()) => return Ok(Self::Worked),
             Err(UseCaseError::Refused(refusal)) => refusal,
             Err(error) => return Err(error),
         };
@@ -69,22 +68,33 @@ impl AttackOutcome {
         }
     }
 
-    /// Returns `Attack worked` or `Attack refused`.
-    pub fn verdict(self) -> String {
-        if self == Self::Worked { t!("attack-worked") } else { t!("attack-refused") }
+    /// Returns the class of the element around the verdict and its reason.
+    pub fn class(self) -> &'static str {
+        if self == Self::Worked { "attack-outcome worked" } else { "attack-outcome" }
     }
 
-    /// Returns the reason for the verdict, as a short sentence.
-    pub fn reason(self, attack: Attack, kind: &FactorKind) -> String {
-        let is_key = *kind == security_key::KIND;
+    /// Renders `Attack worked` or `Attack refused`.
+    pub fn verdict(self) -> AnyView {
+        let (name, text) = match self {
+            Self::Worked => (IconName::Warning, t!("attack-worked")),
+            _ => (IconName::ShieldCheck, t!("attack-refused")),
+        };
+        view! { <strong class="status"><Icon name />{text}</strong> }.into_any()
+    }
+
+    /// Explains the verdict in two short sentences.
+    pub fn reason(self, kind: &FactorKind) -> Message {
         match self {
-            Self::Worked if attack == Attack::Phishing && !is_key => t!("attack-worked", "relayed-code"),
-            Self::Worked => t!("attack-worked", "accepted"),
-            Self::AlreadyUsed if is_key => t!("attack-refused", "used-challenge"),
-            Self::AlreadyUsed => t!("attack-refused", "used-code"),
-            Self::WrongSite => t!("attack-refused", "wrong-site"),
-            Self::Invalid if is_key => t!("attack-refused", "invalid-response"),
-            Self::Invalid => t!("attack-refused", "invalid-code"),
+            Self::Worked if *kind == email_code::KIND => {
+                Message::new(t!("attack-relayed", "email"), t!("attack-relayed", "text"))
+            }
+            Self::Worked => message!("attack-relayed"),
+            Self::AlreadyUsed if *kind == security_key::KIND => {
+                Message::new(t!("attack-used", "passkey"), t!("attack-used", "text"))
+            }
+            Self::AlreadyUsed => message!("attack-used"),
+            Self::WrongSite => message!("attack-wrong-site"),
+            Self::Invalid => message!("attack-invalid"),
         }
     }
 }

@@ -11,4 +11,4 @@ mod steps;
 pub use door::Door;
 pub use rail::with_rail;
 pub use session::{SessionBar, SessionFooter, SessionView, end_session_button};
-pub use steps::{NextStep, NextStepButton, Step, StepState};
+pub use steps::{NextStep, NextStepButton, Step, StepState, last_used_factor};

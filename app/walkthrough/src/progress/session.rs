@@ -48,7 +48,7 @@ pub fn SessionPanel(session: SessionView) -> impl IntoView {
                 <p><Countdown text=countdown!("session-ends") secs=session.expires_in_secs short=true /></p>
                 <SessionBar expires_in_secs=session.expires_in_secs />
             </div>
-            <p class="session-level"><LevelBars level=session.level />{level_text(session.level)}</p>
+            <p class="session-level"><LevelBars level=session.level />{t!("session-level", level = session.level)}</p>
             {results}
             {end_session_button(session.has_factors)}
         </section>
@@ -81,7 +81,7 @@ pub fn SessionFooter(session: SessionView, start_over: Option<&'static str>) -> 
     view! {
         <section class="session-foot" aria-label=t!("session-label")>
             <p><Countdown text=countdown!("session-ends") secs=session.expires_in_secs short=true /></p>
-            <p>{level_text(session.level)}</p>
+            <p>{t!("session-level", level = session.level)}</p>
             <div class="session-exits">{start_over} {end_session_button(session.has_factors)}</div>
             <p class="level-meaning">{t!("session-level-meaning")}</p>
         </section>
@@ -95,7 +95,7 @@ fn account_session_view(class: &'static str, address: String, level: u8) -> AnyV
         <section class=class aria-label=t!("session-account-label")>
             <p class="who">{embed(&t!("session-signed-in-as", address = SLOT), link)}</p>
             // Account recovery sessions have no assurance level yet.
-            {(level > 0).then(|| view! { <p>{level_text(level)}</p> })}
+            {(level > 0).then(|| view! { <p>{t!("session-level", level = level)}</p> })}
             <ButtonForm action=SIGN_OUT label=t!("session-sign-out") kind=Kind::Outlined />
         </section>
     }
@@ -119,14 +119,4 @@ fn confirm_deletion(action: &'static str, summary: String, label: String) -> Any
         </Disclosure>
     }
     .into_any()
-}
-
-/// Describes an assurance level, as in `Level 1 of 3: email only.`
-fn level_text(level: u8) -> String {
-    match level {
-        0 => t!("session-level-0"),
-        1 => t!("session-level-1"),
-        2 => t!("session-level-2"),
-        _ => t!("session-level-3"),
-    }
 }

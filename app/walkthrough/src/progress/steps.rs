@@ -1,7 +1,7 @@
 //! The four steps in their order, their state in a session, and the button to the next one.
 
 use postern_core::factor::{email_code, hotp, security_key, totp};
-use postern_core::model::{FactorKind, Timestamp};
+use postern_core::model::{FactorKind, FactorRecord, Timestamp};
 use postern_core::rules::level::{EMAIL_CODE, PASSKEY, SECOND_FACTOR};
 use postern_identity::sessions::SessionState;
 use postern_web::ui::prelude::*;
@@ -43,7 +43,7 @@ pub struct Step {
     pub technical: String,
     /// A sentence that describes the method.
     pub summary: String,
-    /// The label of the button that leads to the step.
+    /// The sentence that leads to the step from the one before.
     continue_to: String,
     /// The form action that begins an enrolment with default settings, for a visitor who has not begun one.
     begin_action: Option<&'static str>,
@@ -83,7 +83,7 @@ impl Step {
     /// Returns the steps of a session, as the page `here` shows them. `outcome` is from that page's flash message.
     pub fn list(state: &SessionState, here: Page, outcome: Option<Outcome>) -> Vec<Self> {
         let mut steps = Self::all();
-        let verified: Vec<_> = steps.iter().map(|step| last_verified_at(state, &step.kind)).collect();
+        let verified: Vec<_> = steps.iter().map(|step| last_used_factor(state, &step.kind).map(|(_, at)| at)).collect();
         let is_visitor = state.account().is_none();
         let has_passed =
             matches!(outcome, Some(Outcome::AddressVerified | Outcome::FactorConfirmed | Outcome::KeyVerified));
@@ -114,15 +114,17 @@ fn step_states(verified: &[Option<Timestamp>], reached: usize) -> impl Iterator<
     })
 }
 
-/// Returns when a factor of this kind was last used.
-fn last_verified_at(state: &SessionState, kind: &FactorKind) -> Option<Timestamp> {
-    state.enrolled().filter(|factor| factor.kind == *kind).filter_map(|factor| factor.last_used_at).max()
+/// Returns the factor of this kind that was used last, and when.
+pub fn last_used_factor<'a>(state: &'a SessionState, kind: &FactorKind) -> Option<(&'a FactorRecord, Timestamp)> {
+    let factors = state.enrolled().filter(|factor| factor.kind == *kind);
+    factors.filter_map(|factor| Some((factor, factor.last_used_at?))).max_by_key(|(_, at)| *at)
 }
 
 /// Where the walkthrough continues.
 #[derive(Clone, Debug)]
 pub struct NextStep {
-    label: String,
+    /// Offers a visitor the attacks, and names what follows them.
+    pub lede: String,
     page: Page,
     begin_action: Option<&'static str>,
 }
@@ -136,20 +138,22 @@ impl NextStep {
     /// Returns the next step, unless its page is `here`. After the last step, a visitor gets the results.
     pub fn find(steps: &[Step], here: Page, is_visitor: bool) -> Option<Self> {
         let Some(next) = steps.iter().find(|step| step.state == StepState::Next) else {
-            let results = Self { label: t!("walkthrough-results"), page: paths::RESULTS, begin_action: None };
+            let results =
+                Self { lede: t!("walkthrough-results", "continue"), page: paths::RESULTS, begin_action: None };
             return is_visitor.then_some(results);
         };
 
-        let label = next.continue_to.clone();
-        (next.page != here).then_some(Self { label, page: next.page, begin_action: next.begin_action })
+        let lede = next.continue_to.clone();
+        (next.page != here).then_some(Self { lede, page: next.page, begin_action: next.begin_action })
     }
 }
 
 /// Continues the walkthrough. Where possible, it also begins the enrolment, which saves a click.
 #[component]
 pub fn NextStepButton(next: NextStep) -> impl IntoView {
-    match next {
-        NextStep { label, begin_action: Some(action), .. } => view! { <ButtonForm action label /> }.into_any(),
-        NextStep { label, page, .. } => view! { <ButtonLink label href=page.path() /> }.into_any(),
+    let label = if next.page == paths::RESULTS { t!("walkthrough-results") } else { t!("walkthrough-continue") };
+    match next.begin_action {
+        Some(action) => view! { <ButtonForm action label /> }.into_any(),
+        None => view! { <ButtonLink label href=next.page.path() /> }.into_any(),
     }
 }

@@ -1,4 +1,4 @@
-//! The card that shows a visitor the values of their last verification, and what the server stores.
+//! The fold that shows a visitor the values of their last verification, and what the server stores.
 
 use postern_web::ui::prelude::*;
 
@@ -13,14 +13,15 @@ pub enum Finding {
 #[component]
 pub fn FindingsCard(title: String, rows: Vec<AnyView>, stored: AnyView, lesson: String) -> impl IntoView {
     view! {
-        <section class="card lesson findings">
-            <h2>{title}</h2>
-            <dl>{rows}</dl>
-            <div class="stored-value">
-                <dl>{stored}</dl>
-                <p class="quiet">{lesson}</p>
-            </div>
-        </section>
+        <Disclosure summary=title>
+            <Card class="findings">
+                <dl>{rows}</dl>
+                <div class="stored-value">
+                    <dl>{stored}</dl>
+                    <p class="quiet">{lesson}</p>
+                </div>
+            </Card>
+        </Disclosure>
     }
 }
 

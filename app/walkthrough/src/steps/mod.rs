@@ -5,19 +5,20 @@
 //! | `page` | the step's routes, its loader and its states |
 //! | `forms` | the forms that the real pages do not have |
 //! | `explanation` | what the verifier has checked, and what the server stores |
-//! | `attacks` | the replay and the phishing attack, which lock nothing |
 //! | `samples` | the page with fixture data |
 //!
-//! All steps use the `heading` and the card with `findings`.
+//! All steps use the `layout` and the fold with `findings`.
 
 mod email;
 mod findings;
-mod heading;
+mod layout;
 mod oath;
 mod passkey;
 
 use postern_identity::services::IdentityServices;
 use postern_web::ui::Routes;
+
+pub use email::page::StartDemo;
 
 pub fn routes(identity: &IdentityServices, totp_skew: u8) -> Routes {
     Routes::from_iter([

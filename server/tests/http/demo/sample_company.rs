@@ -233,7 +233,7 @@ mod slow {
 
         // The same button in an older tab keeps the progress.
         browser.submit(&front, LEAVE, &[]).await;
-        browser.open("/try/results").await.page(200, "You tried 1 of 4 methods");
+        browser.open("/try/results").await.page(200, "You tried 1 of 4 sign-in methods");
     }
 
     #[tokio::test(flavor = "multi_thread")]

@@ -73,7 +73,7 @@ on_each_store! {
         assert_eq!(verify_totp(&mut tracker.browser, &valid_code).await.expect(200)["status"], false);
         let duplicate_fields = [("code", valid_code.as_str()), ("code", valid_code.as_str())];
         tracker.browser.post_form(forms::CHECK_TOTP, &duplicate_fields).await.page(400, "We could not read this form");
-        tracker.browser.get(&format!("/totp?code={valid_code}&address={ADDRESS}")).await.page(200, "Your authenticator app is set up");
+        tracker.browser.get(&format!("/totp?code={valid_code}&address={ADDRESS}")).await.page(200, "Your authenticator app works");
 
         let mut stranger = tracker.browser.clone();
         stranger.set_session_id("c2Vzc2lvbi1vZi1vdGhlcnM");

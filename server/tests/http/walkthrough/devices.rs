@@ -34,7 +34,7 @@ async fn demo_panels_are_private_to_the_browser() {
     let app = TestApp::demo(Backend::Embedded).await;
     let mut browser = visitor(&app).await;
     verify_email(&mut browser, "/email-code").await.page(200, "Email address confirmed");
-    enrol(&mut browser, "/totp").await.page(200, "Your authenticator app is set up");
+    enrol(&mut browser, "/totp").await.page(200, "Your authenticator app works");
     assert_eq!(browser.api_get("/session").await.expect(200)["level"], 2);
 
     let mut other = visitor(&app).await;
@@ -105,7 +105,7 @@ async fn visitor_sees_only_the_consumed_code_outside_the_demo() {
     assert_eq!(values[3], token.hotp_code(3));
     assert_eq!(page.texts(".window .used"), ["-1"]);
     assert_eq!(page.texts(".window .accepted").len(), 11);
-    assert!(page.texts(".demo-panel").is_empty() && !page.text().contains(&token.hotp_code(4)));
+    assert!(page.texts(".demo-panel, #phishing").is_empty() && !page.text().contains(&token.hotp_code(4)));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -115,6 +115,6 @@ async fn codes_of_an_account_are_neither_explained_nor_attacked() {
     verify_email(&mut browser, "/sign-in").await;
     enrol(&mut browser, "/totp").await;
     let page = browser.open("/totp").await;
-    page.page(200, "Your authenticator app is set up");
+    page.page(200, "Your authenticator app works");
     assert!(page.texts(".findings, .attack").is_empty());
 }

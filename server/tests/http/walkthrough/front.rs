@@ -5,7 +5,7 @@ use std::path::Path;
 
 use testkit::account::signed_in;
 use testkit::app::{Backend, TestApp};
-use testkit::browser::TestResponse;
+use testkit::browser::{Browser, TestResponse};
 
 const SAMPLE_COMPANY_FORMS: [&str; 2] = ["/forms/sample-company/employee", "/forms/sample-company/console"];
 
@@ -72,10 +72,28 @@ async fn demo_front_page_describes_postern_and_offers_walkthrough_and_sample_com
     let page = app.browser().get("/").await;
     assert!(page.texts(".lede").concat().starts_with("Postern is a self-hosted portal"), "{}", page.text());
     assert_eq!(page.texts(".nav-row a"), ["Walkthrough", "Vault", "Quorum", "API", "Install"]);
-    assert_eq!(links(&page, ".next-step"), owned(&[("Start the walkthrough", "/email-code")]));
+    assert_eq!(page.texts(".next-step button"), ["Start the walkthrough"]);
     assert_eq!(page.texts(".door-step"), ["Start here", "Step 2", "Step 3", "Step 4"]);
     assert_eq!(page.attributes(".doors .level", "data-level"), ["1", "2", "2", "3"]);
-    assert_eq!(page.attributes("main form", "action"), SAMPLE_COMPANY_FORMS);
+    assert_eq!(page.attributes(".offer form", "action"), SAMPLE_COMPANY_FORMS);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn demo_starts_with_a_code_for_an_address_of_the_visitors_own() {
+    const START: &str = "/forms/email-code/start-demo";
+    let app = TestApp::demo(Backend::Embedded).await;
+    let start = async |browser: &mut Browser| {
+        let front = browser.open("/").await;
+        let page = browser.submit(&front, START, &[]).await;
+        assert_eq!(page.flash_message(), None);
+        page.texts(".lede, .demo-panel .digits")
+    };
+    let mut browser = app.browser();
+
+    let first = start(&mut browser).await;
+    assert!(first[0].ends_with("is in the demo inbox."), "{first:?}");
+    assert_eq!(start(&mut browser).await, first);
+    assert_ne!(start(&mut app.browser()).await[0], first[0]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -92,7 +110,7 @@ async fn only_the_demo_mentions_sample_company_and_installation() {
     for path in ["/", "/try"] {
         let page = app.browser().get(path).await;
         page.page(200, "Four ways to prove it’s you");
-        for text in ["sample-company", "sample company", "/install", "self-hosted"] {
+        for text in ["sample-company", "sample company", "/install", "self-hosted", "start-demo"] {
             assert!(!page.body.contains(text), "{path}: {text}");
         }
     }

@@ -7,6 +7,7 @@ use testkit::visit::{forms, verify_address, visitor};
 use super::devices::{enrol, verify_email};
 
 const RESULTS: &str = "/try/results";
+const RUN_ATTACKS: &str = "/forms/try/attacks";
 
 on_each_store! {
     async fn results_show_the_visitors_own_attacks_and_what_the_session_holds(backend: Backend) {
@@ -14,14 +15,19 @@ on_each_store! {
         let app = TestApp::demo(backend).await;
         let mut browser = visitor(&app).await;
         let step = enrol(&mut browser, "/hotp").await;
-        browser.submit(&step, "/forms/hotp/phishing", &[]).await;
+        browser.submit(&step, "/forms/try/hotp/phishing", &[]).await;
 
         let page = browser.open(RESULTS).await;
-        page.page(200, "You tried 1 of 4 methods");
+        page.page(200, "You tried 1 of 4 sign-in methods");
         assert_eq!(page.texts("[data-attack=Phishing] strong"), ["Attack worked"]);
-        assert_eq!(page.attributes(".results-table a", "href"), ["/email-code", "/totp", "/hotp#replay", "/security-keys"]);
+        assert_eq!(page.attributes(".results-table a", "href"), ["/email-code", "/totp", "/security-keys"]);
         assert_eq!(page.texts(".session-card dd")[0], store);
-        assert_eq!(page.texts(".session-card li"), ["The token’s setup key", "These results"]);
+        assert_eq!(page.texts(".session-card li"), ["Your sign-in method", "These results"]);
+        assert_eq!(page.texts(".entry-banner button"), ["Run the last attack"]);
+
+        let page = browser.submit(&page, RUN_ATTACKS, &[]).await;
+        page.page(200, "1 of 2 attacks worked");
+        assert_eq!(page.texts(".lede"), ["A fake site can pass on any code. Try a passkey."]);
 
         let other = app.browser().open(RESULTS).await;
         assert_eq!(other.texts(".session-card li"), ["Nothing yet"]);
@@ -39,7 +45,7 @@ async fn skipping_every_step_leads_to_the_results() {
         page = browser.open(next).await;
     }
 
-    page.page(200, "You tried 0 of 4 methods");
+    page.page(200, "You tried 0 of 4 sign-in methods");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -79,8 +85,10 @@ async fn results_of_a_real_portal_offer_nothing_that_needs_the_demo() {
     let mut browser = visitor(&app).await;
     verify_address(&app, &mut browser, 1).await;
 
-    let page = browser.open(RESULTS).await;
+    assert_eq!(browser.post_form("/forms/try/email/phishing", &[]).await.status, 404);
+    browser.post_form(RUN_ATTACKS, &[]).await;
 
-    assert_eq!(page.attributes("[data-attack] a", "href"), ["/email-code#replay"]);
+    let page = browser.open(RESULTS).await;
+    assert_eq!(page.texts("[data-attack=Phishing]"), ["Not run: needs your mailbox"]);
     assert!(!page.body.contains("sample-company") && !page.body.contains("/install"));
 }

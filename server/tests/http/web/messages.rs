@@ -30,13 +30,15 @@ on_each_store! {
         let phone = begin_totp(&mut browser).await;
         let page = browser.open("/totp").await;
         let code = phone.code_at(app.unix_time());
+        let page = browser.submit(&page, "/forms/totp/check", &[("code", &code)]).await;
+        let code = phone.code_at(app.unix_time() + 30);
         let response = browser.post(&page, "/forms/totp/check", &[("code", &code)]).await;
         assert_eq!(browser.open("/email-code").await.flash_message(), None, "another page leaves it alone");
         assert!(browser.follow(response).await.flash_message().expect("a message").contains("Code accepted."));
         assert_eq!(browser.open("/totp").await.flash_message(), None);
         // The second request of a double click arrives after the page was loaded.
         let repeated = browser.submit(&page, "/forms/totp/check", &[("code", &code)]).await;
-        repeated.page(200, "Your authenticator app is set up");
+        repeated.page(200, "Your authenticator app works");
         assert_eq!(repeated.flash_message(), None);
     }
 

@@ -104,7 +104,7 @@ on_each_store! {
         let responses = submit_concurrently(&browser, 2, &page, CHECK_TOTP, &[("code", &code)]).await;
         assert_identical(&responses, 303);
         let page = browser.open("/totp").await;
-        assert!(page.text().contains("Your authenticator app is set up") && !page.text().contains("That code has already been used."), "{}", page.text());
+        assert!(page.text().contains("Your authenticator app works") && !page.text().contains("That code has already been used."), "{}", page.text());
     }
 
     async fn resubmission_replays_response_for_two_minutes_then_returns_409(backend: Backend) {

@@ -47,10 +47,8 @@ fn AuthenticatorPage(#[prop(into)] issuer: String, codes: Vec<DemoCode>) -> impl
 
     let has = |kind| codes.iter().any(|code| code.kind() == kind);
     let links = [
-        (has(totp::KIND), t!("demo-authenticator-back-totp"), Page::TOTP, Kind::Outlined),
-        (has(hotp::KIND), t!("demo-authenticator-back-hotp"), Page::HOTP, Kind::Outlined),
-        (codes.is_empty(), t!("demo-authenticator-to-totp"), Page::TOTP, Kind::Filled),
-        (codes.is_empty(), t!("demo-authenticator-to-hotp"), Page::HOTP, Kind::Outlined),
+        (has(totp::KIND) || codes.is_empty(), t!("demo-authenticator-to-totp"), Page::TOTP, Kind::Outlined),
+        (has(hotp::KIND) || codes.is_empty(), t!("demo-authenticator-to-hotp"), Page::HOTP, Kind::Outlined),
         (has(totp::KIND), t!("demo-authenticator-refresh"), PAGE, Kind::Quiet),
     ]
     .map(|(is_shown, label, page, kind)| is_shown.then(|| view! { <ButtonLink label href=page.path() kind /> }));

@@ -38,10 +38,10 @@ fn OutboxPage(emails: Vec<Email>, #[prop(optional)] is_administrator: bool, base
     } else {
         (t!("demo-outbox-intro"), t!("demo-outbox-empty"))
     };
-    let (back, label, kind) = match (is_administrator, emails.is_empty()) {
-        (true, _) => (Page::ADMIN, t!("demo-outbox-console", "back"), Kind::Outlined),
-        (false, true) => (Page::EMAIL_CODE, t!("demo-outbox-go"), Kind::Filled),
-        (false, false) => (Page::EMAIL_CODE, t!("demo-outbox-back"), Kind::Outlined),
+    let (back, label) = if is_administrator {
+        (Page::ADMIN, t!("demo-outbox-console", "back"))
+    } else {
+        (Page::EMAIL_CODE, t!("demo-outbox-go"))
     };
 
     let empty = emails.is_empty().then(|| {
@@ -69,7 +69,7 @@ fn OutboxPage(emails: Vec<Email>, #[prop(optional)] is_administrator: bool, base
             <Heading title=t!("demo-outbox-title") lede />
             {empty}
             {emails.collect_view()}
-            <p><ButtonLink label href=back.path() kind /></p>
+            <p><ButtonLink label href=back.path() kind=Kind::Outlined /></p>
         </SingleColumn>
     }
 }

@@ -1,5 +1,7 @@
 //! `/email-code`: asks for an address, then for the code, then shows the verified address.
 
+use data_encoding::HEXLOWER;
+use postern_core::engine::UseCaseError;
 use postern_core::factor::email_code::{KIND, Purpose};
 use postern_core::model::{EmailAddress, Refusal, Timestamp};
 use postern_identity::email::CodeForm;
@@ -11,23 +13,48 @@ use postern_sign_in::factors::email::{
 };
 use postern_web::ui::prelude::*;
 
-use super::attacks::{self, attack_card};
 use super::explanation::checked_card;
-use crate::attacks::{AttackLog, CodeAttacks};
+use crate::attacks::{self, Target};
 use crate::progress::{NextStep, with_rail};
-use crate::steps::heading::StepHeading;
+use crate::steps::layout::{StepHeading, VerifiedStep};
 
 const PAGE: Page = Page::EMAIL_CODE;
 const SCRIPTS: &[&str] = &["countdown.js", "submit-code.js"];
 const SCOPE: &str = "email-code";
 
 pub fn routes(identity: &IdentityServices) -> Routes {
-    Routes::new()
+    let is_demo = identity.backend.settings.is_demo;
+    let routes = Routes::new()
         .page(PAGE, load_page)
         .merge(email::forms(SCOPE, PAGE, CodeForm::ConfirmAddress))
-        .merge(attacks::routes(identity.backend.settings.is_demo))
+        .merge(attacks::routes(KIND, PAGE, is_demo))
         .provide(EmailCodes::new(identity))
-        .provide(identity.backend.clone())
+        .provide(identity.backend.clone());
+    if !is_demo {
+        return routes;
+    }
+
+    routes.form_with::<StartDemo>(SessionPolicy::Start, PAGE, &[])
+}
+
+/// Requests a code for an invented address, so that the demo's first step needs no typing.
+#[server(prefix = "/forms", endpoint = "email-code/start-demo", protocol = HtmlForm)]
+pub async fn start_demo() -> UiResult {
+    let (request, codes) = context::<EmailCodes>()?;
+    if request.state().await?.address()?.is_some() {
+        return Ok(Reply::redirect(PAGE));
+    }
+
+    match codes.send(&request.context, CodeForm::ConfirmAddress, &invented_address(&request)).await {
+        // After a second click, the page shows the code of the first.
+        Ok(_) | Err(UseCaseError::Refused(Refusal::SendTooSoon { .. })) => Ok(Reply::redirect(PAGE)),
+        Err(error) => Err(error.into()),
+    }
+}
+
+/// Returns an address for this visitor alone, because an address has rate limits and can become an account.
+fn invented_address(request: &RequestContext) -> String {
+    format!("visitor-{}@example.org", HEXLOWER.encode(&request.context.session.user.as_bytes()[..3]))
 }
 
 async fn load_page() -> UiResult {
@@ -40,27 +67,25 @@ async fn load_page() -> UiResult {
     let next = NextStep::after(&state, PAGE);
     let done = flash.outcome();
     let now = state.now;
-    let content = view! { <EmailCodePage pending verified flash next now /> };
-    Ok(Reply::page(t!("email-code-title"), SCRIPTS, with_rail(&state, PAGE, done, content.into_any())?))
+    let demo_address = request.app.demo.then(|| invented_address(&request));
+    let content = view! { <EmailCodePage pending verified flash next now demo_address /> };
+    Ok(Reply::page(t!("step-email"), SCRIPTS, with_rail(&state, PAGE, done, content.into_any())?))
 }
 
 /// A confirmed address.
 pub struct Verified {
     pub address: EmailAddress,
     pub at: Timestamp,
-    /// The code that confirmed it. Like `attacks`, only a visitor has it.
-    pub code: Option<String>,
-    pub attacks: Option<CodeAttacks>,
+    /// Present only for a visitor.
+    pub target: Option<Target>,
 }
 
 async fn load_verified(request: &RequestContext, state: &SessionState) -> UiResult<Option<Verified>> {
     let at = state.factor_by_kind(&KIND).and_then(|factor| factor.last_used_at);
     let Some((address, at)) = state.address()?.zip(at) else { return Ok(None) };
 
-    let log = AttackLog::load(request).await?;
-    let code = log.last_answer(&KIND).map(str::to_owned);
-    let attacks = state.account().is_none().then(|| CodeAttacks::new(request, &log, KIND));
-    Ok(Some(Verified { address, at, code, attacks }))
+    let target = Target::load(request, state, &KIND).await?;
+    Ok(Some(Verified { address, at, target }))
 }
 
 #[component]
@@ -70,13 +95,20 @@ pub fn EmailCodePage(
     flash: FlashMessage,
     next: Option<NextStep>,
     now: Timestamp,
+    /// The address that the demo suggests.
+    demo_address: Option<String>,
 ) -> impl IntoView {
     let edits_address = flash.outcome() == Some(Outcome::AnotherAddress) || flash.echoed("address").is_some();
 
     match (pending, verified, flash.refusal()) {
         (Some(code), ..) if !edits_address => {
             let sent = SentCodeView::new(&code, Some(&flash), now);
-            let heading = sent.heading();
+            let heading = if demo_address.is_some() {
+                let lede = t!("email-code-demo", "sent", address = &sent.address);
+                view! { <Heading title=t!("email-code-sent-heading") lede /><Note note=sent.note.clone() /> }.into_any()
+            } else {
+                sent.heading()
+            };
             view! {
                 {heading}
                 <CodeEntryCard
@@ -90,16 +122,18 @@ pub fn EmailCodePage(
         }
         // If the email address is verified, `NoPendingCode` means that another tab has already used the code.
         (None, Some(verified), refusal @ (None | Some(Refusal::NoPendingCode))) if !edits_address => {
-            let note = match flash.outcome() {
-                Some(Outcome::AddressVerified) => Some(NoteView::done(message!("email-code-verified"))),
-                _ => refusal.map(|_| NoteView::info(message!("email-code-already-used"))),
-            };
+            let note = refusal.map(|_| NoteView::info(message!("email-code-already-used")));
             verified_address(verified, note, next).into_any()
         }
         _ => {
-            let form = AddressForm::new(Some(&flash), now, &AddressWording);
+            let lede = if demo_address.is_some() { t!("email-code-demo") } else { t!("email-code-ask-intro") };
+            let mut form = AddressForm::new(Some(&flash), now, &AddressWording);
+            if !edits_address {
+                form.value = demo_address.unwrap_or_default();
+            }
+
             view! {
-                <Heading title=t!("email-code-ask-heading") lede=t!("email-code-ask-intro") />
+                <Heading title=t!("email-code-ask-heading") lede />
                 <Note note=form.note.clone() />
                 <AddressCard send={action::<SendCode>(SCOPE)} form hint=t!("email-code-address-hint") />
             }
@@ -109,17 +143,22 @@ pub fn EmailCodePage(
 }
 
 fn verified_address(verified: Verified, note: Option<NoteView>, next: Option<NextStep>) -> impl IntoView {
-    let Verified { address, at, code, attacks } = verified;
-    let attacks = attacks.map(|attacks| attack_card(&attacks, code.is_some()));
+    let Verified { address, at, target } = verified;
+    let code = target.as_ref().and_then(|target| target.used_answer.clone());
+    let findings = Some(checked_card(&address, at, code));
+    let (lede, open) = match (&target, &next) {
+        (Some(_), Some(next)) => (next.lede.clone(), false),
+        _ => (address.to_string(), true),
+    };
 
     view! {
-        <StepHeading title=t!("email-code-verified-heading") lede=t!("email-code-verified-intro") next />
+        <StepHeading title=t!("email-code-verified-heading") lede next />
         <Note note />
-        {checked_card(&address, at, code)}
-        {attacks}
-        <div class="actions">
-            <ButtonForm once=true action={action::<ResendCode>(SCOPE)} label=t!("email-code-again") kind=Kind::Outlined />
-            <ButtonForm action={action::<UseAnotherAddress>(SCOPE)} label=t!("email-code-another") kind=Kind::Quiet />
-        </div>
+        <VerifiedStep target findings summary=t!("email-code-manage") open>
+            <div class="actions">
+                <ButtonForm once=true action={action::<ResendCode>(SCOPE)} label=t!("email-code-again") kind=Kind::Outlined />
+                <ButtonForm action={action::<UseAnotherAddress>(SCOPE)} label=t!("email-code-another") kind=Kind::Quiet />
+            </div>
+        </VerifiedStep>
     }
 }

@@ -7,7 +7,7 @@ use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
 use super::page::{EmailCodePage, Verified};
-use crate::attacks::CodeAttacks;
+use crate::attacks::Target;
 use crate::progress::samples::{layout, session, steps_with};
 use crate::progress::{NextStep, StepState};
 
@@ -42,8 +42,7 @@ pub fn samples(samples: &mut Samples) {
         let verified = name.starts_with("proved").then(|| Verified {
             address: address(),
             at: at(),
-            code: Some("482913".to_owned()),
-            attacks: (name == "proved").then(|| CodeAttacks::sample(KIND)),
+            target: (name == "proved").then(|| Target::sample(KIND, true, &[])),
         });
         let mut steps =
             if verified.is_some() { steps_with(Passed(at()), Next, Closed) } else { steps_with(Next, Closed, Closed) };
@@ -51,7 +50,8 @@ pub fn samples(samples: &mut Samples) {
         let next = NextStep::find(&steps, PAGE, true);
         let session = session(verified.is_some().into());
         samples.add(format!("email-code-{name}"), PAGE, || {
-            layout(steps, session, PAGE, view! { <EmailCodePage pending verified flash next now=at() /> }.into_any())
+            let page = view! { <EmailCodePage pending verified flash next now=at() demo_address=None /> };
+            layout(steps, session, PAGE, page.into_any())
         });
     }
 }

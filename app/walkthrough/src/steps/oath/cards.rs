@@ -7,35 +7,36 @@ use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;
 
-use super::attacks::attack_card;
 use super::explanation::ExplanationCard;
 use super::forms::{Remove, Rename, StartOver};
 use super::page::PageState;
-use crate::steps::heading::StepHeading;
+use crate::steps::layout::{StepHeading, VerifiedStep};
 
-/// Lays out the page around `card`, which has the forms. For a visitor's confirmed factor, the lesson comes before it.
+/// Lays out the page around `card`, which has the forms. For a visitor's confirmed factor, it is folded.
 #[component]
 pub fn StepLayout(
     page: PageState,
     title: String,
     lede: String,
     note: Option<NoteView>,
+    /// The label of the fold.
+    summary: String,
     card: AnyView,
 ) -> impl IntoView {
-    let explanation = page.explanation.map(|explanation| view! { <ExplanationCard explanation /> });
-    let attacks = page.attacks.map(|attacks| attack_card(&attacks, &page.kind));
+    let PageState { target, explanation, next_step: next, .. } = page;
+    if target.is_none() {
+        return view! { <StepHeading title lede next /><Note note />{card} }.into_any();
+    }
 
-    // A refusal stays next to the form that caused it.
-    let (success, refusal) = if note.as_ref().is_some_and(NoteView::is_alert) { (None, note) } else { (note, None) };
+    let lede = next.as_ref().map_or(lede, |next| next.lede.clone());
+    let findings = explanation.map(|explanation| view! { <ExplanationCard explanation /> }.into_any());
+    let open = note.is_some();
 
     view! {
-        <StepHeading title lede next=page.next_step />
-        <Note note=success />
-        {explanation}
-        {attacks}
-        <Note note=refusal />
-        {card}
+        <StepHeading title lede next />
+        <VerifiedStep target findings summary open><Note note />{card}</VerifiedStep>
     }
+    .into_any()
 }
 
 /// The form that starts an enrolment. `children` are the TOTP- or HOTP-specific fields.
@@ -44,7 +45,6 @@ pub fn SettingsCard(
     page: PageState,
     action: &'static str,
     summary: String,
-    warning: String,
     /// Whether any field in `children` has a non-default value.
     is_customized: bool,
     children: Children,
@@ -63,7 +63,7 @@ pub fn SettingsCard(
                 <Submit label=t!("oath-show") />
                 <p class="quiet">{t!("oath-apps")}</p>
                 <Disclosure summary=summary open=is_open>
-                    <p class="quiet">{warning}</p>
+                    <p class="quiet">{t!("oath-advanced-warning")}</p>
                     <div class="settings">
                         <fieldset>
                             <legend>{t!("oath-algorithm")}</legend>
@@ -207,8 +207,8 @@ pub fn FactorFacts(
             <Fact name=t!("oath-name")>{record.name}</Fact>
             <Fact name=t!("oath-setting")>{setting}</Fact>
             {children.map(|children| children())}
-            <Fact name=t!("oath-added")><TimeOfDay at=record.confirmed_at.unwrap_or(record.added_at) /></Fact>
-            <Fact name=t!("oath-last-used")>{last_used}</Fact>
+            <Fact name=t!("manage-added")><TimeOfDay at=record.confirmed_at.unwrap_or(record.added_at) /></Fact>
+            <Fact name=t!("manage-last-used")>{last_used}</Fact>
         </Facts>
     }
 }
@@ -220,14 +220,14 @@ fn ManageForms(kind: FactorKind, value: String, refused: bool, remove_label: Str
     let remove = action::<Remove>(&kind);
     let name = field!(Rename.name);
     view! {
-        <Disclosure summary=t!("oath-rename") open=refused>
+        <Disclosure summary=t!("manage-rename") open=refused>
             <PostForm once=true action=rename>
-                <TextField label=t!("oath-new-name") name value maxlength=40 refused autofocus=refused>
-                    <Submit label=t!("oath-save-name") kind=Kind::Outlined />
+                <TextField label=t!("manage-new-name") name value maxlength=40 refused autofocus=refused>
+                    <Submit label=t!("manage-save-name") kind=Kind::Outlined />
                 </TextField>
             </PostForm>
         </Disclosure>
-        <Disclosure summary=t!("oath-remove")>
+        <Disclosure summary=t!("manage-remove")>
             <p class="quiet">{t!("oath-remove-text")}</p>
             <ButtonForm once=true action=remove label=remove_label kind=Kind::Danger />
         </Disclosure>

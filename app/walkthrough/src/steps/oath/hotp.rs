@@ -28,10 +28,9 @@ impl OathStep for Setting {
 
     fn success_message(outcome: Outcome) -> Option<Message> {
         Some(match outcome {
-            Outcome::FactorConfirmed => message!("hotp-confirmed"),
-            Outcome::FactorVerified => message!("hotp-verified"),
+            Outcome::FactorVerified => message!("oath-verified"),
             Outcome::FactorResynced => message!("hotp-in-sync"),
-            Outcome::Renamed => message!("oath-renamed"),
+            Outcome::Renamed => message!("manage-renamed"),
             Outcome::Removed => message!("hotp-removed"),
             _ => return None,
         })
@@ -66,7 +65,7 @@ impl OathStep for Setting {
         let layout = page.clone();
         let (title, lede, card) = match status {
             HotpStatus::None => {
-                (t!("hotp-label-set-up"), t!("hotp-choose-intro"), view! { <Settings page /> }.into_any())
+                (t!("hotp-label-set-up"), t!("step-hotp", "summary"), view! { <Settings page /> }.into_any())
             }
             HotpStatus::Pending(enrolment) => {
                 let is_ahead = matches!(page.hint(), Some(Hint::Counter { app_at, expected }) if app_at >= expected);
@@ -93,11 +92,11 @@ impl OathStep for Setting {
                         <ResyncForm answer=resync_answer open autofocus=was_resync />
                     </ConfirmedCard>
                 };
-                (t!("hotp-confirmed-heading"), t!("hotp-confirmed-intro"), card.into_any())
+                (t!("hotp-confirmed-heading"), t!("oath-verified", "text"), card.into_any())
             }
         };
 
-        view! { <StepLayout page=layout title lede note card /> }.into_any()
+        view! { <StepLayout page=layout title lede note summary=t!("hotp-manage") card /> }.into_any()
     }
 }
 
@@ -136,8 +135,7 @@ fn Settings(page: PageState) -> impl IntoView {
     let look_ahead = number(field!(Begin.look_ahead), RESYNC_THRESHOLD, resync_threshold, 4, texts);
 
     let summary = t!("hotp-advanced");
-    let warning = t!("hotp-advanced-warning");
-    view! { <SettingsCard page action=Begin::PATH summary warning is_customized>{counter}{look_ahead}</SettingsCard> }
+    view! { <SettingsCard page action=Begin::PATH summary is_customized>{counter}{look_ahead}</SettingsCard> }
 }
 
 /// The form for two consecutive codes (RFC 4226 §7.4).
@@ -145,7 +143,7 @@ fn Settings(page: PageState) -> impl IntoView {
 fn ResyncForm(answer: AnswerState, open: bool, autofocus: bool) -> impl IntoView {
     view! {
         <Disclosure summary=t!("hotp-resync") open>
-            <p class="quiet">{t!("hotp-resync-text")}</p>
+            <p class="quiet">{t!("hotp-resync-hint")}</p>
             <ResyncFields action=Resync::PATH answer autofocus kind=Kind::Outlined />
         </Disclosure>
     }

@@ -1,6 +1,5 @@
 //! The steps with an authenticator app (`totp`) and a hardware token (`hotp`), which share all other files.
 
-mod attacks;
 mod cards;
 mod explanation;
 mod forms;

@@ -11,10 +11,9 @@ use postern_sign_in::factors::oath::{Check, FormScope, OathService, OathSetting,
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 
-use super::attacks;
 use super::explanation::Explanation;
 use super::forms::{Remove, Rename, StartOver, summarize_rename};
-use crate::attacks::{AttackLog, CodeAttacks};
+use crate::attacks::{self, Target};
 use crate::progress::{NextStep, with_rail};
 
 /// The parts of the step that differ between TOTP and HOTP.
@@ -57,7 +56,7 @@ pub struct PageState {
     /// Present only for a visitor's confirmed factor.
     pub explanation: Option<Explanation>,
     /// Present only for a visitor's confirmed factor.
-    pub attacks: Option<CodeAttacks>,
+    pub target: Option<Target>,
 }
 
 impl PageState {
@@ -99,13 +98,8 @@ async fn load_page<S: OathStep>() -> UiResult {
     let outcome = flash.outcome();
 
     let throwaway = state.enrolled().find(|factor| factor.kind == S::KIND && state.account().is_none());
-    let attacks = match throwaway {
-        Some(_) => Some(CodeAttacks::new(&request, &AttackLog::load(&request).await?, S::KIND)),
-        None => None,
-    };
-
     let page = PageState {
-        attacks,
+        target: Target::load(&request, &state, &S::KIND).await?,
         explanation: throwaway.map(|factor| S::explain(&factor.state, state.now)).transpose()?.flatten(),
         next_attempt: verifier.next_attempt(state.session.user, &S::KIND, state.now).await?,
         kind: S::KIND,

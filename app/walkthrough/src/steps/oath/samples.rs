@@ -11,7 +11,8 @@ use postern_web::ui::samples::{Samples, at};
 use super::explanation::Explanation;
 use super::hotp::Resync;
 use super::page::{OathStep, PageState};
-use crate::attacks::CodeAttacks;
+use crate::attacks::AttackOutcome::{AlreadyUsed, Worked};
+use crate::attacks::Target;
 use crate::progress::samples::{account_session, layout, session, steps_with};
 use crate::progress::{NextStep, StepState};
 
@@ -136,8 +137,8 @@ fn add<S: OathStep>(samples: &mut Samples, name: &str, setting: S, flash: FlashM
     };
     let next_step = NextStep::find(&steps, S::PAGE, true).filter(|_| is_enrolled);
     let explanation = (name.ends_with("-confirmed") && !is_account).then(|| explanation(setting));
-    let attacks = explanation.is_some().then(|| CodeAttacks::sample(S::KIND));
-    let page = PageState { kind: S::KIND, flash, next_attempt, now: after(0), next_step, explanation, attacks };
+    let target = explanation.is_some().then(|| Target::sample(S::KIND, true, &[AlreadyUsed, Worked]));
+    let page = PageState { kind: S::KIND, flash, next_attempt, now: after(0), next_step, explanation, target };
 
     samples.add(name, S::PAGE, || layout(steps, session, S::PAGE, S::view(status, page)));
 }

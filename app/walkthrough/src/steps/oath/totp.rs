@@ -29,10 +29,9 @@ impl OathStep for Setting {
 
     fn success_message(outcome: Outcome) -> Option<Message> {
         Some(match outcome {
-            Outcome::FactorConfirmed => message!("totp-confirmed"),
-            Outcome::FactorVerified => message!("totp-verified"),
+            Outcome::FactorVerified => message!("oath-verified"),
             Outcome::OtherAppVerified => message!("totp-other-app"),
-            Outcome::Renamed => message!("oath-renamed"),
+            Outcome::Renamed => message!("manage-renamed"),
             Outcome::Removed => message!("totp-removed"),
             _ => return None,
         })
@@ -61,7 +60,7 @@ impl OathStep for Setting {
         let layout = page.clone();
         let (title, lede, card) = match status {
             TotpStatus::None => {
-                (t!("totp-label-set-up"), t!("totp-choose-intro"), view! { <Settings page /> }.into_any())
+                (t!("totp-label-set-up"), t!("step-totp", "summary"), view! { <Settings page /> }.into_any())
             }
             TotpStatus::Pending(enrolment) => {
                 let card = view! { <EnrolmentCard page enrolment answer setting=summary(setting) hint=hint() /> };
@@ -80,11 +79,11 @@ impl OathStep for Setting {
                         {facts.collect_view()}
                     </ConfirmedCard>
                 };
-                (title, t!("totp-confirmed-intro"), card.into_any())
+                (title, t!("oath-verified", "text"), card.into_any())
             }
         };
 
-        view! { <StepLayout page=layout title lede note card /> }.into_any()
+        view! { <StepLayout page=layout title lede note summary=t!("totp-manage") card /> }.into_any()
     }
 }
 
@@ -103,10 +102,9 @@ fn Settings(page: PageState) -> impl IntoView {
     let value = page.value(name, &default);
     let refused = page.bad_setting().is_some();
     let summary = t!("totp-advanced");
-    let warning = t!("totp-advanced-warning");
     let hint = t!("totp-interval-hint");
     view! {
-        <SettingsCard page action=Begin::PATH summary warning is_customized={value != default}>
+        <SettingsCard page action=Begin::PATH summary is_customized={value != default}>
             <TextField label=t!("totp-interval") name value inputmode="numeric" maxlength=4 hint refused />
         </SettingsCard>
     }

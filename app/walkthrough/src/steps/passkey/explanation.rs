@@ -69,7 +69,7 @@ pub(super) fn signed_card(explanation: Explanation, origin: &str) -> AnyView {
 
     let public_key = format!("{algorithm} {}", abbreviate(&HEXLOWER.encode(&public_key)));
     let stored = finding_row(t!("signed-public-key"), code(public_key), Passed(t!("signed-public-key", "matches")));
-    let lesson = if is_demo_key { t!("signed-public-key", "simulated") } else { t!("signed-public-key", "real") };
+    let lesson = t!("signed-public-key", "lesson");
 
     view! { <FindingsCard title=t!("signed-heading") rows stored lesson /> }.into_any()
 }

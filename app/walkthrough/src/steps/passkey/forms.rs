@@ -10,7 +10,7 @@ use postern_sign_in::factors::recovery::{RecoveryCodeService, after_setup};
 use postern_sign_in::factors::webauthn::{CeremonyForm, SecurityKeys, parse_id};
 use postern_web::ui::prelude::*;
 
-use crate::attacks::{remember_answer, require_visitor};
+use crate::attacks::remember_answer;
 use crate::devices::demo_key::DemoKey;
 
 pub(super) const PAGE: Page = Page::SECURITY_KEYS;
@@ -46,7 +46,10 @@ pub(super) async fn authenticate(answer: Input) -> UiResult {
 #[server(prefix = "/forms", endpoint = "security-keys/demo-key", protocol = HtmlForm)]
 pub(super) async fn use_demo_key() -> UiResult {
     let (request, demo_key) = context::<DemoKey>()?;
-    require_visitor(&request)?;
+    // The browser may have signed in since the page was loaded, and an account must not get the demo key.
+    if request.context.is_signed_in() {
+        return Err(Refusal::NotEnrolled.into());
+    }
 
     let answer = Box::pin(demo_key.verify(&request.context)).await?;
     remember_answer(&request, &KIND, &answer).await;

@@ -108,19 +108,19 @@ fn key_card(Key { record, state }: Key, approval_code: Option<String>, flash: &F
                 <h2>{name}</h2>
                 <Facts>
                     <Fact name=t!("webauthn-connection")>{describe_transports(&state.transports)}</Fact>
-                    <Fact name=t!("webauthn-added")>
+                    <Fact name=t!("manage-added")>
                         <TimeOfDay at=added />
                     </Fact>
-                    <Fact name=t!("webauthn-last-used")>{used}</Fact>
+                    <Fact name=t!("manage-last-used")>{used}</Fact>
                     <Fact name=t!("webauthn-user-check")>{user_check}</Fact>
                     {approval_code.map(|code| view! { <Fact name=t!("admin-fingerprint")><code>{code}</code></Fact> })}
                     {usage.map(|usage| view! { <Fact name=t!("webauthn-use")>{usage}</Fact> })}
                 </Facts>
-                <Disclosure summary=t!("webauthn-rename") open=refused>
+                <Disclosure summary=t!("manage-rename") open=refused>
                     <PostForm once=true action=Rename::PATH>
                         <input type="hidden" name=field!(Rename.key) value=id.to_string() />
                         <TextField
-                            label=t!("webauthn-new-name")
+                            label=t!("manage-new-name")
                             name=field!(Rename.name)
                             id=format!("name-{id}")
                             value=name_input
@@ -129,11 +129,11 @@ fn key_card(Key { record, state }: Key, approval_code: Option<String>, flash: &F
                             refused
                             autofocus=refused
                         >
-                            <Submit label=t!("webauthn-save-name") kind=Kind::Outlined described=rename_label />
+                            <Submit label=t!("manage-save-name") kind=Kind::Outlined described=rename_label />
                         </TextField>
                     </PostForm>
                 </Disclosure>
-                <Disclosure summary=t!("webauthn-remove")>
+                <Disclosure summary=t!("manage-remove")>
                     <p class="quiet">{t!("webauthn-remove-text")}</p>
                     <ButtonForm
                         once=true

@@ -1,6 +1,5 @@
 //! The last step: a passkey. `step` is what a visitor sees, and `list` has the registered keys.
 
-mod attacks;
 mod explanation;
 mod forms;
 mod list;

@@ -15,18 +15,17 @@ use postern_sign_in::factors::webauthn::{
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 
-use super::attacks::{RelayAssertion, ReplayAssertion, attack_rows};
 use super::explanation::Explanation;
 use super::forms::{Authenticate, PAGE, Register, Remove, Rename, UseDemoKey, summarize_rename, verification_form};
 use super::list::KeyList;
 use super::step::PasskeyStep;
-use crate::attacks::AttackLog;
-use crate::devices::demo_key::DemoKey;
+use crate::attacks::{self, Target};
 use crate::progress::{NextStep, NextStepButton, with_rail};
 
 const SCRIPTS: &[&str] = &["countdown.js", "security-key.js", PASSKEYS_SCRIPT];
 
 pub fn routes(identity: &IdentityServices) -> Routes {
+    let is_demo = identity.backend.settings.is_demo;
     let routes = Routes::new()
         .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
         .form::<Register>(PAGE, &[field!(Register.name)])
@@ -35,15 +34,15 @@ pub fn routes(identity: &IdentityServices) -> Routes {
         .form::<Rename>(PAGE, &[field!(Rename.key), field!(Rename.name)])
         .with_summary(summarize_rename)
         .form::<Remove>(PAGE, &[])
-        .form::<ReplayAssertion>(PAGE, &[])
+        .merge(attacks::routes(KIND, PAGE, is_demo))
         .provide(SecurityKeys::new(identity))
         .provide(RecoveryCodeService::new(identity))
         .provide(identity.policy.clone());
-    if !identity.backend.settings.is_demo {
+    if !is_demo {
         return routes;
     }
 
-    routes.form::<UseDemoKey>(PAGE, &[]).form::<RelayAssertion>(PAGE, &[])
+    routes.form::<UseDemoKey>(PAGE, &[])
 }
 
 async fn load_page() -> UiResult {
@@ -63,37 +62,19 @@ async fn load_page() -> UiResult {
     let approval_codes = keys.iter().filter(|_| is_account).filter_map(approval_code).collect();
     let list = KeyList { keys, max_keys: limits::max_keys(is_account), flash, approval_codes };
 
-    let (title, content) = if is_account {
-        let origin = request.app.origin();
+    let origin = request.app.origin();
+    let content = if is_account {
         let overview = request.app.walkthrough();
-        let page = view! { <AccountKeysPage list note next origin overview /><Passkeys details /> };
-        (t!("webauthn-label-name"), page.into_any())
+        view! { <AccountKeysPage list note next origin overview /><Passkeys details /> }.into_any()
     } else {
-        (t!("step-passkey"), load_step(&request, list, note, next).await?.render())
+        let target = Target::load(&request, &state, &KIND).await?;
+        let answer = target.as_ref().and_then(|target| target.used_answer.as_deref());
+        let explanation = list.last_used().and_then(|key| Explanation::new(answer?, key));
+        let offers_demo_key = request.app.demo;
+        let allows_webauthn = request.app.allows_webauthn();
+        PasskeyStep { list, note, next, origin, offers_demo_key, allows_webauthn, explanation, target }.render()
     };
-    Ok(Reply::page(title, SCRIPTS, with_rail(&state, PAGE, done, content)?))
-}
-
-async fn load_step(
-    request: &RequestContext,
-    list: KeyList,
-    note: Option<NoteView>,
-    next: Option<NextStep>,
-) -> UiResult<PasskeyStep> {
-    let log = AttackLog::load(request).await?;
-    let demo_key = use_context::<DemoKey>();
-    let explanation = list.last_used().and_then(|key| Explanation::new(log.last_answer(&KIND)?, key));
-
-    Ok(PasskeyStep {
-        list,
-        note,
-        next,
-        origin: request.app.origin(),
-        offers_demo_key: demo_key.is_some(),
-        allows_webauthn: request.app.allows_webauthn(),
-        explanation,
-        attacks: attack_rows(&log, demo_key.as_ref()),
-    })
+    Ok(Reply::page(t!("step-passkey"), SCRIPTS, with_rail(&state, PAGE, done, content)?))
 }
 
 /// Returns the status banner for the last form submission, or for an active backoff or lockout.
@@ -110,7 +91,7 @@ pub(super) fn flash_note(flash: &FlashMessage, keys: &[Key], next: NextAttempt, 
             };
             Message::new(t!("webauthn-verified", key = &key.record.name), text)
         }),
-        Some(Outcome::Renamed) => Some(message!("webauthn-renamed")),
+        Some(Outcome::Renamed) => Some(message!("manage-renamed")),
         Some(Outcome::Removed) => Some(message!("webauthn-removed")),
         _ => None,
     };
@@ -131,7 +112,7 @@ pub(super) fn AccountKeysPage(
     let has_keys = !list.keys.is_empty();
     let is_verified = list.last_used().is_some();
     let (title, lede) = match (has_keys, is_verified) {
-        (false, _) => (t!("passkey-add-heading"), t!("passkey-add-intro")),
+        (false, _) => (t!("passkey-add-heading"), t!("passkey-step-create", "intro")),
         (true, false) => (t!("webauthn-unverified-heading"), t!("webauthn-unverified-intro")),
         (true, true) => (t!("webauthn-verified-heading"), t!("webauthn-verified-intro")),
     };

@@ -9,13 +9,13 @@ use postern_sign_in::factors::webauthn::Key;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
-use super::attacks::{phishing_row, replay_row};
 use super::explanation::Explanation;
 use super::forms::PAGE;
 use super::list::KeyList;
 use super::page::{AccountKeysPage, flash_note};
 use super::step::PasskeyStep;
-use crate::attacks::AttackOutcome;
+use crate::attacks::AttackOutcome::{AlreadyUsed, WrongSite};
+use crate::attacks::Target;
 use crate::progress::samples::{layout, session, steps_with};
 use crate::progress::{NextStep, StepState};
 
@@ -98,11 +98,7 @@ fn visitor_pages(samples: &mut Samples) {
         let aaguid = if is_demo { DEMO_KEY_AAGUID } else { [0; 16] };
 
         samples.add(format!("passkey-step-{name}"), PAGE, || {
-            let attacks = if is_demo {
-                vec![replay_row(Some(AttackOutcome::AlreadyUsed)), phishing_row(Some(AttackOutcome::WrongSite), ORIGIN)]
-            } else {
-                vec![replay_row(None)]
-            };
+            let outcomes: &[_] = if is_demo { &[AlreadyUsed, WrongSite] } else { &[] };
             let step = PasskeyStep {
                 list: key_list(count, used, aaguid, FlashMessage::default()),
                 note: None,
@@ -111,7 +107,7 @@ fn visitor_pages(samples: &mut Samples) {
                 offers_demo_key: is_demo,
                 allows_webauthn: name != "demo-insecure",
                 explanation: Some(explanation(is_demo)),
-                attacks,
+                target: Some(Target::sample(KIND, is_demo, outcomes)),
             };
             layout(steps, session, PAGE, step.render())
         });

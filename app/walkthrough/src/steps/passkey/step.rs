@@ -1,15 +1,15 @@
 //! What a visitor sees at `/security-keys`.
 
-use postern_core::factor::security_key::{KIND, is_demo_key};
+use postern_core::factor::security_key::is_demo_key;
 use postern_sign_in::factors::webauthn::{Key, NoScript, ScriptNotes, WithoutPasskey};
 use postern_web::ui::prelude::*;
 
 use super::explanation::{Explanation, signed_card};
 use super::forms::{RegistrationForm, UseDemoKey, verification_form};
 use super::list::KeyList;
-use crate::attacks::{AttackCard, AttackRow};
+use crate::attacks::Target;
 use crate::progress::NextStep;
-use crate::steps::heading::StepHeading;
+use crate::steps::layout::{StepHeading, VerifiedStep};
 
 /// The view model of the step.
 pub(super) struct PasskeyStep {
@@ -21,7 +21,7 @@ pub(super) struct PasskeyStep {
     /// Whether browsers allow WebAuthn at `origin`.
     pub allows_webauthn: bool,
     pub explanation: Option<Explanation>,
-    pub attacks: Vec<AttackRow>,
+    pub target: Option<Target>,
 }
 
 impl PasskeyStep {
@@ -65,24 +65,23 @@ impl PasskeyStep {
 
     fn verified(self, lede: String) -> AnyView {
         let verify = self.has_own_key().then(|| verification_form(t!("webauthn-verify"), Kind::Outlined));
-        let Self { list, note, next, origin, explanation, attacks, .. } = self;
-        let signed = explanation.map(|explanation| signed_card(explanation, &origin));
-        let lessons = view! { {signed}<AttackCard kind=KIND rows=attacks /> };
+        let Self { list, note, next, origin, explanation, target, .. } = self;
+        let findings = explanation.map(|explanation| signed_card(explanation, &origin));
 
-        // The heading reports a verification. Any other note is about the keys, so their list comes first and is open.
+        // The heading reports a verification. Any other note is about the keys.
         let note = note.filter(|_| list.flash.outcome() != Some(Outcome::KeyVerified));
         let open = note.is_some();
         let summary = if verify.is_some() { t!("passkey-step-verify-or-manage") } else { t!("passkey-step-manage") };
-        let keys = view! {
-            <Disclosure summary open>
+
+        view! {
+            <StepHeading title=t!("passkey-step-works") lede next />
+            <VerifiedStep target findings summary open>
                 <ScriptNotes note origin registers=true />
                 {verify}
                 {list.render()}
-            </Disclosure>
-        };
-        let content = if open { (keys, lessons).into_any() } else { (lessons, keys).into_any() };
-
-        view! { <StepHeading title=t!("passkey-step-works") lede next />{content} }.into_any()
+            </VerifiedStep>
+        }
+        .into_any()
     }
 
     fn has_own_key(&self) -> bool {

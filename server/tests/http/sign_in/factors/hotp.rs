@@ -115,7 +115,7 @@ on_each_store! {
         let displayed_code = |phone: &TestResponse| phone.texts(".digits").concat().replace(|c: char| !c.is_ascii_digit(), "");
         assert_eq!(displayed_code(&phone), token.hotp_code(44));
         let page = browser.submit(&page, forms::CHECK_HOTP, &[("code", &displayed_code(&phone))]).await;
-        page.page(200, "Your hardware token is set up");
+        page.page(200, "Your hardware token works");
         assert!(page.text().contains("Next counter 45"), "{}", page.text());
 
         let mut phone = browser.open("/phone").await;

@@ -25,7 +25,7 @@ on_each_store! {
         let shown_key = page.texts("#key").concat().replace(' ', "");
         assert_eq!(shown_key, phone.secret(), "the key shown is the key in the link");
         let page = browser.submit(&page, forms::CHECK_TOTP, &[("code", &phone.code_at(app.unix_time()))]).await;
-        page.page(200, "Your authenticator app is set up");
+        page.page(200, "Your authenticator app works");
         assert_eq!(level(&mut browser).await, 2);
 
         app.advance(30);
@@ -67,7 +67,7 @@ on_each_store! {
         let phone = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("an otpauth link"));
         let code = phone.code_at(app.unix_time());
         assert_eq!(verify_totp(&mut browser, &code).await.expect(200)["status"], true);
-        browser.open("/totp").await.page(200, "Your authenticator app is set up");
+        browser.open("/totp").await.page(200, "Your authenticator app works");
         let rejected = browser.post_form(forms::CHECK_TOTP, &[("code", &code)]).await;
         let page = browser.follow(rejected).await;
         assert!(page.flash_message().expect("a message").contains("That code has already been used."), "consumed through the API");
@@ -86,7 +86,7 @@ on_each_store! {
         let page = browser.open("/totp").await;
         assert_eq!(page.texts("#key").concat().replace(' ', ""), phone.secret());
         let code = phone.code_at(app.unix_time());
-        browser.submit(&page, forms::CHECK_TOTP, &[("code", &code)]).await.page(200, "Your authenticator app is set up");
+        browser.submit(&page, forms::CHECK_TOTP, &[("code", &code)]).await.page(200, "Your authenticator app works");
         assert_eq!(verify_totp(&mut browser, &code).await.expect(200)["status"], false);
         assert_eq!(level(&mut browser).await, 2);
     }

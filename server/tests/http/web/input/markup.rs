@@ -98,7 +98,7 @@ const ADMIN_FORMS: [(&str, &[&str]); 33] = [
 ];
 
 /// Forms without user-editable fields.
-const BUTTON_ONLY_FORMS: [&str; 27] = [
+const BUTTON_ONLY_FORMS: [&str; 28] = [
     "/forms/account/totp/begin",
     "/forms/account/hotp/begin",
     "/forms/admin/applications/rotate-keys",
@@ -124,8 +124,9 @@ const BUTTON_ONLY_FORMS: [&str; 27] = [
     "/forms/clients/resend",
     "/forms/clients/disable/resend",
     "/forms/clients/disable/send",
-    "/forms/email-code/replay",
-    "/forms/security-keys/replay",
+    "/forms/try/attacks",
+    "/forms/try/email/replay",
+    "/forms/try/security-key/replay",
 ];
 
 /// The forms submitted so far, and the fields that were echoed.

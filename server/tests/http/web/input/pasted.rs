@@ -40,7 +40,7 @@ on_each_store! {
         let phone = begin_totp(&mut browser).await;
         let page = browser.open("/totp").await;
         let code = localize_digits(ARABIC, &phone.code_at(app.unix_time()));
-        browser.submit(&page, visit_forms::CHECK_TOTP, &[("code", &code)]).await.page(200, "Your authenticator app is set up");
+        browser.submit(&page, visit_forms::CHECK_TOTP, &[("code", &code)]).await.page(200, "Your authenticator app works");
         app.advance(30);
         let code = localize_digits(DEVANAGARI, &phone.code_at(app.unix_time()));
         assert_eq!(verify_totp(&mut browser, &code).await.expect(200)["status"], true);

@@ -21,7 +21,7 @@ use crate::sso::oidc::client::{declare, settings};
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
 /// Forms that always succeed in a valid, recently verified session.
-const INFALLIBLE_FORMS: [&str; 22] = [
+const INFALLIBLE_FORMS: [&str; 23] = [
     "/forms/account/address/another",
     "/forms/account/dismiss-suggestion",
     "/forms/account/distrust",
@@ -44,6 +44,7 @@ const INFALLIBLE_FORMS: [&str; 22] = [
     "/forms/sign-in/another",
     "/forms/sign-out",
     "/forms/totp/start-over",
+    "/forms/try/attacks",
 ];
 
 const OVERLONG_NAME: &str = "0123456789012345678901234567890123456789!";
@@ -311,10 +312,10 @@ async fn check_new_visitor(app: &TestApp, collector: &mut ErrorCollector) {
                 ("/forms/security-keys/authenticate", "malformed", &[("answer", "{}")]),
                 ("/forms/security-keys/rename", "gone", &[("key", "x"), ("name", "Key")]),
                 ("/forms/security-keys/remove", "gone", &[("key", "x")]),
-                ("/forms/security-keys/replay", "gone", &[]),
-                ("/forms/email-code/replay", "gone", &[]),
-                ("/forms/totp/replay", "gone", &[]),
-                ("/forms/hotp/replay", "gone", &[]),
+                ("/forms/try/security-key/replay", "gone", &[]),
+                ("/forms/try/email/replay", "gone", &[]),
+                ("/forms/try/totp/replay", "gone", &[]),
+                ("/forms/try/hotp/replay", "gone", &[]),
                 ("/forms/sign-in/passkey", "malformed", &[("answer", "{}")]),
                 ("/forms/sign-in/totp", "no sign-in", &[("code", "123456")]),
                 ("/forms/sign-in/hotp", "no sign-in", &[("code", "123456")]),
