@@ -23,7 +23,6 @@ test("passkey, outbox and sample applications work through a forwarded port", { 
   await expect(page.getByRole("heading", { name: "Your passkey works" })).toBeVisible();
 
   await page.goto("/email-code");
-  await page.getByRole("textbox").fill("ada@example.org");
   await page.getByRole("button", { name: "Send code" }).click();
   await expect(page.getByRole("button", { name: texts.useCode })).toBeVisible();
   await page.goto("/outbox");
@@ -52,6 +51,9 @@ test("shared demo needs its link, and then works over plain http", async ({ brow
   await expect(page.getByRole("button", { name: "Create a passkey" })).toBeHidden();
   await page.getByRole("button", { name: "Use the demo key" }).click();
   await expect(page.getByRole("heading", { name: "Your passkey works" })).toBeVisible();
+  const site = page.locator(".finding").first();
+  await expect(site).toContainText("Not the address in your browser.");
+  await expect(site.locator(".icon")).toHaveCount(0);
 
   await page.goto("/vault");
   await expect(page.getByText("The vault needs https.")).toBeVisible();

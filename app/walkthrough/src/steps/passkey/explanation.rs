@@ -40,7 +40,11 @@ pub(super) fn signed_card(explanation: Explanation, origin: &str) -> AnyView {
     use Finding::{Passed, Remark};
 
     let Explanation { signed, algorithm, public_key, is_synced, is_demo_key } = explanation;
-    let site = if signed.origin == origin { t!("signed-origin", "same") } else { t!("signed-origin", "other") };
+    let site = if signed.origin == origin {
+        Passed(t!("signed-origin", "same"))
+    } else {
+        Remark(t!("signed-origin", "other"))
+    };
     let presence = if is_demo_key { t!("signed-presence", "simulated") } else { t!("signed-presence", "real") };
     let verification = match (signed.user_verified, is_demo_key) {
         (true, true) => Passed(t!("signed-verification", "simulated")),
@@ -56,7 +60,7 @@ pub(super) fn signed_card(explanation: Explanation, origin: &str) -> AnyView {
     let code = |text: String| view! { <code>{text}</code> }.into_any();
     let flag = |is_set: bool| (if is_set { t!("signed-yes") } else { t!("signed-no") }).into_any();
     let rows = vec![
-        finding_row(t!("signed-origin"), code(signed.origin), Passed(site)),
+        finding_row(t!("signed-origin"), code(signed.origin), site),
         finding_row(
             t!("signed-challenge"),
             code(abbreviate(&signed.challenge)),
