@@ -42,7 +42,9 @@ pub struct ExportedFactor {
     pub kind: String,
     pub name: String,
     pub added_at: String,
+    pub added_in: Option<String>,
     pub last_used_at: Option<String>,
+    pub last_used_in: Option<String>,
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -118,7 +120,9 @@ impl Accounts {
             kind: factor.kind.to_string(),
             name: factor.name.clone(),
             added_at: factor.added_at.rfc3339(),
+            added_in: factor.added_in.as_ref().map(ToString::to_string),
             last_used_at: factor.last_used_at.map(Timestamp::rfc3339),
+            last_used_in: factor.last_used_in.as_ref().map(ToString::to_string),
         });
         let devices = self.devices(&state).await?;
         let activity = self.activity(context).await?.into_iter().map(ExportedEvent::from);

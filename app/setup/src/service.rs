@@ -218,7 +218,8 @@ impl Setup {
         let now = self.backend.now();
         let key_name = default_name(&[], &new.passkey);
         let key =
-            FactorRecord::confirmed(self.backend.entropy.id(), security_key::KIND, key_name, new.passkey.write(), now);
+            FactorRecord::confirmed(self.backend.entropy.id(), security_key::KIND, key_name, new.passkey.write(), now)
+                .with_browser(&context.browser);
         // The link does not prove the address, so the first application asks for an email code.
         let email = FactorRecord { last_used_at: None, ..address_factor(address, self.backend.entropy.id(), now) };
         let mut tx = self.backend.begin();

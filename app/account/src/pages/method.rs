@@ -3,12 +3,12 @@
 use postern_core::assurance;
 use postern_core::factor::{hotp, is_second_factor, security_key, totp};
 use postern_core::model::{FactorLevel, FactorRecord, Timestamp};
-use postern_identity::i18n::SLOT;
 use postern_identity::sessions::SessionState;
+use postern_web::ui::activity::{method_added, method_used};
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
 
-use super::items::{badge, embed_time, positive_badge};
+use super::items::{badge, positive_badge};
 
 /// What holds the secret of a factor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -102,11 +102,7 @@ impl Method {
         self.record.provenance.needs_approval
     }
 
-    pub fn added_at(&self) -> Timestamp {
-        self.record.confirmed_at.unwrap_or(self.record.added_at)
-    }
-
-    /// Renders the name, what the method can do, and its last use.
+    /// Renders the name, what the method can do, and its history.
     pub fn label(&self, now: Timestamp) -> AnyView {
         let role = if self.is_passkey {
             self.unless_in_name(t!("security-passkey")).map(positive_badge)
@@ -124,10 +120,10 @@ impl Method {
         });
 
         let badges = role.into_iter().chain(approval.or(confirmation)).collect();
-        self.label_with(badges, last_used(self.record.last_used_at, now))
+        self.label_with(badges, now)
     }
 
-    pub fn label_with(&self, badges: Vec<AnyView>, fact: AnyView) -> AnyView {
+    pub fn label_with(&self, badges: Vec<AnyView>, now: Timestamp) -> AnyView {
         let description = match self.authenticator {
             Authenticator::Synced => t!("security-synced"),
             Authenticator::Platform => t!("security-on-one-device"),
@@ -135,7 +131,10 @@ impl Method {
             _ => self.kind_name.clone(),
         };
         let description = self.unless_in_name(description).map(IntoAny::into_any);
-        let facts = description.into_iter().chain([fact]).collect();
+
+        let [added, used] = history(&self.record, now);
+        let history = view! { {added}" "<br />{used} }.into_any();
+        let facts = description.into_iter().chain([history]).collect();
         view! { <ItemLabel icon=self.authenticator.icon() name=self.record.name.clone() badges facts /> }.into_any()
     }
 
@@ -151,6 +150,11 @@ impl Method {
     }
 }
 
-pub(super) fn last_used(at: Option<Timestamp>, now: Timestamp) -> AnyView {
-    at.map_or_else(|| t!("account-not-used").into_any(), |at| embed_time(&t!("account-used", time = SLOT), at, now))
+/// Says when and where a method was added and last used, which tells it from others of its kind.
+pub(super) fn history(record: &FactorRecord, now: Timestamp) -> [String; 2] {
+    let added_at = record.confirmed_at.unwrap_or(record.added_at);
+    [
+        method_added(added_at, record.added_in.as_ref(), now),
+        method_used(record.last_used_at, record.last_used_in.as_ref(), now),
+    ]
 }

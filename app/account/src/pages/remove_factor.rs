@@ -8,6 +8,7 @@ use postern_identity::sessions::SessionState;
 use postern_web::ui::prelude::*;
 
 use super::flash::{AccountOutcome, redirect_if_factor_missing, starting_page};
+use super::method::history;
 use crate::service::Accounts;
 
 const PAGE: Page = Page::REMOVE_FACTOR;
@@ -44,7 +45,10 @@ async fn load_page() -> UiResult {
     let ends_session = required > FactorLevel::Mail && state.relies_only_on(id);
     let name = record.name.clone();
     let label = catalog().label(&record.kind);
-    Ok(Reply::page(t!("remove-factor-title"), &[], view! { <RemoveFactorPage id name label warning ends_session /> }))
+    let history = history(record, state.now);
+
+    let page = view! { <RemoveFactorPage id name history label warning ends_session /> };
+    Ok(Reply::page(t!("remove-factor-title"), &[], page))
 }
 
 #[server(prefix = "/forms", endpoint = "account/remove", protocol = HtmlForm)]
@@ -71,10 +75,12 @@ fn find_removable(state: &SessionState, id: FactorId) -> Option<&FactorRecord> {
 pub(super) fn RemoveFactorPage(
     id: FactorId,
     name: String,
+    history: [String; 2],
     label: FactorLabel,
     warning: Option<Message>,
     ends_session: bool,
 ) -> impl IntoView {
+    let [added, used] = history;
     let action = RemoveFactor::PATH;
     let hidden = vec![(field!(RemoveFactor.factor), id.to_string())];
     // The step-up that follows may ask for the very factor that is being removed.
@@ -85,7 +91,7 @@ pub(super) fn RemoveFactorPage(
     view! {
         <CardPage>
             <Emblem icon=IconName::Alert />
-            <Heading title=t!("remove-factor-heading", name = &name) />
+            <Heading title=t!("remove-factor-heading", name = &name)>{added}" "<br />{used}</Heading>
             {warning}
             <Card>
                 <p>{t!("remove-factor-consequence")}</p>

@@ -31,7 +31,7 @@ use super::flash::{AccountOutcome, flash_note};
 use super::home::{Home, HomePage};
 use super::invitation::{ExpiredLinkPage, InvitationPage, UsedLinkPage};
 use super::lost_device::{LostDevice, LostDevicePage};
-use super::method::{Authenticator, Method};
+use super::method::{Authenticator, Method, history};
 use super::profile::{FromDirectory, Profile, ProfilePage};
 use super::release_address::ReleaseAddressPage;
 use super::remove_factor::RemoveFactorPage;
@@ -86,6 +86,8 @@ fn method(id: u8, authenticator: Authenticator, name: &str, used: Option<i64>) -
     let is_key = kind == security_key::KIND;
     let kind_name = built_in(1).label(&kind).name;
     let mut record = FactorRecord { last_used_at: used.map(ago), ..record(id, kind, name) };
+    record.added_in = is_key.then(|| BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) });
+    record.last_used_in = record.added_in.clone().filter(|_| used.is_some());
     record.provenance.needs_approval = is_key && used.is_none();
     let is_used_here = is_key && used.is_none_or(|secs| secs < 3600);
     let approval_code = is_used_here.then(|| "1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
@@ -324,7 +326,8 @@ fn confirmations(samples: &mut Samples) {
     ] {
         let label = built_in(1).label(&kind);
         let warning = is_last.then(|| message!("remove-factor-is-last"));
-        let page = || view! { <RemoveFactorPage id=[1; 16].into() name=PHONE.to_owned() label warning ends_session /> };
+        let history = history(&record(1, kind, PHONE), at());
+        let page = || view! { <RemoveFactorPage id=[1; 16].into() name=PHONE.to_owned() history label warning ends_session /> };
         samples.add(format!("remove-{name}"), Page::REMOVE_FACTOR, page);
     }
 

@@ -1,6 +1,6 @@
 //! What the use cases for listing and showing accounts return. Times are RFC 3339.
 
-use postern_core::model::{Account, AdminToken, DisplayAddress, GroupName, Role, Timestamp};
+use postern_core::model::{Account, AdminToken, BrowserName, DisplayAddress, GroupName, Role, Timestamp};
 use postern_directory::{LinkStatus, LinkView};
 use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_sso::oidc::DeviceView;
@@ -168,8 +168,14 @@ pub struct FactorView {
     pub provider: Option<String>,
     /// When the factor was added.
     pub added_at: String,
+    /// The `browser` and `system` in which it was added, if known. They are not verified.
+    #[schema(value_type = Option<Object>)]
+    pub added_in: Option<BrowserName>,
     /// When the factor was last verified.
     pub last_used_at: Option<String>,
+    /// The `browser` and `system` in which it was last verified, if known.
+    #[schema(value_type = Option<Object>)]
+    pub last_used_in: Option<BrowserName>,
     /// Number of unused recovery codes. Null for other factors.
     pub left: Option<usize>,
     /// The approval code of a passkey. Only the command line gets it: whoever approves a passkey asks its owner.

@@ -32,8 +32,6 @@ recovery-release = Adresse freigeben
 
 ## Account
 
-account-used = Verwendet: { $time }
-account-not-used = Noch nicht verwendet
 account-last-active = Aktiv: { $time }
 
 ## App password
@@ -606,7 +604,7 @@ console-person-token = Hardware-Token { $serial }
     .waiting = Zugewiesen, aber von der Person noch nicht bestätigt
 console-person-recovery-codes = Wiederherstellungscodes
     .left = { $count } übrig
-console-person-factor = Hinzugefügt am { $time }
+console-person-factor =
     .provider = Laut eigener Angabe von { $provider }
     .suspended = Ausgesetzt
     .waiting = Wartet auf Freigabe

@@ -33,8 +33,6 @@ recovery-release = Release address
 
 ## Account
 
-account-used = Used { $time }
-account-not-used = Not used yet
 account-last-active = Active { $time }
 
 ## App password
@@ -608,7 +606,7 @@ console-person-token = Hardware token { $serial }
     .waiting = Assigned, but not confirmed by the person yet
 console-person-recovery-codes = Recovery codes
     .left = { $count } left
-console-person-factor = Added on { $time }
+console-person-factor =
     .provider = Claims to be from { $provider }
     .suspended = Suspended
     .waiting = Waiting for approval

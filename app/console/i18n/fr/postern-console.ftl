@@ -32,8 +32,6 @@ recovery-release = Libérer l’adresse
 
 ## Account
 
-account-used = Dernière utilisation : { $time }
-account-not-used = Pas encore d’utilisation
 account-last-active = Dernière activité : { $time }
 
 ## App password
@@ -607,7 +605,7 @@ console-person-token = Jeton matériel { $serial }
     .waiting = Attribué, mais pas encore confirmé par la personne
 console-person-recovery-codes = Codes de récupération
     .left = Restants : { $count }
-console-person-factor = Ajout le { $time }
+console-person-factor =
     .provider = Fournisseur déclaré : { $provider }
     .suspended = Suspendue
     .waiting = En attente d’approbation

@@ -75,6 +75,7 @@ pub fn factor_removal(context: &PersonContext, factor: &FactorView) -> Question 
     };
     let kept = (!others.is_empty()).then(|| list(others.iter().map(|other| other.name.clone())));
     let consequences = vec![
+        Some(context.factor_facts(factor)),
         kept.map(|methods| t!("console-person-remove-factor", "kept", methods = methods)),
         is_last(|key| is_key(key) && !key.needs_approval).then(|| t!("console-person-remove-factor", "last-key")),
         is_last(|key| key.confirmed_for_role).then(|| t!("console-person-remove-factor", "role")),

@@ -9,6 +9,7 @@ use postern_admin::{
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{DisplayAddress, Permission};
 use postern_directory::LinkView;
+use postern_web::ui::activity::{method_added, method_used};
 use postern_web::ui::prelude::*;
 
 use crate::components::{ConsolePage, NavLink, id_url, isolated, page_reply, person_url, url};
@@ -66,6 +67,21 @@ impl PersonContext {
 
     pub fn factor(&self, id: &str) -> Option<&FactorView> {
         self.account().factors.iter().find(|factor| factor.id == id)
+    }
+
+    /// Says what tells a factor from the person's others: its provider, and when and where it was added and last used.
+    pub fn factor_facts(&self, factor: &FactorView) -> String {
+        let now = self.frame.now;
+        let added_at = factor.added_at.parse().ok();
+        let used_at = factor.last_used_at.as_ref().and_then(|at| at.parse().ok());
+
+        let facts = [
+            factor.left.map(|count| t!("console-person-recovery-codes", "left", count = count)),
+            factor.provider.as_ref().map(|name| t!("console-person-factor", "provider", provider = name)),
+            added_at.map(|at| method_added(at, factor.added_in.as_ref(), now)),
+            Some(method_used(used_at, factor.last_used_in.as_ref(), now)),
+        ];
+        facts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
     }
 
     /// Returns the second factors that are not suspended, without recovery codes.

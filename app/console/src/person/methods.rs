@@ -3,14 +3,13 @@
 use postern_admin::{AccountAction, FactorView};
 use postern_core::factor::{hotp, totp};
 use postern_core::model::Permission::SupportAccounts;
-use postern_identity::i18n::SLOT;
 use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::actions::label;
 use super::change;
 use super::context::{PersonContext, factor_name, is_key, is_recovery_codes};
-use crate::components::{EmptyLine, Item, Items, Panel, TimeOrNever, in_one_line, quiet_link, url};
+use crate::components::{EmptyLine, Item, Items, Panel, quiet_link, url};
 use crate::paths;
 
 pub fn panel(context: &PersonContext) -> AnyView {
@@ -43,7 +42,7 @@ fn factor_row(context: &PersonContext, factor: &FactorView) -> AnyView {
     let title = view! { <bdi>{name}</bdi>{badges} }.into_any();
 
     let icon = icon(context, factor);
-    let facts = facts(context, factor);
+    let facts = context.factor_facts(factor).into_any();
     view! { <Item icon title facts>{remove}</Item> }.into_any()
 }
 
@@ -59,21 +58,6 @@ fn icon(context: &PersonContext, factor: &FactorView) -> IconName {
     } else {
         IconName::Lock
     }
-}
-
-fn facts(context: &PersonContext, factor: &FactorView) -> AnyView {
-    if let Some(count) = factor.left {
-        return t!("console-person-recovery-codes", "left", count = count).into_any();
-    }
-    let now = context.frame.now;
-    let provider = factor.provider.as_ref().map(|name| t!("console-person-factor", "provider", provider = name));
-    let added =
-        factor.added_at.parse().ok().map(|at| embed(&t!("console-person-factor", time = SLOT), view! { <Day at /> }));
-    let used = match factor.last_used_at.clone() {
-        Some(at) => embed(&t!("account-used", time = SLOT), view! { <TimeOrNever at now /> }),
-        None => t!("account-not-used").into_any(),
-    };
-    in_one_line(provider.map(IntoAny::into_any).into_iter().chain(added).chain([used]))
 }
 
 fn token_row(serial: &str) -> AnyView {

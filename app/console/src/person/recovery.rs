@@ -1,6 +1,6 @@
 //! Helps somebody who has lost a device: removes what was on it, and issues a recovery link.
 
-use postern_admin::{AccountAction, Administration, IssuedRecoveryLink, Result, parse};
+use postern_admin::{AccountAction, Administration, FactorView, IssuedRecoveryLink, Result, parse};
 use postern_core::model::Permission::SupportAccounts;
 use postern_core::rules::limits::RECOVERY_LINK_LIFETIME;
 use postern_identity::people::LifecycleState;
@@ -38,10 +38,12 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 
 pub fn view(context: &PersonContext) -> Subpage {
     let name = context.name();
-    let factors = context.account().factors.iter();
-    let choices: Vec<_> = factors
-        .map(|it| view! { <Checkbox name=field!(Recover.lost) value=it.id.clone() label=factor_name(it) /> })
-        .collect();
+    let choice = |factor: &FactorView| {
+        let label = factor_name(factor);
+        let hint = context.factor_facts(factor);
+        view! { <Checkbox name=field!(Recover.lost) value=factor.id.clone() label hint /> }
+    };
+    let choices: Vec<_> = context.account().factors.iter().map(choice).collect();
     let lost = (!choices.is_empty()).then(|| {
         view! {
             <fieldset class="checkbox-list">

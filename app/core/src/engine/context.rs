@@ -5,7 +5,7 @@ use async_trait::async_trait;
 use super::outcome::UseCaseError;
 use super::{InternalError, RecordKey, Records, Result, Transaction};
 use crate::factor::{Factors, Notice};
-use crate::model::{FactorId, FactorKind, FactorRecord, Refusal, Timestamp, User};
+use crate::model::{BrowserName, FactorId, FactorKind, FactorRecord, Refusal, Timestamp, User};
 use crate::port::{Key, LoadedRecord};
 use crate::rules::throttle::Policy;
 
@@ -45,6 +45,11 @@ pub trait VerificationContext: Sync {
     /// Returns the key of the counter to which an attempt with this factor kind is charged.
     fn attempts_key(&self, kind: &FactorKind) -> Key {
         attempts_key(self.user_key(), kind)
+    }
+
+    /// Returns the browser in which the factor is used, if there is one and its name is known.
+    fn browser(&self) -> Option<BrowserName> {
+        None
     }
 
     /// Returns the backoff and lockout policy for failed attempts.

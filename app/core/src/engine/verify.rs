@@ -195,6 +195,7 @@ async fn verify_and_consume<D: VerificationContext>(
 
     let confirmed_now = record.confirmed_at.is_none();
     consume(record, state, now);
+    record.last_used_in = context.browser();
     let verified = Verified { id, name, kind: factor.kind(), confirmed_now, notice };
 
     tx.expect(context.user_key(), Expect::Revision(stored.revision));

@@ -166,6 +166,11 @@ pub struct Browser {
 }
 
 impl Browser {
+    /// Returns the name, unless neither the browser nor its operating system was recognised.
+    pub fn known_name(&self) -> Option<BrowserName> {
+        (self.name != BrowserName::default()).then(|| self.name.clone())
+    }
+
     /// Returns the language for somebody who was invited in `invited_in`.
     ///
     /// A choice in the language menu comes first. An English invitation also yields to the browser's settings, because

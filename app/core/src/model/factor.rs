@@ -5,7 +5,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::{ChangeNumber, FactorId, Secret, SessionHandle, Timestamp, secret};
+use super::{Browser, BrowserName, ChangeNumber, FactorId, Secret, SessionHandle, Timestamp, secret};
 
 /// The stable name of a factor kind, for instance `totp`. Each module of [`factor`](crate::factor) defines its own.
 /// The name is stored and is part of the API.
@@ -96,6 +96,12 @@ pub struct FactorRecord {
     pub confirmed_at: Option<Timestamp>,
     /// When the factor was last verified.
     pub last_used_at: Option<Timestamp>,
+    /// The browser that added the factor, if known. It is taken from `User-Agent`, and so proves nothing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub added_in: Option<BrowserName>,
+    /// The browser in which the factor was last verified, if known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_used_in: Option<BrowserName>,
     /// Kind-specific state, including secrets.
     #[serde(with = "secret::bytes")]
     pub state: FactorState,
@@ -107,12 +113,29 @@ impl FactorRecord {
     /// Creates a factor with a pending enrolment.
     pub fn unconfirmed(id: FactorId, kind: FactorKind, name: String, state: FactorState, now: Timestamp) -> Self {
         let provenance = Provenance::default();
-        Self { id, kind, name, added_at: now, confirmed_at: None, last_used_at: None, state, provenance }
+        Self {
+            id,
+            kind,
+            name,
+            added_at: now,
+            confirmed_at: None,
+            last_used_at: None,
+            added_in: None,
+            last_used_in: None,
+            state,
+            provenance,
+        }
     }
 
     /// Creates a confirmed factor.
     pub fn confirmed(id: FactorId, kind: FactorKind, name: String, state: FactorState, now: Timestamp) -> Self {
         Self { confirmed_at: Some(now), ..Self::unconfirmed(id, kind, name, state, now) }
+    }
+
+    /// Records the browser that adds the factor.
+    #[must_use]
+    pub fn with_browser(self, browser: &Browser) -> Self {
+        Self { added_in: browser.known_name(), ..self }
     }
 
     /// Returns whether the factor is confirmed, or this session is enrolling it.

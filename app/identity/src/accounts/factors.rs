@@ -51,7 +51,8 @@ impl FactorEditor {
                 }
 
                 let mut record =
-                    FactorRecord::unconfirmed(id, kind.clone(), name.to_owned(), state(user)?, effects.now);
+                    FactorRecord::unconfirmed(id, kind.clone(), name.to_owned(), state(user)?, effects.now)
+                        .with_browser(&context.browser);
                 record.provenance.started_by = Some(context.session.handle);
                 user.factors.push(record.clone());
                 Ok(record)

@@ -181,7 +181,8 @@ impl HardwareTokens {
             let state = state.ok_or(Refusal::Wrong { next: NextAttempt::Left(1), hint: None })?;
 
             user.factors.retain(|other| other.kind != kind || other.confirmed_at.is_some());
-            let record = FactorRecord::confirmed(factor, kind.clone(), name.clone(), state, effects.now);
+            let record = FactorRecord::confirmed(factor, kind.clone(), name.clone(), state, effects.now)
+                .with_browser(&context.browser);
             let level = assurance::add_factor(user, record, authorized_by, handle, effects.now);
             user.record_proof(handle, Proof::new(factor, level, effects.now));
             user.save_token_state(factor);

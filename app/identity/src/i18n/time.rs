@@ -116,6 +116,11 @@ pub fn ago(at: Timestamp, now: Timestamp) -> Option<String> {
     }
 }
 
+/// Returns the time since `at`, or its date and time if that is a day or more.
+pub fn relative(at: Timestamp, now: Timestamp) -> String {
+    ago(at, now).unwrap_or_else(|| day_and_time(at))
+}
+
 fn date(at: Timestamp, month_name: fn(i8) -> String) -> String {
     let date = time_zone().date(at);
     t!("date-format", day = date.day(), month = month_name(date.month()), year = date.year())

@@ -12,8 +12,8 @@ use postern_core::engine::{
 use postern_core::factor::{Factors, Notice, Submission, recovery_codes};
 use postern_core::metrics;
 use postern_core::model::{
-    EventKind, FactorKind, FactorLevel, FactorRecord, NextAttempt, Proof, Refusal, SessionContext, Timestamp, User,
-    UserId,
+    BrowserName, EventKind, FactorKind, FactorLevel, FactorRecord, NextAttempt, Proof, Refusal, SessionContext,
+    Timestamp, User, UserId,
 };
 use postern_core::rules::limits;
 use postern_core::rules::throttle::{Policy, ThrottleState};
@@ -179,6 +179,10 @@ impl VerificationContext for UserVerification<'_> {
 
     fn user_key(&self) -> &RecordKey<User> {
         &self.key
+    }
+
+    fn browser(&self) -> Option<BrowserName> {
+        self.request.context.browser.known_name()
     }
 
     fn policy(&self, now: Timestamp) -> Policy {

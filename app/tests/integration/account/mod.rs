@@ -5,6 +5,7 @@ mod address;
 mod deletion;
 mod deletion_races;
 mod from_session;
+mod method_history;
 mod names;
 pub mod reports;
 mod sessions;

@@ -138,6 +138,11 @@ refusal-key-malformed = Die Antwort Ihres Passkeys konnte nicht gelesen werden.
 ## Session
 
 session-browser-unknown = Unbekannter Browser
+method-added = Hinzugefügt: { $time }
+    .in = Hinzugefügt: { $time } in { $browser }
+method-used = Verwendet: { $time }
+    .in = Verwendet: { $time } in { $browser }
+    .never = Noch nicht verwendet
 
 ## Session levels
 

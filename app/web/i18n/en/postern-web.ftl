@@ -138,6 +138,11 @@ refusal-key-malformed = The answer of your passkey could not be read.
 ## Session
 
 session-browser-unknown = Unknown browser
+method-added = Added { $time }
+    .in = Added { $time } in { $browser }
+method-used = Used { $time }
+    .in = Used { $time } in { $browser }
+    .never = Not used yet
 
 ## Session levels
 

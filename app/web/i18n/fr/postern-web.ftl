@@ -138,6 +138,11 @@ refusal-key-malformed = Impossible de lire la réponse de votre clé d’accès.
 ## Session
 
 session-browser-unknown = Navigateur inconnu
+method-added = Ajout : { $time }
+    .in = Ajout : { $time } dans { $browser }
+method-used = Dernière utilisation : { $time }
+    .in = Dernière utilisation : { $time } dans { $browser }
+    .never = Pas encore d’utilisation
 
 ## Session levels
 

@@ -1,7 +1,7 @@
 //! Describes the events and browsers of an account, for its owner and for operators.
 
 use postern_core::factor::email_code;
-use postern_core::model::{BrowserName, Event, EventKind, EventSource, RadiusRefusal};
+use postern_core::model::{BrowserName, Event, EventKind, EventSource, RadiusRefusal, Timestamp};
 use postern_identity::i18n::{browser_name, time};
 
 use super::components::IconName;
@@ -92,6 +92,26 @@ pub fn describe_event(kind: EventKind, name: &str) -> String {
 /// Names a browser and its system, or says that they are unknown.
 pub fn browser_heading(name: &BrowserName) -> String {
     if *name == BrowserName::default() { t!("session-browser-unknown") } else { browser_name(name) }
+}
+
+/// Says when and in which browser a sign-in method was added.
+pub fn method_added(at: Timestamp, browser: Option<&BrowserName>, now: Timestamp) -> String {
+    let time = time::relative(at, now);
+    match browser {
+        Some(browser) => t!("method-added", "in", time = time, browser = browser_name(browser)),
+        None => t!("method-added", time = time),
+    }
+}
+
+/// Says when and in which browser a sign-in method was last used.
+pub fn method_used(at: Option<Timestamp>, browser: Option<&BrowserName>, now: Timestamp) -> String {
+    let Some(at) = at else { return t!("method-used", "never") };
+
+    let time = time::relative(at, now);
+    match browser {
+        Some(browser) => t!("method-used", "in", time = time, browser = browser_name(browser)),
+        None => t!("method-used", time = time),
+    }
 }
 
 pub fn browser_icon(name: &BrowserName) -> IconName {

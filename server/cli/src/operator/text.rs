@@ -9,7 +9,7 @@ use postern_admin::{
 use postern_backup::{OLD_KEY_GRACE_PERIOD, RotationCounts};
 use postern_core::factor::security_key;
 use postern_core::model::typed_text::is_invisible;
-use postern_core::model::{ApiKey, DisplayAddress, GroupName, Role, Secret, SendLimit};
+use postern_core::model::{ApiKey, BrowserName, DisplayAddress, GroupName, Role, Secret, SendLimit};
 use postern_directory::{LinkStatus, LinkView};
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
 use postern_identity::audit::Verification;
@@ -335,7 +335,12 @@ fn or_placeholder(lines: Vec<String>) -> Vec<String> {
 }
 
 fn factor(factor: &FactorView) -> String {
-    let used = factor.last_used_at.as_ref().map_or("never used".to_owned(), |at| format!("last used {at}"));
+    let added = time_and_browser(&factor.added_at, factor.added_in.as_ref());
+    let used = match &factor.last_used_at {
+        Some(at) => format!("last used {}", time_and_browser(at, factor.last_used_in.as_ref())),
+        None => "never used".to_owned(),
+    };
+
     let left = factor.left.map_or(String::new(), |left| format!(", {left} left"));
     let details = [
         Some(format!("id {}", factor.id)),
@@ -347,7 +352,11 @@ fn factor(factor: &FactorView) -> String {
     ];
     let details = details.into_iter().flatten().collect::<Vec<_>>().join(", ");
     let method = method_name(&factor.kind);
-    format!("  {method}: {}{left}, added {}, {used}\n    {details}", sanitize(&factor.name), factor.added_at)
+    format!("  {method}: {}{left}, added {added}, {used}\n    {details}", sanitize(&factor.name))
+}
+
+fn time_and_browser(time: &str, browser: Option<&BrowserName>) -> String {
+    browser.map_or_else(|| time.to_owned(), |browser| format!("{time} in {browser}"))
 }
 
 /// Returns the name of a kind of factor. The API and the store call passkeys `security-key`.
@@ -561,7 +570,9 @@ mod tests {
             name: "\u{1b}[2Jphone\n".to_owned(),
             provider: None,
             added_at: "2027-01-15T08:00:00Z".to_owned(),
+            added_in: Some(BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) }),
             last_used_at: None,
+            last_used_in: None,
             left: None,
             id: String::new(),
             fingerprint: None,
@@ -609,7 +620,7 @@ mod tests {
         assert!(!output.contains('\u{1b}') && output.contains("[2Jphone"), "{output:?}");
         assert!(output.contains("Z, by the directory") && output.contains("  status     missing"), "{output}");
         assert!(output.contains("and 8 older events"), "{output}");
-        assert!(output.contains("  totp: ") && output.contains("never used"), "{output}");
+        assert!(output.contains("  totp: ") && output.contains("Z in Firefox on Linux, never used"), "{output}");
     }
 
     #[test]

@@ -4,13 +4,12 @@ use postern_core::model::{AdminToken, AppPassword, DeviceHandle, Timestamp, Trus
 use postern_identity::i18n::SLOT;
 use postern_sso::gate::Gate;
 use postern_sso::oidc::Device;
-use postern_web::ui::activity::{browser_heading, browser_icon};
+use postern_web::ui::activity::{browser_heading, browser_icon, method_used};
 use postern_web::ui::prelude::*;
 
 use super::PAGE;
 use crate::pages::flash::AccountOutcome;
 use crate::pages::items::{badge, embed_date, embed_time, positive_badge};
-use crate::pages::method::last_used;
 use crate::paths;
 use crate::service::Accounts;
 
@@ -189,7 +188,8 @@ fn revoke_trust_form(trusted: &TrustedBrowser) -> AnyView {
 }
 
 pub fn app_password_row(ListedAppPassword { password, applications }: ListedAppPassword, now: Timestamp) -> AnyView {
-    let mut facts = vec![last_used(password.last_use.as_ref().map(|last| last.at), now)];
+    let used_at = password.last_use.as_ref().map(|last| last.at);
+    let mut facts = vec![method_used(used_at, None, now).into_any()];
     facts.extend(password.last_use.map(|last| last.network.into_any()));
     facts.extend(password.expires_at.map(|at| {
         let text = if now < at {

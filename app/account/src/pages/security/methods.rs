@@ -5,7 +5,7 @@ use postern_core::factor::hotp;
 use postern_core::factor::security_key::{self, AuthenticationResponse};
 use postern_core::model::{Refusal, Timestamp};
 use postern_core::rules::limits;
-use postern_identity::i18n::{SLOT, support_contact};
+use postern_identity::i18n::support_contact;
 use postern_sign_in::factors::webauthn::{CeremonyForm, SecurityKeys};
 use postern_web::ui::path::console_passkey_url;
 use postern_web::ui::prelude::*;
@@ -13,7 +13,7 @@ use postern_web::ui::prelude::*;
 use super::PAGE;
 use crate::pages::confirm_token::confirmation_url;
 use crate::pages::flash::AccountOutcome;
-use crate::pages::items::{badge, embed_time};
+use crate::pages::items::badge;
 use crate::pages::method::Method;
 use crate::paths;
 use crate::service::Accounts;
@@ -152,7 +152,6 @@ fn method_row(method: &Method, approval: Option<AnyView>, is_open: bool, now: Ti
     });
     let href = format!("{}?factor={}", paths::RENAME_FACTOR, method.record.id);
     let described = t!("security-rename", "label", name = &method.record.name);
-    let added_at = method.added_at();
 
     view! {
         <li>
@@ -162,7 +161,7 @@ fn method_row(method: &Method, approval: Option<AnyView>, is_open: bool, now: Ti
                     <span class="item-toggle">{t!("security-details")}<Icon name=IconName::ChevronDown /></span>
                 </summary>
                 <div class="item-details">
-                    <dl>{approval_code}<Fact name=t!("security-added")><Day at=added_at /></Fact></dl>
+                    {approval_code}
                     <div class="item-actions">
                         {resync}
                         {confirm}
@@ -191,7 +190,7 @@ fn approval_code(key: &Method) -> AnyView {
         }
         .into_any()
     };
-    view! { <Fact name=t!("security-fingerprint")>{value}</Fact> }.into_any()
+    view! { <dl><Fact name=t!("security-fingerprint")>{value}</Fact></dl> }.into_any()
 }
 
 /// The approval code is typed, so that nobody approves a key that they have never held.
@@ -235,12 +234,11 @@ fn assigned_token(serial: &str) -> AnyView {
 #[component]
 pub fn SuspendedMethods(methods: Vec<Method>, now: Timestamp) -> impl IntoView {
     let row = |method: Method| {
-        let added = embed_time(&t!("account-added", time = SLOT), method.added_at(), now);
         let described = format!("{}: {}", t!("recovery-keep"), method.record.name);
         let hidden = vec![(field!(KeepFactor.factor), method.record.id.to_string())];
         view! {
             <li class="item">
-                {method.label_with(vec![badge(t!("security-suspended"))], added)}
+                {method.label_with(vec![badge(t!("security-suspended"))], now)}
                 <div class="item-actions">
                     <ButtonForm once=true action=KeepFactor::PATH label=t!("recovery-keep") described kind=Kind::Outlined hidden />
                     {method.remove_link()}

@@ -117,7 +117,7 @@ impl RecoveryCodeService {
             let is_notified = follows_enrolment && has_just_enrolled(user, context.session.handle, effects.now);
             assurance::add_factor(
                 user,
-                record(set_id, &state, effects.now),
+                record(set_id, &state, effects.now).with_browser(&context.browser),
                 level,
                 context.session.handle,
                 effects.now,
@@ -151,7 +151,7 @@ impl RecoveryCodeService {
                 let next = next.ok_or(Refusal::NotConfirmed)?;
 
                 // Keep the factor ID, so that sessions authenticated with an old recovery code stay valid.
-                let renewed = record(current.id, &next.set, effects.now);
+                let renewed = record(current.id, &next.set, effects.now).with_browser(&context.browser);
                 let level = self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
                 assurance::add_factor(user, renewed, level, context.session.handle, effects.now);
                 effects.record(user, context, &KIND, &AccountChange::CodesRenewed)

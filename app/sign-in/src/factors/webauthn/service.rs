@@ -173,7 +173,8 @@ impl SecurityKeys {
             let name = check_new_key(user, &state, name.as_deref())?;
 
             let handle = context.session.handle;
-            let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), effects.now);
+            let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), effects.now)
+                .with_browser(&context.browser);
             let needs_level_3 = self.policy.needs_level_3(context.session.user, user);
             let level = assurance::add_key(user, key, authorized_by, needs_level_3, handle, effects.now);
             if user.account.is_some() {

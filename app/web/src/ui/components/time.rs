@@ -19,10 +19,7 @@ pub fn TimeOfDay(at: Timestamp) -> impl IntoView {
 /// The time since an event, or the date and time if that is a day or more.
 #[component]
 pub fn RelativeTime(at: Timestamp, now: Timestamp) -> impl IntoView {
-    match time::ago(at, now) {
-        Some(ago) => view! { <time datetime=at.rfc3339()>{ago}</time> }.into_any(),
-        None => view! { <time datetime=at.rfc3339()>{time::day_and_time(at)}</time> }.into_any(),
-    }
+    view! { <time datetime=at.rfc3339()>{time::relative(at, now)}</time> }.into_any()
 }
 
 /// A date without a time.
