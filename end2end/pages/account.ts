@@ -102,7 +102,7 @@ export class Account extends BasePage {
   /** Opens the card on which a method is chosen. */
   async startAdding() {
     await this.showSecurity();
-    await this.followLink("Add another method");
+    await this.followLink("Add a sign-in method");
   }
 
   async showDetails(name: string) {

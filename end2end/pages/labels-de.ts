@@ -26,7 +26,7 @@ export const GERMAN: Record<string, string | RegExp> = {
   "Add": "Hinzufügen",
   "Add a passkey": "Passkey hinzufügen",
   "Add an authenticator app": "Authenticator-App hinzufügen",
-  "Add another method": "Andere Methode hinzufügen",
+  "Add a sign-in method": "Anmeldemethode hinzufügen",
   "Add entry": "Neu",
   "Added.": "Hinzugefügt.",
   "Advanced": "Erweitert",

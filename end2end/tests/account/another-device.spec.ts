@@ -17,7 +17,7 @@ async function laptopAndPhone(company: Company) {
 test("phone gets a passkey in two clicks from the laptop's home page", async ({ company }) => {
   const { laptop, phone } = await laptopAndPhone(company);
   await phone.signInByEmail(CARMEN.address);
-  await expect(phone.page.getByText("select “Set up another device”")).toBeVisible();
+  await expect(phone.page.getByText("then “Set up another device”")).toBeVisible();
 
   const scanned = await SecurityKey.plugIn(laptop.page, { ...KINDS["this device"], transport: "hybrid" });
   await laptop.account.followLink("Set up another device");
@@ -30,10 +30,14 @@ test("phone gets a passkey in two clicks from the laptop's home page", async ({ 
   await phone.signIn.startOver();
   await phone.signIn.press("Sign in with a passkey");
   await phone.use("Payroll");
+
+  await laptop.account.showSecurity();
+  await expect(laptop.account.factor("Passkey 2")).toContainText(/Added .+ in .+ Used .+ on (iPhone|Android)/);
 });
 
 test("phone signs in with an authenticator app that was set up on the laptop", { tag: "@slow" }, async ({ company }) => {
   const { laptop, phone } = await laptopAndPhone(company);
+  await laptop.account.startAdding();
   await laptop.account.followLink("Set up another device");
   await phone.signInByEmail(CARMEN.address);
   const app = await laptop.addApp();

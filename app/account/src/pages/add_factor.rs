@@ -210,6 +210,10 @@ impl AddFactorCard {
         let rare: Vec<_> = rare.map(|module| begin_button(module, Kind::Quiet)).collect();
         let tokens: Vec<_> = self.tokens.iter().map(|serial| token_link(serial, Kind::Outlined)).collect();
 
+        let another_device = (matches!(self.reason, Reason::Choice) && self.has_second_factor).then(|| {
+            view! { <ButtonLink label=t!("another-device") href=Page::ADD_DEVICE.path() kind=Kind::Outlined /> }
+        });
+
         let footnote = match self.reason {
             Reason::Offer => Some(t!("passkey-offer-text")),
             Reason::AnotherDevice => Some(t!("another-device", "app")),
@@ -227,7 +231,7 @@ impl AddFactorCard {
                 <Heading title>{lede}</Heading>
                 {passkey.note}
                 {explanation}
-                <div class="actions">{passkey_form}{apps}{tokens}</div>
+                <div class="actions">{passkey_form}{apps}{tokens}{another_device}</div>
                 {footnote.map(|text| view! { <p class="footnote">{text}</p> })}
                 {account}
                 <div class="links">{rare}{exit}</div>

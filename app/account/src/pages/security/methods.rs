@@ -4,7 +4,6 @@ use postern_core::engine::UseCaseError;
 use postern_core::factor::hotp;
 use postern_core::factor::security_key::{self, AuthenticationResponse};
 use postern_core::model::{Refusal, Timestamp};
-use postern_core::rules::limits;
 use postern_identity::i18n::support_contact;
 use postern_sign_in::factors::webauthn::{CeremonyForm, SecurityKeys};
 use postern_web::ui::path::console_passkey_url;
@@ -94,15 +93,6 @@ pub fn Methods(
     };
     let email_facts = vec![view! { <Address address /> }.into_any(), email_role.into_any()];
 
-    let add_passkey = (methods.iter().filter(|method| method.is_key()).count() < limits::MAX_KEYS).then(|| {
-        let href = returning_to(Page::ADD_PASSKEY, PAGE);
-        view! { <ButtonLink label=t!("security-add-passkey") href icon=IconName::Plus /> }
-    });
-    let add_device = (!methods.is_empty()).then(|| {
-        let href = returning_to(Page::ADD_DEVICE, PAGE);
-        view! { <ButtonLink label=t!("another-device") href kind=Kind::Outlined /> }
-    });
-
     // Every approval form accepts the approval code of any key, so a rejected one returns to the first.
     let mut refused_approval_code = flash.echoed(field!(ApproveKey.fingerprint)).map(str::to_owned);
     let has_approved_key = methods.iter().any(Method::is_approved_key);
@@ -129,9 +119,7 @@ pub fn Methods(
                 <li class="item"><ItemLabel icon=IconName::Mail name=t!("security-email") facts=email_facts /></li>
             </ul>
             <div class="topic-actions">
-                {add_passkey}
-                {add_device}
-                <ButtonLink label=t!("account-add") href=returning_to(Page::ADD_FACTOR, PAGE) kind=Kind::Outlined />
+                <ButtonLink label=t!("add-factor-heading") href=returning_to(Page::ADD_FACTOR, PAGE) icon=IconName::Plus />
                 <a class="topic-link" href=Page::LOST_DEVICE.path()>{t!("lost-title")}</a>
             </div>
         </Topic>
