@@ -88,7 +88,7 @@ pub(super) fn HomePage(home: Home) -> impl IntoView {
         view! { <ul class="tiles">{tiles.collect_view()}</ul> }.into_any()
     };
     let tools = (!tools.is_empty()).then(|| {
-        let links = tools.into_iter().map(|Link { label, path }| view! { <li><a href=path>{label}</a></li> });
+        let links = tools.into_iter().map(tool);
         view! { <section class="tools"><h2>{t!("applications-tools")}</h2><ul>{links.collect_view()}</ul></section> }
     });
 
@@ -102,6 +102,19 @@ pub(super) fn HomePage(home: Home) -> impl IntoView {
             <Passkeys details=passkeys />
         </SingleColumn>
     }
+}
+
+/// Links to a tool, and says what it is for.
+fn tool(Link { label, path }: Link) -> AnyView {
+    let purposes = [
+        (Page::VAULT, t!("applications-tools", "vault")),
+        (Page::QUORUM, t!("applications-tools", "quorum")),
+        (Page::CLIENTS, t!("applications-tools", "api-keys")),
+    ];
+    let purpose = purposes.into_iter().find(|(page, _)| page.path() == path);
+    let purpose = purpose.map(|(_, text)| view! { " "<span class="quiet">{text}</span> });
+
+    view! { <li><a href=path>{label}</a>{purpose}</li> }.into_any()
 }
 
 /// Links to an application, to the page that says how to connect to it, or to one that adds what the account lacks.

@@ -8,6 +8,7 @@ use postern_core::model::{
     EventSource, FactorKind, FactorRecord, KeyResponseError, LastUse, NextAttempt, Permission, RadiusRefusal, Refusal,
     Secret, SendLimit, Timestamp, TrustedBrowser,
 };
+use postern_core::rules::features::Features;
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict, UpcomingLevel};
 use postern_identity::email::ReportEffects;
 use postern_sign_in::InvitationOffer;
@@ -18,6 +19,7 @@ use postern_sso::oidc::Device;
 use postern_web::ui::path::NEW_RECOVERY_CODES;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
+use postern_web::ui::tools;
 
 use super::activity::ActivityPage;
 use super::add_factor::{AddFactorCard, Reason};
@@ -501,7 +503,8 @@ fn home(samples: &mut Samples) {
         AccessVerdict::MailboxNotVerified,
         AccessVerdict::Locked,
     ];
-    let home = Home { applications: verdicts.map(radius_application).into(), ..Home::default() };
+    let tools = tools(Features::default(), Page::OVERVIEW, true);
+    let home = Home { applications: verdicts.map(radius_application).into(), tools, ..Home::default() };
     samples.add("home-radius", Page::ACCOUNT, || view! { <HomePage home /> });
     samples.add("home-empty", Page::ACCOUNT, || view! { <HomePage home=Home::default() /> });
 }
