@@ -82,10 +82,10 @@ pub use admin_tokens::{AdminTokenRefusal, AdminTokenService, NewAdminToken};
 pub use administration::{Administration, Dependencies};
 pub use api_keys::{ApiKeyFilter, ApiKeyRefusal, ApiKeyService, ApiKeyStatus, ApiKeyView};
 pub use applications::{
-    AdmittedPeople, AdmittedPerson, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationCredentials,
-    ApplicationDetails, ApplicationProfile, ApplicationRefusal, ApplicationService, ApplicationView, ChangeReport,
-    ConnectionKind, ConnectionSettings, Impact, LevelCoverage, LevelStart, PortalAddress, RadiusServer, RefusalView,
-    ReviewedChange,
+    AdmittedPeople, AdmittedPerson, AffectedPeople, AffectedPerson, ApplicationAdmins, ApplicationChange,
+    ApplicationCredentials, ApplicationDetails, ApplicationProfile, ApplicationRefusal, ApplicationService,
+    ApplicationView, ChangeReport, ConnectionKind, ConnectionSettings, Impact, LevelCoverage, LevelStart,
+    PortalAddress, RadiusServer, RefusalView, ReviewedChange,
 };
 pub use audit::{
     AuditChoices, AuditEntry, AuditQuery, AuditRefusal, AuditService, ExportFormat, ExportQuery, NamedApplication,

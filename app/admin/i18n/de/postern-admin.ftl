@@ -94,6 +94,7 @@ admin-refusal-unknown-address = Kein Konto hat die Adresse { $address }. Laden S
 admin-refusal-application-name = Eine andere Anwendung hat diesen Namen.
 admin-refusal-gate-needs-https = Eine Anwendung hinter einem Proxy braucht wegen des Gate-Cookies einen public_origin mit https. Für die Entwicklung gibt es „postern dev-cert“.
 admin-refusal-no-secret = Diese Anwendung hat kein Secret.
+admin-refusal-no-admin-role = Dieses Rezept hat keine Administratorrolle. Wählen Sie die Administratoren in der Anwendung selbst.
 admin-refusal-previous-secret = Die Anwendung hat zwei Secrets. Entfernen Sie zuerst das bisherige.
 admin-refusal-application-changed = Nichts wurde gespeichert, weil die Anwendung geändert wurde, seit Sie diese Seite geöffnet haben. Prüfen Sie die Einstellungen, und versuchen Sie es erneut.
 admin-refusal-changed-since-preview = Nichts wurde gespeichert, weil das Ergebnis vom angezeigten abweichen würde. Prüfen Sie es noch einmal.

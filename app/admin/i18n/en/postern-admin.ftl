@@ -94,6 +94,7 @@ admin-refusal-unknown-address = No account has the address { $address }. Invite 
 admin-refusal-application-name = Another application has this name.
 admin-refusal-gate-needs-https = An application behind a proxy needs a public_origin with https, because of the gate cookie. For development, see “postern dev-cert”.
 admin-refusal-no-secret = This application has no secret.
+admin-refusal-no-admin-role = This recipe has no administrator role. Choose administrators in the application itself.
 admin-refusal-previous-secret = The application has two secrets. Remove the previous one first.
 admin-refusal-application-changed = Nothing was saved, because the application has been changed since you opened this page. Check the settings, and try again.
 admin-refusal-changed-since-preview = Nothing was saved, because the result would differ from what you were shown. Check it again.

@@ -94,6 +94,7 @@ admin-refusal-unknown-address = Aucun compte n’a l’adresse { $address }. Inv
 admin-refusal-application-name = Une autre application porte ce nom.
 admin-refusal-gate-needs-https = Une application derrière un proxy exige un public_origin en https, à cause du cookie d’accès. Pour le développement, voir « postern dev-cert ».
 admin-refusal-no-secret = Cette application n’a pas de secret.
+admin-refusal-no-admin-role = Cette recette n’a pas de rôle d’administrateur. Choisissez les administrateurs dans l’application elle-même.
 admin-refusal-previous-secret = L’application a deux secrets. Supprimez d’abord l’ancien.
 admin-refusal-application-changed = Rien n’a été enregistré, car l’application a été modifiée depuis l’ouverture de cette page. Vérifiez les paramètres, puis réessayez.
 admin-refusal-changed-since-preview = Rien n’a été enregistré, car le résultat serait différent de celui qui était affiché. Vérifiez-le à nouveau.

@@ -10,6 +10,7 @@ use super::problems::{
     NO_PREVIOUS_SECRET, NO_SECRET, PREVIOUS_SECRET_EXISTS, TOO_MANY_APPLICATIONS,
 };
 use crate::error::{AdminError, RequestRefusal, invalid_because, wraps};
+use crate::groups::GroupRefusal;
 use crate::problems::CHANGED_SINCE_PREVIEW;
 
 /// The maximum number of applications in the store. Every instance keeps them in memory.
@@ -18,6 +19,10 @@ pub(super) const MAX_APPLICATIONS: usize = 1_000;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ApplicationRefusal {
     Request(RequestRefusal),
+    /// The group of its administrators cannot be created or joined.
+    Group(GroupRefusal),
+    /// Administrators were chosen, but no recipe names their role.
+    NoAdminRole,
     NotFound,
     /// The application is defined in a configuration file.
     ReadOnly,
@@ -49,7 +54,7 @@ pub enum ApplicationRefusal {
     ChangedSincePreview,
 }
 
-wraps!(ApplicationRefusal);
+wraps!(ApplicationRefusal, Group(GroupRefusal));
 
 pub(super) type Result<T, E = AdminError<ApplicationRefusal>> = std::result::Result<T, E>;
 
@@ -58,6 +63,8 @@ impl ApplicationRefusal {
     pub fn message(&self) -> String {
         match self {
             Self::Request(refusal) => refusal.message(),
+            Self::Group(refusal) => refusal.message(),
+            Self::NoAdminRole => invalid_because("admin", &t!("admin-refusal-no-admin-role")),
             Self::NotFound => t!("admin-refusal-no-application"),
             Self::ReadOnly => t!("admin-application-read-only"),
             Self::NameTaken => t!("admin-refusal-application-name"),
@@ -89,11 +96,13 @@ impl ToProblem for ApplicationRefusal {
     fn to_problem(&self) -> Problem {
         let kind = match self {
             Self::Request(refusal) => return refusal.to_problem(),
+            Self::Group(refusal) => return refusal.to_problem(),
             Self::NotFound => NO_APPLICATION,
             Self::ReadOnly => APPLICATION_READ_ONLY,
             Self::NameTaken => APPLICATION_NAME_TAKEN,
             Self::TooMany => TOO_MANY_APPLICATIONS,
             Self::Invalid(_)
+            | Self::NoAdminRole
             | Self::InvalidIcon(_)
             | Self::UnknownAddress(_)
             | Self::InvalidHost { .. }

@@ -1,5 +1,6 @@
 //! Registers, changes and shows applications.
 
+mod administrators;
 pub(crate) mod api;
 mod cohorts;
 mod error;
@@ -11,6 +12,7 @@ mod reviewed_change;
 mod service;
 mod views;
 
+pub use administrators::ApplicationAdmins;
 pub use error::ApplicationRefusal;
 pub use impact::LevelCoverage;
 pub use profile::{

@@ -8,8 +8,8 @@ use postern_core::model::Permission::{ManageApplications, ReadAccounts};
 use postern_core::model::{GroupId, GroupName, Secret, Timestamp};
 use postern_identity::accounts::UserRepository;
 use postern_identity::applications::{
-    AccessVerdict, Application, ApplicationFields, Catalog, Connection, IconImage, InvalidField, Monitor, Registry,
-    SecretHash, Source, changed_values, is_local_url, tables,
+    AccessVerdict, Application, ApplicationFields, Catalog, Connection, Groups, IconImage, InvalidField, Monitor,
+    Registry, SecretHash, Source, changed_values, is_local_url, tables,
 };
 use postern_identity::audit::{Action, AuditEvent, AuditLog, AuditValue, detail};
 use postern_identity::backend::Backend;
@@ -17,6 +17,7 @@ use postern_identity::people::People;
 use postern_sso::oidc::{Claims, Provider};
 use serde_json::json;
 
+use super::administrators::ApplicationAdmins;
 use super::error::{ApplicationRefusal, MAX_APPLICATIONS, Result};
 use super::named_accounts::{Addresses, load_named_account_addresses, named_addresses, resolve_addresses};
 use super::views::{ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView, ConnectionKind};
@@ -25,6 +26,7 @@ use crate::administration::Administration;
 use crate::digest::plan_digest;
 use crate::email::EmailService;
 use crate::error::RequestRefusal;
+use crate::groups::GroupService;
 use crate::operator::Operator;
 use crate::recipes::{Recipe, RegisteredClient, apply_recipe};
 use crate::targets::{AccountRef, Targets};
@@ -35,6 +37,7 @@ pub struct ApplicationService {
     pub(super) operator: Operator,
     pub(super) targets: Targets,
     pub(super) accounts: AccountService,
+    groups: GroupService,
     pub(super) email_service: EmailService,
     pub(super) backend: Arc<Backend>,
     pub(super) repository: UserRepository,
@@ -52,6 +55,7 @@ impl Administration {
             operator: self.operator().clone(),
             targets: self.targets(),
             accounts: self.accounts(),
+            groups: self.groups(),
             email_service: self.email(),
             backend: self.dependencies.backend.clone(),
             repository: self.dependencies.repository.clone(),
@@ -117,6 +121,18 @@ impl ApplicationService {
     /// Fails if the operator may not manage applications, a field is invalid, a group or an address is unknown, or the
     /// name or a host is not available.
     pub async fn register(&self, fields: &ApplicationFields) -> Result<ApplicationCredentials> {
+        self.register_with(fields, None).await
+    }
+
+    /// Like [`Self::register`]. The same commit lets the `administrators` open the application with its recipe's role.
+    ///
+    /// # Errors
+    /// Also `NoAdminRole`, and for an account as [`GroupService::add_member`].
+    pub async fn register_with(
+        &self,
+        fields: &ApplicationFields,
+        administrators: Option<&ApplicationAdmins>,
+    ) -> Result<ApplicationCredentials> {
         self.operator.require(ManageApplications)?;
         let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
         let fields = apply_recipe(fields, self.operator.is_command_line()).map_err(ApplicationRefusal::Invalid)?;
@@ -126,8 +142,6 @@ impl ApplicationService {
         } else {
             (fields.hosts.is_none() && fields.public != Some(true)).then(|| self.new_client_secret())
         };
-        let application = fields.create(id, Source::Store, secret.as_ref().map(|it| it.expose().as_str()));
-        let application = application.map_err(ApplicationRefusal::Invalid)?;
 
         let mut tx = self.backend.begin();
         loop {
@@ -135,14 +149,27 @@ impl ApplicationService {
             if catalog.applications().filter(|other| other.source == Source::Store).count() >= MAX_APPLICATIONS {
                 return Err(ApplicationRefusal::TooMany.into());
             }
-            let stored = self.check_application(&catalog, &application, None)?;
-            let need_passkey = self.need_passkey(&application, catalog.groups()).await?;
+
+            let mut fields = fields.clone();
+            let (admin_group, groups) = match administrators {
+                Some(chosen) => {
+                    let (group, all) = Box::pin(chosen.stage(&mut tx, &self.groups, &catalog, &mut fields)).await?;
+                    (Some(group), all)
+                }
+                None => (None, Arc::clone(catalog.groups())),
+            };
+
+            let application = fields.create(id.clone(), Source::Store, secret.as_ref().map(|it| it.expose().as_str()));
+            let application = application.map_err(ApplicationRefusal::Invalid)?;
+            let stored = self.check_application(&catalog, &groups, &application, None)?;
+            let need_passkey = self.need_passkey(&application, &groups).await?;
 
             let mut event = self.application_event(Action::ApplicationRegistered, &application);
             event.values = changed_values(None, Some(&application));
             self.stage_application(&mut tx, &stored, event).await?;
             if tx.commit().await?.is_done() {
-                return Ok(ApplicationCredentials { need_passkey, ..self.credentials(&catalog, &application, secret) });
+                let credentials = self.credentials(&catalog, &application, secret);
+                return Ok(ApplicationCredentials { need_passkey, admin_group, ..credentials });
             }
         }
     }
@@ -158,7 +185,7 @@ impl ApplicationService {
         let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
         let zone = &self.backend.settings.time_zone;
         let changed = fields.change(current, self.backend.now(), zone).map_err(ApplicationRefusal::Invalid)?;
-        self.check_application(&catalog, &changed, Some(current))?;
+        self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;
         self.describe_change(&catalog, current, &changed).await
     }
 
@@ -219,7 +246,7 @@ impl ApplicationService {
             let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
             let zone = &self.backend.settings.time_zone;
             let changed = fields.change(current, tx.now, zone).map_err(ApplicationRefusal::Invalid)?;
-            let stored = self.check_application(&catalog, &changed, Some(current))?;
+            let stored = self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;
 
             let change = ApplicationChange { saved: true, ..self.describe_change(&catalog, current, &changed).await? };
             if digest.is_some_and(|shown| shown != change.digest) {
@@ -265,7 +292,7 @@ impl ApplicationService {
             let changed = Application { icon_id: icon_id.clone(), ..current.clone() };
             let mut event = self.application_event(Action::ApplicationChanged, &changed).detail("icon");
             event.values = vec![AuditValue::change("icon", current.icon_id.as_deref(), icon_id.as_deref())];
-            self.stage_application(&mut tx, &with_group_ids(&catalog, &changed)?, event).await?;
+            self.stage_application(&mut tx, &with_group_ids(catalog.groups(), &changed)?, event).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }
@@ -329,7 +356,7 @@ impl ApplicationService {
             }
             let outcome = change(&mut changed.connection)?;
             let event = self.application_event(action, &changed);
-            self.stage_application(&mut tx, &with_group_ids(&catalog, &changed)?, event).await?;
+            self.stage_application(&mut tx, &with_group_ids(catalog.groups(), &changed)?, event).await?;
             if tx.commit().await?.is_done() {
                 return Ok((changed, outcome));
             }
@@ -373,6 +400,7 @@ impl ApplicationService {
     fn check_application(
         &self,
         catalog: &Catalog,
+        groups: &Groups,
         application: &Application,
         current: Option<&Application>,
     ) -> Result<Application<GroupId>, ApplicationRefusal> {
@@ -405,7 +433,7 @@ impl ApplicationService {
             return Err(ApplicationRefusal::Invalid(InvalidField::LocalBackchannelLogoutUri));
         }
 
-        Ok(with_group_ids(catalog, application)?)
+        Ok(with_group_ids(groups, application)?)
     }
 
     async fn stage_application(
@@ -499,6 +527,7 @@ impl ApplicationService {
             client_secret,
             secret,
             need_passkey: None,
+            admin_group: None,
             setup,
             warnings: catalog.warnings(application, &self.backend.settings),
         }
@@ -514,8 +543,8 @@ fn find_stored<'c>(catalog: &'c Catalog, text: &str) -> Result<&'c Application, 
     if application.source == Source::Store { Ok(application) } else { Err(ApplicationRefusal::ReadOnly) }
 }
 
-fn with_group_ids(catalog: &Catalog, application: &Application) -> Result<Application<GroupId>, RequestRefusal> {
-    let id = |name: &GroupName| catalog.groups().find(name).map(|group| group.id);
+fn with_group_ids(groups: &Groups, application: &Application) -> Result<Application<GroupId>, RequestRefusal> {
+    let id = |name: &GroupName| groups.find(name).map(|group| group.id);
     match application.groups().into_iter().find(|name| id(name).is_none()) {
         Some(name) => {
             let field = if application.admits_group(&name) { "who" } else { "send_groups" };

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use postern_core::model::{Secret, Timestamp, UserId};
+use postern_core::model::{GroupName, Secret, Timestamp, UserId};
 use postern_core::rules::gate::Member;
 use postern_identity::applications::{ApplicationFields, RefusedRequest, Source, UpcomingLevel, Warning};
 use serde::{Deserialize, Serialize};
@@ -128,6 +128,10 @@ pub struct ApplicationCredentials {
     /// enrolment window is open. The account action `open-enrolment` opens it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub need_passkey: Option<AffectedPeople>,
+    /// The group of the administrators, if the console or the command line has chosen them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(ignore, value_type = Option<String>)]
+    pub admin_group: Option<GroupName>,
     /// What to do in the application, if it has a recipe.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub setup: Option<RecipeSetup>,

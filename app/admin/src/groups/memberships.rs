@@ -1,9 +1,11 @@
 //! Changes the groups of an account.
 
 use std::slice;
+use std::sync::Arc;
 
+use postern_core::engine::Transaction;
 use postern_core::model::Permission::ManageAccounts;
-use postern_core::model::{Account, Group, GroupName, MAX_MEMBERSHIPS};
+use postern_core::model::{Account, Group, GroupName, MAX_MEMBERSHIPS, UserId};
 use postern_identity::applications::Groups;
 use postern_identity::audit::Action;
 
@@ -52,21 +54,51 @@ impl GroupService {
 
         let mut tx = self.backend.begin();
         loop {
-            let mut edit = self.targets.edit(&mut tx, id).await?;
             let StagedGroups { created, all, .. } = self.stage_groups(&mut tx, change.create).await?;
-            let changes = change.apply(account_mut(&mut edit.user)?, &all)?;
-            if changes.is_empty() {
+            if !self.stage_memberships(&mut tx, id, change, &all).await? {
                 return Ok(false);
             }
-
-            for (action, group) in changes {
-                record_change(&mut edit, self.operator.event(action).detail(&group.name).into())?;
-            }
-            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(!created.is_empty());
             }
         }
+    }
+
+    /// Like [`Self::add_member`], as a part of another change. Returns all groups as they are after the commit.
+    pub(crate) async fn stage_member(
+        &self,
+        tx: &mut Transaction<'_>,
+        account: AccountRef<'_>,
+        group: &GroupName,
+    ) -> Result<Arc<Groups>> {
+        let id = self.targets.find_target(ManageAccounts, account).await?.id;
+        let group = slice::from_ref(group);
+        let staged = self.stage_groups(tx, group).await?;
+
+        self.stage_memberships(tx, id, MembershipChange { create: group, join: group, leave: &[] }, &staged.all)
+            .await?;
+        Ok(staged.all)
+    }
+
+    /// Returns whether the account's groups change.
+    async fn stage_memberships(
+        &self,
+        tx: &mut Transaction<'_>,
+        id: UserId,
+        change: MembershipChange<'_>,
+        groups: &Groups,
+    ) -> Result<bool> {
+        let mut edit = self.targets.edit(tx, id).await?;
+        let changes = change.apply(account_mut(&mut edit.user)?, groups)?;
+        if changes.is_empty() {
+            return Ok(false);
+        }
+
+        for (action, group) in changes {
+            record_change(&mut edit, self.operator.event(action).detail(&group.name).into())?;
+        }
+        self.editor.save(tx, edit).await?;
+        Ok(true)
     }
 }
 

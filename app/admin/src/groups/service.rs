@@ -212,6 +212,17 @@ impl GroupService {
         Ok(staged)
     }
 
+    /// Returns `wanted`, with a number if a group or a file has that name. Such a name would bring members or access
+    /// with it.
+    pub(crate) fn unused_name(&self, catalog: &Catalog, wanted: &str) -> Result<GroupName, GroupRefusal> {
+        let numbered = (2..=MAX_GROUPS).map(|number| format!("{wanted}-{number}"));
+        let mut names = std::iter::once(wanted.to_owned()).chain(numbered).filter_map(|name| name.parse().ok());
+        let is_unused =
+            |name: &GroupName| catalog.groups().find(name).is_none() && self.check_not_in_file(catalog, name).is_ok();
+
+        names.find(is_unused).ok_or(GroupRefusal::TooMany)
+    }
+
     fn stage_new_group(&self, tx: &mut Transaction<'_>, others: &Groups, group: &Group) -> Result<()> {
         check_available(others, &group.name)?;
         if others.count() >= MAX_GROUPS {

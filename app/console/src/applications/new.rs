@@ -1,6 +1,8 @@
 //! The forms below `/admin/applications/new` that add an application without a recipe.
 
-use postern_admin::{Administration, ApplicationCredentials, ConnectionSettings, GroupView, Result, parse};
+use postern_admin::{
+    Administration, ApplicationAdmins, ApplicationCredentials, ConnectionSettings, GroupView, Result, parse,
+};
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::ApplicationFields;
 use postern_web::ui::prelude::*;
@@ -113,7 +115,7 @@ async fn add_proxy(
         hosts: Some(host_entries(&hosts)),
         ..parse_initial_fields(&everyone, &group, &level)?
     };
-    let (credentials, note) = register(&admin, &fields, enrol.is_checked()).await?;
+    let (credentials, note) = register(&admin, &fields, None, enrol.is_checked()).await?;
     Ok(show_connection(&credentials.id, t!("console-app-added-proxy", name = name.text().trim()), note))
 }
 
@@ -142,7 +144,7 @@ async fn add_openid(
         public: Some(kind.text() == PUBLIC),
         ..parse_initial_fields(&everyone, &group, &level)?
     };
-    register_and_show_secret(&admin, OPENID, name, &fields, enrol.is_checked()).await
+    register_and_show_secret(&admin, OPENID, name, &fields, None, enrol.is_checked()).await
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/add-radius", protocol = HtmlForm)]
@@ -162,7 +164,7 @@ async fn add_radius(
         require_message_authenticator: Some(!allow_missing_message_authenticator.is_checked()),
         ..parse_initial_fields(&everyone, &group, &level)?
     };
-    register_and_show_secret(&admin, RADIUS, name, &fields, false).await
+    register_and_show_secret(&admin, RADIUS, name, &fields, None, false).await
 }
 
 /// Registers the application from the form on `page`. A public client has no secret, and gets its connection tab.
@@ -171,16 +173,20 @@ pub async fn register_and_show_secret(
     page: Page,
     name: String,
     fields: &ApplicationFields,
+    administrators: Option<&ApplicationAdmins>,
     opens_enrolment: bool,
 ) -> UiResult {
     // Nothing may fail after the change, because the secret cannot be shown later.
     let mut frame = Frame::load(admin, page).await?;
     let settings = admin.applications().connection_settings().await?;
-    let (credentials, note) = register(admin, fields, opens_enrolment).await?;
+    let (credentials, note) = register(admin, fields, administrators, opens_enrolment).await?;
     if fields.public == Some(true) {
         return Ok(show_connection(&credentials.id, t!("console-app-added-openid", name = name), note));
     }
     frame.totals.applications += 1;
+    if let Some(ApplicationAdmins::Account(_)) = administrators {
+        frame.totals.groups += 1;
+    }
     Ok(show_credentials(admin, frame, name, credentials, note, &settings).await)
 }
 
@@ -188,10 +194,11 @@ pub async fn register_and_show_secret(
 async fn register(
     admin: &Administration,
     fields: &ApplicationFields,
+    administrators: Option<&ApplicationAdmins>,
     opens_enrolment: bool,
 ) -> Result<(ApplicationCredentials, Option<String>)> {
     let applications = admin.applications();
-    let credentials = applications.register(fields).await?;
+    let credentials = applications.register_with(fields, administrators).await?;
     let Some(people) = credentials.need_passkey.as_ref().filter(|_| opens_enrolment) else {
         return Ok((credentials, None));
     };

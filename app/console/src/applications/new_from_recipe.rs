@@ -1,7 +1,7 @@
 //! `/admin/applications/new/recipe`: adds an application with a recipe.
 
 use postern_admin::recipes::Recipe;
-use postern_admin::{Administration, ApplicationRefusal, GroupView, Result};
+use postern_admin::{Administration, ApplicationAdmins, ApplicationRefusal, GroupView, Result, parse};
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{ApplicationFields, InvalidField, RecipeChoice};
 use postern_web::ui::prelude::*;
@@ -14,6 +14,9 @@ use crate::{ConsoleRoutes, Frame, authorize, paths, requested_id};
 
 const PAGE: Page = paths::NEW_RECIPE_APPLICATION;
 
+/// The value of `administrators` for the operator's own account. No group can have this name.
+const ME: &str = "@me";
+
 /// The groups come last, because only the first values of a refused form are kept.
 const FIELDS: [&str; 9] =
     fields!(AddFromRecipe { id, name, url, allow_http, administrators, level, enrol, everyone, group });
@@ -25,7 +28,7 @@ pub fn routes() -> Routes {
                 .detail(t!("console-recipe"), form.id.text())
                 .detail(t!("console-recipe-address"), form.url.text())
                 .detail(t!("console-app-allow-http"), yes_if_checked(&form.allow_http))
-                .detail(t!("console-recipe-administrators"), form.administrators.text())
+                .detail(t!("console-recipe-administrators"), administrators_label(form.administrators.text()))
                 .detail(t!("console-open-enrolment"), yes_if_checked(&form.enrol)))
         },
     )
@@ -40,7 +43,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     Ok(page_reply(t!("console-app-add"), view(frame, recipe, admin.groups().list().await?)))
 }
 
-/// `id` is that of the recipe, and `administrators` is the name of a group.
+/// `id` is that of the recipe, and `administrators` is [`ME`], the name of a group, or empty.
 #[server(prefix = "/forms", endpoint = "admin/applications/add-from-recipe", protocol = HtmlForm)]
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn add_from_recipe(
@@ -58,16 +61,21 @@ async fn add_from_recipe(
     let recipe = Recipe::find(id.text()).ok_or(ApplicationRefusal::Invalid(InvalidField::Recipe))?;
 
     let name = name.text().trim().to_owned();
-    let administrators = administrators.optional().zip(recipe.roles.admin.as_deref());
+    let administrators = match administrators.optional() {
+        Some(ME) => {
+            Some(ApplicationAdmins::Account(admin.operator().actor().id.ok_or(UiError::BadRequest)?.to_string()))
+        }
+        Some(group) => Some(ApplicationAdmins::Group(parse(group, "administrators")?)),
+        None => None,
+    };
     let fields = ApplicationFields {
         name: Some(name.clone()),
         recipe: Some(RecipeChoice::new(recipe.id.clone(), url.optional().map(str::to_owned))),
         allow_http: Some(allow_http.is_checked()),
         public: recipe.client.public,
-        send_groups: administrators.map(|(group, role)| vec![format!("{group}={role}")]),
         ..parse_initial_fields(&everyone, &group, &level)?
     };
-    register_and_show_secret(&admin, PAGE, name, &fields, enrol.is_checked()).await
+    register_and_show_secret(&admin, PAGE, name, &fields, administrators.as_ref(), enrol.is_checked()).await
 }
 
 pub fn view(frame: Frame, recipe: &Recipe, groups: Vec<GroupView>) -> AnyView {
@@ -76,14 +84,13 @@ pub fn view(frame: Frame, recipe: &Recipe, groups: Vec<GroupView>) -> AnyView {
     let hidden = vec![(field!(AddFromRecipe.id), recipe.id.clone())];
 
     let address = recipe.example_url.as_deref().map(|example| address_fields(&fields, recipe, example));
-    let administrators =
-        (recipe.roles.admin.is_some() && !groups.is_empty()).then(|| administrators_field(&fields, &groups));
+    let administrators = recipe.roles.admin.is_some().then(|| administrators_field(&frame.flash, &groups));
     let content = vec![
         view! { <Hidden fields=hidden /> }.into_any(),
         address.into_any(),
         fields.name(),
-        initial_fields(groups, &frame.flash),
         administrators.into_any(),
+        initial_fields(groups, &frame.flash),
     ];
 
     form_view(frame, recipe.name.clone(), form(AddFromRecipe::PATH, content.into_any()))
@@ -105,11 +112,13 @@ fn address_fields(fields: &Fields<'_>, recipe: &Recipe, example: &str) -> AnyVie
     (field, fields.allow_http()).into_any()
 }
 
-fn administrators_field(fields: &Fields<'_>, groups: &[GroupView]) -> AnyView {
+fn administrators_field(flash: &FlashMessage, groups: &[GroupView]) -> AnyView {
     let name = field!(AddFromRecipe.administrators);
-    let chosen = fields.value(name, None);
-    let mut options = vec![(String::new(), t!("console-access-nobody"))];
-    options.extend(groups.iter().map(|group| (group.name.clone(), group.name.clone())));
+    let chosen = flash.echoed(name).unwrap_or(ME).to_owned();
+
+    let values = std::iter::once(ME).chain(groups.iter().map(|group| group.name.as_str()));
+    let mut options: Vec<_> = values.map(|value| (value.to_owned(), administrators_label(value))).collect();
+    options.push((String::new(), t!("console-access-nobody")));
 
     view! {
         <div class="field">
@@ -118,4 +127,8 @@ fn administrators_field(fields: &Fields<'_>, groups: &[GroupView]) -> AnyView {
         </div>
     }
     .into_any()
+}
+
+fn administrators_label(value: &str) -> String {
+    if value == ME { t!("console-recipe-administrators", "me") } else { value.to_owned() }
 }

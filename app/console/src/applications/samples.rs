@@ -61,6 +61,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
             secret: None,
             warnings: Vec::new(),
             need_passkey: None,
+            admin_group: None,
             setup: None,
         };
         secrets::credentials_view(frame, forge().name, credentials, None, &portal())
@@ -74,6 +75,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
             secret: Some("K7".repeat(16).into()),
             warnings: vec![Warning::RadiusOff],
             need_passkey: None,
+            admin_group: None,
             setup: None,
         };
         secrets::credentials_view(frame, bastion().name, credentials, None, &portal())

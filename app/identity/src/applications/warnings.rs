@@ -97,9 +97,9 @@ impl Catalog {
         warnings.extend(openid.filter(|it| it.allows_http).map(|_| Warning::AllowsHttp));
         warnings.extend(openid.and_then(|it| it.previous_secret).map(|_| Warning::PreviousSecret));
 
-        let unknown = application.groups().into_iter().filter(|name| self.groups().find(name).is_none());
-        warnings.extend(unknown.map(|group| Warning::UnknownGroup { group }));
         if application.source != Source::Store {
+            let unknown = application.groups().into_iter().filter(|name| self.groups().find(name).is_none());
+            warnings.extend(unknown.map(|group| Warning::UnknownGroup { group }));
             warnings.extend(application.unsent_groups().into_iter().map(|group| Warning::UnsentGroup { group }));
         }
         warnings.extend(self.opened_paths(application).into_iter().map(|path| Warning::OpenedPath { path }));

@@ -18,7 +18,7 @@ pub enum AppsCommand {
         override_usage = "postern apps add <NAME> <--recipe|--host|--redirect-uri|--radius-client>\n       [OPTIONS]"
     )]
     #[command(after_help = examples(&[
-        "apps add Cloud --recipe nextcloud --url cloud.example.org",
+        "apps add Cloud --recipe nextcloud --url cloud.example.org --admin ada",
         "apps add Wiki --host wiki.example.org --group staff",
         "apps add Forge --redirect-uri https://forge.example.org/callback",
         "apps add SSH --radius-client 10.0.0.0/24 --group it",
@@ -29,6 +29,10 @@ pub enum AppsCommand {
         /// Sets up a known application at --url
         #[arg(long, conflicts_with = "public", help_heading = "OpenID Connect")]
         recipe: Option<String>,
+        /// Makes an account its administrator
+        #[arg(long, value_name = "ACCOUNT", help_heading = "OpenID Connect")]
+        #[arg(conflicts_with_all = ["hosts", "redirect_uris", "radius_clients"])]
+        admin: Option<String>,
         /// Has no secret, and must use PKCE
         #[arg(long, conflicts_with_all = ["hosts", "radius_clients"], help_heading = "OpenID Connect")]
         public: bool,

@@ -167,7 +167,8 @@ pub fn credentials(credentials: &ApplicationCredentials, radius_address: Option<
         Some(secret) => format!("client_secret:  {}\n{SHOWN_ONCE}", secret.expose()),
         None => "The application has no secret, and must use PKCE.".to_owned(),
     };
-    let steps = credentials.setup.as_ref().map(recipes::steps).unwrap_or_default();
+    let admin_group = credentials.admin_group.as_ref();
+    let steps = credentials.setup.as_ref().map(|setup| recipes::steps(setup, admin_group)).unwrap_or_default();
     format!("issuer:         {issuer}\nclient_id:      {client_id}\n{secret}\n{steps}{notes}")
 }
 

@@ -1,6 +1,7 @@
 //! Formats recipes for a terminal.
 
 use postern_admin::recipes::{Recipe, RecipeSetup, RecipeStep};
+use postern_core::model::GroupName;
 use serde_json::{Value, json};
 
 use super::protocol::Output;
@@ -27,7 +28,10 @@ pub(super) fn list() -> Output {
 }
 
 /// Returns the steps as paragraphs. Code is not indented, so that it can be pasted.
-pub(super) fn steps(RecipeSetup { steps, warning, admin_role, user_role }: &RecipeSetup) -> String {
+pub(super) fn steps(
+    RecipeSetup { steps, warning, admin_role, user_role }: &RecipeSetup,
+    admin_group: Option<&GroupName>,
+) -> String {
     let mut paragraphs = Vec::new();
     for (number, RecipeStep { text, code, fields, .. }) in (1..).zip(steps) {
         paragraphs.push(format!("{number}. {}", without_bold(text)));
@@ -38,7 +42,10 @@ pub(super) fn steps(RecipeSetup { steps, warning, admin_role, user_role }: &Reci
         }
     }
 
-    if let Some(role) = admin_role {
+    if let Some(group) = admin_group {
+        paragraphs
+            .push(format!("Created the group {group} for its administrator. Whoever you add to it becomes one too."));
+    } else if let Some(role) = admin_role {
         // `apps update` replaces the whole list.
         let others = user_role.as_ref().map(|name| format!(" --send-group '*={name}'")).unwrap_or_default();
         paragraphs

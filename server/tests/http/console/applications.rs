@@ -604,7 +604,8 @@ async fn sending_everyone_as_the_administrators_group_is_pointed_out() {
 #[tokio::test]
 async fn recipe_leads_to_giving_access_while_nobody_could_sign_in() {
     let (_app, mut browser) = console().await;
-    let page = add_grafana(&mut browser, "example.org").await;
+    let form = open(&mut browser, "new/recipe", &[("id", "grafana")]).await;
+    let page = browser.post(&form, ADD_FROM_RECIPE, &[("url", "example.org"), ("administrators", "")]).await;
 
     let page = click(&mut browser, &page, ".recipe-steps a[target]").await;
 

@@ -150,4 +150,8 @@ async fn application_is_added_with_a_recipe() {
         ["1. Run this", "https://door.example.org/.well-known/openid-configuration", "--send-group GROUP=admin"];
     expect(&postern, "apps add Cloud --recipe nextcloud --url cloud.example.org", 0, &steps);
     expect(&postern, "apps show Cloud", 0, &["recipe nextcloud", "https://cloud.example.org/apps/user_oidc/code"]);
+
+    expect(&postern, "accounts invite zoe@example.org", 0, &[]);
+    let command = "apps add Charts --recipe grafana --url charts.example.org --admin zoe@example.org";
+    expect(&postern, command, 0, &["Created the group grafana-admins"]);
 }

@@ -75,10 +75,15 @@ Sign in to {name}. If that fails, its page in the console [lists the refusal wit
 fn registration(Recipe { id, name, example_url, url_hint, roles, client, .. }: &Recipe) -> String {
     let quoted = if name.contains(' ') { format!("'{name}'") } else { name.clone() };
     let url = example_url.as_ref().map(|url| format!(" --url {url}")).unwrap_or_default();
-    let role = roles.admin.as_ref().map(|role| format!(" --send-group it={role}")).unwrap_or_default();
+    let role = roles.admin.as_ref().map(|_| " --admin ada").unwrap_or_default();
 
     let mut notes = vec!["This admits the group `staff`.".to_owned()];
-    notes.extend(roles.admin.as_ref().map(|_| format!("Those of them who are in `it` administer {name}.")));
+    notes.extend(
+        roles
+            .admin
+            .as_ref()
+            .map(|_| format!("The account `ada` administers {name}, through the new group `{id}-admins`.")),
+    );
     notes.extend(url_hint.as_ref().map(|hint| format!("`--url`: {}", hint.get())));
     notes.push("Postern then shows the following steps with your own addresses and client ID.".to_owned());
     if client.public != Some(true) {

@@ -1,14 +1,17 @@
 //! Applications that are added with a recipe.
 
 use postern_admin::recipes::{Recipe, RecipeStep};
-use postern_admin::{AdminError, ApplicationCredentials, ApplicationRefusal};
+use postern_admin::{
+    AdminError, Administration, ApplicationAdmins, ApplicationCredentials, ApplicationRefusal, RequestRefusal,
+};
 use postern_core::model::Permission::ManageApplications;
 use postern_core::model::Role;
 use postern_identity::applications::{ApplicationFields, InvalidField};
 use serde_json::{Value, json};
 
-use super::setup::{fields, named, portal};
+use super::setup::{fields, named, portal, with_file};
 use crate::admin::roles::with_scopes;
+use crate::harness::accounts::BOB;
 use crate::harness::{ADA, ResultExt, TestApp, operator};
 
 async fn add(app: &TestApp, settings: Value) -> Result<ApplicationCredentials, AdminError<ApplicationRefusal>> {
@@ -109,4 +112,55 @@ async fn admitted_group_with_the_name_of_the_admin_role_is_sent_only_if_it_is_li
         let application = catalog.find(&id).expect("an application");
         assert_eq!(application.sent_names(vec!["admin".parse().expect("a group")]), [sent]);
     }
+}
+
+async fn add_for(
+    admin: &Administration,
+    account: &str,
+    settings: Value,
+) -> Result<ApplicationCredentials, AdminError<ApplicationRefusal>> {
+    let administrators = ApplicationAdmins::Account(account.to_owned());
+    admin.applications().register_with(&fields(settings), Some(&administrators)).await
+}
+
+#[tokio::test]
+async fn administrator_gets_a_new_group_whose_name_no_group_or_file_has() {
+    let app = with_file(TestApp::open().await, &[("wiki.example.org", "group:immich-admins-2")]);
+    let admin = &app.portal.admin;
+    app.account(ADA).await;
+    app.account(BOB).await;
+    admin.groups().add_member(&BOB, &"Immich-Admins".parse().expect("a group")).await.done();
+
+    let settings = json!({ "recipe": { "id": "immich", "url": "example.org" }, "level": 1 });
+    let credentials = add_for(admin, ADA, settings).await.expect("an application");
+    assert_eq!(json!(credentials.admin_group), "immich-admins-3");
+    assert_eq!(credentials.warnings, []);
+
+    for (account, is_admitted, roles) in [(ADA, true, json!(["admin", "user"])), (BOB, false, json!(["user"]))] {
+        let (verdict, claims) = admin.applications().preview_claims("Immich", &account).await.expect("claims");
+        assert_eq!(verdict.is_allowed(), is_admitted, "{account}");
+        assert_eq!(json!(claims)["groups"], roles, "{account}");
+    }
+}
+
+#[tokio::test]
+async fn refused_application_with_an_administrator_leaves_nothing_behind() {
+    let app = portal().await;
+    let admin = &app.portal.admin;
+    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let token = with_scopes(&ada, &[ManageApplications]).await;
+    add(&app, nextcloud("example.org")).await.expect("an application");
+
+    for (operator, account, recipe, refusal) in [
+        (admin, ADA, "nextcloud", ApplicationRefusal::NameTaken),
+        (admin, ADA, "outline", ApplicationRefusal::NoAdminRole),
+        (admin, BOB, "grafana", RequestRefusal::NoAccount.into()),
+        (&token, ADA, "grafana", RequestRefusal::Forbidden.into()),
+    ] {
+        let settings = json!({ "recipe": { "id": recipe, "url": "example.com" } });
+        assert_eq!(add_for(operator, account, settings).await.refusal(), refusal);
+    }
+
+    assert!(admin.groups().list().await.done().is_empty());
+    assert_eq!(admin.applications().list().await.done().len(), 1);
 }

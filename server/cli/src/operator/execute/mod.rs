@@ -12,7 +12,8 @@ use futures::{Stream, TryStreamExt as _, stream};
 use postern_admin::status_api::Process;
 use postern_admin::{
     AccountAction, AccountOperation, AccountQuery, ActionOutcome, AdminError, AdminRefusal, Administration,
-    ApplicationCredentials, AuditQuery, ExportFormat, GroupFields, RequestRefusal, ReviewFormat, parse_end_date,
+    ApplicationAdmins, ApplicationCredentials, AuditQuery, ExportFormat, GroupFields, RequestRefusal, ReviewFormat,
+    parse_end_date,
 };
 use postern_backup_files::Export;
 use postern_core::engine::{InternalError, Paged, UseCaseError};
@@ -283,12 +284,14 @@ async fn apps(
     let credentials = |credentials: &ApplicationCredentials| apps_text::credentials(credentials, radius_address);
 
     Ok(match command {
-        AppsCommand::Add { name, recipe, public, settings } => {
+        AppsCommand::Add { name, recipe, admin: account, public, settings } => {
             let mut fields =
                 ApplicationFields { name: Some(name), public: public.then_some(true), ..(*settings).into() };
             fields.recipe = recipe.map(|id| RecipeChoice::new(id, fields.url.take()));
             fields.who.get_or_insert_with(|| vec!["everyone".to_owned()]);
-            Output::new(&admin.applications().register(&fields).await?, credentials)
+
+            let administrators = account.map(ApplicationAdmins::Account);
+            Output::new(&admin.applications().register_with(&fields, administrators.as_ref()).await?, credentials)
         }
         AppsCommand::Recipes => recipes::list(),
         AppsCommand::List => Output::new(admin.applications().list().await?.as_slice(), apps_text::applications),
