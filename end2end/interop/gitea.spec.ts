@@ -8,6 +8,11 @@ import { type RelyingParty, test } from "../fixtures/relying-party.ts";
 import { toolPath } from "../fixtures/tools.ts";
 import { ADA } from "../pages/visitor.ts";
 
+// Gitea puts the name into its redirect URI, which must match the registered one exactly.
+const PORTAL_NAME = "Müller & Co";
+
+test.use({ settings: { POSTERN_PORTAL_NAME: PORTAL_NAME } });
+
 async function startGitea(client: RelyingParty) {
   const { secret, blocks: [settings, command = ""] } = client.registerRecipe("gitea", "--send-group", "it=admin");
   mkdirSync(join(client.folder, "custom/conf"), { recursive: true });
@@ -46,7 +51,7 @@ test("Gitea creates the account, follows its role, and admits no disabled person
   const beginSignIn = async () => {
     await page.context().clearCookies({ domain: "127.0.0.1" });
     await page.goto(`${client.origin}/user/login`);
-    await page.getByRole("link", { name: "Sign in with Postern" }).click();
+    await page.getByRole("link", { name: `Sign in with ${PORTAL_NAME}` }).click();
   };
   portal.accounts("group", "add", ADA, "it");
   await startGitea(client);
@@ -78,7 +83,7 @@ test("A person who removes the scopes from the request cannot choose a name and 
   portal.accounts("group", "add", ADA, "it");
   await startGitea(client);
 
-  const redirect = await page.request.get(`${client.origin}/user/oauth2/Postern`, { maxRedirects: 0 });
+  const redirect = await page.request.get(`${client.origin}/user/oauth2/${PORTAL_NAME}`, { maxRedirects: 0 });
   const request = new URL(redirect.headers().location ?? "");
   request.searchParams.set("scope", "openid");
   await page.goto(request.href);

@@ -57,6 +57,7 @@ pub struct AdmittedPeople {
 /// What a reverse proxy or a client has to know about the portal.
 #[derive(Clone, Debug)]
 pub struct ConnectionSettings {
+    pub name: String,
     pub issuer: String,
     pub address: PortalAddress,
     pub remote_user: RemoteUser,
@@ -218,6 +219,7 @@ impl ApplicationService {
         self.operator.require(ReadAccounts)?;
         let catalog = self.registry.current().await?;
         Ok(ConnectionSettings {
+            name: self.backend.settings.name.clone(),
             issuer: self.provider.issuer().to_owned(),
             address: PortalAddress::of(&self.backend.settings),
             remote_user: catalog.gate().remote_user,

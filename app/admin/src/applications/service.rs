@@ -135,7 +135,8 @@ impl ApplicationService {
     ) -> Result<ApplicationCredentials> {
         self.operator.require(ManageApplications)?;
         let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
-        let fields = apply_recipe(fields, self.operator.is_command_line()).map_err(ApplicationRefusal::Invalid)?;
+        let fields = apply_recipe(fields, &self.backend.settings.name, self.operator.is_command_line())
+            .map_err(ApplicationRefusal::Invalid)?;
         let id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
         let secret = if fields.radius_clients.is_some() {
             Some(self.new_shared_secret())
@@ -518,7 +519,8 @@ impl ApplicationService {
         let client =
             RegisteredClient { issuer: self.provider.issuer(), id: &application.id, secret: client_secret.as_ref() };
         let choice = application.openid().and_then(|openid| openid.recipe.as_ref());
-        let setup = choice.and_then(|choice| Recipe::find(&choice.id)?.setup(choice.url.as_deref(), client));
+        let recipe = choice.and_then(|choice| Recipe::find(&choice.id));
+        let setup = recipe.and_then(|recipe| recipe.setup(&application.into(), &self.backend.settings.name, client));
 
         ApplicationCredentials {
             id: application.id.clone(),

@@ -7,11 +7,13 @@
 //! |---|---|
 //! | `recipe` | the files |
 //! | `address` | the one value that an operator types |
+//! | `portal_name` | the name on the sign-in button |
 //! | `template` | placeholders and their values |
 //! | `settings` | what a recipe sets in Postern |
 //! | `setup` | what is left to do in the application |
 
 mod address;
+mod portal_name;
 mod recipe;
 mod settings;
 mod setup;

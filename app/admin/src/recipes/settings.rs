@@ -5,6 +5,7 @@ use postern_identity::applications::{
 };
 
 use super::address::Address;
+use super::portal_name::PortalName;
 use super::recipe::{Recipe, Roles};
 use super::template::Values;
 
@@ -12,7 +13,11 @@ use super::template::Values;
 ///
 /// Unless the operator `may_use_local_urls`, an application on this machine gets no back-channel logout URI, for which
 /// it would be refused.
-pub fn apply_recipe(fields: ApplicationFields, may_use_local_urls: bool) -> Result<ApplicationFields, InvalidField> {
+pub fn apply_recipe(
+    fields: ApplicationFields,
+    portal_name: &str,
+    may_use_local_urls: bool,
+) -> Result<ApplicationFields, InvalidField> {
     let Some(choice) = &fields.recipe else { return Ok(fields) };
     let recipe = Recipe::find(&choice.id).ok_or(InvalidField::Recipe)?;
 
@@ -23,7 +28,7 @@ pub fn apply_recipe(fields: ApplicationFields, may_use_local_urls: bool) -> Resu
         (url, _) => Some(url.and_then(parse).ok_or(InvalidField::RecipeUrl)?),
     };
 
-    let mut defaults = settings_at(recipe, address.as_ref()).ok_or(InvalidField::RecipeUrl)?;
+    let mut defaults = settings_at(recipe, address.as_ref(), portal_name).ok_or(InvalidField::RecipeUrl)?;
     defaults.backchannel_logout_uri.take_if(|uri| is_local_url(uri) && !may_use_local_urls);
 
     let choice = RecipeChoice {
@@ -51,8 +56,8 @@ fn with_roles(given: Option<Vec<String>>, roles: &Roles) -> Option<Vec<String>> 
 }
 
 /// Returns the settings of a recipe for an address, or `None` if they need one and there is none.
-fn settings_at(recipe: &Recipe, address: Option<&Address>) -> Option<ApplicationFields> {
-    let values = Values::new(address);
+fn settings_at(recipe: &Recipe, address: Option<&Address>, portal_name: &str) -> Option<ApplicationFields> {
+    let values = Values::new(address, &PortalName::new(portal_name));
     let mut fields = recipe.client.clone();
 
     let lists = fields.redirect_uris.iter_mut().chain(&mut fields.post_logout_redirect_uris).flatten();

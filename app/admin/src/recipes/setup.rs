@@ -1,9 +1,11 @@
 //! The steps of a recipe, with the values of one portal and one application.
 
+use postern_identity::applications::ApplicationFields;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::address::Address;
+use super::portal_name::PortalName;
 use super::recipe::{Recipe, StepTemplate};
 use super::template::{RegisteredClient, Snippet, Values};
 
@@ -59,10 +61,17 @@ impl RecipeStep {
 }
 
 impl Recipe {
-    /// Returns the steps for the application at `url`, in the current language. Returns `None` if they need an address
-    /// and `url` is none.
-    pub fn setup(&self, url: Option<&str>, client: RegisteredClient<'_>) -> Option<RecipeSetup> {
-        let values = Values::new(url.and_then(Address::parse).as_ref()).with_client(client);
+    /// Returns the steps for the application with these `settings`, in the current language. Returns `None` if they need
+    /// an address and it has none.
+    pub fn setup(
+        &self,
+        settings: &ApplicationFields,
+        portal_name: &str,
+        client: RegisteredClient<'_>,
+    ) -> Option<RecipeSetup> {
+        let address = settings.recipe.as_ref()?.url.as_deref().and_then(Address::parse);
+        let portal = PortalName::registered(&self.client, settings).unwrap_or_else(|| PortalName::new(portal_name));
+        let values = Values::new(address.as_ref(), &portal).with_client(client);
         let steps = self.steps.iter().map(|step| RecipeStep::new(step, &values)).collect::<Option<_>>()?;
 
         Some(RecipeSetup {

@@ -8,6 +8,7 @@ use postern_sso::oidc::path;
 use serde::{Serialize, Serializer};
 
 use super::address::Address;
+use super::portal_name::PortalName;
 
 /// Stands for a client secret that can no longer be shown.
 pub const SECRET_PLACEHOLDER: &str = "CLIENT_SECRET";
@@ -28,8 +29,11 @@ pub struct RegisteredClient<'a> {
 pub(super) struct Values(BTreeMap<&'static str, Secret<String>>);
 
 impl Values {
-    pub fn new(address: Option<&Address>) -> Self {
+    pub fn new(address: Option<&Address>, portal: &PortalName) -> Self {
         let mut values = Self::default();
+        values.set("portal_name", portal.as_str());
+        values.set("portal_name_in_path", &portal.in_path());
+
         if let Some(address) = address {
             values.set("url", address.url());
             values.set("origin", address.origin());
@@ -117,7 +121,7 @@ mod tests {
 
     #[test]
     fn only_placeholders_are_replaced() {
-        let values = Values::new(Address::parse("example.org:8443/wiki").as_ref());
+        let values = Values::new(Address::parse("example.org:8443/wiki").as_ref(), &PortalName::new("Postern"));
         let fill = |template| values.fill(template).map(|snippet| snippet.to_string());
 
         assert_eq!(fill("%{origin}/\n").as_deref(), Some("https://example.org:8443/"));

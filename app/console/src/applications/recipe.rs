@@ -1,7 +1,7 @@
 //! The panels of an application that was added with a recipe: its steps, and what the recipe has set.
 
 use postern_admin::recipes::{Recipe, RecipeSetup, RecipeStep, RegisteredClient, SECRET_PLACEHOLDER, Snippet};
-use postern_admin::{ApplicationProfile, ApplicationView};
+use postern_admin::{ApplicationProfile, ApplicationView, ConnectionSettings};
 use postern_core::model::Secret;
 use postern_identity::applications::{InvalidField, RecipeChoice, is_local_url};
 use postern_web::ui::prelude::*;
@@ -23,11 +23,15 @@ pub struct AppliedRecipe<'a> {
 
 impl<'a> AppliedRecipe<'a> {
     /// Returns `None` if the application has no recipe, or one that this release does not have.
-    pub fn find(profile: &'a ApplicationProfile, issuer: &str, secret: Option<&'a Secret<String>>) -> Option<Self> {
+    pub fn find(
+        profile: &'a ApplicationProfile,
+        portal: &ConnectionSettings,
+        secret: Option<&'a Secret<String>>,
+    ) -> Option<Self> {
         let choice = profile.application.settings.recipe.as_ref()?;
         let recipe = Recipe::find(&choice.id)?;
-        let setup =
-            recipe.setup(choice.url.as_deref(), RegisteredClient { issuer, id: &profile.application.id, secret })?;
+        let client = RegisteredClient { issuer: &portal.issuer, id: &profile.application.id, secret };
+        let setup = recipe.setup(&profile.application.settings, &portal.name, client)?;
 
         Some(Self { recipe, choice, profile, setup, secret })
     }

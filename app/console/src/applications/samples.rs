@@ -117,7 +117,7 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     });
     add("application-recipe", nextcloud(), Tab::Connection, &|frame, it| {
         let secret = "9f".repeat(32).into();
-        let recipe = AppliedRecipe::find(it, &portal().issuer, Some(&secret)).expect("a recipe");
+        let recipe = AppliedRecipe::find(it, &portal(), Some(&secret)).expect("a recipe");
         recipe_tab(frame, &recipe, &portal().issuer, &[])
     });
     add("application-proxy-files", wiki(), Tab::Connection, &|frame, it| {
@@ -144,6 +144,7 @@ fn groups(frame: &Frame, profile: &ApplicationProfile) -> AnyView {
 
 fn portal() -> ConnectionSettings {
     ConnectionSettings {
+        name: "Alder & Finch".into(),
         issuer: "https://mfa.example.org".into(),
         address: PortalAddress::Http(([127, 0, 0, 1], 3000).into()),
         remote_user: RemoteUser::Id,

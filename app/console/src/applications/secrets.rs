@@ -108,7 +108,7 @@ pub async fn show_credentials(
     if credentials.setup.is_some()
         && let Ok(profile) = admin.applications().profile(&credentials.id).await
         && let Ok(groups) = admin.groups().names().await
-        && let Some(recipe) = AppliedRecipe::find(&profile, &settings.issuer, credentials.client_secret.as_ref())
+        && let Some(recipe) = AppliedRecipe::find(&profile, settings, credentials.client_secret.as_ref())
     {
         frame.flash = note.as_ref().map(FlashMessage::custom).unwrap_or_default();
         let content = recipe_tab(&frame, &recipe, &settings.issuer, &groups);

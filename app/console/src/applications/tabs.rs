@@ -47,7 +47,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
         Tab::Connection => {
             let settings = admin.applications().connection_settings().await?;
             let groups = admin.groups().names().await?;
-            if let Some(recipe) = AppliedRecipe::find(&profile, &settings.issuer, None) {
+            if let Some(recipe) = AppliedRecipe::find(&profile, &settings, None) {
                 recipe_tab(&frame, &recipe, &settings.issuer, &groups)
             } else {
                 let proxy = Proxy::from_name(&query("proxy").unwrap_or_default());

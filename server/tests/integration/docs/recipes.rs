@@ -4,6 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use postern_admin::recipes::{Recipe, RecipeStep, RegisteredClient, SECRET_PLACEHOLDER};
+use postern_identity::applications::{ApplicationFields, RecipeChoice};
 
 const CLIENT: RegisteredClient<'_> =
     RegisteredClient { issuer: "https://mfa.example.org", id: "CLIENT_ID", secret: None };
@@ -29,7 +30,9 @@ fn read_recipes() -> Vec<Recipe> {
 
 fn guide(recipe: &Recipe) -> String {
     let Recipe { id, name, version, example_url, .. } = recipe;
-    let setup = recipe.setup(example_url.as_deref(), CLIENT).unwrap_or_else(|| panic!("{id}: unknown placeholder"));
+    let choice = RecipeChoice::new(id.clone(), example_url.clone());
+    let settings = ApplicationFields { recipe: Some(choice), ..ApplicationFields::default() };
+    let setup = recipe.setup(&settings, "Postern", CLIENT).unwrap_or_else(|| panic!("{id}: unknown placeholder"));
     let version = version.as_ref().map(|it| format!(" This recipe was written for {it}.")).unwrap_or_default();
     let status = if recipe.tested {
         "A test runs the recipe with the real application"
@@ -85,7 +88,7 @@ fn registration(Recipe { id, name, example_url, url_hint, roles, client, .. }: &
             .map(|_| format!("The account `ada` administers {name}, through the new group `{id}-admins`.")),
     );
     notes.extend(url_hint.as_ref().map(|hint| format!("`--url`: {}", hint.get())));
-    notes.push("Postern then shows the following steps with your own addresses and client ID.".to_owned());
+    notes.push("Postern then shows the following steps with your own addresses, portal name and client ID.".to_owned());
     if client.public != Some(true) {
         notes.push("It shows the client secret only once.".to_owned());
     }

@@ -1,6 +1,6 @@
 //! Applications that are added with a recipe.
 
-use postern_admin::recipes::{Recipe, RecipeStep};
+use postern_admin::recipes::{Recipe, RecipeStep, RegisteredClient};
 use postern_admin::{
     AdminError, Administration, ApplicationAdmins, ApplicationCredentials, ApplicationRefusal, RequestRefusal,
 };
@@ -163,4 +163,20 @@ async fn refused_application_with_an_administrator_leaves_nothing_behind() {
 
     assert!(admin.groups().list().await.done().is_empty());
     assert_eq!(admin.applications().list().await.done().len(), 1);
+}
+
+#[tokio::test]
+async fn button_has_the_portals_name_unless_a_registered_uri_has_an_earlier_one() {
+    let app = portal().await;
+    let client = RegisteredClient { issuer: "https://mfa.example.org", id: "id", secret: None };
+
+    for (id, expected) in
+        [("grafana", "name = Birch & Co"), ("gitea", "--name 'Postern'"), ("nextcloud", "provider 'Postern'")]
+    {
+        let credentials = add(&app, json!({ "recipe": { "id": id, "url": "example.org" } })).await.expect(id);
+        let settings = saved(&app, &credentials.id).await;
+
+        let setup = Recipe::find(id).expect(id).setup(&settings, "Birch & Co", client);
+        assert!(json!(setup).to_string().contains(expected), "{id}");
+    }
 }

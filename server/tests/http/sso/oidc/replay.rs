@@ -112,6 +112,7 @@ async fn register(app: &TestApp, recipe: &Recipe, replay: &Replay) -> Vec<Client
     let url = recipe.example_url.as_deref().unwrap_or_default();
     let templates = replay.redirect_uris.as_ref().or(recipe.client.redirect_uris.as_ref()).expect("redirect URIs");
     let uris = templates.iter().map(|template| template.replace("%{url}", url).replace("%{origin}", url));
+    let uris = uris.map(|uri| uri.replace("%{portal_name_in_path}", "Postern"));
     uris.map(|redirect_uri| Client { redirect_uri, ..client.clone() }).collect()
 }
 
