@@ -11,7 +11,7 @@ test("ending all other sessions keeps the current one", { tag: "@slow" }, async 
   await account.followLink("Sign out all other devices");
   await expect(endSessions.page.getByText("You are signed in on 2 other devices. You stay signed in here.")).toBeVisible();
   await endSessions.confirm();
-  await account.expectMessage("All other sessions have ended.", "You are signed in only here.");
+  await account.expectMessage("All other sessions have ended.");
   await expect(account.devices).toHaveCount(1);
   for (const one of others) {
     await one.account.open();

@@ -18,7 +18,7 @@ test.describe("without scripts", () => {
     const app = new TotpApp(await addMethod.key());
     await addMethod.type(app.now());
     await recoveryCodes.confirmSaved();
-    await visitor.account.expectMessage("Authenticator app has been added.", "You can use it from now on.");
+    await visitor.account.expectMessage("Authenticator app has been added.");
     await visitor.account.expectSignedInWith("a code");
     expect((await mail?.read(ADA, /: A sign-in method was added to your account$/))?.text).toContain("Authenticator app");
 

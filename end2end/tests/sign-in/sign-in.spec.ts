@@ -18,7 +18,7 @@ test.describe("without scripts", () => {
     await signIn.requestCode("Ada@Example.org");
     await signIn.expectHeading(texts.enterEmailCode);
     await signIn.type((await mail?.code("Ada@Example.org")) ?? "");
-    await account.expectMessage("Your account has been created.", "Sign in with this email address from now on.");
+    await account.expectMessage("Your account has been created.");
     await account.expectAddress("Ada@Example.org");
     await expect(account.offer).toContainText("Add a sign-in method");
     await account.expectSignedInWith("email only");

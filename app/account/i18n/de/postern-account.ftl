@@ -9,12 +9,11 @@ error-support = Wenn Sie Hilfe brauchen, wenden Sie sich an { $contact }.
 
 ## Walkthrough: save to an account
 
-save-account-title = In einem Konto speichern
 save-account-heading = In einem Konto speichern
 save-account-intro = Legen Sie ein Konto für { $address } an und behalten Sie die Methoden, die Sie eingerichtet haben.
     .no-address = Legen Sie ein Konto an und behalten Sie die Methoden, die Sie eingerichtet haben.
 save-account-factors = Diese zweiten Faktoren speichern
-save-account-none = Sie haben keinen zweiten Faktor eingerichtet. Bis Sie einen hinzufügen, kann sich jeder anmelden, der Ihre E-Mails lesen kann.
+save-account-none = Bis Sie einen zweiten Faktor hinzufügen, kann sich jeder anmelden, der Ihr Postfach lesen kann.
 save-account-none-selected = Wählen Sie keinen aus, kann sich jeder anmelden, der Ihre E-Mails lesen kann, bis Sie einen hinzufügen.
 save-account-confirmed = bestätigt: { $time }
 save-account-not-confirmed = noch nicht bestätigt
@@ -27,7 +26,7 @@ save-account-confirm-address = E-Mail-Adresse bestätigen
 save-account-exists = Für diese E-Mail-Adresse gibt es schon ein Konto.
     .text = Melden Sie sich dort an und richten Sie Ihre Methoden dann neu ein.
 save-account-no-address = Sie haben noch keine E-Mail-Adresse bestätigt.
-    .text = Sie brauchen eine, um sich in Ihrem Konto anzumelden. Bestätigen Sie sie und kommen Sie dann zurück.
+    .text = Bestätigen Sie sie und kommen Sie dann zurück.
 save-account-address-stale = Sie haben Ihre E-Mail-Adresse vor mehr als 10 Minuten bestätigt.
     .text = Bestätigen Sie sie erneut, um das Konto anzulegen.
 save-account-factor-stale = Eine dieser Methoden haben Sie vor mehr als 10 Minuten bestätigt.
@@ -65,14 +64,14 @@ add-factor-codes-follow = Danach speichern Sie Ihre Wiederherstellungscodes.
 add-factor-other = Andere Methode wählen
 add-factor-cancel = Abbrechen
 another-device = Weiteres Gerät einrichten
-    .intro = Melden Sie sich auch auf einem Telefon oder Tablet an. Dieses Gerät funktioniert weiter.
+    .intro = Melden Sie sich auch auf einem Telefon oder Tablet an.
     .bluetooth = Schalten Sie auf beiden Geräten Bluetooth ein.
     .scan = Wählen Sie die Schaltfläche unten und scannen Sie den QR-Code Ihres Browsers mit der Kamera des Telefons.
     .sign-in = Melden Sie sich auf dem Telefon mit dem neuen Passkey an.
-    .app = Eine Authenticator-App braucht kein Bluetooth und meldet Sie auf jedem Gerät an. Anwendungen, die einen Passkey verlangen, öffnet sie nicht.
+    .app = Eine Authenticator-App braucht kein Bluetooth, öffnet aber keine Anwendungen, die einen Passkey verlangen.
 applications-heading = Ihre Anwendungen
 applications-none = Noch keine Anwendungen
-    .text = Sie erscheinen hier, sobald Sie Zugriff haben. Wenn Ihnen eine fehlt, wenden Sie sich an { $contact }.
+    .text = Um Zugriff zu erhalten, wenden Sie sich an { $contact }.
 applications-needs = Braucht einen zweiten Faktor
     .passkey = Braucht einen Passkey
     .approval = Passkey wartet auf Freigabe
@@ -81,7 +80,7 @@ applications-tools = Werkzeuge
     .quorum = Verlangen Sie für die Anmeldung bei einem gemeinsamen Konto mehrere Personen.
     .api-keys = Ergänzen Sie zweite Faktoren in einem Dienst, den Sie entwickeln.
 suggest-review = Prüfen Sie Ihre gesperrten Methoden
-    .text = Sie wurden durch die Meldung „Das war ich nicht“ gesperrt. Behalten Sie nur, was Sie selbst hinzugefügt haben.
+    .text = Behalten Sie nur, was Sie selbst hinzugefügt haben.
     .action = Prüfen
 suggest-token = Ihnen wurde ein Hardware-Token zugewiesen
     .text = Geben Sie zwei seiner Codes ein, um es zu verwenden.
@@ -97,7 +96,7 @@ suggest-codes = Holen Sie sich Wiederherstellungscodes
     .action = Codes holen
 suggest-passkey = Anmelden, ohne Codes einzutippen
     .text = Ein Passkey verwendet Fingerabdruck, Gesicht oder PIN.
-    .application = Ein Passkey verwendet Fingerabdruck, Gesicht oder PIN. Sie brauchen ihn auch, um { $name } zu öffnen.
+    .application = Um { $name } zu öffnen, brauchen Sie einen Passkey.
 suggest-device = Auch auf Ihren anderen Geräten anmelden
     .text = Ihr Passkey ist nur auf einem Gerät gespeichert.
 
@@ -108,23 +107,22 @@ connect-heading = Mit { $name } verbinden
 connect-intro = Diese Anwendung fragt selbst nach einem Code, ohne Browser.
 connect-application = Anwendung
 connect-link = Link
-connect-code = Wenn Sie nach einem Code oder Passwort gefragt werden, geben Sie einen Code aus Ihrer Authenticator-App oder von Ihrem Hardware-Token ein. Jeder Code gilt einmal: Nehmen Sie für eine weitere Verbindung den nächsten.
+connect-code = Geben Sie als Code oder Passwort einen neuen Code aus Ihrer Authenticator-App oder von Ihrem Hardware-Token ein.
 connect-refused = Werden Sie abgelehnt, steht der Grund in Ihrer Aktivität.
     .action = Aktivität anzeigen
 connect-no-app = Fügen Sie zuerst eine Authenticator-App hinzu
-    .text = Diese Anwendung kann weder Passkeys noch E-Mail-Codes verwenden. Sie braucht einen Code aus einer Authenticator-App oder von einem Hardware-Token.
+    .text = Diese Anwendung kann weder Passkeys noch E-Mail-Codes verwenden.
     .action = Authenticator-App hinzufügen
     .tile = Braucht eine Authenticator-App
 connect-mailbox = Bestätigen Sie zuerst Ihre E-Mail-Adresse
-    .text = Diese Anwendung lehnt Ihre Codes ab, bis Sie zeigen, dass Sie Ihre E-Mails lesen können.
+    .text = Bis dahin lehnt diese Anwendung Ihre Codes ab.
     .action = Per E-Mail bestätigen
     .tile = Braucht einen E-Mail-Code
 connect-locked = Nach zu vielen falschen Codes gesperrt
-    .text = Diese Anwendung lehnt alle Ihre Codes ab, bis Sie sie entsperren. Sonst ist nichts gesperrt. Kamen die falschen Codes nicht von Ihnen, versucht vielleicht jemand, sie zu erraten: Informieren Sie { $contact }.
+    .text = Diese Anwendung lehnt alle Ihre Codes ab, bis Sie sie entsperren. Kamen die falschen Codes nicht von Ihnen, versucht vielleicht jemand, sie zu erraten: Informieren Sie { $contact }.
     .action = Entsperren
     .tile = Nach falschen Codes gesperrt
 connect-unlocked = { $name } ist entsperrt.
-    .text = Mit Ihrem nächsten Code können Sie sich verbinden.
 
 ## Recovery codes
 
@@ -152,20 +150,18 @@ step-up-confirmed = Identität bestätigt.
 ## Account recovery
 
 recovery-review-title = Ausgesetzte Methoden prüfen
-recovery-review-text = Die Meldung „Das war ich nicht“ hat diese Methoden ausgesetzt. Niemand kann sie verwenden. Behalten Sie nur, was Sie selbst hinzugefügt haben.
+recovery-review-text = Die Meldung „Das war ich nicht“ hat diese Methoden ausgesetzt. Behalten Sie nur, was Sie selbst hinzugefügt haben.
 recovery-keep = Behalten
 recovery-approve = Freigeben
 recovery-fingerprint-hidden = Zum Anzeigen Passkey verwenden
-recovery-enter-fingerprint = Freigabecode
 recovery-unknown-fingerprint = Kein wartender Passkey hat diesen Freigabecode.
     .text = Prüfen Sie ihn und versuchen Sie es erneut. Er steht in dem Browser, in dem Sie den Passkey hinzugefügt oder geprüft haben.
-recovery-needs-approval = Sie können sich mit diesem Passkey anmelden. Anwendungen, die einen Passkey verlangen, öffnet er erst nach der Freigabe. Wenden Sie sich mit seinem Freigabecode an { $contact }. Entfernen Sie ihn, wenn Sie ihn nicht hinzugefügt haben.
+recovery-needs-approval = Anwendungen, die einen Passkey verlangen, akzeptieren diesen erst nach der Freigabe. Wenden Sie sich an { $contact } und lesen Sie den Freigabecode vor. Wenn Sie ihn nicht hinzugefügt haben, entfernen Sie ihn.
 recovery-approved = Der Passkey wurde freigegeben.
     .text = Bei der nächsten Verwendung erreicht er Stufe 3.
 recovery-last-approved-key = Das ist Ihr letzter Passkey, der Stufe 3 erreicht.
     .text = Ohne ihn kann jeder, der Ihre Codes abfängt, einen eigenen Passkey hinzufügen und Stufe 3 erreichen.
 recovery-address-released = Die Adresse wurde freigegeben.
-    .text = Sie kann jetzt für ein neues Konto verwendet werden.
 recovery-release-former = Frühere E-Mail-Adresse freigeben
 recovery-former-address = Frühere E-Mail-Adresse
 recovery-release = Adresse freigeben
@@ -173,9 +169,9 @@ recovery-release-own = Neues Konto mit dieser Adresse erlauben
 recovery-release-text = Die Adressen eines Kontos mit zweitem Faktor bleiben reserviert. Geben Sie eine frei, kann jeder, der ihr Postfach lesen kann, damit ein Konto anlegen.
 recovery-restore-title = E-Mail-Adresse wiederherstellen
 recovery-restore = Adresse wiederherstellen
-recovery-restore-text = Ihr Konto verwendet die Adresse, an die dieser Link ging, nicht mehr. Das Wiederherstellen beendet alle Sitzungen und setzt Methoden aus, die seit der Änderung hinzugefügt wurden.
+recovery-restore-text = Wenn Sie die Adresse wiederherstellen, die diesen Link erhalten hat, enden alle Sitzungen. Seit der Änderung hinzugefügte Methoden werden ausgesetzt.
 recovery-restore-needs-factor = Sie brauchen dafür eine Anmeldemethode, die Sie vor der Änderung hatten.
-recovery-restore-needs-operator = Ihr Konto verwendet die Adresse, an die dieser Link ging, nicht mehr, und keine Methode von vor der Änderung kann sie wiederherstellen. Bitten Sie { $contact }, sie zurückzusetzen.
+recovery-restore-needs-operator = Keine Methode aus der Zeit vor der Änderung kann diese Adresse wiederherstellen. Wenden Sie sich dafür an { $contact }.
 recovery-enrol-intro = Fügen Sie innerhalb von 10 Minuten eine Anmeldemethode hinzu, um Ihr Konto wiederherzustellen.
 
 ## Account
@@ -192,7 +188,6 @@ account-codes = Wiederherstellungscodes
 account-codes-text = Verwenden Sie einen, wenn Sie Ihre Geräte verlieren.
 account-no-codes = Keine Wiederherstellungscodes
 account-codes-later = Sie erhalten sie, wenn Sie eine Methode hinzufügen.
-account-get-codes = Wiederherstellungscodes abrufen
 account-renew = Neue Codes abrufen
 account-codes-created = Erstellt am { $time }
 account-codes-left =
@@ -202,7 +197,7 @@ account-codes-left =
     }
 account-few-codes = Rufen Sie neue Codes ab, bevor Sie keine mehr haben.
 account-sessions = Geräte
-account-sessions-text = Angemeldete Browser und Programme und was sie öffnen können. Melden Sie ab, was Sie nicht kennen.
+account-sessions-text = Melden Sie Geräte ab, die Sie nicht kennen.
 account-admin-tokens = Admin-Tokens
     .text = Mit diesen Tokens können Programme Ihre Rolle verwenden.
     .manage = Tokens verwalten
@@ -220,7 +215,7 @@ account-revoke-trust-all = Allen das Vertrauen entziehen
 account-activity = Aktivität
     .recent = Letzte Ereignisse
     .review = Methoden und Geräte prüfen
-account-activity-text = Das Neueste zuerst. Waren Sie etwas nicht, melden Sie Ihre anderen Geräte ab und prüfen Sie Ihre Anmeldemethoden.
+account-activity-text = Waren Sie etwas nicht, melden Sie Ihre anderen Geräte ab und prüfen Sie Ihre Anmeldemethoden.
 security-title = Sicherheit
 security-session = Sie sind nur mit einem Code per E-Mail angemeldet.
     .passkey-strongest = Sie sind mit einem Passkey angemeldet, der stärksten Stufe.
@@ -240,7 +235,7 @@ role-key = „{ $name }“ zum Konsolen-Passkey machen
     .verify = Verwenden Sie zuerst diesen Passkey, um zu zeigen, dass Sie ihn haben.
     .no-key = Sie haben zurzeit keinen Konsolen-Passkey und können diesen deshalb nicht selbst bestätigen.
     .approve = Dieser Passkey wartet noch auf die Freigabe. Geben Sie ihn zuerst auf der Seite „Sicherheit“ frei.
-    .confirm = Mit diesem Passkey können Sie sich anmelden. Damit er auch die Verwaltungskonsole öffnet, bestätigen Sie ihn mit einem Konsolen-Passkey.
+    .confirm = Damit er die Verwaltungskonsole öffnet, bestätigen Sie ihn mit einem Konsolen-Passkey.
 role-key-use = „{ $name }“ verwenden
 role-key-confirm-with = Mit „{ $name }“ bestätigen
 role-key-security = Zur Seite „Sicherheit“
@@ -280,7 +275,7 @@ profile-account = Konto
 profile-deletion-managed = Um es zu löschen, wenden Sie sich an { $contact }.
 profile-deletion-directory = Sie können es nicht löschen, weil es dem Verzeichnis Ihrer Organisation folgt.
 profile-name-directory = Ihr Name stammt aus dem Verzeichnis Ihrer Organisation. Um ihn zu ändern, wenden Sie sich an { $contact }.
-profile-address-proposed = Diese Adresse steht für Sie im Verzeichnis Ihrer Organisation. Bestätigen Sie sie mit einem Code, um sie hier zu verwenden. Ist es nicht Ihre, wenden Sie sich an { $contact }.
+profile-address-proposed = Das Verzeichnis Ihrer Organisation führt diese Adresse für Sie. Ist es nicht Ihre, wenden Sie sich an { $contact }.
     .action = Adresse bestätigen
 lost-title = Telefon oder Passkey verloren?
 lost-intro = Sorgen Sie für Ersatz und dafür, dass niemand den Fund nutzen kann.
@@ -288,12 +283,11 @@ lost-nothing = Nichts verloren, nur ein neues Gerät?
     .text = Dann entfernen Sie nichts. Öffnen Sie auf dem Gerät mit Ihrem Passkey „Sicherheit“ und wählen Sie „Anmeldemethode hinzufügen“, dann „Weiteres Gerät einrichten“.
     .skip = Diese Schritte überspringen
 lost-confirm = Bestätigen Sie zuerst, dass Sie es sind. Wählen Sie etwas, das Sie noch haben.
-    .nothing-left = Haben Sie nichts davon, wenden Sie sich an { $contact }. Dort kann man Verlorenes entfernen und Ihnen einen Link zur Wiederherstellung geben.
+    .nothing-left = Haben Sie nichts davon, wenden Sie sich an { $contact }.
 lost-add = Neue Methode hinzufügen
     .button = Methode hinzufügen
-    .needs-approval = Mit einem neuen Passkey können Sie sich sofort anmelden. Für Anwendungen, die einen Passkey verlangen, braucht er eine Freigabe. Wenden Sie sich dafür an { $contact }.
     .use-key = Ich habe noch einen Passkey
-    .token = Für ein neues Hardware-Token wenden Sie sich an { $contact }. Verwenden Sie bis dahin einen Passkey oder eine Authenticator-App.
+    .token = Für ein neues Hardware-Token wenden Sie sich an { $contact }.
     .one-token = Ein neues Token lässt sich erst hinzufügen, wenn das verlorene entfernt ist.
 lost-approval = { $name } wartet auf Freigabe. Wenden Sie sich an { $contact } und lesen Sie den Freigabecode vor:
     .hidden = { $name } wartet auf Freigabe. Haben Sie den Passkey, finden Sie seinen Freigabecode unter „Sicherheit“. Wenden Sie sich damit an { $contact }.
@@ -301,13 +295,13 @@ lost-remove = Verlorene Methode entfernen
     .add-first = Das ist Ihre einzige Methode. Um sie zu entfernen, fügen Sie zuerst eine andere hinzu.
     .help-desk = Haben Sie diesen Passkey verloren, wenden Sie sich zum Entfernen an { $contact }. Selbst können Sie das nur mit einem anderen Passkey.
     .other-key = Sie bestätigen das mit einem anderen Passkey. Haben Sie keinen mehr, wenden Sie sich an { $contact }.
-    .synced = Dieser Passkey ist wahrscheinlich nicht verloren: Er ist auch auf Ihren anderen Geräten und kommt auf ein neues zurück.
+    .synced = Dieser Passkey ist wahrscheinlich nicht verloren: Auf einem neuen Gerät ist er wieder da.
 lost-sign-out = Verlorenes Gerät abmelden
     .none = Kein anderes Gerät ist angemeldet.
 lost-back = Zurück zu „Sicherheit“
 lost-continue = Weiter
 account-data = Ihre Daten
-account-data-text = Laden Sie alle Daten, die wir über Sie gespeichert haben, als JSON-Datei herunter. Geheimnisse sind nicht enthalten.
+account-data-text = Eine JSON-Datei ohne Geheimnisse.
 account-export = Daten exportieren
 account-change-address = E-Mail-Adresse ändern
 account-delete = Konto löschen
@@ -321,25 +315,19 @@ account-recovery-used = Sie haben sich mit einem Wiederherstellungscode angemeld
            *[other] Sie haben noch { $count } Codes. Streichen Sie den verwendeten durch.
         }
 account-account-created = Ihr Konto wurde angelegt.
-    .text = Melden Sie sich ab jetzt mit dieser E-Mail-Adresse an.
 account-renamed = Der neue Name wurde gespeichert.
-    .text = Sie sehen ihn hier und beim Anmelden.
 account-codes-renewed = Ihre neuen Wiederherstellungscodes sind aktiv.
-    .text = Ihre alten Codes gelten nicht mehr. Sie können sie wegwerfen.
+    .text = Ihre alten Codes gelten nicht mehr.
 account-too-many-renewals = Sie haben zu oft neue Wiederherstellungscodes abgerufen.
     .text = Ihre jetzigen Codes gelten weiterhin. Versuchen Sie es in { $duration } noch einmal.
 account-session-ended = Das Gerät ist abgemeldet.
-    .text = Wer es benutzt, muss sich neu anmelden.
 account-trust-ended = Vertrauen beendet.
     .text = Die nächste Anmeldung dort braucht wieder eine zweite Methode.
 account-others-ended = Alle anderen Sitzungen wurden beendet.
-    .text = Sie sind nur noch hier angemeldet.
 account-factor-added = { $name } wurde hinzugefügt.
-    .text = Sie können die Methode ab sofort verwenden.
 account-factor-removed = { $name } wurde entfernt.
-    .text = Sie können sich damit nicht mehr anmelden. Andere Sitzungen, die damit geöffnet wurden, sind beendet.
 account-address-changed = Ihre E-Mail-Adresse ist jetzt { $address }.
-    .text = Melden Sie sich ab jetzt damit an. Die alte Adresse gilt nicht mehr.
+    .text = Melden Sie sich ab jetzt damit an.
 
 ## App password
 
@@ -351,15 +339,13 @@ app-password-remove-label = App-Passwort entfernen: { $name }
 app-password-name = Name
 app-password-password = App-Passwort
 app-password-removed = Das App-Passwort wurde entfernt.
-    .text = Programme, die es verwenden, brauchen ein neues.
 
 ## Change address
 
-change-address-title = E-Mail-Adresse ändern
 change-address-heading = E-Mail-Adresse ändern
-change-address-intro = Sie melden sich mit { $current } an. Das ändert sich erst, wenn Sie die neue Adresse bestätigt haben.
+change-address-intro = Sie melden sich mit { $current } an, bis Sie die neue Adresse bestätigen.
 change-address-address = Neue E-Mail-Adresse
-change-address-hint = Wir senden einen Code an die neue Adresse. Auch Ihre alte Adresse erhält eine E-Mail über die Änderung.
+change-address-hint = Wir informieren Ihre alte Adresse über die Änderung.
 change-address-sent-heading = Geben Sie den Code aus dem neuen Postfach ein
 change-address-back = Abbrechen und Adresse behalten
 change-address-address-taken = Diese E-Mail-Adresse gehört zu einem anderen Konto.
@@ -371,7 +357,6 @@ change-address-not-accepted = Dieses Portal nimmt diese E-Mail-Adresse nicht an.
 
 ## Delete account
 
-delete-account-title = Konto löschen
 delete-account-heading = Möchten Sie Ihr Konto löschen?
 delete-account-intro = Weder Sie noch ein Administrator können das rückgängig machen.
 delete-account-deleted-data-title = Das wird gelöscht
@@ -381,16 +366,14 @@ delete-account-deletes-activity = Ihre Aktivitäten. Das Audit-Protokoll des Por
 delete-account-deletes-address = Ihre E-Mail-Adresse. Bleibt sie reserviert, behalten wir nur einen Hashwert.
 delete-account-export-first = Zuerst Daten exportieren
 delete-account-type-address = Geben Sie zur Bestätigung { $address } ein
-delete-account-delete = Konto löschen
 delete-account-back = Konto behalten
 delete-account-missing = Die E-Mail-Adresse fehlt.
-    .text = Geben Sie die E-Mail-Adresse dieses Kontos ein, um das Löschen zu bestätigen.
+    .text = Geben Sie sie zur Bestätigung ein.
 delete-account-other-address = Das ist nicht die E-Mail-Adresse dieses Kontos.
     .text = Geben Sie die Adresse genau so ein, wie sie über dem Feld steht.
 
 ## End sessions
 
-end-sessions-title = Alle anderen Geräte abmelden
 end-sessions-heading = Alle anderen Geräte abmelden?
 end-sessions-intro =
     { $count ->
@@ -398,10 +381,9 @@ end-sessions-intro =
         [one] Sie sind auf einem weiteren Gerät angemeldet. Hier bleiben Sie angemeldet.
        *[other] Sie sind auf { $count } weiteren Geräten angemeldet. Hier bleiben Sie angemeldet.
     }
-end-sessions-consequence = Wer diese Geräte benutzt, muss sich neu anmelden. Sie erhalten dazu eine E-Mail.
 end-sessions-end = Andere Geräte abmelden
 end-sessions-back = Abbrechen
-end-sessions-forgets = Allen anderen Browsern wird nicht mehr vertraut, und sie zeigen Ihre Adresse bei der Anmeldung nicht mehr an. Anwendungen können eine neue Anmeldung verlangen, auch in diesem Browser.
+end-sessions-forgets = Anderen Browsern wird nicht mehr vertraut. Anwendungen können eine neue Anmeldung verlangen, auch hier.
 end-sessions-admin-tokens = Auch Ihre Admin-Tokens werden widerrufen. Programme, die sie verwenden, brauchen neue.
 
 ## Remove factor
@@ -414,28 +396,24 @@ remove-factor-consequence = Sie können sich damit nicht mehr anmelden. Andere S
 remove-factor-is-last = Das ist Ihr letzter zweiter Faktor.
     .text = Ohne ihn kann sich jeder in Ihrem Konto anmelden, der Ihre E-Mails lesen kann.
 remove-factor-opened-this = Sie haben sich mit dieser Methode angemeldet und müssen sich danach neu anmelden.
-remove-factor-email-follows = Sie erhalten dazu eine E-Mail.
 
 ## “This wasn’t me” reports
 
 report-unnamed-factor = Anmeldemethode
-report-title = Waren Sie das?
 report-heading = Waren Sie das?
-report-intro = Das ist in Ihrem Konto geschehen. Waren Sie es selbst, schließen Sie diese Seite; es ändert sich nichts.
+report-intro = Wenn ja, schließen Sie diese Seite.
 report-what = Was
 report-at = Wann
 report-from = Von
 report-consequence = Waren Sie es nicht, verwenden Sie diese Schaltfläche. Sie funktioniert einmal:
-report-removes-app-passwords = Alle App-Passwörter werden entfernt. Programme, die sie verwenden, brauchen neue.
+report-removes-app-passwords = Alle App-Passwörter werden entfernt.
 report-not-me = Das war ich nicht
 report-done-heading = Alle wurden abgemeldet
-report-done-intro = Sie erhalten dazu auch eine E-Mail.
 report-done-title = Das haben wir getan
 report-next-title = Das sollten Sie jetzt tun
 report-sign-in = Anmelden
 report-used = Dieser Link wurde schon verwendet
     .text = „Das war ich nicht“ wurde für dieses Konto verwendet, nachdem wir diese E-Mail gesendet haben. Jeder Link funktioniert einmal.
-report-used-next = Waren Sie etwas anderes nicht, verwenden Sie den Link in der neuesten E-Mail dazu, oder melden Sie sich an und beenden Sie Ihre anderen Sitzungen.
 report-expired = Dieser Link funktioniert nicht mehr
     .text = Er ist abgelaufen oder unvollständig.
 report-expired-next = Waren Sie etwas nicht, verwenden Sie den Link in der neuesten E-Mail dazu, oder melden Sie sich an und beenden Sie Ihre anderen Sitzungen.
@@ -474,12 +452,9 @@ account-your-name = Ihr Name
 account-update-name = Namen aktualisieren
 account-name-changed = Name aktualisiert
     .text = Anwendungen erhalten ihn, wenn Sie sie das nächste Mal öffnen.
-notification-token-assigned = Ihnen wurde ein Hardware-Token zugewiesen
-    .text = Das Token hat die Seriennummer { $serial }. Um es zu verwenden, melden Sie sich an und bestätigen Sie es unter „Sicherheit“.
-    .button = Token bestätigen
 hardware-token-set-up = Token { $serial } bestätigen
 hardware-token-heading = Hardware-Token bestätigen
-hardware-token-intro = Nehmen Sie das Token mit der Seriennummer { $serial } und geben Sie zwei Codes ein, die es direkt nacheinander zeigt. Drücken Sie für den zweiten noch einmal die Taste oder warten Sie, bis der Code wechselt.
+hardware-token-intro = Geben Sie zwei aufeinanderfolgende Codes des Tokens mit der Seriennummer { $serial } ein. Drücken Sie für den zweiten erneut die Taste oder warten Sie.
 hardware-token-first-code = Erster Code
 hardware-token-next-code = Nächster Code
 hardware-token-confirm = Token bestätigen

@@ -9,12 +9,11 @@ error-support = If you need help, contact { $contact }.
 
 ## Walkthrough: save to an account
 
-save-account-title = Save to an account
 save-account-heading = Save to an account
 save-account-intro = Create an account for { $address } and keep the methods you have set up.
     .no-address = Create an account and keep the methods you have set up.
 save-account-factors = Second factors to save
-save-account-none = You have not set up a second factor. Until you add one, anyone who can read your mailbox can sign in.
+save-account-none = Until you add a second factor, anyone who can read your mailbox can sign in.
 save-account-none-selected = If you select none, anyone who can read your mailbox can sign in until you add one.
 save-account-confirmed = confirmed { $time }
 save-account-not-confirmed = not confirmed yet
@@ -27,7 +26,7 @@ save-account-confirm-address = Confirm your email address
 save-account-exists = An account with this email address already exists.
     .text = Sign in to it, then set up your methods again there.
 save-account-no-address = You have not confirmed an email address yet.
-    .text = You need one to sign in to your account. Confirm it, then come back.
+    .text = Confirm it, then come back.
 save-account-address-stale = You confirmed your email address more than 10 minutes ago.
     .text = Confirm it again to create the account.
 save-account-factor-stale = You confirmed one of these methods more than 10 minutes ago.
@@ -65,14 +64,14 @@ add-factor-codes-follow = Next, you will save your recovery codes.
 add-factor-other = Choose another method
 add-factor-cancel = Cancel
 another-device = Set up another device
-    .intro = Sign in on a phone or tablet too. This device keeps working.
+    .intro = Sign in on a phone or tablet too.
     .bluetooth = Turn on Bluetooth on both devices.
     .scan = Select the button below, and scan your browser’s QR code with the phone’s camera.
     .sign-in = On the phone, sign in with the new passkey.
-    .app = An authenticator app needs no Bluetooth, and signs you in on any device. It does not open applications that need a passkey.
+    .app = An authenticator app needs no Bluetooth, but does not open applications that need a passkey.
 applications-heading = Your applications
 applications-none = No applications yet
-    .text = They appear here when you get access. If you are missing one, contact { $contact }.
+    .text = To get access, contact { $contact }.
 applications-needs = Needs a second factor
     .passkey = Needs a passkey
     .approval = Passkey waiting for approval
@@ -81,7 +80,7 @@ applications-tools = Tools
     .quorum = Make a shared account need several people to sign in.
     .api-keys = Add second factors to a service that you develop.
 suggest-review = Review your suspended methods
-    .text = They were suspended by a “This wasn’t me” report. Keep only those that you added.
+    .text = Keep only those that you added.
     .action = Review
 suggest-token = A hardware token was assigned to you
     .text = Enter two of its codes to start using it.
@@ -97,7 +96,7 @@ suggest-codes = Get recovery codes
     .action = Get codes
 suggest-passkey = Sign in without typing codes
     .text = A passkey uses your fingerprint, face or PIN.
-    .application = A passkey uses your fingerprint, face or PIN. You also need one to open { $name }.
+    .application = You need a passkey to open { $name }.
 suggest-device = Sign in on your other devices too
     .text = Your passkey is stored on one device only.
 
@@ -108,23 +107,22 @@ connect-heading = Connect to { $name }
 connect-intro = This application asks for a code itself, without a browser.
 connect-application = Application
 connect-link = Link
-connect-code = When you are asked for a code or a password, enter a code from your authenticator app or hardware token. Each code works once: to connect again, use the next one.
+connect-code = When asked for a code or password, enter a new code from your authenticator app or hardware token.
 connect-refused = If you are refused, your activity says why.
     .action = Show activity
 connect-no-app = Add an authenticator app first
-    .text = This application cannot use passkeys or email codes. It needs a code from an authenticator app or a hardware token.
+    .text = This application cannot use passkeys or email codes.
     .action = Add an authenticator app
     .tile = Needs an authenticator app
 connect-mailbox = Confirm your email address first
-    .text = This application refuses your codes until you show that you can read your email.
+    .text = Until then, this application refuses your codes.
     .action = Confirm by email
     .tile = Needs an email code
 connect-locked = Locked after too many wrong codes
-    .text = This application refuses all your codes until you unlock it. Nothing else is locked. If the wrong codes were not yours, someone may be guessing: tell { $contact }.
+    .text = This application refuses all your codes until you unlock it. If the wrong codes were not yours, someone may be guessing: tell { $contact }.
     .action = Unlock
     .tile = Locked after wrong codes
 connect-unlocked = { $name } is unlocked.
-    .text = You can connect with your next code.
 
 ## Recovery codes
 
@@ -152,20 +150,18 @@ step-up-confirmed = Identity confirmed.
 ## Account recovery
 
 recovery-review-title = Review suspended methods
-recovery-review-text = A “This wasn’t me” report suspended these. Nobody can use them. Keep one only if you added it yourself.
+recovery-review-text = A “This wasn’t me” report suspended these. Keep one only if you added it yourself.
 recovery-keep = Keep
 recovery-approve = Approve
 recovery-fingerprint-hidden = Use this passkey to see it
-recovery-enter-fingerprint = Approval code
 recovery-unknown-fingerprint = No waiting passkey has this approval code.
     .text = Check it and try again. It is shown in the browser where you added or verified the passkey.
-recovery-needs-approval = You can sign in with this passkey, but it opens applications that need one only once it is approved. Read its approval code to { $contact }. If you did not add it, remove it.
+recovery-needs-approval = Applications that need a passkey accept this one only once it is approved. Read its approval code to { $contact }. If you did not add it, remove it.
 recovery-approved = The passkey has been approved.
     .text = It gives level 3 the next time you use it.
 recovery-last-approved-key = This is your last passkey that gives level 3.
     .text = Without it, anyone who tricks you into entering your codes can add their own passkey and reach level 3.
 recovery-address-released = The address has been released.
-    .text = It can now be used for a new account.
 recovery-release-former = Release a former email address
 recovery-former-address = Former email address
 recovery-release = Release address
@@ -173,9 +169,9 @@ recovery-release-own = Allow a new account with this address
 recovery-release-text = The addresses of an account with a second factor stay reserved. If you release one, anyone who can read its mailbox can create an account with it.
 recovery-restore-title = Restore your email address
 recovery-restore = Restore address
-recovery-restore-text = Your account no longer uses the address that received this link. Restoring it ends all sessions and suspends methods that were added since the change.
+recovery-restore-text = Restoring the address that received this link ends all sessions, and suspends methods that were added since the change.
 recovery-restore-needs-factor = You will need a sign-in method that you had before the change.
-recovery-restore-needs-operator = Your account no longer uses the address that received this link, and no method from before the change can restore it. Ask { $contact } to change it back.
+recovery-restore-needs-operator = No method from before the change can restore this address. Ask { $contact } to change it back.
 recovery-enrol-intro = Add a sign-in method within 10 minutes to finish recovering your account.
 
 ## Account
@@ -192,7 +188,6 @@ account-codes = Recovery codes
 account-codes-text = Use one if you lose your devices.
 account-no-codes = No recovery codes
 account-codes-later = You get them when you add a method.
-account-get-codes = Get recovery codes
 account-renew = Get new codes
 account-codes-created = Created on { $time }
 account-codes-left =
@@ -202,7 +197,7 @@ account-codes-left =
     }
 account-few-codes = Get new codes before you run out.
 account-sessions = Devices
-account-sessions-text = Browsers and programs that are signed in, and what they can open. Sign out any that you do not recognise.
+account-sessions-text = Sign out any that you do not recognise.
 account-admin-tokens = Admin tokens
     .text = Programs can use your role with these tokens.
     .manage = Manage tokens
@@ -220,7 +215,7 @@ account-revoke-trust-all = Stop trusting all
 account-activity = Activity
     .recent = Recent events
     .review = Review methods and devices
-account-activity-text = Newest first. If something wasn’t you, sign out your other devices and check your sign-in methods.
+account-activity-text = If something wasn’t you, sign out your other devices and check your sign-in methods.
 security-title = Security
 security-session = You signed in with an email code only.
     .passkey-strongest = You signed in with a passkey, the strongest level.
@@ -240,7 +235,7 @@ role-key = Make “{ $name }” a console passkey
     .verify = First use this passkey, to show that you have it.
     .no-key = You have no console passkey at present, so you cannot confirm this one yourself.
     .approve = This passkey is still waiting for approval. Approve it on your Security page first.
-    .confirm = This passkey signs you in. To let it open the admin console too, confirm it with a console passkey.
+    .confirm = To let it open the admin console, confirm it with a console passkey.
 role-key-use = Use “{ $name }”
 role-key-confirm-with = Confirm with “{ $name }”
 role-key-security = Go to Security
@@ -280,7 +275,7 @@ profile-account = Account
 profile-deletion-managed = To delete it, contact { $contact }.
 profile-deletion-directory = You cannot delete it, because it follows your organisation’s directory.
 profile-name-directory = Your name comes from your organisation’s directory. To change it, contact { $contact }.
-profile-address-proposed = Your organisation’s directory has this address for you. Confirm it with a code to use it here. If it is not yours, contact { $contact }.
+profile-address-proposed = Your organisation’s directory has this address for you. If it is not yours, contact { $contact }.
     .action = Confirm address
 lost-title = Lost a phone or passkey?
 lost-intro = Replace it, so that whoever finds it cannot use it.
@@ -288,12 +283,11 @@ lost-nothing = Nothing lost, just a new device?
     .text = Then remove nothing. On the device that has your passkey, open “Security” and select “Add a sign-in method”, then “Set up another device”.
     .skip = Skip these steps
 lost-confirm = First confirm that it’s you. Choose something that you still have.
-    .nothing-left = If you have none of these, contact { $contact }. They can remove what you lost and give you a recovery link.
+    .nothing-left = If you have none of these, contact { $contact }.
 lost-add = Add the new method
     .button = Add a method
-    .needs-approval = A new passkey signs you in at once. For applications that need a passkey, { $contact } has to approve it.
     .use-key = I still have a passkey
-    .token = For a new hardware token, contact { $contact }. Until you have it, use a passkey or an authenticator app.
+    .token = For a new hardware token, contact { $contact }.
     .one-token = A new token can be added only after the lost one is removed.
 lost-approval = { $name } is waiting for approval. Contact { $contact } and read out its approval code:
     .hidden = { $name } is waiting for approval. If you have it, find its approval code under Security and read it to { $contact }.
@@ -301,13 +295,13 @@ lost-remove = Remove the lost one
     .add-first = This is your only method. To remove it, add another one first.
     .help-desk = If you lost this one, ask { $contact } to remove it. Removing it yourself needs another passkey.
     .other-key = You confirm this with another passkey. If you have none left, ask { $contact }.
-    .synced = This passkey is probably not lost: it is on your other devices too, and comes back on a new one.
+    .synced = This passkey is probably not lost: it comes back on a new device.
 lost-sign-out = Sign out the lost device
     .none = No other device is signed in.
 lost-back = Back to Security
 lost-continue = Continue
 account-data = Your data
-account-data-text = Download all data we hold about you, except secrets, as a JSON file.
+account-data-text = A JSON file, without secrets.
 account-export = Export data
 account-change-address = Change email address
 account-delete = Delete account
@@ -321,25 +315,19 @@ account-recovery-used = You signed in with a recovery code.
            *[other] You have { $count } codes left. Cross out the one you used.
         }
 account-account-created = Your account has been created.
-    .text = Sign in with this email address from now on.
 account-renamed = The new name has been saved.
-    .text = You will see it here and when you sign in.
 account-codes-renewed = Your new recovery codes are active.
-    .text = Your old codes no longer work, so you can throw them away.
+    .text = Your old codes no longer work.
 account-too-many-renewals = You have requested new recovery codes too often.
     .text = Your current codes still work. Try again in { $duration }.
 account-session-ended = The device is signed out.
-    .text = Anyone using it has to sign in again.
 account-trust-ended = Trust ended.
     .text = The next sign-in there needs a second method again.
 account-others-ended = All other sessions have ended.
-    .text = You are signed in only here.
 account-factor-added = { $name } has been added.
-    .text = You can use it from now on.
 account-factor-removed = { $name } has been removed.
-    .text = You can no longer sign in with it. Other sessions that were opened with it have ended.
 account-address-changed = Your email address is now { $address }.
-    .text = Sign in with it from now on. You can no longer use the old address.
+    .text = Sign in with it from now on.
 
 ## App password
 
@@ -351,15 +339,13 @@ app-password-remove-label = Remove app password: { $name }
 app-password-name = Name
 app-password-password = App password
 app-password-removed = The app password has been removed.
-    .text = Programs that use it need a new one.
 
 ## Change address
 
-change-address-title = Change email address
 change-address-heading = Change your email address
-change-address-intro = You sign in with { $current }. That does not change until you confirm the new address.
+change-address-intro = You sign in with { $current } until you confirm the new address.
 change-address-address = New email address
-change-address-hint = We will email a code to the new address. We will also tell your old address about the change.
+change-address-hint = We will tell your old address about the change.
 change-address-sent-heading = Enter the code from the new mailbox
 change-address-back = Cancel and keep your address
 change-address-address-taken = Another account uses this email address.
@@ -371,7 +357,6 @@ change-address-not-accepted = This portal does not accept that email address.
 
 ## Delete account
 
-delete-account-title = Delete account
 delete-account-heading = Delete your account?
 delete-account-intro = You can’t undo this, and neither can an administrator.
 delete-account-deleted-data-title = What will be deleted
@@ -381,16 +366,14 @@ delete-account-deletes-activity = Your activity. The portal’s audit log keeps 
 delete-account-deletes-address = Your email address. If it stays reserved, we keep only a hash of it.
 delete-account-export-first = Export data first
 delete-account-type-address = Enter { $address } to confirm
-delete-account-delete = Delete account
 delete-account-back = Keep your account
 delete-account-missing = The email address is missing.
-    .text = Enter the email address of this account to confirm that you want to delete it.
+    .text = Enter it to confirm.
 delete-account-other-address = That is not the email address of this account.
     .text = Enter the address exactly as shown above the field.
 
 ## End sessions
 
-end-sessions-title = Sign out all other devices
 end-sessions-heading = Sign out all other devices?
 end-sessions-intro =
     { $count ->
@@ -398,10 +381,9 @@ end-sessions-intro =
         [one] You are signed in on one other device. You stay signed in here.
        *[other] You are signed in on { $count } other devices. You stay signed in here.
     }
-end-sessions-consequence = Anyone using those devices has to sign in again. We will email you about this change.
 end-sessions-end = Sign out other devices
 end-sessions-back = Cancel
-end-sessions-forgets = All other browsers are no longer trusted, and stop showing your address on the sign-in page. Applications may ask you to sign in again, also in this browser.
+end-sessions-forgets = Other browsers are no longer trusted. Applications may ask you to sign in again, also here.
 end-sessions-admin-tokens = Your admin tokens are revoked too. Programs that use them need new ones.
 
 ## Remove factor
@@ -414,28 +396,24 @@ remove-factor-consequence = You can no longer sign in with it. Other sessions th
 remove-factor-is-last = This is your last second factor.
     .text = Without it, anyone who can read your mailbox can sign in to your account.
 remove-factor-opened-this = You signed in with this method, so you will have to sign in again.
-remove-factor-email-follows = We will email you about this change.
 
 ## “This wasn’t me” reports
 
 report-unnamed-factor = a sign-in method
-report-title = Was this you?
 report-heading = Was this you?
-report-intro = This happened in your account. If it was you, close this page; nothing will change.
+report-intro = If it was, close this page.
 report-what = What
 report-at = When
 report-from = From
 report-consequence = If it wasn’t you, use the button below. It works once:
-report-removes-app-passwords = All app passwords are removed. Programs that use them need new ones.
+report-removes-app-passwords = All app passwords are removed.
 report-not-me = This wasn’t me
 report-done-heading = Everyone has been signed out
-report-done-intro = We also emailed you about this.
 report-done-title = What we did
 report-next-title = What to do now
 report-sign-in = Sign in
 report-used = This link has already been used
     .text = “This wasn’t me” was used for this account after we sent this email. Each link works once.
-report-used-next = If something else wasn’t you, use the link in the newest email about it, or sign in and end your other sessions.
 report-expired = This link no longer works
     .text = It has expired or is incomplete.
 report-expired-next = If something wasn’t you, use the link in the newest email about it, or sign in and end your other sessions.
@@ -470,12 +448,9 @@ account-your-name = Your name
 account-update-name = Update name
 account-name-changed = Name updated
     .text = Applications get it the next time you open them.
-notification-token-assigned = A hardware token was assigned to you
-    .text = The token has the serial number { $serial }. To use it, sign in and confirm it under Security.
-    .button = Confirm your token
 hardware-token-set-up = Confirm token { $serial }
 hardware-token-heading = Confirm your hardware token
-hardware-token-intro = Take the token with the serial number { $serial }, and enter two codes that it shows one after the other. For the second one, press its button again or wait until the code changes.
+hardware-token-intro = Enter two consecutive codes from the token with the serial number { $serial }. For the second, press its button again or wait.
 hardware-token-first-code = First code
 hardware-token-next-code = Next code
 hardware-token-confirm = Confirm token

@@ -9,12 +9,11 @@ error-support = Si vous avez besoin d’aide, contactez { $contact }.
 
 ## Walkthrough: save to an account
 
-save-account-title = Enregistrer dans un compte
 save-account-heading = Enregistrer dans un compte
 save-account-intro = Créez un compte pour { $address } et conservez les méthodes que vous avez configurées.
     .no-address = Créez un compte et conservez les méthodes que vous avez configurées.
 save-account-factors = Seconds facteurs à enregistrer
-save-account-none = Vous n’avez pas configuré de second facteur. Tant que vous n’en ajoutez pas, quiconque a accès à votre messagerie peut se connecter.
+save-account-none = Sans second facteur, toute personne qui peut lire vos e-mails peut se connecter.
 save-account-none-selected = Si vous n’en sélectionnez aucun, quiconque a accès à votre messagerie pourra se connecter jusqu’à ce que vous en ajoutiez un.
 save-account-confirmed = confirmation : { $time }
 save-account-not-confirmed = pas encore confirmé
@@ -27,7 +26,7 @@ save-account-confirm-address = Confirmer votre adresse e-mail
 save-account-exists = Un compte existe déjà avec cette adresse e-mail.
     .text = Connectez-vous à ce compte, puis configurez-y à nouveau vos méthodes.
 save-account-no-address = Vous n’avez pas encore confirmé d’adresse e-mail.
-    .text = Il vous en faut une pour vous connecter à votre compte. Confirmez-la, puis revenez ici.
+    .text = Confirmez-la, puis revenez ici.
 save-account-address-stale = Vous avez confirmé votre adresse e-mail il y a plus de 10 minutes.
     .text = Confirmez-la à nouveau pour créer le compte.
 save-account-factor-stale = Vous avez confirmé l’une de ces méthodes il y a plus de 10 minutes.
@@ -65,14 +64,14 @@ add-factor-codes-follow = Ensuite, vous enregistrerez vos codes de récupératio
 add-factor-other = Choisir une autre méthode
 add-factor-cancel = Annuler
 another-device = Configurer un autre appareil
-    .intro = Connectez-vous aussi sur un téléphone ou une tablette. Cet appareil continue de fonctionner.
+    .intro = Connectez-vous aussi sur un téléphone ou une tablette.
     .bluetooth = Activez le Bluetooth sur les deux appareils.
     .scan = Choisissez le bouton ci-dessous et scannez le code QR de votre navigateur avec le téléphone.
     .sign-in = Sur le téléphone, connectez-vous avec la nouvelle clé d’accès.
-    .app = Une application d’authentification se passe de Bluetooth et vous connecte sur tout appareil. Elle n’ouvre pas les applications exigeant une clé d’accès.
+    .app = Une application d’authentification se passe de Bluetooth, mais n’ouvre pas les applications qui exigent une clé d’accès.
 applications-heading = Vos applications
 applications-none = Pas encore d’applications
-    .text = Elles apparaissent ici dès que vous y avez accès. S’il vous en manque une, contactez { $contact }.
+    .text = Pour obtenir un accès, contactez { $contact }.
 applications-needs = Nécessite un second facteur
     .passkey = Nécessite une clé d’accès
     .approval = Clé d’accès en attente d’approbation
@@ -81,7 +80,7 @@ applications-tools = Outils
     .quorum = Exigez plusieurs personnes pour se connecter à un compte partagé.
     .api-keys = Ajoutez des seconds facteurs à un service que vous développez.
 suggest-review = Vérifiez vos méthodes suspendues
-    .text = Elles ont été suspendues par un signalement « Ce n’était pas moi ». Ne gardez que celles que vous avez ajoutées.
+    .text = Ne gardez que celles que vous avez ajoutées.
     .action = Vérifier
 suggest-token = Un jeton matériel vous a été attribué
     .text = Saisissez deux de ses codes pour commencer à l’utiliser.
@@ -97,7 +96,7 @@ suggest-codes = Obtenez des codes de récupération
     .action = Obtenir des codes
 suggest-passkey = Connectez-vous sans saisir de codes
     .text = Une clé d’accès utilise votre empreinte, votre visage ou votre code PIN.
-    .application = Une clé d’accès utilise votre empreinte, votre visage ou votre code PIN. Il vous en faut aussi une pour ouvrir { $name }.
+    .application = Il vous faut une clé d’accès pour ouvrir { $name }.
 suggest-device = Connectez-vous aussi sur vos autres appareils
     .text = Votre clé d’accès n’est enregistrée que sur un appareil.
 
@@ -108,23 +107,22 @@ connect-heading = Se connecter à { $name }
 connect-intro = Cette application demande elle-même un code, sans navigateur.
 connect-application = Application
 connect-link = Lien
-connect-code = Lorsqu’un code ou un mot de passe vous est demandé, saisissez un code de votre application d’authentification ou de votre jeton matériel. Chaque code ne sert qu’une fois : pour vous reconnecter, utilisez le suivant.
+connect-code = Comme code ou mot de passe, saisissez un nouveau code de votre application d’authentification ou de votre jeton matériel.
 connect-refused = En cas de refus, votre activité en indique la raison.
     .action = Afficher l’activité
 connect-no-app = Ajoutez d’abord une application d’authentification
-    .text = Cette application n’accepte ni les clés d’accès ni les codes par e-mail. Il lui faut un code d’une application d’authentification ou d’un jeton matériel.
+    .text = Cette application n’accepte ni les clés d’accès ni les codes par e-mail.
     .action = Ajouter une application d’authentification
     .tile = Nécessite une application d’authentification
 connect-mailbox = Confirmez d’abord votre adresse e-mail
-    .text = Cette application refuse vos codes tant que vous n’avez pas montré que vous pouvez lire vos e-mails.
+    .text = D’ici là, cette application refuse vos codes.
     .action = Confirmer par e-mail
     .tile = Nécessite un code par e-mail
 connect-locked = Blocage après trop de codes erronés
-    .text = Cette application refuse tous vos codes tant que vous ne l’avez pas débloquée. Rien d’autre n’est bloqué. Si les codes erronés ne venaient pas de vous, quelqu’un essaie peut-être de les deviner : prévenez { $contact }.
+    .text = Cette application refuse tous vos codes tant que vous ne l’avez pas débloquée. Si les codes erronés ne venaient pas de vous, quelqu’un essaie peut-être de les deviner : prévenez { $contact }.
     .action = Débloquer
     .tile = Bloquée après des codes erronés
 connect-unlocked = L’application { $name } est débloquée.
-    .text = Vous pouvez vous connecter avec votre prochain code.
 
 ## Recovery codes
 
@@ -152,20 +150,18 @@ step-up-confirmed = Identité confirmée.
 ## Account recovery
 
 recovery-review-title = Vérifier les méthodes suspendues
-recovery-review-text = Un signalement « Ce n’était pas moi » les a suspendues. Personne ne peut les utiliser. Ne conservez que celles que vous avez ajoutées vous-même.
+recovery-review-text = Un signalement « Ce n’était pas moi » les a suspendues. Ne conservez que celles que vous avez ajoutées vous-même.
 recovery-keep = Conserver
 recovery-approve = Approuver
 recovery-fingerprint-hidden = Utiliser cette clé d’accès pour l’afficher
-recovery-enter-fingerprint = Code d’approbation
 recovery-unknown-fingerprint = Aucune clé d’accès en attente n’a ce code d’approbation.
     .text = Vérifiez-le et réessayez. Il s’affiche dans le navigateur où vous avez ajouté ou vérifié la clé d’accès.
-recovery-needs-approval = Cette clé d’accès vous connecte, mais n’ouvre les applications qui en exigent une qu’une fois approuvée. Contactez { $contact } et lisez son code d’approbation. Si vous ne l’avez pas ajoutée, supprimez-la.
+recovery-needs-approval = Les applications qui exigent une clé d’accès n’acceptent celle-ci qu’une fois approuvée. Contactez { $contact } et lisez-lui son code d’approbation. Si vous ne l’avez pas ajoutée, supprimez-la.
 recovery-approved = La clé d’accès a été approuvée.
     .text = Elle donnera le niveau 3 dès sa prochaine utilisation.
 recovery-last-approved-key = C’est votre dernière clé d’accès qui donne le niveau 3.
     .text = Sans elle, quiconque parvient à vous soutirer vos codes peut ajouter sa propre clé d’accès et atteindre le niveau 3.
 recovery-address-released = L’adresse a été libérée.
-    .text = Elle peut désormais servir à créer un compte.
 recovery-release-former = Libérer une ancienne adresse e-mail
 recovery-former-address = Ancienne adresse e-mail
 recovery-release = Libérer l’adresse
@@ -173,9 +169,9 @@ recovery-release-own = Autoriser un nouveau compte avec cette adresse
 recovery-release-text = Les adresses d’un compte doté d’un second facteur restent réservées. Si vous en libérez une, quiconque a accès à cette messagerie pourra s’en servir pour créer un compte.
 recovery-restore-title = Rétablir votre adresse e-mail
 recovery-restore = Rétablir l’adresse
-recovery-restore-text = Votre compte n’utilise plus l’adresse qui a reçu ce lien. La rétablir ferme toutes les sessions et suspend les méthodes ajoutées depuis le changement.
+recovery-restore-text = Rétablir l’adresse qui a reçu ce lien met fin à toutes les sessions et suspend les méthodes ajoutées depuis le changement.
 recovery-restore-needs-factor = Il vous faudra une méthode de connexion que vous aviez avant le changement.
-recovery-restore-needs-operator = Votre compte n’utilise plus l’adresse qui a reçu ce lien, et aucune méthode antérieure au changement ne permet de la rétablir. Pour la rétablir, contactez { $contact }.
+recovery-restore-needs-operator = Aucune méthode antérieure au changement ne peut rétablir cette adresse. Pour la rétablir, contactez { $contact }.
 recovery-enrol-intro = Ajoutez une méthode de connexion dans les 10 minutes pour terminer la récupération de votre compte.
 
 ## Account
@@ -192,7 +188,6 @@ account-codes = Codes de récupération
 account-codes-text = Utilisez-en un si vous perdez vos appareils.
 account-no-codes = Aucun code de récupération
 account-codes-later = Vous les recevrez en ajoutant une méthode.
-account-get-codes = Générer des codes de récupération
 account-renew = Générer de nouveaux codes
 account-codes-created = Création le { $time }
 account-codes-left =
@@ -202,7 +197,7 @@ account-codes-left =
     }
 account-few-codes = Générez de nouveaux codes avant d’en manquer.
 account-sessions = Appareils
-account-sessions-text = Les navigateurs et programmes connectés, et ce qu’ils peuvent ouvrir. Déconnectez ceux que vous ne reconnaissez pas.
+account-sessions-text = Déconnectez ceux que vous ne reconnaissez pas.
 account-admin-tokens = Jetons d’administration
     .text = Ces jetons permettent à des programmes d’utiliser votre rôle.
     .manage = Gérer les jetons
@@ -220,7 +215,7 @@ account-revoke-trust-all = Tout révoquer
 account-activity = Activité
     .recent = Événements récents
     .review = Vérifier les méthodes et les appareils
-account-activity-text = Les plus récents d’abord. Si une action ne vient pas de vous, déconnectez vos autres appareils et vérifiez vos méthodes de connexion.
+account-activity-text = Si une action ne vient pas de vous, déconnectez vos autres appareils et vérifiez vos méthodes de connexion.
 security-title = Sécurité
 security-session = Connexion par un simple code par e-mail.
     .passkey-strongest = Connexion par clé d’accès, le niveau le plus fort.
@@ -240,7 +235,7 @@ role-key = Faire de « { $name } » une clé d’accès à la console
     .verify = Utilisez d’abord cette clé d’accès, pour montrer que vous la détenez.
     .no-key = Vous n’avez actuellement aucune clé d’accès à la console. Vous ne pouvez donc pas confirmer celle-ci vous-même.
     .approve = Cette clé d’accès est encore en attente d’approbation. Approuvez-la d’abord sur la page « Sécurité ».
-    .confirm = Cette clé d’accès vous connecte. Pour qu’elle ouvre aussi la console d’administration, confirmez-la avec une clé d’accès à la console.
+    .confirm = Pour qu’elle ouvre la console d’administration, confirmez-la avec une clé d’accès à la console.
 role-key-use = Utiliser « { $name } »
 role-key-confirm-with = Confirmer avec « { $name } »
 role-key-security = Ouvrir la page « Sécurité »
@@ -280,7 +275,7 @@ profile-account = Compte
 profile-deletion-managed = Pour le supprimer, contactez { $contact }.
 profile-deletion-directory = Vous ne pouvez pas le supprimer, car il suit l’annuaire de votre organisation.
 profile-name-directory = Votre nom provient de l’annuaire de votre organisation. Pour le modifier, contactez { $contact }.
-profile-address-proposed = L’annuaire de votre organisation indique cette adresse pour vous. Confirmez-la avec un code pour l’utiliser ici. Si ce n’est pas la vôtre, contactez { $contact }.
+profile-address-proposed = L’annuaire de votre organisation indique cette adresse pour vous. Si ce n’est pas la vôtre, contactez { $contact }.
     .action = Confirmer l’adresse
 lost-title = Téléphone ou clé d’accès perdus ?
 lost-intro = Remplacez ce que vous avez perdu, pour que personne ne puisse s’en servir.
@@ -288,12 +283,11 @@ lost-nothing = Rien de perdu, juste un nouvel appareil ?
     .text = Ne supprimez rien. Sur l’appareil qui a votre clé d’accès, ouvrez « Sécurité » et choisissez « Ajouter une méthode de connexion », puis « Configurer un autre appareil ».
     .skip = Ignorer ces étapes
 lost-confirm = Confirmez d’abord votre identité. Choisissez ce que vous avez encore.
-    .nothing-left = Si vous n’avez rien de tout cela, contactez { $contact } pour faire supprimer ce que vous avez perdu et obtenir un lien de récupération.
+    .nothing-left = Si vous n’avez rien de tout cela, contactez { $contact }.
 lost-add = Ajoutez la nouvelle méthode
     .button = Ajouter une méthode
-    .needs-approval = Une nouvelle clé d’accès vous connecte aussitôt. Pour les applications qui en exigent une, contactez { $contact } pour la faire approuver.
     .use-key = J’ai encore une clé d’accès
-    .token = Pour un nouveau jeton matériel, contactez { $contact }. En attendant, utilisez une clé d’accès ou une application d’authentification.
+    .token = Pour un nouveau jeton matériel, contactez { $contact }.
     .one-token = Un nouveau jeton ne peut être ajouté qu’après la suppression du jeton perdu.
 lost-approval = { $name } attend une approbation. Contactez { $contact } et lisez son code d’approbation :
     .hidden = { $name } attend une approbation. Si vous avez cette clé d’accès, affichez son code d’approbation sous Sécurité et contactez { $contact }.
@@ -301,13 +295,13 @@ lost-remove = Supprimez la méthode perdue
     .add-first = C’est votre seule méthode. Pour la supprimer, ajoutez-en d’abord une autre.
     .help-desk = Si vous avez perdu cette clé d’accès, contactez { $contact } pour la supprimer. Pour le faire vous-même, il en faut une autre.
     .other-key = Vous confirmerez avec une autre clé d’accès. S’il ne vous en reste aucune, contactez { $contact }.
-    .synced = Cette clé d’accès n’est sans doute pas perdue : elle est aussi sur vos autres appareils et reviendra sur un nouveau.
+    .synced = Cette clé d’accès n’est sans doute pas perdue : vous la retrouverez sur un nouvel appareil.
 lost-sign-out = Déconnectez l’appareil perdu
     .none = Aucun autre appareil n’est connecté.
 lost-back = Retour à Sécurité
 lost-continue = Continuer
 account-data = Vos données
-account-data-text = Téléchargez au format JSON toutes les données que nous détenons sur vous, à l’exception des secrets.
+account-data-text = Un fichier JSON, sans les secrets.
 account-export = Exporter les données
 account-change-address = Modifier l’adresse e-mail
 account-delete = Supprimer le compte
@@ -321,25 +315,19 @@ account-recovery-used = Vous avez utilisé un code de récupération pour vous c
            *[other] Il vous reste { $count } codes. Rayez celui que vous avez utilisé.
         }
 account-account-created = Votre compte a été créé.
-    .text = Connectez-vous désormais avec cette adresse e-mail.
 account-renamed = Le nouveau nom a été enregistré.
-    .text = Il s’affichera ici et lors de la connexion.
 account-codes-renewed = Vos nouveaux codes de récupération sont actifs.
-    .text = Les anciens ne sont plus valables : vous pouvez les jeter.
+    .text = Vos anciens codes ne fonctionnent plus.
 account-too-many-renewals = Vous avez demandé de nouveaux codes de récupération trop souvent.
     .text = Vos codes actuels restent valables. Réessayez dans { $duration }.
 account-session-ended = L’appareil est déconnecté.
-    .text = Il faudra s’y reconnecter.
 account-trust-ended = Confiance révoquée.
     .text = Une seconde méthode y sera à nouveau demandée à la prochaine connexion.
 account-others-ended = Toutes les autres sessions ont été fermées.
-    .text = Seule cette session est ouverte.
 account-factor-added = Méthode ajoutée : { $name }.
-    .text = Vous pouvez l’utiliser dès maintenant.
 account-factor-removed = La méthode « { $name } » a été supprimée.
-    .text = Elle ne permet plus de vous connecter. Les autres sessions ouvertes avec cette méthode ont été fermées.
 account-address-changed = Votre adresse e-mail est maintenant { $address }.
-    .text = Utilisez-la désormais pour vous connecter. L’ancienne adresse ne fonctionne plus.
+    .text = Utilisez-la désormais pour vous connecter.
 
 ## App password
 
@@ -351,15 +339,13 @@ app-password-remove-label = Supprimer le mot de passe d’application : { $name
 app-password-name = Nom
 app-password-password = Mot de passe d’application
 app-password-removed = Le mot de passe d’application a été supprimé.
-    .text = Il en faudra un nouveau aux programmes qui l’utilisaient.
 
 ## Change address
 
-change-address-title = Modifier l’adresse e-mail
 change-address-heading = Modifier votre adresse e-mail
-change-address-intro = Vous vous connectez avec { $current }. Rien ne change tant que vous n’avez pas confirmé la nouvelle adresse.
+change-address-intro = Vous vous connectez avec { $current } jusqu’à la confirmation de la nouvelle adresse.
 change-address-address = Nouvelle adresse e-mail
-change-address-hint = Nous enverrons un code à la nouvelle adresse et signalerons le changement à l’ancienne.
+change-address-hint = Votre ancienne adresse sera informée du changement.
 change-address-sent-heading = Saisissez le code reçu à la nouvelle adresse
 change-address-back = Annuler et garder votre adresse
 change-address-address-taken = Un autre compte utilise cette adresse e-mail.
@@ -371,7 +357,6 @@ change-address-not-accepted = Ce portail n’accepte pas cette adresse e-mail.
 
 ## Delete account
 
-delete-account-title = Supprimer le compte
 delete-account-heading = Supprimer votre compte ?
 delete-account-intro = Ni vous ni un administrateur ne pourrez annuler cette action.
 delete-account-deleted-data-title = Ce qui sera supprimé
@@ -381,16 +366,14 @@ delete-account-deletes-activity = Votre activité. Le journal d’audit du porta
 delete-account-deletes-address = Votre adresse e-mail. Si elle reste réservée, nous n’en gardons qu’une empreinte.
 delete-account-export-first = Exporter d’abord les données
 delete-account-type-address = Saisissez { $address } pour confirmer
-delete-account-delete = Supprimer le compte
 delete-account-back = Garder votre compte
 delete-account-missing = Il manque l’adresse e-mail.
-    .text = Saisissez l’adresse e-mail de ce compte pour confirmer sa suppression.
+    .text = Saisissez-la pour confirmer.
 delete-account-other-address = Ce n’est pas l’adresse e-mail de ce compte.
     .text = Saisissez l’adresse exactement comme elle apparaît au-dessus du champ.
 
 ## End sessions
 
-end-sessions-title = Déconnecter tous les autres appareils
 end-sessions-heading = Déconnecter tous les autres appareils ?
 end-sessions-intro =
     { $count ->
@@ -398,10 +381,9 @@ end-sessions-intro =
         [one] Vous avez une session sur un autre appareil. La session actuelle restera ouverte.
        *[other] Vous avez des sessions sur { $count } autres appareils. La session actuelle restera ouverte.
     }
-end-sessions-consequence = Il faudra se reconnecter sur ces appareils. Nous vous signalerons ce changement par e-mail.
 end-sessions-end = Déconnecter les autres appareils
 end-sessions-back = Annuler
-end-sessions-forgets = Les autres navigateurs ne sont plus de confiance et n’affichent plus votre adresse sur la page de connexion. Les applications peuvent vous demander de vous reconnecter, y compris dans ce navigateur.
+end-sessions-forgets = Les autres navigateurs ne sont plus de confiance. Les applications peuvent vous demander de vous reconnecter, ici aussi.
 end-sessions-admin-tokens = Vos jetons d’administration sont également révoqués. Les programmes qui les utilisent en auront besoin de nouveaux.
 
 ## Remove factor
@@ -414,28 +396,24 @@ remove-factor-consequence = Cette méthode ne permettra plus de vous connecter. 
 remove-factor-is-last = C’est votre dernier second facteur.
     .text = Sans lui, quiconque a accès à votre messagerie peut se connecter à votre compte.
 remove-factor-opened-this = Vous avez ouvert cette session avec cette méthode. Vous devrez donc vous reconnecter.
-remove-factor-email-follows = Nous vous signalerons ce changement par e-mail.
 
 ## “This wasn’t me” reports
 
 report-unnamed-factor = une méthode de connexion
-report-title = Était-ce bien vous ?
 report-heading = Était-ce bien vous ?
-report-intro = Voici ce qui s’est passé sur votre compte. Si c’était vous, fermez cette page : rien ne changera.
+report-intro = Si oui, fermez cette page.
 report-what = Événement
 report-at = Date
 report-from = Origine
 report-consequence = Si ce n’était pas vous, utilisez le bouton ci-dessous. Il ne sert qu’une fois :
-report-removes-app-passwords = Tous les mots de passe d’application seront supprimés. Il en faudra de nouveaux aux programmes qui les utilisent.
+report-removes-app-passwords = Tous les mots de passe d’application seront supprimés.
 report-not-me = Ce n’était pas moi
 report-done-heading = Toutes les sessions ont été fermées
-report-done-intro = Nous vous avons aussi envoyé un e-mail à ce sujet.
 report-done-title = Ce que nous avons fait
 report-next-title = Ce qu’il vous reste à faire
 report-sign-in = Se connecter
 report-used = Ce lien a déjà été utilisé
     .text = Un signalement « Ce n’était pas moi » a été fait pour ce compte après l’envoi de cet e-mail. Chaque lien ne sert qu’une fois.
-report-used-next = Pour signaler une autre action, utilisez le lien du dernier e-mail qui la mentionne, ou connectez-vous et fermez vos autres sessions.
 report-expired = Ce lien ne fonctionne plus
     .text = Il a expiré ou il est incomplet.
 report-expired-next = Pour signaler une action, utilisez le lien du dernier e-mail qui la mentionne, ou connectez-vous et fermez vos autres sessions.
@@ -470,12 +448,9 @@ account-your-name = Votre nom
 account-update-name = Mettre à jour le nom
 account-name-changed = Nom mis à jour
     .text = Les applications le recevront la prochaine fois que vous les ouvrirez.
-notification-token-assigned = Un jeton matériel vous a été attribué
-    .text = Le jeton porte le numéro de série { $serial }. Pour l’utiliser, connectez-vous et confirmez-le dans « Sécurité ».
-    .button = Confirmer le jeton
 hardware-token-set-up = Confirmer le jeton { $serial }
 hardware-token-heading = Confirmez votre jeton matériel
-hardware-token-intro = Prenez le jeton portant le numéro de série { $serial } et saisissez deux codes consécutifs qu’il affiche. Pour le second, appuyez à nouveau sur son bouton ou attendez que le code change.
+hardware-token-intro = Saisissez deux codes consécutifs du jeton portant le numéro de série { $serial }. Pour le second, appuyez de nouveau sur son bouton ou patientez.
 hardware-token-first-code = Premier code
 hardware-token-next-code = Code suivant
 hardware-token-confirm = Confirmer le jeton

@@ -25,7 +25,7 @@ async fn load_page() -> UiResult {
     let address = state.account_address()?.to_string();
     let flash = request.flash(PAGE).await?.unwrap_or_default();
     let page = view! { <DeletePage address is_reserved=state.has_second_factor() flash now=state.now /> };
-    Ok(Reply::page(t!("delete-account-title"), &[], page))
+    Ok(Reply::page(t!("account-delete"), &[], page))
 }
 
 #[server(prefix = "/forms", endpoint = "account/delete", protocol = HtmlForm)]
@@ -97,7 +97,7 @@ pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage
                         refused=refused
                         autofocus=refused
                     >
-                        <Submit label=t!("delete-account-delete") kind=Kind::Danger />
+                        <Submit label=t!("account-delete") kind=Kind::Danger />
                     </TextField>
                 </PostForm>
             </Card>

@@ -20,7 +20,7 @@ async fn load_page() -> UiResult {
     state.require_account()?;
     let others = accounts.devices(&state).await?.len().saturating_sub(1);
     let has_admin_tokens = assurance::valid_admin_tokens(state.user(), state.now).next().is_some();
-    Ok(Reply::page(t!("end-sessions-title"), &[], view! { <EndSessionsPage others has_admin_tokens /> }))
+    Ok(Reply::page(t!("account-end-others"), &[], view! { <EndSessionsPage others has_admin_tokens /> }))
 }
 
 #[server(prefix = "/forms", endpoint = "account/end-others", protocol = HtmlForm)]
@@ -44,7 +44,6 @@ pub(super) fn EndSessionsPage(others: usize, #[prop(optional)] has_admin_tokens:
             <Emblem icon=IconName::Laptop />
             <Heading title=t!("end-sessions-heading") lede=t!("end-sessions-intro", count = others) />
             <Card>
-                {(others > 0).then(|| view! { <p>{t!("end-sessions-consequence")}</p> })}
                 // This also concerns browsers that have signed out, so it is offered without other sessions too.
                 <p>{t!("end-sessions-forgets")}</p>
                 {has_admin_tokens.then(|| view! { <p><strong>{t!("end-sessions-admin-tokens")}</strong></p> })}

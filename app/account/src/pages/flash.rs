@@ -47,23 +47,19 @@ impl AccountOutcome {
         NoteView::done(match self {
             Self::UnknownFingerprint => return NoteView::refused(message!("recovery-unknown-fingerprint")),
             Self::NameChanged => message!("account-name-changed"),
-            Self::FactorRenamed => message!("account-renamed"),
-            Self::FactorRemoved(name) => {
-                Message::new(t!("account-factor-removed", name = name), t!("account-factor-removed", "text"))
-            }
+            Self::FactorRenamed => Message::title_only(t!("account-renamed")),
+            Self::FactorRemoved(name) => Message::title_only(t!("account-factor-removed", name = name)),
             Self::KeyApproved => message!("recovery-approved"),
             Self::KeyVerified(_, name) => message!("security-key-verified", name = name),
-            Self::SessionEnded => message!("account-session-ended"),
-            Self::OtherSessionsEnded => message!("account-others-ended"),
+            Self::SessionEnded => Message::title_only(t!("account-session-ended")),
+            Self::OtherSessionsEnded => Message::title_only(t!("account-others-ended")),
             Self::TrustRevoked => message!("account-trust-ended"),
-            Self::AppPasswordRemoved => message!("app-password-removed"),
+            Self::AppPasswordRemoved => Message::title_only(t!("app-password-removed")),
             Self::AddressChanged(address) => {
                 Message::new(t!("account-address-changed", address = address), t!("account-address-changed", "text"))
             }
-            Self::AddressReleased => message!("recovery-address-released"),
-            Self::ApplicationUnlocked(name) => {
-                Message::new(t!("connect-unlocked", name = name), t!("connect-unlocked", "text"))
-            }
+            Self::AddressReleased => Message::title_only(t!("recovery-address-released")),
+            Self::ApplicationUnlocked(name) => Message::title_only(t!("connect-unlocked", name = name)),
         })
     }
 }
@@ -86,14 +82,14 @@ pub(super) fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp
     }
 
     Some(NoteView::done(match flash.outcome() {
-        Some(Outcome::AccountCreated) => message!("account-account-created"),
+        Some(Outcome::AccountCreated) => Message::title_only(t!("account-account-created")),
         Some(Outcome::AlreadySignedIn) => message!("account-already-signed-in"),
         Some(Outcome::SteppedUp | Outcome::SubmitAgain) => message!("step-up-confirmed"),
         Some(Outcome::CodesRenewed) => message!("account-codes-renewed"),
         Some(Outcome::FactorResynced) => message!("hotp-in-sync"),
         Some(Outcome::FactorAdded) => {
             let name = flash.echoed("name").unwrap_or_default();
-            Message::new(t!("account-factor-added", name = name), t!("account-factor-added", "text"))
+            Message::title_only(t!("account-factor-added", name = name))
         }
         Some(Outcome::RecoveryUsed) => {
             let text = t!("account-recovery-used", "text", count = codes_left);

@@ -197,7 +197,7 @@ fn advice(lost: &LostDevice, contact: &str) -> Vec<AnyView> {
     let mut advice = Vec::new();
 
     if lost.new_key_needs_approval && !lost.methods.iter().any(Method::needs_approval) {
-        advice.push(paragraph(t!("lost-add", "needs-approval", contact = contact)));
+        advice.push(paragraph(t!("add-factor-needs-approval", contact = contact)));
         let approved: Vec<_> = lost.methods.iter().filter(|method| method.is_approved_key()).collect();
         if approved.len() > 1 || approved.iter().any(|key| key.authenticator == Authenticator::Synced) {
             advice.push(step_up_link(&security_key::KIND, t!("lost-add", "use-key")));

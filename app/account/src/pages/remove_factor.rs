@@ -96,7 +96,7 @@ pub(super) fn RemoveFactorPage(
             <Card>
                 <p>{t!("remove-factor-consequence")}</p>
                 {ends_session.then(|| view! { <p><strong>{t!("remove-factor-opened-this")}</strong></p> })}
-                <p class="quiet">{label.after_removal}" "{t!("remove-factor-email-follows")}</p>
+                <p class="quiet">{label.after_removal}</p>
                 <div class="actions">
                     <ButtonForm once=true action label=t!("remove-factor-remove") kind=Kind::Danger hidden />
                     <ButtonLink label=t!("remove-factor-back") href=starting_page().path() kind=Kind::Quiet />

@@ -64,7 +64,7 @@ async fn render(ticket: String, stage: Stage) -> UiResult {
     };
 
     let page = view! { <ReportPage stage ticket restore support=request.app.support.clone() /> };
-    Ok(Reply::page(t!("report-title"), &[], page))
+    Ok(Reply::page(t!("report-heading"), &[], page))
 }
 
 #[server(prefix = "/forms", endpoint = "not-me", protocol = HtmlForm)]
@@ -112,7 +112,7 @@ pub(super) fn ReportPage(
     let content = match stage {
         Stage::Confirm(details) => confirmation(details, ticket, restore),
         Stage::Done(effects) => result(&effects, restore, support),
-        Stage::AlreadyReported => invalid_link(message!("report-used"), t!("report-used-next"), restore, support),
+        Stage::AlreadyReported => invalid_link(message!("report-used"), t!("report-expired-next"), restore, support),
         Stage::Expired => invalid_link(message!("report-expired"), t!("report-expired-next"), None, support),
     };
     view! { <CardPage>{content}</CardPage> }
@@ -177,7 +177,7 @@ fn result(effects: &ReportEffects, restore: Option<AnyView>, support: Option<&st
     let steps = steps.into_iter().map(|step| view! { <li>{step}</li> }).collect_view();
 
     view! {
-        <Heading title=t!("report-done-heading") lede=t!("report-done-intro") />
+        <Heading title=t!("report-done-heading") />
         {restore}
         <Card>
             <h2>{t!("report-done-title")}</h2>

@@ -28,7 +28,7 @@ async fn load_page() -> UiResult {
     let catalog = catalog();
     let support = site.support.clone();
     let page = view! { <SaveSessionPage factors flash catalog support back=site.walkthrough() now=state.now /> };
-    Ok(Reply::page(t!("save-account-title"), &[], page))
+    Ok(Reply::page(t!("save-account-heading"), &[], page))
 }
 
 #[server(prefix = "/forms", endpoint = "account/keep", protocol = HtmlForm)]

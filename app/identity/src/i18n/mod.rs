@@ -172,6 +172,11 @@ impl Message {
     pub fn new(title: impl Into<String>, text: impl Into<String>) -> Self {
         Self { title: title.into(), text: text.into() }
     }
+
+    /// Returns a message whose title says everything.
+    pub const fn title_only(title: String) -> Self {
+        Self { title, text: String::new() }
+    }
 }
 
 /// A user-facing message with a live countdown.

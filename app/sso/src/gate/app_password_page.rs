@@ -203,7 +203,7 @@ impl Wording for AppPasswordWording {
     fn bad_setting(&self, member: &str) -> Message {
         match member {
             "host" => message!("app-password-choose-applications"),
-            "lifetime" => message!("app-password-choose-duration"),
+            "lifetime" => Message::title_only(t!("app-password-choose-duration")),
             _ => message!("refusal-bad-name"),
         }
     }

@@ -64,7 +64,7 @@ async fn tile_says_how_to_connect_only_to_those_who_are_admitted() {
     app.services().admin.applications().change("VPN", &only_ada).await.expect("a change");
 
     let page = open_tile(&mut ada.browser, "How to connect").await;
-    assert!(page.text().contains("Each code works once") && !page.has_form(UNLOCK), "{}", page.text());
+    assert!(page.text().contains("enter a new code") && !page.has_form(UNLOCK), "{}", page.text());
     let user_name = &page.texts("main dd code")[0];
     assert_eq!(client.log_in(user_name, &ada.next_code(&app)).await, Verdict::Accept);
 

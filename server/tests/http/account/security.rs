@@ -100,7 +100,7 @@ async fn lost_key_is_left_to_the_help_desk_and_its_replacement_shows_its_approva
 
     let (mut browser, page) = sign_in_with_recovery_code(&app, &codes[0]).await;
     page.page(200, "Lost a phone or passkey?");
-    assert!(page.texts("#add").concat().contains("has to approve it"), "{}", page.text());
+    assert!(page.texts("#add").concat().contains("must also be approved"), "{}", page.text());
     assert!(page.attributes(REMOVE_LINKS, "href").is_empty());
     let page = browser.open("/account/add").await;
     assert!(page.text().contains("it must also be approved"), "{}", page.text());

@@ -189,7 +189,7 @@ fn approval_form(key: &Method, refused_value: Option<String>) -> AnyView {
     view! {
         <PostForm once=true action=ApproveKey::PATH>
             <TextField
-                label=t!("recovery-enter-fingerprint")
+                label=t!("admin-fingerprint")
                 name=field!(ApproveKey.fingerprint)
                 id
                 value=refused_value.unwrap_or_default()
@@ -209,7 +209,7 @@ fn approval_form(key: &Method, refused_value: Option<String>) -> AnyView {
 fn assigned_token(serial: &str) -> AnyView {
     let href = returning_to(confirmation_url(serial), PAGE);
     let label = t!("hardware-token-set-up", serial = serial);
-    let facts = vec![t!("notification-token-assigned").into_any()];
+    let facts = vec![t!("suggest-token").into_any()];
     view! {
         <li class="item">
             <ItemLabel icon=IconName::Token name=t!("hotp-label-name") facts />

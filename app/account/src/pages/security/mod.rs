@@ -196,7 +196,7 @@ fn RecoveryCodes(codes: Option<CodesLeft>, has_method: bool) -> impl IntoView {
         let advice = if has_method { t!("security-codes-needed") } else { t!("account-codes-later") };
         view! {
             <ItemLabel icon=IconName::FileText name=t!("account-no-codes") facts=vec![advice.into_any()] />
-            {has_method.then(|| view! { <div class="item-actions">{generate(t!("account-get-codes"))}</div> })}
+            {has_method.then(|| view! { <div class="item-actions">{generate(t!("suggest-codes"))}</div> })}
         }
         .into_any()
     };

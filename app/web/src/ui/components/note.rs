@@ -116,7 +116,7 @@ fn text(text: NoteText) -> AnyView {
     match text {
         NoteText::Message(Message { title, text }) => view! {
             <p class="note-title">{title}</p>
-            <p>{text}</p>
+            {(!text.is_empty()).then(|| view! { <p>{text}</p> })}
         }
         .into_any(),
         // Screen readers announce the text once instead of every second.

@@ -421,17 +421,17 @@ async fn missing_gate_cookie_shows_error_instead_of_redirect_loop() {
         (
             "http://wiki.example.org/",
             true,
-            "You are signed in, but wiki.example.org was opened without https, and browsers send the gate cookie only over https. Open the address with https. If you did, its reverse proxy reports the wrong scheme.",
+            "wiki.example.org was opened without https. Open it with https. If you did, its reverse proxy reports the wrong scheme.",
         ),
         (
             "https://wiki.example.org/",
             true,
-            "You are signed in and your browser has the gate cookie, but it does not arrive. The reverse proxy of wiki.example.org has to pass on the Cookie header when it asks this portal.",
+            "Your browser has the gate cookie, but it does not arrive. The reverse proxy of wiki.example.org has to pass on the Cookie header when it asks this portal.",
         ),
         (
             "https://wiki.example.org/",
             false,
-            "You are signed in, but your browser did not keep the gate cookie. Allow cookies and try again. If they are allowed, browsers accept no cookies for the domain in gate.cookie_domains.",
+            "Your browser did not keep the gate cookie. Allow cookies and try again. If they are allowed, browsers accept no cookies for the domain in gate.cookie_domains.",
         ),
     ] {
         for _ in 0..5 {
