@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { type Browser, type BrowserContext, type BrowserContextOptions, devices, expect } from "@playwright/test";
 import { TotpApp } from "../fixtures/authenticator.ts";
 import { extract } from "../fixtures/form-client.ts";
-import type { MailServer } from "../fixtures/mail.ts";
+import type { MailServer, ReceivedEmail } from "../fixtures/mail.ts";
 import { Monitor } from "../fixtures/monitor.ts";
 import type { Postern } from "../fixtures/postern.ts";
 import { test as base } from "../fixtures/relying-party.ts";
@@ -228,6 +228,12 @@ export class Company {
   async joinWithApp(person: Person): Promise<[Employee, TotpApp]> {
     const employee = await this.admit(person);
     return [employee, await employee.enrolTotp()];
+  }
+
+  /** Returns all emails to a person. Emails are queued, so this first waits for one that was queued after them. */
+  async emailsTo({ address }: Person): Promise<ReceivedEmail[]> {
+    await this.invite({ name: "Last in the queue", address: "last@example.org", groups: [] });
+    return this.mail.emails.filter(({ envelopeTo }) => envelopeTo.includes(address));
   }
 
   async close() {

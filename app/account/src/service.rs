@@ -383,8 +383,12 @@ impl Accounts {
                 let needs_level_3 = self.policy.needs_level_3(context.session.user, user);
                 assurance::keep_factor(user, id, authorized_by, needs_level_3, effects.now);
 
-                let change =
-                    AccountChange::FactorAdded { name: factor.name.clone(), provider: None, is_before_codes: false };
+                let change = AccountChange::FactorAdded {
+                    name: factor.name.clone(),
+                    provider: None,
+                    is_before_codes: false,
+                    is_first: false,
+                };
                 effects.record(user, context, &factor.kind, &change)?;
                 Ok(factor.name)
             })

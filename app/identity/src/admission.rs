@@ -29,6 +29,8 @@ pub struct Invitee {
     pub default_language: Language,
     /// The end date of the account. With `None`, somebody who was invited before keeps theirs.
     pub ends_at: Option<Timestamp>,
+    /// A [checked](crate::accounts::checked_note) note from the inviter. Only this one email has it.
+    pub note: Option<String>,
 }
 
 impl Invitee {
@@ -41,6 +43,7 @@ impl Invitee {
             language: Some(language),
             default_language: language,
             ends_at: None,
+            note: None,
         }
     }
 
@@ -188,20 +191,6 @@ pub async fn check_invitation_link(
         return Err(Refusal::LinkExpired.into());
     }
     Ok(invitation)
-}
-
-/// Returns the address of whoever has issued an invitation. `None` for the command line. The invited person is shown
-/// this, because a display name is free text and could pass for a message from the portal.
-///
-/// # Errors
-/// Fails if the inviter's account is unreadable.
-pub async fn inviter_address(
-    tx: &mut Transaction<'_>,
-    invitation: PendingInvitation,
-) -> Result<Option<String>, InternalError> {
-    let Some(issuer) = invitation.issuer else { return Ok(None) };
-    let inviter = tx.get(&tables::user(issuer.account)).await?.unwrap_or_default();
-    Ok(address_of(&inviter)?.map(|address| address.to_string()))
 }
 
 /// Returns the inviter's display name, or else their address, for operators. `None` for the command line.

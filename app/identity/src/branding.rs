@@ -194,6 +194,28 @@ fn fingerprint(content: &[u8]) -> String {
     HEXLOWER.encode(&Sha256::digest(content)[..6])
 }
 
+/// The background of an application's monogram.
+#[derive(Clone, Copy, Debug)]
+pub enum MonogramFill {
+    Accent,
+    Ink,
+    Wash,
+    Sand,
+}
+
+impl MonogramFill {
+    /// Derives the fill from the name, so that it is the same on every page and in emails.
+    pub fn of(name: &str) -> Self {
+        let fills = [Self::Accent, Self::Ink, Self::Wash, Self::Sand];
+        fills[name.bytes().map(usize::from).sum::<usize>() % fills.len()]
+    }
+}
+
+/// Returns the first letter or digit of a name, in upper case.
+pub fn first_letter(name: &str) -> String {
+    name.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_uppercase).take(1).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -18,11 +18,11 @@ use postern_core::rules::sign_up::SignUp;
 use postern_identity::accounts::records::{InvitationTicket, RecoveryTicket};
 use postern_identity::accounts::{
     AccountEditor, AccountPolicy, AuthEvent, FoundAccount, UserEdit, UserRepository, address_factor, address_of,
-    has_address, is_upheld, log_result, tables,
+    has_address, is_upheld, load_issuer, log_result, tables,
 };
-use postern_identity::admission::{accept_invitation, admit, check_invitation_link, inviter_address};
+use postern_identity::admission::{accept_invitation, admit, check_invitation_link};
 use postern_identity::backend::Backend;
-use postern_identity::email::AccountChange;
+use postern_identity::email::{AccountChange, Recovery};
 use postern_identity::factor_method::{Choice, Delivery, FactorAnswer, FactorMethod, Recipient};
 use postern_identity::services::IdentityServices;
 use postern_identity::sessions::{
@@ -275,7 +275,11 @@ impl SignIn {
         if is_first {
             account.language = context.browser.language_of_invitee(account.language);
         }
-        if is_recovery {
+
+        let mut recovery = None;
+        if let Some(link) = link {
+            let issuer = load_issuer(tx, link.issuer).await?;
+            recovery = Some(Box::new(Recovery { issuer, removed: user.suspended().cloned().collect() }));
             assurance::redeem_recovery_link(user, tx.now);
         } else if self.policy.has_missed_enrolment(user, tx.now) {
             return Err(Refusal::EnrolmentWindowClosed.into());
@@ -286,9 +290,9 @@ impl SignIn {
             // The invitation has announced the account, and every browser is new to it.
             effects.drop_new_browser_notification();
             effects.log(user, context, &EMAIL, EventKind::AccountMade)?;
-        } else if is_recovery {
+        } else if let Some(recovery) = recovery {
             effects.drop_new_browser_notification();
-            effects.record(user, context, &EMAIL, &AccountChange::RecoveryLinkRedeemed)?;
+            effects.record(user, context, &EMAIL, &AccountChange::RecoveryLinkRedeemed(recovery))?;
         } else {
             effects.log(user, context, &EMAIL, EventKind::SignedIn)?;
         }
@@ -492,7 +496,7 @@ impl SignIn {
             id: ticket.user,
             address: address_of(&user)?.ok_or(Refusal::LinkExpired)?,
             display_name: user.account.as_ref().and_then(|account| account.display_name.clone()),
-            inviter: inviter_address(&mut tx, invitation).await?,
+            inviter: load_issuer(&mut tx, invitation.issuer).await?.map(|inviter| inviter.address.to_string()),
             expires_at: invitation.expires_at,
             user,
         })

@@ -53,12 +53,6 @@ function record<Figures extends Record<string, number>>(figures: Figures): Figur
   return figures;
 }
 
-/** Counts the emails to a person. Emails are queued, so this first waits for one that was queued after them. */
-async function countEmails(company: Company, { person }: Employee): Promise<number> {
-  await company.invite({ name: "Last in the queue", address: "last@example.org", groups: [] });
-  return company.mail.emails.filter(({ envelopeTo }) => envelopeTo.includes(person.address)).length;
-}
-
 /** Takes Zoë from her invitation to the wiki. `addMethod` starts on the card for the first method. */
 async function acceptInvitation(company: Company, zoe: Employee, addMethod: (journey: Journey) => Promise<void>) {
   company.addApplications("Chat", "Expenses", "Files", "Wiki");
@@ -71,7 +65,7 @@ async function acceptInvitation(company: Company, zoe: Employee, addMethod: (jou
   await journey.click(zoe.link("I’ve saved them"));
   await journey.click(zoe.tile("Wiki"));
   await zoe.expectToBeIn("Wiki");
-  return record({ ...journey.figures, emails: await countEmails(company, zoe) });
+  return record({ ...journey.figures, emails: (await company.emailsTo(zoe.person)).length });
 }
 
 test.use(COMPANY);
@@ -106,7 +100,7 @@ test("daily sign-in by passkey takes 1 click on a page of under 30 words, and se
   await zoe.addNewKey(KINDS["a synced passkey"]);
   await zoe.saveCodes();
   await zoe.use("Wiki");
-  await company.mail.read(ZOE.address, /added/);
+  await company.mail.read(ZOE.address, /^Welcome/);
   const emailsBefore = company.mail.emails.length;
   company.portal.clock.advance(DAY_SECONDS);
 
@@ -115,7 +109,7 @@ test("daily sign-in by passkey takes 1 click on a page of under 30 words, and se
   await zoe.signIn.expectHeading("Sign in to Wiki");
   await journey.click(zoe.signIn.passkey);
   await zoe.expectToBeIn("Wiki");
-  const figures = record({ ...journey.figures, emails: (await countEmails(company, zoe)) - emailsBefore });
+  const figures = record({ ...journey.figures, emails: (await company.emailsTo(zoe.person)).length - emailsBefore });
   expect(figures).toMatchObject({ clicks: 1, typedFields: 0, emails: 0 });
   expect(figures.words).toBeLessThan(30);
 });

@@ -29,8 +29,10 @@ test("help with a lost phone", { tag: "@slow" }, async ({ adminConsole: admin, c
   await expect(admin.main).toContainText("Signed in with a recovery link");
 });
 
-test("recovery by telephone", { tag: "@slow" }, async ({ adminConsole: admin, company }) => {
+test("recovery by telephone sends three emails besides the code", { tag: "@slow" }, async ({ adminConsole: admin, company }) => {
   await company.joinWithApp(BRUNO);
+  const welcome = await company.mail.read(BRUNO.address, /^Welcome/);
+
   await admin.task(async () => {
     await admin.click(admin.section("People"));
     await admin.click(admin.link(BRUNO.name));
@@ -55,6 +57,19 @@ test("recovery by telephone", { tag: "@slow" }, async ({ adminConsole: admin, co
   await field.fill(code.replaceAll(" ", "-"));
   await recovery.press("Confirm");
   await bruno.addApp();
+
+  const issued = await company.mail.read(BRUNO.address, /A recovery link was created/);
+  const used = await company.mail.read(BRUNO.address, /^Your Alder & Finch account was recovered$/);
+  const added = await company.mail.read(BRUNO.address, /A sign-in method was added/);
+  expect(issued.text).toMatch(/Ada Okafor \(ada@example.org\).*Removed\s+- Authenticator app/s);
+  for (const email of [issued, used, added]) {
+    expect(email.replyTo?.[0]?.address).toBe("it@example.org");
+    expect(email.text).not.toContain("/not-me");
+  }
+
+  const emails = await company.emailsTo(BRUNO);
+  const subjects = emails.slice(emails.indexOf(welcome) + 1).map(({ subject }) => subject);
+  expect(subjects.filter((subject) => !subject?.endsWith("is your code"))).toHaveLength(3);
 
   await admin.click(admin.link(`Back to ${BRUNO.name}`));
   await expect(admin.main).toContainText("Bruno Keller can sign in. They have a second factor, but no passkey.");

@@ -19,7 +19,7 @@ test.describe("mail server", () => {
     expect(email?.html).toContain(code);
     for (const part of [email?.text, email?.html]) {
       expect(part).toContain(`${portal.origin}/enter-code?form=confirm-address`);
-      expect(part).toContain("Nobody can get in without this code.");
+      expect(part).toContain("Don’t share it with anyone.");
       expect(part).toContain("5 minutes");
     }
 

@@ -20,7 +20,7 @@ test.describe("without scripts", () => {
     await recoveryCodes.confirmSaved();
     await visitor.account.expectMessage("Authenticator app has been added.");
     await visitor.account.expectSignedInWith("a code");
-    expect((await mail?.read(ADA, /: A sign-in method was added to your account$/))?.text).toContain("Authenticator app");
+    expect((await mail?.read(ADA, /^Welcome to Postern$/))?.text).toContain("Authenticator app");
 
     const other = await newVisitor({ javaScriptEnabled: false });
     const { signIn, account } = other;
@@ -117,7 +117,6 @@ for (const keyType of ["a U2F key", "a USB key without user verification", "a US
     const key = await SecurityKey.plugIn(page, KINDS[keyType]);
     await visitor.signInByEmail();
     await visitor.enrolTotp();
-    await mail?.read(ADA, /: A sign-in method was added to your account$/);
     await visitor.addKey();
     const name = keyType === "this device" ? "Passkey" : "Security key";
     await account.expectMessage(`${name} has been added.`);

@@ -19,7 +19,13 @@ impl OutgoingMessage {
     pub fn new(email: &Email, from: &Mailbox, id: &str) -> anyhow::Result<Self> {
         let to: Address = email.to.to_punycode().parse()?;
         let body = MultiPart::alternative_plain_html(email.text.expose().clone(), email.html.expose().clone());
-        let message = headers(from, &to, id)
+
+        let mut builder = headers(from, &to, id);
+        if let Some(address) = &email.reply_to {
+            builder = builder.reply_to(Mailbox::new(None, address.to_punycode().parse()?));
+        }
+
+        let message = builder
             .date(SystemTime::UNIX_EPOCH + Duration::from_secs(email.created_at.unix_secs()))
             .subject(email.subject.expose().as_str())
             .multipart(body)?;

@@ -199,6 +199,7 @@ pub async fn send_test_email(
         origin: config.public_origin.as_str(),
         branding: &config.branding,
         time_zone: &config.settings.time_zone,
+        support: config.settings.support.as_deref(),
     };
     let email = i18n::with_language(language, || email::test(sender, to, now));
     let mut id = [0; 16];

@@ -71,12 +71,12 @@ pub async fn wait_for_emails(app: &TestApp, address: &str, subject: &str, times:
     }
 }
 
-/// Waits for an email with this subject, and returns the path of its first link to the portal.
+/// Waits for an email with this subject, and returns the path of its last link to the portal.
 pub async fn emailed_link(app: &TestApp, address: &str, subject: &str) -> String {
     wait_for_emails(app, address, subject, 1).await;
     let email = app.mail.received().into_iter().find(|email| email.to == [address] && email.subject.contains(subject));
     let text = email.expect("an email").text;
-    text.lines().find_map(|line| line.strip_prefix(&app.origin)).expect("a link").to_owned()
+    text.lines().rev().find_map(|line| line.strip_prefix(&app.origin)).expect("a link").to_owned()
 }
 
 /// Submits the sign-in form. Returns the next page and the emailed code.

@@ -8,14 +8,14 @@ use postern_core::engine::InternalError;
 use postern_core::factor::{Factors, email_code, security_key};
 use postern_core::model::Permission::{self, ManageAccounts, SupportAccounts};
 use postern_core::model::{
-    AccessCode, DeviceHandle, EmailAddress, EnrolmentWindow, FactorId, PendingInvitation, RecoveryLink, Refusal,
-    Secret, User,
+    AccessCode, DeviceHandle, EmailAddress, EnrolmentWindow, EventKind, EventSource, FactorId, FactorRecord,
+    PendingInvitation, RecoveryLink, Refusal, Secret, User,
 };
 use postern_core::rules::limits;
 use postern_identity::accounts::records::RecoveryTicket;
 use postern_identity::accounts::{
-    AccountEditor, FoundAccount, UserEdit, UserRepository, address_of, checked_display_name, has_address, set_address,
-    tables,
+    AccountEditor, FoundAccount, UserEdit, UserRepository, address_of, checked_display_name, has_address, load_issuer,
+    set_address, tables,
 };
 use postern_identity::admission::is_valid_invitation;
 use postern_identity::api_keys::ApiKeys;
@@ -23,7 +23,7 @@ use postern_identity::applications::Registry;
 use postern_identity::audit::{Action, AuditEvent, AuditLog};
 use postern_identity::backend::Backend;
 use postern_identity::deletion::AccountDeletion;
-use postern_identity::email::AccountChange;
+use postern_identity::email::{AccountChange, Recovery};
 use postern_identity::sessions::RECOVER;
 use postern_identity::sessions::tables::email_code_failures;
 use postern_sso::radius;
@@ -258,15 +258,14 @@ impl AccountService {
                 return Err(Refusal::AccountDisabled.into());
             }
 
-            for id in lost {
-                let change = self.revoke_factor(&mut edit.user, *id)?;
-                record_change(&mut edit, change)?;
-            }
+            let removed = self.remove_lost_factors(&mut edit, lost)?;
             account_mut(&mut edit.user)?.recovery_link = Some(link);
             // A lockout would block enrolling a replacement factor.
             self.reset_attempts(&mut edit);
 
-            self.targets.save(&mut tx, edit, self.targets.notified_change(AccountChange::RecoveryLinkIssued)).await?;
+            let issuer = load_issuer(&mut tx, issuer).await?;
+            let change = AccountChange::RecoveryLinkIssued(Box::new(Recovery { issuer, removed }));
+            self.targets.save(&mut tx, edit, self.targets.notified_change(change)).await?;
             if tx.commit().await?.is_done() {
                 break link;
             }
@@ -276,6 +275,19 @@ impl AccountService {
             self.backend.seal_link(RECOVER, &tables::recovery_ticket(), &RecoveryTicket { user: found.id, link })?;
         let expires_at = (link.issued_at + limits::RECOVERY_LINK_LIFETIME).rfc3339();
         Ok(IssuedRecoveryLink { url: Secret::new(url), code: AccessCode::for_link(&link).grouped(), expires_at })
+    }
+
+    /// Removes factors and logs each removal, but sends no email. Returns all factors that the account has lost.
+    fn remove_lost_factors(&self, edit: &mut UserEdit<'_>, lost: &[FactorId]) -> Result<Vec<FactorRecord>> {
+        let before: Vec<FactorRecord> = edit.user.all_factors().cloned().collect();
+
+        for id in lost {
+            let Change { event, .. } = self.revoke_factor(&mut edit.user, *id)?;
+            record_change(edit, event.into())?;
+            edit.effects.log_external(EventKind::Removed, EventSource::Operator)?;
+        }
+
+        Ok(before.into_iter().filter(|factor| edit.user.any_factor(factor.id).is_none()).collect())
     }
 
     /// Changes an account's email address. Revokes all access, and all "This wasn't me", recovery and invitation links.
@@ -335,7 +347,7 @@ impl AccountService {
                 let resent_by = self.operator.issue(&mut tx).await?;
                 let catalog = self.registry.current().await?;
                 let invitation = PendingInvitation { resent_by, ..invitation };
-                self.invitations.send_invitation(&mut tx, &mut edit, invitation, catalog.groups()).await?;
+                self.invitations.send_invitation(&mut tx, &mut edit, invitation, catalog.groups(), None).await?;
                 if !tx.is_retry() {
                     self.email_service.count_email_to(new).await?;
                 }

@@ -143,7 +143,7 @@ impl Applier {
                 && invites
                 && let Some(invitation) = edit.user.invitation().copied()
             {
-                self.invitations.send_invitation(&mut tx, &mut edit, invitation, &groups.all).await?;
+                self.invitations.send_invitation(&mut tx, &mut edit, invitation, &groups.all, None).await?;
             }
 
             self.editor.save(&mut tx, edit).await?;

@@ -80,7 +80,8 @@ impl EmailService {
             }
 
             let needed_by = reminder.application.as_deref().map(|application| (application, reminder.starts_at));
-            let render = || email::reminder(self.emails.sender(), address, reminder.needs_passkey(), needed_by, tx.now);
+            let to = email::Person::new(&edit.user, address);
+            let render = || email::reminder(self.emails.sender(), to, reminder.needs_passkey(), needed_by, tx.now);
             let email = i18n::with_language(account_mut(&mut edit.user)?.language, render);
             stage_queued_email(&mut tx, id, &email)?;
             self.emails.stage(&mut tx, email)?;

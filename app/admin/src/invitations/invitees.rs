@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use postern_core::model::{EmailAddress, GroupName, Language, MAX_MEMBERSHIPS, TimeZone};
-use postern_identity::accounts::checked_display_name;
+use postern_identity::accounts::{checked_display_name, checked_note};
 use postern_identity::admission::Invitee;
 use postern_identity::import::{Csv, Field, FileProblem, Row, column_key, non_blank, quoted};
 use serde::Deserialize;
@@ -60,6 +60,9 @@ pub struct InviteeFields {
     /// somebody who was invited before keeps their end date.
     #[schema(example = "2099-03-31")]
     pub end_date: Option<String>,
+    /// A note for the email, which marks it as yours: up to 200 characters on one line, without links.
+    #[schema(example = "Please set this up before Monday.")]
+    pub note: Option<String>,
 }
 
 impl InviteeFields {
@@ -78,6 +81,7 @@ impl InviteeFields {
         let name = self.name.as_deref().unwrap_or_default();
         let user_name = non_blank(self.username.as_ref()).map(str::parse).transpose();
         let language = non_blank(self.language.as_ref()).map(str::parse).transpose();
+        let note = non_blank(self.note.as_ref()).map(checked_note).transpose();
         Ok(Invitee {
             address: self.address.parse().map_err(|_| invalid("address"))?,
             display_name: checked_display_name(name).map_err(|_| invalid("name"))?,
@@ -86,6 +90,7 @@ impl InviteeFields {
             language: language.map_err(|_| invalid("language"))?,
             default_language,
             ends_at: non_blank(self.end_date.as_ref()).map(|text| parse_end_date(text, zone)).transpose()?,
+            note: note.map_err(|_| invalid("note"))?,
         })
     }
 }
@@ -204,6 +209,7 @@ fn read_invitee(row: &Row<'_>, groups: &[GroupName], language: Language, zone: &
         groups: cell(GROUPS),
         language: cell(LANGUAGE),
         end_date: cell(END_DATE),
+        note: None,
     };
     fields.parse(groups, language, zone).map_err(|refusal| refusal.message())
 }

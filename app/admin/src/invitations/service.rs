@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use postern_core::engine::{Paged, Transaction};
+use postern_core::engine::{InternalError, Paged, Transaction};
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
 use postern_core::model::{
     Account, EmailAddress, EnrolmentWindow, FactorRecord, GroupId, GroupName, MAX_MEMBERSHIPS, PendingInvitation,
@@ -11,13 +11,14 @@ use postern_core::model::{
 use postern_core::rules::limits;
 use postern_identity::accounts::records::InvitationTicket;
 use postern_identity::accounts::{
-    AccountEditor, UserEdit, UserRepository, address_factor, address_of, stage_queued_email, tables, user_names,
+    AccountEditor, UserEdit, UserRepository, address_factor, address_of, load_issuer, stage_queued_email, tables,
+    user_names,
 };
-use postern_identity::admission::{INVITATION, Invitee, end_withdrawn_invitation, inviter_address, revoke_invitation};
-use postern_identity::applications::{Groups, Registry};
+use postern_identity::admission::{INVITATION, Invitee, end_withdrawn_invitation, revoke_invitation};
+use postern_identity::applications::{Groups, Principal, Registry};
 use postern_identity::audit::Action;
 use postern_identity::backend::Backend;
-use postern_identity::email::{self, EmailQueue};
+use postern_identity::email::{EmailQueue, InvitationEmail, Person};
 use postern_identity::i18n;
 use postern_identity::people::{AccountFilter, AccountOrder, People};
 
@@ -123,7 +124,7 @@ impl InvitationService {
 
             let catalog = self.registry.current().await?;
             let invitation = PendingInvitation { resent_by, ..invitation };
-            let sent = self.send_invitation(&mut tx, &mut edit, invitation, catalog.groups()).await?;
+            let sent = self.send_invitation(&mut tx, &mut edit, invitation, catalog.groups(), None).await?;
             if !tx.is_retry() {
                 self.email_service.count_email_to(address).await?;
             }
@@ -264,7 +265,7 @@ impl InvitationService {
             |it: PendingInvitation| it.is_open(tx.now) && it.is_from_administrator == invitation.is_from_administrator;
         let is_repetition =
             earlier.invitation.is_some_and(had_the_same) && gives_the_same(&earlier, account_mut(&mut edit.user)?);
-        let sent = self.send_invitation(tx, &mut edit, invitation, &groups.all).await?;
+        let sent = self.send_invitation(tx, &mut edit, invitation, &groups.all, invitee.note.as_deref()).await?;
         let invitation = Invitation { created_groups: groups.created, ..sent };
 
         self.editor.save(tx, edit).await?;
@@ -367,13 +368,22 @@ impl InvitationService {
         edit: &mut UserEdit<'_>,
         invitation: PendingInvitation,
         groups: &Groups,
+        note: Option<&str>,
     ) -> Result<Invitation, AdminError<RequestRefusal>> {
         let now = tx.now;
         let expires_at = now + limits::INVITATION_LIFETIME;
         let address = address_of(&edit.user)?.ok_or(RequestRefusal::NoAccount)?;
-        let inviter = inviter_address(tx, invitation).await?;
         let ticket = InvitationTicket { user: edit.id, nonce: self.backend.entropy.id() };
         let link = self.backend.seal_link(INVITATION, &tables::invitation_ticket(), &ticket)?;
+
+        let email = InvitationEmail {
+            to: Person::new(&edit.user, address.clone()),
+            inviter: load_issuer(tx, invitation.issuer).await?,
+            resent_by: load_issuer(tx, invitation.resent_by).await?,
+            note,
+            applications: self.application_names(edit, groups).await?,
+            link,
+        };
 
         let account = account_mut(&mut edit.user)?;
         account.enrolment_window = EnrolmentWindow::starting_at(now);
@@ -385,14 +395,21 @@ impl InvitationService {
         let names: Vec<String> = groups.names(&account.groups).into_iter().map(String::from).collect();
         event.detail = (!names.is_empty()).then(|| names.join(" "));
 
-        let render = || email::invitation(self.emails.sender(), address, inviter.as_deref(), link, now);
-        let email = i18n::with_language(account.language, render);
+        let email = i18n::with_language(account.language, || email.render(self.emails.sender(), now));
         stage_queued_email(tx, edit.id, &email)?;
         self.emails.stage(tx, email)?;
 
         tx.put(&tables::last_invitation(), &expires_at, Some(expires_at))?;
         edit.effects.audit.push(event.about(edit.id, &edit.user));
         Ok(Invitation::of(&edit.user, groups, now).ok_or(RequestRefusal::NoAccount)?)
+    }
+
+    /// Returns the names of the applications that admit an account.
+    async fn application_names(&self, edit: &UserEdit<'_>, groups: &Groups) -> Result<Vec<String>, InternalError> {
+        let catalog = self.registry.current().await?;
+        let principal = Principal::of(edit.id, &edit.user, groups, &self.backend.settings)?;
+        let verdicts = principal.iter().flat_map(|principal| catalog.verdicts(principal, edit.effects.now));
+        Ok(verdicts.filter(|verdict| verdict.access.is_entitled()).map(|verdict| verdict.name).collect())
     }
 
     /// Sends a new invitation to somebody who has never signed in, also after the last one was revoked.

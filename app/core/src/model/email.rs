@@ -12,6 +12,9 @@ pub struct Email {
     pub kind: EmailKind,
     /// The recipient.
     pub to: EmailAddress,
+    /// Where replies go, if not to the sender.
+    #[serde(default)]
+    pub reply_to: Option<EmailAddress>,
     /// The subject line. Secret because it can contain a code.
     pub subject: Secret<String>,
     /// The plain text body.

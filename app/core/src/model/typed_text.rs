@@ -1,5 +1,7 @@
 //! User input normalisation: strips separators and invisible characters, and converts Unicode digits to ASCII.
 
+use std::net::Ipv4Addr;
+
 use unicode_properties::{GeneralCategory, UnicodeGeneralCategory as _};
 
 /// Returns whether a character cannot be seen: Unicode's general category Cf, such as a zero width space, a soft
@@ -109,6 +111,20 @@ pub(crate) fn imported_name(text: &str, max_chars: usize) -> Option<String> {
     is_within_length(&name, max_chars).then_some(name)
 }
 
+/// Returns whether a mail program may turn a part of `text` into a link: a URL, a network path, a domain or an IP address.
+pub fn contains_link(text: &str) -> bool {
+    let chars: Vec<char> = text.chars().collect();
+    let has_domain = chars.windows(4).any(|window| match window {
+        [before, '.', first, second] => before.is_alphanumeric() && first.is_alphabetic() && second.is_alphabetic(),
+        _ => false,
+    });
+
+    let mut numbers = text.split(|c: char| !c.is_ascii_digit() && c != '.');
+    let has_ip_address = numbers.any(|number| number.trim_matches('.').parse::<Ipv4Addr>().is_ok());
+
+    has_domain || has_ip_address || text.contains("://") || text.contains(r"\\")
+}
+
 fn is_within_length(text: &str, max_chars: usize) -> bool {
     text.chars().count() <= max_chars
 }
@@ -116,6 +132,16 @@ fn is_within_length(text: &str, max_chars: usize) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn links_are_told_from_abbreviations_and_dates() {
+        for text in ["See evil.example.", "http://intranet", "eve@evil.example", "At 192.0.2.7.", r"\\host\share"] {
+            assert!(contains_link(text), "{text}");
+        }
+        for text in ["J.R.R. Tolkien", "Soon, e.g. at 9.30 a.m. Thanks!", "Bis 16.03.2027", "Well...done"] {
+            assert!(!contains_link(text), "{text}");
+        }
+    }
 
     #[test]
     fn digit_value_parses_non_ascii_decimal_digits() {

@@ -6,8 +6,8 @@ use postern_core::assurance;
 use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::factor::email_code;
 use postern_core::model::{
-    BrowserName, Email, EmailAddress, Event, EventKind, EventSource, FactorKind, Network, SessionContext, Timestamp,
-    User, UserId,
+    BrowserName, EmailAddress, Event, EventKind, EventSource, FactorKind, Network, SessionContext, Timestamp, User,
+    UserId,
 };
 use postern_core::port::{Key, LogEntry};
 
@@ -15,7 +15,7 @@ use super::activity::ActivityLog;
 use super::addresses::{address_of, former_addresses};
 use crate::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog, AuditValue};
 use crate::backend::Backend;
-use crate::email::{AccountChange, ChangeOrigin, EmailQueue, Notification, report_link};
+use crate::email::{AccountChange, ChangeOrigin, EmailQueue, NotificationDraft, Person, report_link};
 use crate::i18n;
 
 /// Where the effects of changes go.
@@ -30,7 +30,7 @@ pub(crate) struct Recorders {
 pub struct Effects<'a> {
     pub now: Timestamp,
     pub audit: Vec<AuditEvent>,
-    notifications: Vec<Notification>,
+    notifications: Vec<NotificationDraft>,
     /// The attempt counters to reset.
     pub resets: Vec<Key>,
     activity: Vec<LogEntry>,
@@ -120,7 +120,7 @@ impl<'a> Effects<'a> {
             session: Some(context.session.handle),
             at: self.now,
         };
-        self.render(user, origin, change)?;
+        self.add_notification(user, origin, change)?;
         if let Some(event) = self.audit.last_mut().filter(|event| event.action == change.kind().into()) {
             event.detail = change.audit_detail();
         }
@@ -132,7 +132,7 @@ impl<'a> Effects<'a> {
     /// # Errors
     /// Fails if the account's address is unreadable.
     pub fn notify_of_operator(&mut self, user: &User, change: &AccountChange) -> Result<(), InternalError> {
-        self.render(user, ChangeOrigin::operator(self.now), change)
+        self.add_notification(user, ChangeOrigin::operator(self.now), change)
     }
 
     /// Tells the account's current address about something that was caused from this network, without a session.
@@ -147,7 +147,7 @@ impl<'a> Effects<'a> {
     ) -> Result<(), InternalError> {
         let origin =
             ChangeOrigin { source: network.into(), browser: BrowserName::default(), session: None, at: self.now };
-        self.render(user, origin, change)
+        self.add_notification(user, origin, change)
     }
 
     /// Logs a change and notifies the owner of it.
@@ -191,14 +191,19 @@ impl<'a> Effects<'a> {
 
     /// Copies the first notification to another address, unless that gets one already.
     pub fn copy_to(&mut self, to: EmailAddress) {
-        let is_notified = self.notifications.iter().any(|it| it.email.to.normalized() == to.normalized());
+        let is_notified = self.notifications.iter().any(|it| it.to.normalized() == to.normalized());
         if let Some(notification) = self.notifications.first().filter(|_| !is_notified).cloned() {
-            self.notifications.push(Notification { email: Email { to, ..notification.email }, ..notification });
+            self.notifications.push(notification.addressed_to(to));
         }
     }
 
     /// Visitors get no notifications, and neither do people who have never signed in.
-    fn render(&mut self, user: &User, origin: ChangeOrigin, change: &AccountChange) -> Result<(), InternalError> {
+    fn add_notification(
+        &mut self,
+        user: &User,
+        origin: ChangeOrigin,
+        change: &AccountChange,
+    ) -> Result<(), InternalError> {
         let Recorders { backend, emails, .. } = self.recorders;
         let Some(account) = user.account.as_ref().filter(|_| !user.is_invited()) else { return Ok(()) };
         let Some(to) = address_of(user)? else { return Ok(()) };
@@ -216,9 +221,8 @@ impl<'a> Effects<'a> {
         };
         let link = if is_reportable { report_link::new(backend, self.id, user, &origin, change.kind())? } else { None };
 
-        let support = backend.settings.support.as_deref();
-        let render = || Notification::new(emails.sender(), to, change, origin, link, support);
-        self.notifications.push(i18n::with_language(account.language, render));
+        let draft = || NotificationDraft::new(emails.sender(), Person::new(user, to), change, origin, link);
+        self.notifications.push(i18n::with_language(account.language, draft));
         Ok(())
     }
 

@@ -7,7 +7,7 @@ use super::addresses::address_of;
 use super::rebuild::put_account;
 use super::tables;
 use crate::backend::Backend;
-use crate::email::{self, EmailQueue, ExpiringCredential};
+use crate::email::{self, EmailQueue, ExpiringCredential, Person};
 use crate::i18n;
 
 /// Queues the expiry notices that are due for an account. The same commit marks their credentials, so no other
@@ -31,19 +31,13 @@ pub async fn announce_expiries(backend: &Backend, emails: &EmailQueue, id: UserI
         if due.is_empty() || user.is_disabled_or_ended(now) {
             break;
         }
-        let (Some(address), Some(account)) = (address_of(&user)?, &mut user.account) else { break };
+        let owner = address_of(&user)?.map(|address| Person::new(&user, address));
+        let (Some(owner), Some(account)) = (owner, &mut user.account) else { break };
 
         for credential in due {
             let expires_at = credential.notice_period.end;
             let notice = i18n::with_language(account.language, || {
-                email::expiry_notice(
-                    emails.sender(),
-                    address.clone(),
-                    credential.kind,
-                    &credential.name,
-                    expires_at,
-                    now,
-                )
+                email::expiry_notice(emails.sender(), owner.clone(), credential.kind, &credential.name, expires_at, now)
             });
 
             emails.stage(&mut tx, notice)?;

@@ -4,7 +4,19 @@ use postern_core::assurance;
 use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::model::{Issuer, PendingInvitation, Refusal, SessionHandle, Timestamp, User};
 
+use super::addresses::address_of;
 use super::tables;
+use crate::email::Person;
+
+/// Returns who has issued an invitation or a recovery link. `None` for the command line.
+///
+/// # Errors
+/// Fails if the issuer's account is unreadable.
+pub async fn load_issuer(tx: &mut Transaction<'_>, issuer: Option<Issuer>) -> Result<Option<Person>, InternalError> {
+    let Some(issuer) = issuer else { return Ok(None) };
+    let user = tx.get(&tables::user(issuer.account)).await?.unwrap_or_default();
+    Ok(address_of(&user)?.map(|address| Person::new(&user, address)))
+}
 
 /// Returns whether an invitation or a recovery link still has the backing of its issuer, if it has one.
 ///

@@ -1,8 +1,8 @@
-//! Checks the names that people choose for themselves and for their factors.
+//! Checks the names that people choose for themselves and for their factors, and the notes of inviters.
 
 use postern_core::factor::security_key;
 use postern_core::model::Refusal;
-use postern_core::model::typed_text::display_name;
+use postern_core::model::typed_text::{contains_link, display_name};
 
 /// The request field reported when a factor name is invalid.
 pub const FACTOR_NAME_FIELD: &str = "name";
@@ -12,6 +12,9 @@ const MAX_NAME_CHARS: usize = 40;
 
 /// The maximum length of a person's display name, in characters.
 const MAX_DISPLAY_NAME_CHARS: usize = 64;
+
+/// The maximum length of an inviter's note, in characters.
+const MAX_NOTE_CHARS: usize = 200;
 
 /// Validates and normalises a factor name: 1 to 40 visible characters on one line, without a key's approval code.
 ///
@@ -29,6 +32,15 @@ pub fn checked_display_name(name: &str) -> Result<Option<String>, Refusal> {
     let name = Some(name).filter(|name| !name.trim().is_empty());
     let invalid = || Refusal::BadSetting("display_name".to_owned());
     name.map(|name| checked_text(name, MAX_DISPLAY_NAME_CHARS).ok_or_else(invalid)).transpose()
+}
+
+/// Validates and normalises an inviter's note: 1 to 200 visible characters on one line, without links.
+///
+/// # Errors
+/// [`Refusal::BadSetting`] if the note is invalid.
+pub fn checked_note(note: &str) -> Result<String, Refusal> {
+    let note = checked_text(note, MAX_NOTE_CHARS).filter(|note| !contains_link(note));
+    note.ok_or_else(|| Refusal::BadSetting("note".to_owned()))
 }
 
 /// A phisher could otherwise show the owner the approval code of his key, which she then reads to an operator.

@@ -1,10 +1,13 @@
-//! Outgoing email. `template` renders emails, `notification` those about account changes, and `queue` limits and queues
-//! them for the server's mail worker. In the demo, `outbox` stores them instead.
+//! Outgoing email. `invitation`, `notification` and `template` write emails, `layout` renders them, and `queue` limits
+//! and queues them for the server's mail worker. In the demo, `outbox` stores them instead.
 
 mod expiring;
+mod invitation;
 pub(crate) mod job;
+mod layout;
 mod notification;
 mod outbox;
+mod person;
 mod queue;
 pub mod report_link;
 mod report_ticket;
@@ -15,14 +18,15 @@ mod template;
 mod tests;
 
 pub(crate) use expiring::ExpiringCredential;
-pub use notification::AccountChange;
-pub use notification::ReportEffects;
-pub(crate) use notification::{ChangeOrigin, Notification};
+pub use invitation::InvitationEmail;
+pub use layout::{Envelope, Sender};
+pub use notification::{AccountChange, Recovery, ReportEffects};
+pub(crate) use notification::{ChangeOrigin, NotificationDraft};
 pub use outbox::DemoOutbox;
+pub use person::Person;
 pub use queue::EmailQueue;
 pub(crate) use queue::Limit;
 pub use report_ticket::ReportTicket;
 pub(crate) use role_alert::{RoleAlert, RoleGain, role_alert};
 pub(crate) use template::expiry_notice;
-pub use template::{CodeForm, Sender, test};
-pub use template::{Envelope, api_key, email_code, invitation, orphaned_api_keys, reminder};
+pub use template::{CodeForm, api_key, email_code, orphaned_api_keys, reminder, test};

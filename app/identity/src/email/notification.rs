@@ -3,13 +3,15 @@
 
 use postern_core::factor::recovery_codes;
 use postern_core::model::{
-    BrowserName, Email, EmailAddress, EventKind, EventSource, FactorId, Language, Role, SessionHandle, Timestamp, User,
+    BrowserName, Email, EmailAddress, EventKind, EventSource, FactorId, FactorRecord, Language, Role, SessionHandle,
+    Timestamp, User,
 };
 use postern_core::rules::limits::{NOTIFICATION_LIFETIME, REPORT_LINK_LIFETIME};
 use serde::{Deserialize, Serialize};
 
-use super::template::{Content, Envelope, Sender};
-use crate::i18n::{self, Message, support_contact};
+use super::layout::{Advice, Content, Envelope, Highlight, Item, Link, Panel, Sender};
+use super::person::{Person, introduce};
+use crate::i18n::{self, support_contact};
 
 /// Maximum number of source networks listed in a digest email.
 const MAX_SOURCES: usize = 5;
@@ -22,6 +24,8 @@ pub enum AccountChange {
         provider: Option<&'static str>,
         /// Whether the account has no recovery codes yet. The notification then covers those that come with the factor.
         is_before_codes: bool,
+        /// Whether the account has never had a second factor. The notification is then a welcome.
+        is_first: bool,
     },
     FactorRenamed(String),
     FactorRemoved(String),
@@ -50,8 +54,8 @@ pub enum AccountChange {
         id: FactorId,
         name: String,
     },
-    RecoveryLinkIssued,
-    RecoveryLinkRedeemed,
+    RecoveryLinkIssued(Box<Recovery>),
+    RecoveryLinkRedeemed(Box<Recovery>),
     AddressReleased(String),
     FactorsReset,
     Unblocked,
@@ -70,10 +74,20 @@ pub enum AccountChange {
     ApplicationLocked(String),
 }
 
+/// A step of a recovery: its link is issued or redeemed.
+pub struct Recovery {
+    /// Who has issued the link. `None` for the command line.
+    pub issuer: Option<Person>,
+    /// The factors that this step has removed.
+    pub removed: Vec<FactorRecord>,
+}
+
 impl AccountChange {
-    /// Returns the change for a factor that was just enrolled.
+    /// Returns the change for a new factor. `user` is the state before the factor is added.
     pub fn enrolment(user: &User, name: String, provider: Option<&'static str>) -> Self {
-        Self::FactorAdded { name, provider, is_before_codes: user.find_by_kind(&recovery_codes::KIND).is_none() }
+        let is_before_codes = user.find_by_kind(&recovery_codes::KIND).is_none();
+        let is_first = user.account.as_ref().is_some_and(|account| !account.has_had_second_factor);
+        Self::FactorAdded { name, provider, is_before_codes, is_first }
     }
 
     pub const fn kind(&self) -> EventKind {
@@ -98,8 +112,8 @@ impl AccountChange {
             Self::Reported(_) => EventKind::Disowned,
             Self::KeyApproved(_) | Self::KeyConfirmed(_) => EventKind::KeyApproved,
             Self::RoleKeyConfirmed { .. } => EventKind::RoleKeyConfirmed,
-            Self::RecoveryLinkIssued => EventKind::RecoveryLinkIssued,
-            Self::RecoveryLinkRedeemed => EventKind::RecoveryLinkRedeemed,
+            Self::RecoveryLinkIssued(_) => EventKind::RecoveryLinkIssued,
+            Self::RecoveryLinkRedeemed(_) => EventKind::RecoveryLinkRedeemed,
             Self::AddressReleased(_) => EventKind::AddressReleased,
             Self::FactorsReset => EventKind::Reset,
             Self::Unblocked => EventKind::Unblocked,
@@ -138,8 +152,7 @@ impl AccountChange {
 
     fn text(&self, support: Option<&str>) -> String {
         match self {
-            Self::FactorAdded { name, is_before_codes: false, .. } => t!("notification-enrolled", "text", name = name),
-            Self::FactorAdded { name, .. } => t!("notification-enrolled", "with-codes", name = name),
+            Self::FactorAdded { name, .. } => t!("notification-enrolled", "text", name = name),
             Self::FactorRenamed(name) => t!("notification-renamed", "text", name = name),
             Self::FactorRemoved(name) => t!("notification-removed", "text", name = name),
             Self::KeyCloned(name) => t!("notification-cloned", "text", name = name),
@@ -149,7 +162,7 @@ impl AccountChange {
             Self::CodesRenewed => t!("notification-codes-renewed", "text"),
             Self::RecoveryCodeUsed(count) => t!("notification-recovery-used", "text", count = count),
             Self::AddressChanged(address) => t!("notification-address-changed", "text", address = address),
-            Self::AddressReplaced(address) => t!("notification-address-replaced", "text", address = address),
+            Self::AddressReplaced(address) => t!("notification-address-changed", "replaced", address = address),
             Self::AddressRestored(address) => t!("notification-address-restored", "text", address = address),
             Self::FactorThrottled(name) => t!("notification-wrong-answers", "text", name = name),
             Self::FactorLocked(name) => t!("notification-factor-locked", "text", name = name),
@@ -164,8 +177,12 @@ impl AccountChange {
             Self::KeyApproved(name) => t!("notification-key-approved", "text", name = name),
             Self::KeyConfirmed(name) => t!("notification-key-approved", "confirmed", name = name),
             Self::RoleKeyConfirmed { name, .. } => t!("notification-role-key-confirmed", "text", name = name),
-            Self::RecoveryLinkIssued => t!("notification-recovery-link-issued", "text"),
-            Self::RecoveryLinkRedeemed => t!("notification-recovery-link-redeemed", "text"),
+            Self::RecoveryLinkIssued(recovery) => {
+                t!("notification-recovery-link-issued", "text", issuer = introduce(recovery.issuer.as_ref()))
+            }
+            Self::RecoveryLinkRedeemed(recovery) => {
+                t!("notification-recovery-link-redeemed", "text", issuer = introduce(recovery.issuer.as_ref()))
+            }
             Self::AddressReleased(name) => t!("notification-address-released", "text", name = name),
             Self::FactorsReset => t!("notification-reset", "text", contact = support_contact(support)),
             Self::Unblocked => t!("notification-unblocked", "text"),
@@ -193,8 +210,7 @@ fn title(kind: EventKind) -> String {
         EventKind::SignedIn => t!("notification-signed-in"),
         EventKind::CodesRenewed => t!("notification-codes-renewed"),
         EventKind::RecoveryUsed => t!("notification-recovery-used"),
-        EventKind::AddressChanged => t!("notification-address-changed"),
-        EventKind::AddressReplaced => t!("notification-address-replaced"),
+        EventKind::AddressChanged | EventKind::AddressReplaced => t!("notification-address-changed"),
         EventKind::AddressRestored => t!("notification-address-restored"),
         EventKind::WrongAnswers => t!("notification-wrong-answers"),
         EventKind::FactorLocked => t!("notification-factor-locked"),
@@ -226,11 +242,13 @@ fn title(kind: EventKind) -> String {
     }
 }
 
-/// Returns the label and the path of the button, if an operator has given the owner something to act on.
+/// Returns the label and the path of the button, if the owner has something to act on.
 fn next_step(kind: EventKind) -> Option<(String, &'static str)> {
     match kind {
         EventKind::TokenAssigned => Some((t!("notification-token-assigned", "button"), "/account/security")),
         EventKind::ApiKeyReceived => Some((t!("notification-api-key-received", "button"), "/clients")),
+        EventKind::ApplicationLocked => Some((t!("notification-open-applications"), "/account")),
+        EventKind::Disowned => Some((t!("notification-sign-in"), "/sign-in")),
         _ => None,
     }
 }
@@ -277,6 +295,7 @@ impl ReportEffects {
 }
 
 /// Who made a change, and when.
+#[derive(Clone)]
 pub struct ChangeOrigin {
     pub source: EventSource,
     pub browser: BrowserName,
@@ -288,6 +307,13 @@ pub struct ChangeOrigin {
 impl ChangeOrigin {
     pub fn operator(at: Timestamp) -> Self {
         Self { source: EventSource::Operator, browser: BrowserName::default(), session: None, at }
+    }
+
+    /// Names the browser, if it is known, and its network.
+    fn describe(&self) -> String {
+        let mut parts = vec![i18n::browser_name(&self.browser), i18n::event_source(&self.source)];
+        parts.retain(|part| !part.is_empty());
+        parts.join(", ")
     }
 }
 
@@ -301,63 +327,146 @@ pub struct Notification {
     pub email: Email,
 }
 
-impl Notification {
-    /// Renders a notification in the current language. Without a report link, it names the `support` contact.
+/// A notification that is not rendered yet, so that it can still be copied to another address.
+#[derive(Clone)]
+pub struct NotificationDraft {
+    pub kind: EventKind,
+    pub to: EmailAddress,
+    /// Such a notification is never put into a digest, which would name only one of its changes.
+    pub(super) has_several_changes: bool,
+    origin: ChangeOrigin,
+    report_link: Option<String>,
+    language: Language,
+    content: Content,
+}
+
+impl NotificationDraft {
+    /// Writes a notification in the current language. Without a report link, it names the support contact.
     pub fn new(
         from: Sender<'_>,
-        to: EmailAddress,
+        to: Person,
         change: &AccountChange,
         origin: ChangeOrigin,
         report_link: Option<String>,
-        support: Option<&str>,
     ) -> Self {
         let kind = change.kind();
-        let mut source = vec![i18n::browser_name(&origin.browser), i18n::event_source(&origin.source)];
-        source.retain(|part| !part.is_empty());
+        let has_several_changes =
+            matches!(change, AccountChange::RecoveryLinkIssued(recovery) if !recovery.removed.is_empty());
 
-        let message = Message::new(title(kind), change.text(support));
-        let mut content = content(message, from.day_and_time(origin.at), source.join(", "), report_link.clone());
-        if let AccountChange::FactorAdded { provider: Some(provider), .. } = change {
-            content.details.push((t!("notification-provider"), (*provider).to_owned()));
-        }
+        let if_unexpected = match &report_link {
+            Some(url) => Some(report_advice(url.clone(), Some(kind))),
+            None => support_advice(from, kind),
+        };
+        let content = Content { greeting: to.greeting(), if_unexpected, ..describe_change(from, change, &origin) };
 
-        if kind == EventKind::Disowned {
-            let link = Some(format!("{}/sign-in", from.origin));
-            content = Content { question: None, button: t!("notification-sign-in"), link, ..content };
-        } else if let Some((button, path)) = next_step(kind) {
-            let link = Some(format!("{}{path}", from.origin));
-            let notes = vec![t!("notification-contact-support", contact = support_contact(support))];
-            content = Content { question: None, button, link, notes, ..content };
-        } else if kind == EventKind::ApplicationLocked {
-            let link = Some(format!("{}/account", from.origin));
-            let button = t!("notification-application-locked", "button");
-            let notes = vec![t!("notification-application-locked", "note", contact = support_contact(support))];
-            content = Content { question: None, button, link, notes, ..content };
-        } else if report_link.is_none() {
-            content.notes.push(t!("notification-contact-support", contact = support_contact(support)));
-        } else if kind == EventKind::AddressReplaced {
-            content.notes.push(t!("notification-can-restore"));
-        }
+        Self { kind, to: to.address, has_several_changes, origin, report_link, language: i18n::current(), content }
+    }
 
+    pub fn addressed_to(self, to: EmailAddress) -> Self {
+        Self { to, ..self }
+    }
+
+    pub(super) fn render(self, from: Sender<'_>) -> Notification {
+        let Self { kind, to, origin, report_link, language, content, .. } = self;
         let envelope = Envelope { to, created_at: origin.at, ttl: NOTIFICATION_LIFETIME, requested_by: origin.session };
-        let email = content.render(from, envelope);
-        Self { kind, source: origin.source, report_link, language: i18n::current(), email }
+        let email = i18n::with_language(language, || content.render(from, envelope));
+        Notification { kind, source: origin.source, report_link, language, email }
     }
 }
 
-fn content(message: Message, when: String, source: String, report_link: Option<String>) -> Content {
-    let days = REPORT_LINK_LIFETIME.as_secs() / 86_400;
-    Content {
-        subject: message.title.clone(),
-        heading: message.title,
-        text: message.text,
-        details: vec![(t!("notification-when"), when), (t!("notification-from"), source)],
-        question: Some(t!("notification-was-it-you")),
-        button: t!("notification-not-me"),
-        notes: report_link.iter().map(|_| t!("notification-not-me-effect", days = days)).collect(),
-        link: report_link,
+fn describe_change(from: Sender<'_>, change: &AccountChange, origin: &ChangeOrigin) -> Content {
+    let time = from.day_and_time(origin.at);
+    let details = vec![t!("notification-when", time = &time), t!("notification-from", source = origin.describe())];
+    let mut content = Content {
+        heading: title(change.kind()),
+        text: change.text(from.support),
+        panel: Panel { details, ..Panel::default() },
+        button: next_step(change.kind()).map(|(label, path)| from.link(label, path)),
         ..Content::default()
+    };
+
+    match change {
+        AccountChange::FactorAdded { name, provider, is_before_codes, is_first } => {
+            content.panel = Panel {
+                caption: Some(t!("notification-enrolled", "caption", time = time)),
+                items: vec![Item { name: name.clone(), description: origin.describe() }],
+                details: provider.iter().map(|name| t!("notification-provider", name = *name)).collect(),
+                ..Panel::default()
+            };
+            if *is_before_codes {
+                content.notes.push(t!("notification-enrolled", "codes"));
+            }
+            if *is_first { into_welcome(from, content) } else { content }
+        }
+        AccountChange::RecoveryLinkIssued(recovery) => {
+            // The text says who made the change.
+            content.panel.details = vec![t!("notification-when", time = time)];
+            content.notes.push(t!("notification-recovery-link-issued", "note"));
+            with_recovery(content, recovery)
+        }
+        AccountChange::RecoveryLinkRedeemed(recovery) => {
+            content.subject = Some(t!("notification-recovery-link-redeemed", "subject", portal = from.portal));
+            content.notes.push(t!("notification-recovery-link-redeemed", "note"));
+            with_recovery(content, recovery)
+        }
+        _ => content,
     }
+}
+
+fn into_welcome(from: Sender<'_>, mut content: Content) -> Content {
+    content.notes.extend(from.help());
+    Content {
+        subject: Some(t!("notification-welcome", "subject", portal = from.portal)),
+        heading: t!("notification-welcome"),
+        text: t!("notification-welcome", "text", host = from.host()),
+        highlight: Some(Highlight { text: from.host(), url: Some(format!("{}/sign-in", from.origin)) }),
+        button: Some(from.link(t!("notification-open-applications"), "/account")),
+        ..content
+    }
+}
+
+fn with_recovery(mut content: Content, recovery: &Recovery) -> Content {
+    content.highlight = recovery.issuer.as_ref().map(Person::highlight);
+    if !recovery.removed.is_empty() {
+        content.panel.caption = Some(t!("notification-removed", "caption"));
+        content.panel.items = recovery.removed.iter().map(describe_factor).collect();
+    }
+    content
+}
+
+fn describe_factor(factor: &FactorRecord) -> Item {
+    let browser = factor.added_in.as_ref().map(i18n::browser_name);
+    Item { name: factor.name.clone(), description: browser.unwrap_or_default() }
+}
+
+/// `kind` is `None` for a digest.
+fn report_advice(url: String, kind: Option<EventKind>) -> Advice {
+    let question = match kind {
+        Some(EventKind::Enrolled) => t!("notification-enrolled", "question"),
+        _ => t!("mail-unexpected"),
+    };
+
+    let days = REPORT_LINK_LIFETIME.as_secs() / 86_400;
+    let mut sentences = vec![t!("notification-not-me", "effect", days = days)];
+    if kind == Some(EventKind::AddressReplaced) {
+        sentences.push(t!("notification-not-me", "restore"));
+    }
+
+    Advice { question, report_link: Some(Link { label: t!("notification-not-me"), url }), text: sentences.join(" ") }
+}
+
+fn support_advice(from: Sender<'_>, kind: EventKind) -> Option<Advice> {
+    let contact = from.contact();
+    let text = match kind {
+        // Its text ends with the next steps, which include the contact.
+        EventKind::Disowned => return None,
+        EventKind::ApplicationLocked => t!("notification-application-locked", "unexpected", contact = contact),
+        EventKind::RecoveryLinkIssued | EventKind::RecoveryLinkRedeemed | EventKind::Enrolled => {
+            t!("mail-contact", "urgent", contact = contact)
+        }
+        _ => t!("mail-contact", contact = contact),
+    };
+    Some(Advice::new(text))
 }
 
 /// Rate-limited notifications for one recipient and period, aggregated by event kind.
@@ -423,10 +532,23 @@ impl Digest {
                 sources = t!("notification-and-others", networks = sources);
             }
 
-            let mut content = content(message!("notification-digest"), when, sources, self.report_link);
+            let mut items = Vec::new();
             for (kind, count) in self.counts {
-                content.list.push(t!("notification-occurrences", title = title(kind), count = count));
+                items.push(Item::from(t!("notification-occurrences", title = title(kind), count = count)));
             }
+            let details = vec![t!("notification-when", time = when), t!("notification-from", source = sources)];
+
+            let advice = match self.report_link {
+                Some(url) => report_advice(url, None),
+                None => Advice::new(t!("mail-contact", contact = from.contact())),
+            };
+            let content = Content {
+                heading: t!("notification-digest"),
+                text: t!("notification-digest", "text"),
+                panel: Panel { items, details, ..Panel::default() },
+                if_unexpected: Some(advice),
+                ..Content::default()
+            };
 
             let to = self.to;
             let requested_by = self.requested_by;

@@ -14,10 +14,11 @@ use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, Window};
 use postern_core::rules::limits::NOTIFICATION_LIFETIME;
 
 use super::job::EmailJob;
-use super::notification::{Digest, Notification};
+use super::layout::Sender;
+use super::notification::{Digest, Notification, NotificationDraft};
 use super::outbox::DemoOutbox;
-use super::template::{self, Sender};
-use super::{report_link, tables};
+use super::person::Person;
+use super::{report_link, tables, template};
 use crate::backend::Backend;
 use crate::i18n;
 
@@ -99,8 +100,13 @@ impl EmailQueue {
     pub(crate) fn stage_notification(
         &self,
         tx: &mut Transaction<'_>,
-        notification: Notification,
+        draft: NotificationDraft,
     ) -> Result<(), InternalError> {
+        if draft.has_several_changes {
+            return self.stage_alert(tx, draft.render(self.sender()).email);
+        }
+
+        let notification = draft.render(self.sender());
         if self.backend.settings.is_demo && notification.email.requested_by.is_some() {
             let queue = self.clone();
             tx.after_commit(async move {
@@ -189,7 +195,7 @@ impl EmailQueue {
         let Some(account) = user.account.as_ref().filter(|_| !user.is_disabled_or_ended(now)) else { return Ok(None) };
         let render =
             |to| i18n::with_language(account.language, || template::restored(self.sender(), to, as_of, restored_at));
-        Ok(address_of(&user)?.map(render))
+        Ok(address_of(&user)?.map(|address| render(Person::new(&user, address))))
     }
 
     /// Returns the email of a notification, unless its recipient has had too many of its kind.
@@ -247,6 +253,7 @@ impl EmailQueue {
             origin: &settings.origin,
             branding: &settings.branding,
             time_zone: &settings.time_zone,
+            support: settings.support.as_deref(),
         }
     }
 

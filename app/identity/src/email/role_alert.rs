@@ -3,7 +3,8 @@
 use postern_core::model::{Email, EmailAddress, Role, Timestamp, UserId};
 use postern_core::rules::limits::NOTIFICATION_LIFETIME;
 
-use super::template::{Content, Envelope, Sender};
+use super::layout::{Advice, Content, Envelope, Panel, Sender};
+use super::person::Person;
 use crate::i18n;
 
 /// What an account with a role has gained.
@@ -27,7 +28,7 @@ pub(crate) struct RoleAlert<'a> {
 }
 
 /// Renders the email in the current language.
-pub(crate) fn role_alert(from: Sender<'_>, to: EmailAddress, alert: &RoleAlert<'_>) -> Email {
+pub(crate) fn role_alert(from: Sender<'_>, to: Person, alert: &RoleAlert<'_>) -> Email {
     let address = alert.address.to_punycode();
     let text = match alert.gain {
         RoleGain::Granted => t!("mail-role-alert", "granted", address = address),
@@ -37,20 +38,20 @@ pub(crate) fn role_alert(from: Sender<'_>, to: EmailAddress, alert: &RoleAlert<'
     };
 
     let mut details = vec![
-        (t!("mail-role-alert", "role"), i18n::role(alert.role)),
-        (t!("notification-when"), from.day_and_time(alert.at)),
+        t!("mail-role-alert", "role", role = i18n::role(alert.role)),
+        t!("notification-when", time = from.day_and_time(alert.at)),
     ];
-    details.extend(alert.actor.map(|name| (t!("mail-role-alert", "actor"), name.to_owned())));
+    details.extend(alert.actor.map(|name| t!("mail-role-alert", "actor", name = name)));
 
+    let path = format!("/admin/people/person?id={}", alert.account);
     Content {
-        subject: t!("mail-role-alert"),
         heading: t!("mail-role-alert"),
+        greeting: to.greeting(),
         text,
-        details,
-        button: t!("mail-role-alert", "button"),
-        link: Some(format!("{}/admin/people/person?id={}", from.origin, alert.account)),
-        notes: vec![t!("mail-role-alert", "note")],
+        panel: Panel { details, ..Panel::default() },
+        button: Some(from.link(t!("mail-role-alert", "button"), &path)),
+        if_unexpected: Some(Advice::new(t!("mail-role-alert", "unexpected"))),
         ..Content::default()
     }
-    .render(from, Envelope { to, created_at: alert.at, ttl: NOTIFICATION_LIFETIME, requested_by: None })
+    .render(from, Envelope { to: to.address, created_at: alert.at, ttl: NOTIFICATION_LIFETIME, requested_by: None })
 }

@@ -1,129 +1,15 @@
-//! Renders emails in the current language. All kinds fill `templates/email.txt` and `templates/email.html`.
+//! Renders codes, reminders and other short emails in the current language.
 
 use std::time::Duration;
 
-use askama::Template;
 use postern_core::factor::email_code::Purpose;
-use postern_core::model::{
-    ApiKey, Email, EmailAddress, EmailKind, Language, Secret, SessionHandle, TimeZone, Timestamp,
-};
-use postern_core::rules::limits::{INVITATION_LIFETIME, NOTIFICATION_LIFETIME};
+use postern_core::model::{ApiKey, Email, EmailAddress, EmailKind, Secret, Timestamp};
+use postern_core::rules::limits::NOTIFICATION_LIFETIME;
 use strum::{EnumIter, IntoStaticStr};
 
-use crate::branding::{Accent, Branding};
-use crate::i18n::{self, Message, time};
-
-/// The portal's name, origin, branding and time zone, for every email.
-#[derive(Clone, Copy, Debug)]
-pub struct Sender<'a> {
-    pub portal: &'a str,
-    pub origin: &'a str,
-    pub branding: &'a Branding,
-    pub time_zone: &'a TimeZone,
-}
-
-/// Commands and background tasks render emails too, so emails cannot rely on the time zone of a request.
-impl Sender<'_> {
-    /// Formats a date, as in `15 January 2027`.
-    pub fn day(self, at: Timestamp) -> String {
-        i18n::with_time_zone(self.time_zone, || time::day(at))
-    }
-
-    /// Formats date and time, as in `15 January 2027, 09:00 CET`.
-    pub fn day_and_time(self, at: Timestamp) -> String {
-        i18n::with_time_zone(self.time_zone, || time::full(at))
-    }
-}
-
-/// Delivery metadata for an email.
-#[derive(Clone, Debug)]
-pub struct Envelope {
-    pub to: EmailAddress,
-    pub created_at: Timestamp,
-    pub ttl: Duration,
-    pub requested_by: Option<SessionHandle>,
-}
-
-/// The content of an email, from top to bottom.
-#[derive(Default)]
-pub(super) struct Content {
-    pub kind: EmailKind,
-    pub subject: String,
-    pub heading: String,
-    pub text: String,
-    /// A code or an API key, on a line of its own.
-    pub code: Option<Secret<String>>,
-    pub list: Vec<String>,
-    /// Labels and values.
-    pub details: Vec<(String, String)>,
-    pub question: Option<String>,
-    pub button: String,
-    /// The button's URL. If `None`, the question and button are omitted.
-    pub link: Option<String>,
-    pub notes: Vec<String>,
-}
-
-#[derive(Template)]
-#[template(path = "email.txt", escape = "none")]
-struct PlainText<'a> {
-    email: &'a Content,
-    sender: &'a str,
-}
-
-#[derive(Template)]
-#[template(path = "email.html")]
-struct Html<'a> {
-    email: &'a Content,
-    sender: &'a str,
-    portal: &'a str,
-    /// The URL of the operator's logo.
-    logo: Option<String>,
-    has_wordmark: bool,
-    accent: Accent,
-    subject: &'a str,
-    language: Language,
-}
-
-impl Content {
-    /// Returns the font size: large for codes, small for API keys, so that they fit on one line where possible.
-    fn code_size(&self) -> &'static str {
-        if self.code.as_ref().is_some_and(|code| code.expose().len() > 8) { "17px" } else { "32px" }
-    }
-
-    pub fn render(&self, Sender { portal, origin, branding, .. }: Sender<'_>, envelope: Envelope) -> Email {
-        let Envelope { to, created_at, ttl, requested_by } = envelope;
-        let subject = format!("{portal}: {}", self.subject);
-        let sender = &t!("mail-sender", portal = portal, origin = origin);
-        let text = Secret::new(PlainText { email: self, sender }.to_string());
-
-        let logo = branding.logo.as_ref().map(|logo| format!("{origin}{}", logo.path));
-        let accent = branding.accent.unwrap_or(Accent::DEFAULT);
-        let html = Html {
-            email: self,
-            sender,
-            portal,
-            logo,
-            has_wordmark: branding.has_wordmark(),
-            accent,
-            subject: &subject,
-            language: i18n::current(),
-        };
-        let html = Secret::new(html.to_string());
-
-        let expires_at = created_at + ttl;
-        Email {
-            kind: self.kind,
-            to,
-            subject: Secret::new(subject),
-            text,
-            html,
-            created_at,
-            expires_at,
-            requested_by,
-            session_expires_at: None,
-        }
-    }
-}
+use super::layout::{Advice, Content, Envelope, Panel, Sender};
+use super::person::Person;
+use crate::i18n::Message;
 
 /// A form that requests an email code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, EnumIter)]
@@ -169,31 +55,30 @@ impl CodeForm {
         }
     }
 
-    fn text(self) -> Message {
+    fn heading(self) -> String {
         match self {
-            Self::ConfirmAddress => message!("mail-code-confirm-address"),
-            Self::SignIn => message!("mail-code-sign-in"),
-            Self::StepUp => message!("mail-code-step-up"),
-            Self::ChangeAddress => message!("mail-code-change-address"),
-            Self::ApiKeys => message!("mail-code-api-keys"),
-            Self::DisableApiKey => message!("mail-code-disable-api-key"),
+            Self::ConfirmAddress => t!("mail-code-confirm-address"),
+            Self::SignIn => t!("mail-code-sign-in"),
+            Self::StepUp => t!("mail-code-step-up"),
+            Self::ChangeAddress => t!("mail-code-change-address"),
+            Self::ApiKeys => t!("mail-code-api-keys"),
+            Self::DisableApiKey => t!("mail-code-disable-api-key"),
         }
     }
 }
 
 /// Renders the email with a one-time code, which expires together with the email.
 pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &str) -> Email {
-    let Message { title: heading, text } = form.text();
-    let minutes = envelope.ttl.as_secs().div_ceil(60);
+    let duration = t!("duration-minutes", count = envelope.ttl.as_secs().div_ceil(60));
     Content {
         kind: EmailKind::Code,
-        subject: t!("mail-code-subject", code = code),
-        heading,
-        text,
+        subject: Some(format!("{}: {}", from.portal, t!("mail-code", "subject", code = code))),
+        heading: form.heading(),
+        text: t!("mail-code"),
         code: Some(Secret::new(code.to_owned())),
-        button: t!("mail-code-button"),
-        link: Some(format!("{}{}", from.origin, form.link())),
-        notes: vec![t!("mail-code-validity", count = minutes), t!("mail-code-unexpected")],
+        button: Some(from.link(t!("mail-continue"), &form.link())),
+        notes: vec![t!("mail-code", "validity", duration = duration)],
+        if_unexpected: Some(Advice::new(t!("mail-code", "unexpected"))),
         ..Content::default()
     }
     .render(from, envelope)
@@ -203,65 +88,36 @@ pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &s
 pub fn api_key(from: Sender<'_>, envelope: Envelope, key: &ApiKey) -> Email {
     Content {
         kind: EmailKind::ApiKey,
-        subject: t!("mail-api-key", "subject"),
         heading: t!("mail-api-key"),
-        text: t!("mail-api-key", "text"),
-        button: t!("mail-api-key", "button"),
-        notes: vec![
-            t!("mail-api-key", "note", hours = envelope.ttl.as_secs() / 3600),
-            t!("mail-api-key", "unexpected"),
-        ],
+        text: t!("mail-api-key", "text", hours = envelope.ttl.as_secs() / 3600),
         code: Some(Secret::new(key.to_string())),
-        link: Some(format!("{}/clients", from.origin)),
+        button: Some(from.link(t!("mail-continue"), "/clients")),
+        notes: vec![t!("mail-api-key", "note")],
+        if_unexpected: Some(Advice::new(t!("mail-api-key", "unexpected"))),
         ..Content::default()
     }
     .render(from, envelope)
 }
 
 /// Renders the notice that `keys` were suspended, because the account no longer remembers their address.
-pub fn orphaned_api_keys(
-    from: Sender<'_>,
-    to: EmailAddress,
-    keys: &[ApiKey],
-    support: Option<&str>,
-    now: Timestamp,
-) -> Email {
+pub fn orphaned_api_keys(from: Sender<'_>, to: Person, keys: &[ApiKey], now: Timestamp) -> Email {
+    let items = keys.iter().map(|key| format!("{}…", key.prefix()).into()).collect();
     Content {
-        subject: t!("mail-orphaned-api-keys"),
         heading: t!("mail-orphaned-api-keys"),
+        greeting: to.greeting(),
         text: t!("mail-orphaned-api-keys", "text"),
-        list: keys.iter().map(|key| format!("{}…", key.prefix())).collect(),
-        notes: vec![t!("mail-orphaned-api-keys", "note", contact = i18n::support_contact(support))],
+        panel: Panel { items, ..Panel::default() },
+        notes: vec![t!("mail-orphaned-api-keys", "note", contact = from.contact())],
         ..Content::default()
     }
-    .render(from, Envelope { to, created_at: now, ttl: NOTIFICATION_LIFETIME, requested_by: None })
-}
-
-/// Renders an invitation, whose `link` signs the person in. `inviter` is `None` for the command line. The email expires
-/// together with the invitation.
-pub fn invitation(from: Sender<'_>, to: EmailAddress, inviter: Option<&str>, link: String, now: Timestamp) -> Email {
-    Content {
-        kind: EmailKind::Invitation,
-        subject: t!("mail-invitation", "subject"),
-        heading: t!("mail-invitation", portal = from.portal),
-        text: i18n::invitation(inviter, from.portal, &to),
-        button: t!("invitation-accept"),
-        notes: vec![
-            t!("invitation-valid-until", time = from.day_and_time(now + INVITATION_LIFETIME)),
-            t!("mail-invitation", "keep-private"),
-            t!("mail-invitation", "unexpected"),
-        ],
-        link: Some(link),
-        ..Content::default()
-    }
-    .render(from, Envelope { to, created_at: now, ttl: INVITATION_LIFETIME, requested_by: None })
+    .render(from, Envelope { to: to.address, created_at: now, ttl: NOTIFICATION_LIFETIME, requested_by: None })
 }
 
 /// Renders the request to add a passkey, or else any second factor. `needed_by` is the name of the application that
 /// needs it and, unless it does already, from when.
 pub fn reminder(
     from: Sender<'_>,
-    to: EmailAddress,
+    to: Person,
     is_for_passkey: bool,
     needed_by: Option<(&str, Option<Timestamp>)>,
     now: Timestamp,
@@ -286,14 +142,14 @@ pub fn reminder(
 
     Content {
         kind: EmailKind::Reminder,
-        subject: heading.clone(),
-        button: heading.clone(),
-        heading,
+        heading: heading.clone(),
+        greeting: to.greeting(),
         text,
-        link: Some(format!("{}{path}", from.origin)),
+        button: Some(from.link(heading, path)),
+        notes: from.help().into_iter().collect(),
         ..Content::default()
     }
-    .render(from, Envelope { to, created_at: now, ttl: NOTIFICATION_LIFETIME, requested_by: None })
+    .render(from, Envelope { to: to.address, created_at: now, ttl: NOTIFICATION_LIFETIME, requested_by: None })
 }
 
 /// The kinds of credentials whose expiry is announced.
@@ -306,7 +162,7 @@ pub enum ExpiringKind {
 /// Renders the notice that the credential called `name` expires soon. The email expires together with it.
 pub fn expiry_notice(
     from: Sender<'_>,
-    to: EmailAddress,
+    to: Person,
     kind: ExpiringKind,
     name: &str,
     expires_at: Timestamp,
@@ -325,43 +181,39 @@ pub fn expiry_notice(
         ),
     };
 
+    let details = vec![t!("mail-expires", time = from.day_and_time(expires_at))];
     Content {
-        subject: title.clone(),
         heading: title,
+        greeting: to.greeting(),
         text,
-        details: vec![(t!("mail-expires"), from.day_and_time(expires_at))],
-        button,
-        link: Some(format!("{}{path}", from.origin)),
+        panel: Panel { details, ..Panel::default() },
+        button: Some(from.link(button, path)),
         notes: vec![t!("mail-expires", "note")],
         ..Content::default()
     }
-    .render(from, Envelope { to, created_at: now, ttl: now.until(expires_at), requested_by: None })
+    .render(from, Envelope { to: to.address, created_at: now, ttl: now.until(expires_at), requested_by: None })
 }
 
 /// Renders the email announcing a restore from a backup taken at `as_of`.
-pub fn restored(from: Sender<'_>, to: EmailAddress, as_of: Timestamp, now: Timestamp) -> Email {
+pub fn restored(from: Sender<'_>, to: Person, as_of: Timestamp, now: Timestamp) -> Email {
     Content {
-        subject: t!("mail-restored", "subject"),
         heading: t!("mail-restored"),
+        greeting: to.greeting(),
         text: t!("mail-restored", "text", as_of = from.day_and_time(as_of)),
-        question: Some(t!("mail-restored", "question")),
-        button: t!("mail-restored", "button"),
+        button: Some(from.link(t!("notification-sign-in"), "/sign-in")),
         notes: vec![t!("mail-restored", "note")],
-        link: Some(format!("{}/sign-in", from.origin)),
         ..Content::default()
     }
-    .render(from, Envelope { to, created_at: now, ttl: NOTIFICATION_LIFETIME, requested_by: None })
+    .render(from, Envelope { to: to.address, created_at: now, ttl: NOTIFICATION_LIFETIME, requested_by: None })
 }
 
 /// Renders the delivery test email.
 pub fn test(from: Sender<'_>, to: EmailAddress, now: Timestamp) -> Email {
     Content {
         kind: EmailKind::Test,
-        subject: t!("mail-test", "subject"),
         heading: t!("mail-test"),
         text: t!("mail-test", "text"),
-        button: t!("mail-test", "button"),
-        link: Some(format!("{}/", from.origin)),
+        button: Some(from.link(t!("mail-test", "button"), "/")),
         ..Content::default()
     }
     .render(from, Envelope { to, created_at: now, ttl: Duration::from_mins(5), requested_by: None })

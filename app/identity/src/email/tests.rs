@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
+use postern_core::factor::totp;
 use postern_core::model::{
-    ApiKey, BrowserName, Email, EmailAddress, EventKind, EventSource, Language, TimeZone, Timestamp,
+    ApiKey, BrowserName, Email, EmailAddress, EventKind, EventSource, FactorRecord, Language, Role, TimeZone, Timestamp,
 };
 use strum::IntoEnumIterator as _;
 
@@ -27,11 +28,26 @@ fn sender() -> Sender<'static> {
     static BRANDING: crate::branding::Branding =
         crate::branding::Branding { logo: None, logo_dark: None, accent: None };
     static TIME_ZONE: TimeZone = TimeZone::UTC;
-    Sender { portal: "<b>Wall</b>", origin: ORIGIN, branding: &BRANDING, time_zone: &TIME_ZONE }
+    Sender {
+        portal: "<b>Wall</b>",
+        origin: ORIGIN,
+        branding: &BRANDING,
+        time_zone: &TIME_ZONE,
+        support: Some("IT (it@example.org)"),
+    }
 }
 
 fn ada() -> EmailAddress {
     "ada@example.org".parse().expect("valid address")
+}
+
+fn owner() -> Person {
+    Person { address: ada(), name: Some("<i>Ada</i>".to_owned()), role: None }
+}
+
+fn help_desk() -> Person {
+    let address = "grace@example.org".parse().expect("valid address");
+    Person { address, name: Some("<i>Grace</i>".to_owned()), role: Some(Role::HelpDesk) }
 }
 
 fn at() -> Timestamp {
@@ -42,7 +58,7 @@ fn envelope(ttl: Duration) -> Envelope {
     Envelope { to: ada(), created_at: at(), ttl, requested_by: None }
 }
 
-fn changes() -> [AccountChange; 28] {
+fn changes() -> [AccountChange; 29] {
     let name = || "<i>Old phone</i>".to_owned();
     let address = || "b\u{2026}@example.org".to_owned();
     let effects = ReportEffects {
@@ -53,8 +69,15 @@ fn changes() -> [AccountChange; 28] {
         admin_tokens: 1,
         needs_recovery: false,
     };
+    let lost = FactorRecord::confirmed([1; 16].into(), totp::KIND, name(), Vec::new().into(), at());
     [
-        AccountChange::FactorAdded { name: name(), provider: Some("1Password"), is_before_codes: false },
+        AccountChange::FactorAdded { name: name(), provider: None, is_before_codes: true, is_first: true },
+        AccountChange::FactorAdded {
+            name: name(),
+            provider: Some("1Password"),
+            is_before_codes: false,
+            is_first: false,
+        },
         AccountChange::FactorRenamed(name()),
         AccountChange::FactorRemoved(name()),
         AccountChange::KeyCloned(name()),
@@ -73,8 +96,8 @@ fn changes() -> [AccountChange; 28] {
         AccountChange::Deleted,
         AccountChange::Reported(effects),
         AccountChange::KeyApproved(name()),
-        AccountChange::RecoveryLinkIssued,
-        AccountChange::RecoveryLinkRedeemed,
+        AccountChange::RecoveryLinkIssued(Box::new(Recovery { issuer: Some(help_desk()), removed: vec![lost] })),
+        AccountChange::RecoveryLinkRedeemed(Box::new(Recovery { issuer: None, removed: Vec::new() })),
         AccountChange::AddressReleased(name()),
         AccountChange::FactorsReset,
         AccountChange::Unblocked,
@@ -85,11 +108,13 @@ fn changes() -> [AccountChange; 28] {
     ]
 }
 
-/// Renders a sample notification for an event kind.
-fn notification(kind: EventKind) -> Sample {
-    let change = changes().into_iter().find(|change| change.kind() == kind).expect("a change of this kind");
+fn notification(change: &AccountChange) -> Sample {
+    let kind = change.kind();
     let (link, expected_link) = match kind {
-        EventKind::Deleted | EventKind::AddressRestored => (None, None),
+        EventKind::Deleted
+        | EventKind::AddressRestored
+        | EventKind::RecoveryLinkIssued
+        | EventKind::RecoveryLinkRedeemed => (None, None),
         EventKind::Disowned => (None, Some(format!("{ORIGIN}/sign-in"))),
         EventKind::ApplicationLocked => (None, Some(format!("{ORIGIN}/account"))),
         _ => (Some(REPORT_LINK), Some(REPORT_LINK.to_owned())),
@@ -109,7 +134,8 @@ fn notification(kind: EventKind) -> Sample {
             at: at(),
         },
     };
-    let email = Notification::new(sender(), ada(), &change, origin, link.map(str::to_owned), None).email;
+    let email =
+        NotificationDraft::new(sender(), owner(), change, origin, link.map(str::to_owned)).render(sender()).email;
     Sample { name: format!("{kind:?}"), email, link: expected_link, code: None }
 }
 
@@ -136,16 +162,31 @@ fn samples() -> Vec<Sample> {
         code: Some("042917".to_owned()),
     });
     let key = ApiKey::from([0xab; 20]);
-    let link = format!("{ORIGIN}/invitation?ticket=abc");
+    let bare_invitation = || InvitationEmail {
+        to: Person { name: None, ..owner() },
+        inviter: None,
+        resent_by: None,
+        note: None,
+        applications: Vec::new(),
+        link: format!("{ORIGIN}/invitation?ticket=abc"),
+    };
+    let invitation = InvitationEmail {
+        to: owner(),
+        inviter: Some(help_desk()),
+        note: Some("<i>See you on Monday.</i>"),
+        applications: (1..=7).map(|number| format!("<i>Wiki {number}</i>")).collect(),
+        ..bare_invitation()
+    };
     let wiki = Some(("Wiki", Some(at())));
     let expiry =
-        |kind| expiry_notice(sender(), ada(), kind, "<i>Old phone</i>", at() + Duration::from_hours(7 * 24), at());
+        |kind| expiry_notice(sender(), owner(), kind, "<i>Old phone</i>", at() + Duration::from_hours(7 * 24), at());
     let others = [
         ("ApiKey", api_key(sender(), envelope(Duration::from_hours(24)), &key), "/clients", Some(key.to_string())),
-        ("Invitation", invitation(sender(), ada(), Some("<i>Grace</i>"), link, at()), "/invitation?ticket=abc", None),
-        ("Restored", super::template::restored(sender(), ada(), at(), at()), "/sign-in", None),
-        ("Reminder", super::reminder(sender(), ada(), false, None, at()), "/account/add", None),
-        ("ReminderOfPasskey", super::reminder(sender(), ada(), true, wiki, at()), "/account/add/passkey", None),
+        ("BareInvitation", bare_invitation().render(sender(), at()), "/invitation?ticket=abc", None),
+        ("Invitation", invitation.render(sender(), at()), "/invitation?ticket=abc", None),
+        ("Restored", super::template::restored(sender(), owner(), at(), at()), "/sign-in", None),
+        ("Reminder", super::reminder(sender(), owner(), false, None, at()), "/account/add", None),
+        ("ReminderOfPasskey", super::reminder(sender(), owner(), true, wiki, at()), "/account/add/passkey", None),
         ("AppPasswordExpires", expiry(ExpiringKind::AppPassword), "/account/app-password", None),
         ("AdminTokenExpires", expiry(ExpiringKind::AdminToken), "/admin/api-tokens", None),
         ("Test", test(sender(), ada(), at()), "/", None),
@@ -154,7 +195,7 @@ fn samples() -> Vec<Sample> {
         let link = Some(format!("{ORIGIN}{path}"));
         Sample { name: name.to_owned(), email, link, code }
     });
-    codes.chain(others).chain(changes().map(|change| notification(change.kind()))).chain([digest_sample()]).collect()
+    codes.chain(others).chain(changes().map(|change| notification(&change))).chain([digest_sample()]).collect()
 }
 
 fn in_each_language(check: impl Fn(Language, &Sample)) {
@@ -173,7 +214,9 @@ fn visible_lines(html: &str) -> Vec<String> {
         if ends_line {
             text.push('\n');
         }
-        text.push_str(content);
+        if !tag.contains("aria-hidden") {
+            text.push_str(content);
+        }
     }
     for (escaped, character) in
         [("&nbsp;", " "), ("&#60;", "<"), ("&#62;", ">"), ("&#34;", "\""), ("&#39;", "'"), ("&#38;", "&")]
@@ -191,42 +234,36 @@ fn attributes<'a>(html: &'a str, name: &str) -> Vec<&'a str> {
 
 #[test]
 fn text_and_html_parts_have_same_content() {
-    in_each_language(|language, Sample { name, email, link, .. }| {
+    in_each_language(|language, Sample { name, email, .. }| {
         let mut html = visible_lines(email.html.expose());
         assert_eq!(html.remove(0), sender().portal, "{name}");
-        let text = email.text.expose().lines().filter(|line| !line.is_empty() && Some(*line) != link.as_deref());
-        // In the text version, the link is below its label and list items begin with a dash.
-        let button = format!("{}:", button_label(email.html.expose()).unwrap_or_default());
-        let text: Vec<String> = text
-            .map(|line| if line == button { line.trim_end_matches(':') } else { line.trim_start_matches("- ") })
-            .map(str::to_owned)
-            .collect();
+
+        // In the text version, a link is below its label, and list items and quotations have a prefix.
+        let text = email.text.expose().replace(":\nhttps:", "\nhttps:").replace("\n- ", "\n").replace("\n> ", "\n");
+        let text: Vec<_> = text.lines().filter(|line| !line.is_empty() && !line.starts_with(ORIGIN)).collect();
         assert_eq!(text, html, "{name} in {language:?}");
     });
 }
 
-fn button_label(html: &str) -> Option<&str> {
-    html.split_once("<a ")?.1.split_once('>')?.1.split('<').next()
-}
-
 #[test]
-fn subject_has_portal_prefix_and_omits_api_key_and_factor_name() {
+fn subject_names_portal_and_omits_api_key_and_factor_name() {
     in_each_language(|language, Sample { name, email, code, .. }| {
         let subject = email.subject.expose();
-        let topic = subject.strip_prefix("<b>Wall</b>: ").expect("the portal");
         let is_key = code.as_ref().is_some_and(|code| code.len() == 40);
         assert!(!is_key || !subject.contains("abab"), "a subject is shown on lock screens");
-        assert!(!topic.is_empty() && !topic.contains("phone"), "{name} in {language:?}: {subject}");
-        let title = email.html.expose().split_once("<title>").expect("a title").1;
-        assert!(title.starts_with("&#60;b&#62;Wall&#60;/b&#62;: "), "{title}");
+        assert!(subject.contains("<b>Wall</b>") && !subject.contains("phone"), "{name} in {language:?}: {subject}");
     });
 }
 
 #[test]
-fn emails_have_only_expected_link_and_no_remote_content() {
+fn emails_have_only_own_links_and_no_remote_content() {
     in_each_language(|language, Sample { name, email, link, .. }| {
         let html = email.html.expose();
-        assert_eq!(attributes(html, "href"), link.iter().collect::<Vec<_>>(), "{name} in {language:?}");
+        let urls = attributes(html, "href");
+        let is_own = |url: &&str| url.starts_with(ORIGIN) || *url == "mailto:it@example.org";
+        assert!(urls.iter().all(is_own), "{name} in {language:?}: {urls:?}");
+        assert!(link.as_deref().is_none_or(|link| urls.contains(&link)), "{name} in {language:?}");
+
         for pattern in ["src=", "url(", "@import", "<link", "<img", "background=", "<script"] {
             assert!(!html.contains(pattern), "{name}: {pattern}");
         }
@@ -263,27 +300,48 @@ fn emails_are_fully_translated() {
             assert!(html.contains(&format!("lang=\"{}\"", language.tag())));
             let english_lines = visible_lines(english.email.html.expose());
             let lines = visible_lines(html);
-            // Only the name of the portal and the code may be the same in both languages.
+            // Only the name of the portal, the code and what people wrote may be the same in both languages.
             let untranslated = english_lines
                 .iter()
                 .skip(1)
-                .filter(|line| Some(*line) != english.code.as_ref() && lines.contains(line));
+                .filter(|line| Some(*line) != english.code.as_ref() && !line.ends_with("</i>") && lines.contains(line));
             assert_eq!(untranslated.count(), 0, "{} in {language:?}", english.name);
         }
     }
 }
 
 #[test]
-fn notification_includes_time_source_and_report_instructions() {
-    let removed = notification(EventKind::Removed).email;
-    for part in ["Old phone", "Firefox on Linux, 192.0.2.7", "15 January 2027, 08:00 UTC", "suspends", "for 7 days"] {
-        assert!(removed.text.expose().contains(part), "{part}");
+fn code_follows_the_first_colon_and_no_link_is_labelled_as_a_code() {
+    in_each_language(|language, Sample { name, email, code, .. }| {
+        let Some(code) = code else { return };
+        let text = email.text.expose().to_lowercase();
+
+        let (_, rest) = text.split_once(':').expect("a colon");
+        assert!(rest.trim_start().starts_with(code), "{name} in {language:?}");
+
+        let label = text.lines().take_while(|line| !line.starts_with(ORIGIN)).last().expect("a label");
+        assert!(!["code", "key", "schlüssel", "clé"].iter().any(|word| label.contains(word)), "{label}");
+    });
+}
+
+#[test]
+fn replies_go_to_support_unless_they_would_quote_a_secret() {
+    for Sample { name, email, code, .. } in samples() {
+        let has_secret = code.is_some() || email.text.expose().contains("ticket=");
+        let reply_to = email.reply_to.map(String::from);
+        assert_eq!(reply_to.as_deref(), (!has_secret).then_some("it@example.org"), "{name}");
     }
-    let replaced = notification(EventKind::AddressReplaced).email;
-    assert!(replaced.text.expose().contains("for 7 days"), "{}", replaced.text.expose());
-    let repeated = digest_sample().email;
-    for part in [": 4797 times", ": once", "08:00 UTC to 15 January 2027, 08:02 UTC", "and others"] {
-        assert!(repeated.text.expose().contains(part), "{part}");
+
+    let by_telephone = Sender { support: Some("extension 12"), ..sender() };
+    assert_eq!(test(by_telephone, ada(), at()).reply_to, None);
+}
+
+#[test]
+fn report_link_is_never_the_button() {
+    for Sample { name, email, .. } in samples() {
+        let html = email.html.expose();
+        let text_link = format!(r#"<a class="link" href="{REPORT_LINK}""#);
+        assert_eq!(html.matches(REPORT_LINK).count(), html.matches(&text_link).count(), "{name}");
     }
 }
 

@@ -274,6 +274,8 @@ impl VerificationContext for UserVerification<'_> {
             None if *confirmed_now => EventKind::Enrolled,
             None => EventKind::Passed,
         };
+        let enrolment = (event == EventKind::Enrolled).then(|| AccountChange::enrolment(user, name.clone(), None));
+
         let factor = user.factor(*id).ok_or(Refusal::NotEnrolled)?;
         let level = if *confirmed_now {
             let factor = factor.clone();
@@ -302,8 +304,8 @@ impl VerificationContext for UserVerification<'_> {
             let remaining = recovery_codes::State::read(&codes.state)?.remaining();
             effects.drop_new_browser_notification();
             effects.notify(user, context, &AccountChange::RecoveryCodeUsed(remaining))?;
-        } else if event == EventKind::Enrolled {
-            effects.notify(user, context, &AccountChange::enrolment(user, name.clone(), None))?;
+        } else if let Some(change) = enrolment {
+            effects.notify(user, context, &change)?;
         }
         if verified.notice == Some(Notice::BecameSynced) {
             effects.record(user, context, kind, &AccountChange::KeySynced(name.clone()))?;

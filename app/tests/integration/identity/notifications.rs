@@ -4,7 +4,7 @@ use std::fmt::Debug;
 
 use postern_core::engine::Result;
 use postern_core::factor::{recovery_codes, security_key, totp as app};
-use postern_core::model::{BrowserName, Email, Language, Refusal, Secret};
+use postern_core::model::{BrowserName, Email, Language, Refusal, Role, Secret};
 use postern_identity::email::CodeForm;
 use postern_identity::i18n;
 use postern_identity::i18n::Locale;
@@ -16,7 +16,7 @@ use crate::harness::accounts::{
     BOB, MINUTE, email_account, link_token_sent_to, plain_codes, recovery, report, totp, with_key, with_recovery_codes,
     with_totp,
 };
-use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor, code};
+use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor, code, operator};
 
 /// Asserts that `action` sends the owner one email containing `parts`, the time, the IP address and the browser.
 async fn assert_notifies<T: Debug>(ada: &Visitor, action: impl Future<Output = Result<T>>, parts: &[&str]) -> Email {
@@ -78,7 +78,7 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
     let email = assert_notifies(
         &ada,
         Box::pin(ada.submit_totp(&correct_code)),
-        &["A sign-in method was added to your account", "Authenticator app"],
+        &["Welcome to", "Authenticator app", "/not-me?ticket="],
     )
     .await;
     assert!(!email.text.expose().contains(&correct_code));
@@ -163,10 +163,10 @@ async fn address_change_notifies_both_addresses() {
     assert_eq!(to, [ADA, BOB]);
     for email in &emails {
         assert_mentions(&ada, email, &["The email address of your account was changed", "ticket="]);
-        assert!(!email.text.expose().contains(BOB), "the new address is masked");
     }
     // The "This wasn't me" link sent to the old email address works.
     let text = emails[0].text.expose();
+    assert!(!text.contains(BOB), "the new address is masked");
     let link = text.lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
     report(&app, link).await;
     assert!(!ada.has_valid_session().await);
@@ -239,12 +239,51 @@ async fn restoring_an_address_with_a_recovery_code_sends_one_email_to_each_addre
 }
 
 #[tokio::test]
-async fn redeeming_a_recovery_link_in_a_new_browser_sends_one_email() {
+async fn recovery_sends_one_email_each_for_the_link_its_use_and_the_new_method() {
+    let app = TestApp::open().await;
+    let help_desk = operator(&app, BOB, Role::HelpDesk).await.0.as_operator().await.expect("a role");
+    let (ada, _, _) = with_recovery_codes(&app).await;
+    let lost = [ada.factor(&app::KIND).await.expect("an app"), ada.factor(&recovery_codes::KIND).await.expect("codes")];
+
+    let emails = app.notifications_sent_by(async {
+        let link = help_desk.accounts().recover(&ADA, &lost).await.done();
+        let visitor = app.visitor().await.begin_sign_in(ADA).await;
+        let ada = visitor.with_session(visitor.submit_access_code(link.code.expose()).await.done());
+        ada.register(&mut Authenticator::new(2)).await;
+        app.portal.recovery_codes.generate_after_enrolment(&ada.context).await.done();
+    });
+    let emails = emails.await;
+
+    let texts: Vec<_> = emails.iter().map(|email| email.text.expose()).collect();
+    let [issued, redeemed, added] = texts[..] else { panic!("{texts:?}") };
+    assert!(issued.contains(BOB) && issued.contains("Removed\n- Authenticator app\n- Recovery codes"), "{issued}");
+    assert!(redeemed.contains(BOB) && redeemed.starts_with("Your account was recovered"), "{redeemed}");
+    assert!(added.starts_with("A sign-in method was added"), "{added}");
+    assert!(texts.iter().all(|text| !text.contains("ticket=")), "{texts:?}");
+}
+
+#[tokio::test]
+async fn removal_is_announced_even_if_recovery_links_go_into_a_digest() {
+    let app = TestApp::open().await;
+    let (ada, _) = with_totp(&app).await;
+    let lost = [ada.factor(&app::KIND).await.expect("an app")];
+    for _ in 0..3 {
+        app.issue_recovery_token(ADA).await;
+    }
+
+    let emails = app.notifications_sent_by(async { app.portal.admin.accounts().recover(&ADA, &lost).await.done() });
+    assert!(emails.await[0].text.expose().contains("Removed\n- Authenticator app"));
+}
+
+#[tokio::test]
+async fn redeeming_a_recovery_link_names_the_suspended_methods_that_it_removes() {
     let app = TestApp::open().await;
     with_totp(&app).await;
+    report(&app, &link_token_sent_to(&app, ADA).await).await;
+
     let link = app.issue_recovery_token(ADA).await;
     let ada = with_firefox(app.visitor().await);
-    assert_notifies(&ada, Box::pin(ada.redeem(&link)), &["Someone signed in with a recovery link"]).await;
+    assert_notifies(&ada, Box::pin(ada.redeem(&link)), &["Removed\n- Authenticator app"]).await;
 }
 
 #[tokio::test]
@@ -277,9 +316,12 @@ async fn address_that_is_both_current_and_former_gets_one_email_about_a_deletion
     ada.change_address(BOB).await;
     ada.change_address(ADA).await;
     let emails = app.notifications_sent_by(async { app.portal.accounts.delete(&ada.context, ADA, true).await.done() });
-    let mut to: Vec<_> = emails.await.iter().map(|email| email.to.to_string()).collect();
+    let emails = emails.await;
+
+    let mut to: Vec<_> = emails.iter().map(|email| email.to.to_string()).collect();
     to.sort();
     assert_eq!(to, [ADA, BOB]);
+    assert!(emails.iter().all(|email| email.text.expose().contains(&format!("Sent to {}", email.to))));
 }
 
 #[tokio::test]
@@ -378,7 +420,7 @@ async fn code_is_sent_in_the_language_of_the_request() {
     let locale = Locale { language: Language::German, ..Locale::default() };
     i18n::scope(locale, visitor.request_sign_in(ADA)).await.done();
     let email = app.emails().await.pop().expect("an email");
-    assert!(email.text.expose().contains("Geben Sie diesen Code ein, um sich anzumelden."));
+    assert!(email.text.expose().contains("Geben Sie diesen Code ein:"));
 }
 
 #[test]

@@ -147,7 +147,23 @@ async fn malformed_link_and_links_of_other_kinds_are_refused() {
 }
 
 #[tokio::test]
-async fn email_and_link_name_the_inviter_by_address_only_even_after_somebody_else_resends() {
+async fn note_is_marked_as_that_of_its_author_who_need_not_be_the_inviter() {
+    let app = TestApp::open().await;
+    invite(&app, &administrator(&app).await).await;
+    let help_desk = operator(&app, BOB, Role::HelpDesk).await.0.as_operator().await.expect("a role");
+    app.take_emails().await;
+
+    let invitee = Invitee::new(ADA.parse().expect("an address"), Language::English);
+    help_desk.invitations().invite(Invitee { note: Some("Call me.".to_owned()), ..invitee }).await.done();
+
+    let email = app.take_email().await;
+    let text = email.text.expose();
+    assert!(text.contains(&format!("{INVITER} has invited you")), "{text}");
+    assert!(text.contains(&format!("Note from {BOB}\n> Call me.")), "{text}");
+}
+
+#[tokio::test]
+async fn inviter_whose_name_has_a_link_is_named_by_address_even_after_somebody_else_resends() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let token = invite(&app, &administrator(&app).await).await;
@@ -157,7 +173,7 @@ async fn email_and_link_name_the_inviter_by_address_only_even_after_somebody_els
     admin.invitations().resend(&ADA.parse().expect("an address")).await.done();
     let email = app.emails().await.pop().expect("an invitation");
     let text = email.text.expose();
-    assert!(text.contains("grace@example.org has invited you to join"), "{text}");
+    assert!(text.contains("grace@example.org has invited you to"), "{text}");
     assert!(!text.contains("evil.example") && !email.html.expose().contains("evil.example"), "{text}");
     let offer = app.portal.sign_in.read_invitation(&invitation_token(&app).await).await.done();
     assert_eq!(offer.inviter.as_deref(), Some(INVITER));
@@ -187,7 +203,7 @@ async fn first_method_and_its_recovery_codes_share_one_email_whose_link_suspends
 
     let emails = app.emails().await;
     assert_eq!(emails.len(), 2, "the invitation and the first method: {emails:?}");
-    assert!(emails[1].text.expose().contains("recovery codes with it"), "{}", emails[1].text.expose());
+    assert!(emails[1].text.expose().contains("If you got recovery codes"), "{}", emails[1].text.expose());
     let events = app.portal.accounts.activity(&ada.context).await.done();
     for expected in [
         (EventKind::AccountMade, email_code::KIND),

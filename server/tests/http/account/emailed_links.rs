@@ -33,7 +33,7 @@ async fn public_pages_and_not_me_link_work_in_any_session_state() {
     for cookie in COOKIES {
         let app = TestApp::open(Backend::Embedded).await;
         let browser = with_cookie(&app, &Owner::sign_up(&app, ADA).await, ADA, cookie).await;
-        let link = emailed_link(&app, ADA, "A sign-in method was added").await;
+        let link = emailed_link(&app, ADA, "Welcome").await;
         let buttons: Vec<_> = CodeForm::iter().map(CodeForm::link).collect();
         let forms: Vec<&str> = CodeForm::iter().map(CodeForm::path).collect();
         let pages = ["/", "/vault", "/recover", &link].into_iter().chain(forms);

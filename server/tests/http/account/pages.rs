@@ -103,7 +103,7 @@ on_each_store! {
     async fn not_me_link_suspends_factor_after_confirmation(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
-        let path = emailed_link(&app, ADA, "A sign-in method was added").await;
+        let path = emailed_link(&app, ADA, "Welcome").await;
         let mut reader = app.browser();
         reader.get("/").await;
         let page = assert_page(&mut reader, &path, "Was this you?").await;

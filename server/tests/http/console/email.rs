@@ -64,7 +64,7 @@ async fn refused_sender_is_shown_for_the_person_and_in_the_settings_until_a_test
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = operator(&app, Some(Role::HelpDesk)).await;
     // If one of these were refused first, the invitation would wait for the end of the pause.
-    wait_for_emails(&app, ADA, "A sign-in method was added", 1).await;
+    wait_for_emails(&app, ADA, "Welcome", 1).await;
     wait_for_emails(&app, ADA, "role", 1).await;
 
     app.mail.set_behavior(SmtpBehavior::RejectsSender(553, "5.7.1 not owned by user"));

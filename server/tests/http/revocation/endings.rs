@@ -132,7 +132,7 @@ async fn sign_out_other_browser(app: &TestApp, browser: &mut Browser) {
 
 async fn report_first_factor(app: &TestApp) {
     let mut browser = app.browser();
-    let page = browser.open(&emailed_link(app, ADA, "A sign-in method was added").await).await;
+    let page = browser.open(&emailed_link(app, ADA, "Welcome").await).await;
     browser.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
 }
 

@@ -175,7 +175,7 @@ on_each_store! {
         // Empties the queue, so that the only delivery that can fail is that of the next code.
         wait_for_code(&app, ADA, 1).await;
         wait_for_emails(&app, ADA, "Your account was created", 1).await;
-        wait_for_emails(&app, ADA, "A sign-in method was added", 1).await;
+        wait_for_emails(&app, ADA, "Welcome", 1).await;
         app.restart().await;
 
         app.mail.stop().await;

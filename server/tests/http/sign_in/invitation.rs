@@ -16,7 +16,7 @@ async fn invite(app: &TestApp) -> String {
     let invitee = Invitee::new(ADA.parse().expect("an address"), Language::English);
     let invitee = Invitee { display_name: Some("Ada".to_owned()), ..invitee };
     app.services().admin.invitations().invite(invitee).await.expect("an invitation");
-    emailed_link(app, ADA, "You are invited").await
+    emailed_link(app, ADA, "invited you").await
 }
 
 async fn accept(browser: &mut Browser, link: &str) {
@@ -85,7 +85,7 @@ async fn invitation_first_method_and_recovery_codes_take_two_emails() {
     app.advance(1);
     ada.post_form(forms::EXPORT, &[]).await;
     wait_for_emails(&app, ADA, "exported", 1).await;
-    wait_for_emails(&app, ADA, "A sign-in method was added", 1).await;
+    wait_for_emails(&app, ADA, "Welcome", 1).await;
     let subjects: Vec<_> = app.mail.received().into_iter().map(|email| email.subject).collect();
     assert_eq!(subjects.len(), 3, "{subjects:?}");
 }

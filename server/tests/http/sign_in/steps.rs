@@ -25,7 +25,7 @@ on_each_store! {
         assert_eq!(verify_totp(&mut browser, &phone.code_at(app.unix_time())).await.expect(200)["status"], true);
         ids.push(browser.session_id().to_owned());
         assert_eq!(level(&mut browser).await, 2);
-        wait_for_emails(&app, ADA, "A sign-in method was added", 1).await;
+        wait_for_emails(&app, ADA, "Welcome", 1).await;
 
         let page = browser.open("/account").await;
         let signed_out = browser.submit(&page, forms::SIGN_OUT, &[]).await;

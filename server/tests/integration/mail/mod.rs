@@ -25,6 +25,7 @@ fn email(clock: &ManualClock) -> Email {
     Email {
         kind: EmailKind::Code,
         to: "Ada.Byron@b\u{fc}cher.example".parse().expect("an address"),
+        reply_to: "it@b\u{fc}cher.example".parse().ok(),
         subject: Secret::new("482913 ist Ihr Code \u{2014} Postern".to_owned()),
         text: Secret::new("Your code is\n\n482913\n.\n..a line with dots\n".to_owned()),
         html: Secret::new("<p>Your code is <b>482913</b> \u{2713}</p>".to_owned()),
@@ -63,6 +64,7 @@ fn transport(server: &SmtpServer) -> Smtp {
 
 fn assert_arrived(received: &ReceivedEmail) {
     assert_eq!((received.from.as_str(), received.to.as_slice()), ("mfa@example.org", &wire_address()[..]));
+    assert!(received.raw.contains("Reply-To: it@xn--bcher-kva.example"), "{}", received.raw);
     assert_eq!(received.subject, "482913 ist Ihr Code \u{2014} Postern");
     assert_eq!(received.text.replace("\r\n", "\n").trim_end(), "Your code is\n\n482913\n.\n..a line with dots");
     assert!(received.html.contains("<b>482913</b> \u{2713}"), "{}", received.html);

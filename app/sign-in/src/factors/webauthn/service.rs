@@ -171,6 +171,7 @@ impl SecurityKeys {
         let added = self.editor.update(context, |user, effects| {
             let authorized_by = self.policy.authorize(OwnerAction::AddFactor, context, user, effects.now)?;
             let name = check_new_key(user, &state, name.as_deref())?;
+            let change = AccountChange::enrolment(user, name.clone(), state.provider());
 
             let handle = context.session.handle;
             let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), effects.now)
@@ -181,7 +182,7 @@ impl SecurityKeys {
                 user.record_proof(handle, Proof::new(id, level, effects.now));
             }
 
-            effects.record(user, context, &KIND, &AccountChange::enrolment(user, name.clone(), state.provider()))?;
+            effects.record(user, context, &KIND, &change)?;
             Ok(KeyAdded { id, name })
         });
         added.await

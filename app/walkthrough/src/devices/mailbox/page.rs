@@ -96,6 +96,7 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
     let email = |code: &str| Email {
         kind: postern_core::model::EmailKind::Code,
         to: "ada@example.org".parse().expect("valid address"),
+        reply_to: None,
         subject: format!("{code} is your code").into(),
         text: TEXT.to_owned().into(),
         html: String::new().into(),

@@ -1,10 +1,9 @@
 //! What stands for an application or a person. The stylesheet draws initials, so they are not read aloud or copied.
 
 use leptos::prelude::*;
+use postern_identity::branding::{MonogramFill, first_letter};
 
 use crate::ui::site::Site;
-
-const FILLS: [&str; 4] = ["monogram", "monogram ink", "monogram wash", "monogram sand"];
 
 /// The uploaded icon of the application with this name, or else its [`Monogram`].
 #[component]
@@ -15,10 +14,15 @@ pub fn ApplicationIcon(#[prop(into)] name: String) -> impl IntoView {
     }
 }
 
-/// The first letter of an application on a square. The fill follows from the name, so it is the same on every page.
+/// The first letter of an application on a square.
 #[component]
 pub fn Monogram(#[prop(into)] name: String) -> impl IntoView {
-    let fill = FILLS[name.bytes().map(usize::from).sum::<usize>() % FILLS.len()];
+    let fill = match MonogramFill::of(&name) {
+        MonogramFill::Accent => "monogram",
+        MonogramFill::Ink => "monogram ink",
+        MonogramFill::Wash => "monogram wash",
+        MonogramFill::Sand => "monogram sand",
+    };
     view! { <span class=fill data-initials=first_letter(&name) aria-hidden="true"></span> }
 }
 
@@ -32,10 +36,6 @@ pub fn Avatar(#[prop(into)] name: String) -> impl IntoView {
 pub(in crate::ui) fn initials(name: &str) -> String {
     let mut words = name.split_whitespace();
     [words.next(), words.next_back()].into_iter().flatten().map(first_letter).collect()
-}
-
-fn first_letter(text: &str) -> String {
-    text.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_uppercase).take(1).collect()
 }
 
 #[cfg(test)]

@@ -24,7 +24,7 @@ impl Departure {
             Self::Reported => {
                 enrol_totp(app, &mut signed_in(app, address).await).await;
                 let mut browser = app.browser();
-                let page = browser.open(&emailed_link(app, address, "A sign-in method was added").await).await;
+                let page = browser.open(&emailed_link(app, address, "Welcome").await).await;
                 browser.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
             }
         }

@@ -45,7 +45,7 @@ impl Cause {
             }
             Self::Reported => {
                 let mut browser = app.browser();
-                let page = browser.open(&emailed_link(app, address, "A sign-in method was added").await).await;
+                let page = browser.open(&emailed_link(app, address, "Welcome").await).await;
                 browser.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
             }
             Self::FactorRemoved => _ = owner.browser.api_delete("/totp").await.expect(204),

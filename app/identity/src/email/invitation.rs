@@ -1,0 +1,76 @@
+//! The invitation, which is the first that a person hears of the portal.
+
+use postern_core::model::{Email, EmailKind, Timestamp};
+use postern_core::rules::limits::INVITATION_LIFETIME;
+
+use super::layout::{Advice, Content, Envelope, Link, Panel, Quote, Sender};
+use super::person::{Person, introduce};
+
+/// How many applications fit side by side on a phone.
+const MAX_APPLICATIONS: usize = 4;
+
+/// What an invitation says.
+pub struct InvitationEmail<'a> {
+    pub to: Person,
+    /// `None` for the command line.
+    pub inviter: Option<Person>,
+    /// Whoever sends the invitation again. A note is then theirs, and not the inviter's.
+    pub resent_by: Option<Person>,
+    pub note: Option<&'a str>,
+    /// The names of the applications that admit the person.
+    pub applications: Vec<String>,
+    /// Signs the person in.
+    pub link: String,
+}
+
+impl InvitationEmail<'_> {
+    /// Renders the email in the current language. It expires together with the invitation.
+    pub fn render(self, from: Sender<'_>, now: Timestamp) -> Email {
+        let inviter = self.inviter.as_ref();
+        let short_name = inviter.map_or_else(|| t!("mail-issuer"), Person::name_or_address);
+        let expiry = from.day_and_time(now + INVITATION_LIFETIME);
+
+        let advice = match (inviter, from.support) {
+            (Some(_), Some(contact)) => t!("mail-contact", "either", person = &short_name, contact = contact),
+            (Some(_), None) => t!("mail-contact", contact = &short_name),
+            (None, _) => t!("mail-contact", contact = from.contact()),
+        };
+
+        let content = Content {
+            kind: EmailKind::Invitation,
+            subject: Some(t!("mail-invitation", "subject", inviter = short_name, portal = from.portal)),
+            heading: t!("mail-invitation"),
+            greeting: self.to.greeting(),
+            text: t!("mail-invitation", "text", inviter = introduce(inviter), portal = from.portal),
+            highlight: inviter.map(Person::highlight),
+            quote: self.note.map(|note| Quote { caption: self.note_caption(), text: note.to_owned() }),
+            panel: applications_panel(self.applications),
+            button: Some(Link { label: t!("mail-invitation", "button"), url: self.link }),
+            notes: vec![t!("mail-invitation", "validity", time = expiry)],
+            if_unexpected: Some(Advice::new(advice)),
+            ..Content::default()
+        };
+
+        let to = self.to.address;
+        content.render(from, Envelope { to, created_at: now, ttl: INVITATION_LIFETIME, requested_by: None })
+    }
+
+    fn note_caption(&self) -> String {
+        match (&self.resent_by, &self.inviter) {
+            (Some(author), _) => t!("mail-note", author = author.name_and_address()),
+            (None, Some(author)) => t!("mail-note", author = author.name_or_address()),
+            (None, None) => t!("mail-note", "unnamed"),
+        }
+    }
+}
+
+fn applications_panel(mut applications: Vec<String>) -> Panel {
+    let omitted = applications.len().saturating_sub(MAX_APPLICATIONS);
+    applications.truncate(MAX_APPLICATIONS);
+
+    let mut panel = Panel { caption: Some(t!("mail-applications")), applications, ..Panel::default() };
+    if omitted > 0 {
+        panel.details.push(t!("mail-applications", "more", count = omitted));
+    }
+    panel
+}

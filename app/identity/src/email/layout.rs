@@ -1,0 +1,248 @@
+//! The layout that all emails share. [`Content`] fills `templates/email.txt` and `templates/email.html`.
+
+use std::time::Duration;
+
+use askama::Template;
+use postern_core::model::{Email, EmailAddress, EmailKind, Language, Secret, SessionHandle, TimeZone, Timestamp};
+
+use crate::branding::{Accent, Branding, MonogramFill};
+use crate::i18n::{self, time};
+
+/// The portal's name, origin, branding, time zone and support contact, for every email.
+#[derive(Clone, Copy, Debug)]
+pub struct Sender<'a> {
+    pub portal: &'a str,
+    pub origin: &'a str,
+    pub branding: &'a Branding,
+    pub time_zone: &'a TimeZone,
+    pub support: Option<&'a str>,
+}
+
+/// Commands and background tasks render emails too, so emails cannot rely on the time zone of a request.
+impl Sender<'_> {
+    /// Formats a date, as in `15 January 2027`.
+    pub fn day(self, at: Timestamp) -> String {
+        i18n::with_time_zone(self.time_zone, || time::day(at))
+    }
+
+    /// Formats date and time, as in `15 January 2027, 09:00 CET`.
+    pub fn day_and_time(self, at: Timestamp) -> String {
+        i18n::with_time_zone(self.time_zone, || time::full(at))
+    }
+
+    /// Returns the origin without its scheme.
+    pub(super) fn host(self) -> String {
+        self.origin.split_once("://").map_or(self.origin, |(_, host)| host).to_owned()
+    }
+
+    /// Returns a link to a page of the portal.
+    pub(super) fn link(self, label: String, path: &str) -> Link {
+        Link { label, url: format!("{}{path}", self.origin) }
+    }
+
+    /// Returns the support contact, or "your administrator".
+    pub(super) fn contact(self) -> String {
+        i18n::support_contact(self.support)
+    }
+
+    /// Returns the sentence that offers help, if there is a support contact.
+    pub(super) fn help(self) -> Option<String> {
+        self.support.map(|contact| t!("mail-help", contact = contact))
+    }
+
+    /// Returns the first email address in the support contact, which is free text.
+    fn support_address(self) -> Option<EmailAddress> {
+        let mut words = self.support?.split_whitespace();
+        words.find_map(|word| word.trim_matches(['<', '>', '(', ')', ',', ';', '.']).parse().ok())
+    }
+}
+
+/// Delivery metadata for an email.
+#[derive(Clone, Debug)]
+pub struct Envelope {
+    pub to: EmailAddress,
+    pub created_at: Timestamp,
+    pub ttl: Duration,
+    pub requested_by: Option<SessionHandle>,
+}
+
+/// The content of an email, from top to bottom.
+#[derive(Clone, Default)]
+pub(super) struct Content {
+    pub kind: EmailKind,
+    /// Defaults to the portal's name and the heading.
+    pub subject: Option<String>,
+    pub heading: String,
+    pub greeting: Option<String>,
+    pub text: String,
+    pub highlight: Option<Highlight>,
+    /// A code or an API key, on a line of its own.
+    pub code: Option<Secret<String>>,
+    pub quote: Option<Quote>,
+    pub panel: Panel,
+    /// The next step for somebody who expected the email.
+    pub button: Option<Link>,
+    pub notes: Vec<String>,
+    pub if_unexpected: Option<Advice>,
+}
+
+/// A part of the text that the HTML version sets in bold, or links if it has a URL.
+#[derive(Clone)]
+pub(super) struct Highlight {
+    pub text: String,
+    pub url: Option<String>,
+}
+
+/// A person's own words, below a caption that names the person.
+#[derive(Clone)]
+pub(super) struct Quote {
+    pub caption: String,
+    pub text: String,
+}
+
+/// The box with the facts.
+#[derive(Clone, Default)]
+pub(super) struct Panel {
+    pub caption: Option<String>,
+    /// The names of applications, side by side below their monograms.
+    pub applications: Vec<String>,
+    pub items: Vec<Item>,
+    pub details: Vec<String>,
+}
+
+impl Panel {
+    const fn is_empty(&self) -> bool {
+        self.applications.is_empty() && self.items.is_empty() && self.details.is_empty()
+    }
+}
+
+/// An entry of a list, such as a sign-in method.
+#[derive(Clone)]
+pub(super) struct Item {
+    pub name: String,
+    /// May be empty.
+    pub description: String,
+}
+
+impl From<String> for Item {
+    fn from(name: String) -> Self {
+        Self { name, description: String::new() }
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct Link {
+    pub label: String,
+    pub url: String,
+}
+
+/// What to do about an unexpected email.
+#[derive(Clone)]
+pub(super) struct Advice {
+    pub question: String,
+    /// "This wasn't me". It is never the button, which people press without reading.
+    pub report_link: Option<Link>,
+    pub text: String,
+}
+
+impl Advice {
+    pub fn new(text: String) -> Self {
+        Self { question: t!("mail-unexpected"), report_link: None, text }
+    }
+}
+
+#[derive(Template)]
+#[template(path = "email.txt", escape = "none")]
+struct PlainText<'a> {
+    email: &'a Content,
+    footer: &'a str,
+}
+
+#[derive(Template)]
+#[template(path = "email.html")]
+struct Html<'a> {
+    email: &'a Content,
+    footer: &'a str,
+    portal: &'a str,
+    /// The URL of the operator's logo.
+    logo: Option<String>,
+    has_wordmark: bool,
+    accent: Accent,
+    subject: &'a str,
+    language: Language,
+    support_address: Option<String>,
+}
+
+impl Html<'_> {
+    /// Returns the font size: large for codes, small for API keys, so that they fit on one line where possible.
+    fn code_size(&self) -> &'static str {
+        if self.email.code.as_ref().is_some_and(|code| code.expose().len() > 8) { "17px" } else { "32px" }
+    }
+
+    /// Returns the class for the dark theme, the background and the text colour of an application's monogram.
+    fn monogram_style(&self, name: &str) -> (&'static str, String, &'static str) {
+        match MonogramFill::of(name) {
+            MonogramFill::Accent => ("button label", self.accent.light.to_string(), "#ffffff"),
+            MonogramFill::Ink => ("wall label", "#1d2320".to_owned(), "#ffffff"),
+            MonogramFill::Wash => ("", "#c5d9d1".to_owned(), "#1d2320"),
+            MonogramFill::Sand => ("", "#d9d3c6".to_owned(), "#1d2320"),
+        }
+    }
+
+    /// Returns the text before the highlight, the highlight, and the text after it.
+    fn split_at_highlight(&self) -> Option<(&str, &Highlight, &str)> {
+        let highlight = self.email.highlight.as_ref()?;
+        let (before, after) = self.email.text.split_once(&highlight.text)?;
+        Some((before, highlight, after))
+    }
+
+    /// Returns the text before the support address, that address, and the text after it.
+    fn split_at_support_address<'t>(&self, text: &'t str) -> Option<(&'t str, &str, &'t str)> {
+        let address = self.support_address.as_deref()?;
+        let (before, after) = text.rsplit_once(address)?;
+        Some((before, address, after))
+    }
+}
+
+impl Content {
+    /// Returns whether the email has a code or a single-use link, which a reply would quote.
+    fn has_secret(&self) -> bool {
+        let has_report_link = self.if_unexpected.as_ref().is_some_and(|advice| advice.report_link.is_some());
+        has_report_link || self.code.is_some() || self.kind == EmailKind::Invitation
+    }
+
+    pub fn render(&self, from: Sender<'_>, envelope: Envelope) -> Email {
+        let Sender { portal, origin, branding, .. } = from;
+        let Envelope { to, created_at, ttl, requested_by } = envelope;
+        let subject = self.subject.clone().unwrap_or_else(|| format!("{portal}: {}", self.heading));
+        let footer = &t!("mail-footer", address = to.to_string(), host = from.host());
+        let support_address = from.support_address();
+
+        let text = Secret::new(PlainText { email: self, footer }.to_string());
+        let html = Html {
+            email: self,
+            footer,
+            portal,
+            logo: branding.logo.as_ref().map(|logo| format!("{origin}{}", logo.path)),
+            has_wordmark: branding.has_wordmark(),
+            accent: branding.accent.unwrap_or(Accent::DEFAULT),
+            subject: &subject,
+            language: i18n::current(),
+            support_address: support_address.as_ref().map(ToString::to_string),
+        };
+        let html = Secret::new(html.to_string());
+
+        Email {
+            kind: self.kind,
+            to,
+            reply_to: support_address.filter(|_| !self.has_secret()),
+            subject: Secret::new(subject),
+            text,
+            html,
+            created_at,
+            expires_at: created_at + ttl,
+            requested_by,
+            session_expires_at: None,
+        }
+    }
+}

@@ -1,0 +1,54 @@
+//! The people whom emails greet or name.
+
+use postern_core::model::typed_text::contains_link;
+use postern_core::model::{EmailAddress, Role, User};
+
+use super::layout::Highlight;
+
+/// The owner of an account, as an email shows them.
+#[derive(Clone, Debug)]
+pub struct Person {
+    pub address: EmailAddress,
+    pub(super) name: Option<String>,
+    pub(super) role: Option<Role>,
+}
+
+impl Person {
+    /// Leaves out a display name with a link, which readers would take for one of the portal's own.
+    pub fn new(user: &User, address: EmailAddress) -> Self {
+        let name = user.account.as_ref().and_then(|account| account.display_name.clone());
+        let role = user.role().map(|grant| grant.role);
+        Self { address, name: name.filter(|name| !contains_link(name)), role }
+    }
+
+    pub(super) fn greeting(&self) -> Option<String> {
+        self.name.as_ref().map(|name| t!("mail-greeting", name = name))
+    }
+
+    pub(super) fn name_or_address(&self) -> String {
+        self.name.clone().unwrap_or_else(|| self.address.to_string())
+    }
+
+    /// People choose their own names, so only the address identifies them.
+    pub(super) fn name_and_address(&self) -> String {
+        match &self.name {
+            Some(name) => format!("{name} ({})", self.address),
+            None => self.address.to_string(),
+        }
+    }
+
+    pub(super) fn highlight(&self) -> Highlight {
+        Highlight { text: self.name_or_address(), url: None }
+    }
+}
+
+/// Names the issuer of an invitation or a recovery link, at the start of a sentence. The command line has none.
+pub(super) fn introduce(issuer: Option<&Person>) -> String {
+    match issuer {
+        Some(person) if person.role == Some(Role::HelpDesk) => {
+            t!("mail-issuer", "help-desk", person = person.name_and_address())
+        }
+        Some(person) => person.name_and_address(),
+        None => t!("mail-issuer"),
+    }
+}
