@@ -72,6 +72,7 @@ pub fn explain(refusal: &AdminRefusal) -> String {
 pub fn invalid_field(name: &str) -> String {
     let label = match name {
         "address" => t!("console-email-address"),
+        "note" => return t!("console-invite-note", "invalid"),
         "days" => t!("console-api-token-lifetime"),
         "description" => t!("console-description"),
         "group" | "to" => t!("console-group"),

@@ -28,6 +28,23 @@ test("invite 40 from a file", { tag: "@slow" }, async ({ adminConsole: admin }) 
   await admin.company.mail.read("person39@example.org", /invited/);
 });
 
+test("invite a pasted list with a note", { tag: "@slow" }, async ({ adminConsole: admin, company }) => {
+  company.addApplications("Wiki", "Payroll");
+  const list = "Zoë Martin <zoe@example.org>; Sato, Kim <kim@example.org>\nmia@example";
+
+  await admin.go("/people/invite");
+  await admin.submit("invitations/invite", { address: list, groups: ["staff"], note: "See you on Monday." });
+  await expect(admin.main).toContainText("“mia@example” is not a valid email address.");
+  await expect(admin.main.getByLabel("Email addresses")).toHaveValue(list);
+
+  await admin.submit("invitations/invite", { address: `${list}.org` });
+  await admin.expectMessage("Invited: 3.");
+
+  const { text } = await company.mail.read(ZOE.address, /^Ada Okafor invited you to Alder & Finch$/);
+  expect(text).toMatch(/Hello Zoë Martin,.*Note from Ada Okafor\s+> See you on Monday\..*- Wiki/s);
+  expect(text).not.toContain("Payroll");
+});
+
 test("see who has no factor and remind them", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   const { zoe } = await admin.fill();
 

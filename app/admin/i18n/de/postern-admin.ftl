@@ -24,6 +24,9 @@ import-seed-in-use = Token { $serial } hat denselben Seed.
 import-seed-retired = Dieses Token wurde benutzt und dann gelöscht. Es kann nicht wieder importiert werden.
 import-serial-in-use = Ein Token mit dieser Seriennummer und einem anderen Seed wird oder wurde verwendet.
 import-more-problems = Weitere Probleme: { $count }
+address-list-too-long = Die Liste ist zu lang. Fügen Sie bis zu { $count } Adressen ein oder importieren Sie eine Datei.
+address-list-unreadable = „{ $value }“ ist nicht lesbar. Schreiben Sie ada@example.org oder Ada King <ada@example.org>.
+address-list-with-name = Lassen Sie bei mehreren Personen Name und Benutzername leer.
 
 ## Admin console
 

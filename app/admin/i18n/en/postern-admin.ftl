@@ -24,6 +24,9 @@ import-seed-in-use = Token { $serial } has the same seed.
 import-seed-retired = This token was used and then deleted, so it cannot be imported again.
 import-serial-in-use = A token with this serial number and another seed is or was in use.
 import-more-problems = Further problems: { $count }
+address-list-too-long = The list is too long. Paste up to { $count } addresses, or import a file.
+address-list-unreadable = “{ $value }” cannot be read. Write ada@example.org or Ada King <ada@example.org>.
+address-list-with-name = For several people, leave the name and user name empty.
 
 ## Admin console
 

@@ -24,6 +24,9 @@ import-seed-in-use = Le jeton { $serial } a la même clé secrète.
 import-seed-retired = Ce jeton a servi puis a été supprimé. Il ne peut plus être importé.
 import-serial-in-use = Un jeton avec ce numéro de série et une autre clé secrète est ou a été utilisé.
 import-more-problems = Autres problèmes : { $count }
+address-list-too-long = La liste est trop longue. Collez { $count } adresses au plus, ou importez un fichier.
+address-list-unreadable = « { $value } » est illisible. Écrivez ada@example.org ou Ada King <ada@example.org>.
+address-list-with-name = Pour plusieurs personnes, laissez le nom et le nom d’utilisateur vides.
 
 ## Admin console
 

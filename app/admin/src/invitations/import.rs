@@ -1,4 +1,4 @@
-//! Invites the people in a file, after a trial of every row.
+//! Invites the people in a file or a list, after a trial of every row.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -19,13 +19,14 @@ use crate::email::EmailRefusal;
 use crate::error::{AdminError, RequestRefusal};
 use crate::groups::{GroupRefusal, MAX_GROUPS};
 
-/// A file that has been checked.
+/// A file or a list that has been checked.
 struct ImportPlan {
     /// The people to invite, each with the result of a trial.
     trials: Vec<(Invitee, PlannedInvitation)>,
     /// Says who is not invited.
     report: InvitationReport,
     digest: String,
+    earlier_groups: EarlierGroups,
 }
 
 /// What an import would do.
@@ -77,10 +78,23 @@ impl InvitationService {
         self.commit_import(plan).await
     }
 
+    /// Like [`Self::import`], for a list. People who were invited before keep their groups, unless they are given any.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidFile` with the people who cannot be invited.
+    pub async fn invite_all(&self, invitees: Vec<Invitee>) -> Result<InvitationReport> {
+        self.operator.require(SupportAccounts)?;
+        let rows = invitees.into_iter().map(|invitee| (invitee.address.to_string(), invitee)).collect();
+
+        let plan = self.try_rows(rows, InvitationReport::default(), EarlierGroups::KeepUnlessGiven).await?;
+        self.commit_import(plan).await
+    }
+
     async fn commit_import(&self, plan: ImportPlan) -> Result<InvitationReport> {
-        let ImportPlan { trials, mut report, .. } = plan;
+        let ImportPlan { trials, mut report, earlier_groups, .. } = plan;
         for (invitee, _) in trials {
-            let staged = self.commit_invitation(&invitee, EarlierGroups::Replace).await?;
+            let staged = self.commit_invitation(&invitee, earlier_groups).await?;
             report.add(&staged.invitation, &staged.earlier_groups);
         }
         Ok(report)
@@ -92,7 +106,7 @@ impl InvitationService {
     ///
     /// As [`Self::import`].
     pub async fn preview_import(&self, csv: &str, groups: &[GroupName], language: Language) -> Result<ImportPreview> {
-        let ImportPlan { trials, mut report, digest } = self.try_import(csv, groups, language, None).await?;
+        let ImportPlan { trials, mut report, digest, .. } = self.try_import(csv, groups, language, None).await?;
         let mut people = Vec::new();
         for (_, planned) in trials {
             report.add(&planned.invitation, &planned.earlier_groups);
@@ -117,18 +131,30 @@ impl InvitationService {
         ends_at: Option<Timestamp>,
     ) -> Result<ImportPlan> {
         self.operator.require(SupportAccounts)?;
-        let InviteeFile { rows, skipped, ignored_columns } =
+        let InviteeFile { mut rows, skipped, ignored_columns } =
             InviteeFile::read(csv, groups, language, &self.backend.settings.time_zone)
                 .map_err(InvitationRefusal::from)?;
+        for (_, invitee) in &mut rows {
+            invitee.ends_at = invitee.ends_at.or(ends_at);
+        }
 
-        let mut report = InvitationReport { skipped, ignored_columns, ..InvitationReport::default() };
+        let report = InvitationReport { skipped, ignored_columns, ..InvitationReport::default() };
+        self.try_rows(rows, report, EarlierGroups::Replace).await
+    }
+
+    /// Tries each invitation, and changes nothing. Each row begins with the place by which a problem names it.
+    async fn try_rows(
+        &self,
+        rows: Vec<(String, Invitee)>,
+        mut report: InvitationReport,
+        earlier_groups: EarlierGroups,
+    ) -> Result<ImportPlan> {
         let mut problems = Vec::new();
         let mut trials = Vec::new();
         let mut first_places = BTreeMap::<String, String>::new();
         let mut emails_per_mailbox = BTreeMap::<String, u32>::new();
 
-        for (place, mut invitee) in rows {
-            invitee.ends_at = invitee.ends_at.or(ends_at);
+        for (place, invitee) in rows {
             self.require_for(&invitee)?;
 
             let Invitee { address, user_name, .. } = &invitee;
@@ -141,7 +167,7 @@ impl InvitationService {
             first_places.extend(keys.into_iter().flatten().map(|key| (key, place.clone())));
 
             // A trial, whose transaction is dropped.
-            match self.stage_invitation(&mut self.backend.begin(), &invitee, EarlierGroups::Replace).await {
+            match self.stage_invitation(&mut self.backend.begin(), &invitee, earlier_groups).await {
                 Ok(staged) if staged.is_repetition => report.already_invited += 1,
                 Ok(staged) => {
                     let planned = emails_per_mailbox.entry(address.without_subaddress()).or_default();
@@ -177,7 +203,7 @@ impl InvitationService {
         report.external_addresses = external.map(|(_, it)| it.invitation.address.ascii_address.clone()).collect();
 
         let digest = import_digest(&trials, &existing);
-        Ok(ImportPlan { trials, report, digest })
+        Ok(ImportPlan { trials, report, digest, earlier_groups })
     }
 }
 

@@ -10,6 +10,8 @@ use postern_identity::import::{Csv, Field, FileProblem, Row, column_key, non_bla
 use serde::Deserialize;
 use utoipa::ToSchema;
 
+use super::address_list;
+use super::error::{InvitationRefusal, Result};
 use crate::end_date::parse_end_date;
 use crate::error::RequestRefusal;
 
@@ -92,6 +94,43 @@ impl InviteeFields {
             ends_at: non_blank(self.end_date.as_ref()).map(|text| parse_end_date(text, zone)).transpose()?,
             note: note.map_err(|_| invalid("note"))?,
         })
+    }
+
+    /// Like [`Self::parse`], where `address` is a pasted list. Returns at least one person.
+    ///
+    /// # Errors
+    ///
+    /// Also `InvalidFile` if the list is unreadable or too long, or if several people would get the same name.
+    pub fn parse_list(&self, default_language: Language, zone: &TimeZone) -> Result<Vec<Invitee>> {
+        let entries = address_list::read(without_header(&self.address)).map_err(InvitationRefusal::from)?;
+        if entries.is_empty() {
+            return Err(RequestRefusal::invalid("address").into());
+        }
+
+        let has_name = non_blank(self.name.as_ref()).is_some() || non_blank(self.username.as_ref()).is_some();
+        if has_name && entries.len() > 1 {
+            let problem = FileProblem::new("", t!("address-list-with-name"));
+            return Err(InvitationRefusal::from(vec![problem]).into());
+        }
+
+        let mut invitees = Vec::new();
+        for entry in entries {
+            let fields = Self { address: entry.address.to_string(), ..self.clone() };
+            let invitee = fields.parse(&[], default_language, zone)?;
+            invitees.push(Invitee { display_name: invitee.display_name.or(entry.name), ..invitee });
+        }
+        Ok(invitees)
+    }
+}
+
+/// Removes the first line of a pasted list if it is the header of a spreadsheet with addresses and names.
+fn without_header(list: &str) -> &str {
+    let titles = [ADDRESS, NAME, FIRST_NAME, LAST_NAME].concat();
+    let is_title = |cell: &str| titles.contains(&column_key(cell.trim()).as_str());
+
+    match list.split_once('\n') {
+        Some((header, rows)) if header.split('\t').all(is_title) => rows,
+        _ => list,
     }
 }
 

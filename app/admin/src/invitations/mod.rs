@@ -1,5 +1,6 @@
-//! Invites people, one at a time or from a file.
+//! Invites people, one at a time, from a pasted list or from a file.
 
+mod address_list;
 pub(crate) mod api;
 mod error;
 mod import;

@@ -466,6 +466,12 @@ console-bulk-back = Zurück zu den Personen
 console-bulk-continue = Mit den übrigen fortfahren
 console-invite = Personen einladen
     .button = Einladung senden
+console-invite-addresses = E-Mail-Adressen
+    .hint = Geben Sie eine ein oder fügen Sie eine Liste ein.
+console-invite-note = Nachricht
+    .label = Nachricht in der E-Mail (optional)
+    .hint = Bis zu 200 Zeichen, ohne Web- oder E-Mail-Adressen.
+    .invalid = Kürzen Sie die Nachricht oder entfernen Sie Adressen und Codes daraus.
 console-end-date = Enddatum
     .optional = Enddatum (optional)
     .hint = Der letzte Tag mit Zugriff. Er endet um Mitternacht in der Zeitzone { $zone }.
@@ -486,7 +492,7 @@ console-invite-name = Name (optional)
 console-invite-user-name = Benutzername (optional)
     .hint = Er lässt sich nach der ersten Anmeldung nicht mehr ändern. Standardmäßig wird er aus der E-Mail-Adresse gebildet, außerhalb der Domains der Organisation zufällig.
 console-invite-language = Sprache der E-Mail
-console-invite-many = Viele Personen?
+console-invite-many = Haben Sie eine Datei?
     .text = Laden Sie alle aus einer Datei auf einmal ein. Sie sehen zuerst eine Vorschau.
 console-release = Reservierte Adresse freigeben
     .question = Gehörte die Adresse früher jemand anderem?
@@ -528,7 +534,6 @@ console-import-already-invited =
     }
 console-people-level-or-invitation = Stufe oder Einladung
 console-people-add-administrator = Um einen Administrator zu ernennen, öffnen Sie eine Person und wählen Sie „Mehr“, dann „Rolle vergeben“. Fehlt die Person in der Liste, laden Sie sie zuerst ein.
-console-invite-person = Person einladen
 
 ## Console: a person
 

@@ -468,6 +468,12 @@ console-bulk-back = Back to people
 console-bulk-continue = Continue with the others
 console-invite = Invite people
     .button = Send invitation
+console-invite-addresses = Email addresses
+    .hint = Enter one, or paste a list.
+console-invite-note = Note
+    .label = Note in the email (optional)
+    .hint = Up to 200 characters, without web or email addresses.
+    .invalid = Shorten the note, or remove addresses and codes from it.
 console-end-date = End date
     .optional = End date (optional)
     .hint = The last day of access. It ends at midnight, in the time zone { $zone }.
@@ -488,7 +494,7 @@ console-invite-name = Name (optional)
 console-invite-user-name = User name (optional)
     .hint = It cannot be changed after the first sign-in. By default, it comes from the email address, or is random outside your organisation’s domains.
 console-invite-language = Language of the email
-console-invite-many = More than a few?
+console-invite-many = Have a file?
     .text = Invite everyone in a file at once. You see a preview first.
 console-release = Release a reserved address
     .question = Did someone else have the address?
@@ -530,7 +536,6 @@ console-import-already-invited =
     }
 console-people-level-or-invitation = Level or invitation
 console-people-add-administrator = To add an administrator, open a person and choose “More”, then “Grant role”. If the person is not listed, invite them first.
-console-invite-person = Invite a person
 
 ## Console: a person
 

@@ -467,6 +467,12 @@ console-bulk-back = Retour aux personnes
 console-bulk-continue = Continuer avec les autres
 console-invite = Inviter
     .button = Envoyer l’invitation
+console-invite-addresses = Adresses e-mail
+    .hint = Saisissez-en une, ou collez une liste.
+console-invite-note = Message
+    .label = Message dans l’e-mail (facultatif)
+    .hint = 200 caractères au plus, sans adresse web ni e-mail.
+    .invalid = Raccourcissez le message, ou retirez-en les adresses et les codes.
 console-end-date = Date de fin
     .optional = Date de fin (facultatif)
     .hint = Le dernier jour d’accès. Il se termine à minuit, dans le fuseau horaire { $zone }.
@@ -487,7 +493,7 @@ console-invite-name = Nom (facultatif)
 console-invite-user-name = Nom d’utilisateur (facultatif)
     .hint = Il ne peut plus être modifié après la première connexion. Par défaut, il est tiré de l’adresse e-mail, ou aléatoire hors des domaines de votre organisation.
 console-invite-language = Langue de l’e-mail
-console-invite-many = Beaucoup de personnes ?
+console-invite-many = Vous avez un fichier ?
     .text = Invitez en une fois toutes les personnes d’un fichier. Un aperçu s’affiche d’abord.
 console-release = Libérer une adresse réservée
     .question = L’adresse a appartenu à quelqu’un d’autre ?
@@ -529,7 +535,6 @@ console-import-already-invited =
     }
 console-people-level-or-invitation = Niveau ou invitation
 console-people-add-administrator = Pour ajouter un administrateur, ouvrez la page d’une personne et choisissez « Plus », puis « Attribuer un rôle ». Si elle n’est pas dans la liste, invitez-la d’abord.
-console-invite-person = Inviter une personne
 
 ## Console: a person
 

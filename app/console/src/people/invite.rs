@@ -1,7 +1,7 @@
-//! Invites one person.
+//! Invites one person, or a pasted list of people.
 
 use postern_admin::{
-    AdminRefusal, Administration, GroupView, InvitationRefusal, InviteeFields, RequestRefusal, Result,
+    AdminRefusal, Administration, GroupView, Invitation, InvitationRefusal, InviteeFields, RequestRefusal, Result,
 };
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::{Language, Refusal};
@@ -10,19 +10,22 @@ use postern_web::ui::prelude::*;
 
 use crate::components::{Columns, ConsolePage, FormPanel, GroupPicker, Section, Select, page_reply};
 use crate::end_date::{end_date_field, last_moment};
-use crate::{ConsoleRoutes, Frame, action_summary, authorize, done, paths};
+use crate::{ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, action_summary, authorize, done, paths};
 
 const PAGE: Page = paths::INVITE;
 
+/// Browsers cut off a longer text without a word. This is above the limit for lists, so the rest is then refused.
+const LIST_MAXLENGTH: usize = 10_000;
+
 pub fn routes() -> Routes {
-    let echoed = fields!(Invite { address, name, username, language, groups, end_date });
+    let echoed = fields!(Invite { address, name, username, language, groups, end_date, note });
     Routes::new().console_page(PAGE, load_page).form::<Invite>(PAGE, &echoed).with_summary(summarize)
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(SupportAccounts)?;
     let groups = admin.groups().list().await?;
-    Ok(page_reply(t!("console-invite-person"), view(frame, groups)))
+    Ok(page_reply(t!("console-invite"), view(frame, groups)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/invitations/invite", protocol = HtmlForm)]
@@ -32,6 +35,7 @@ async fn invite(
     username: Input,
     language: Input,
     end_date: Input,
+    note: Input,
     #[server(default)] groups: Vec<String>,
 ) -> UiResult {
     let admin = authorize().await?;
@@ -42,9 +46,18 @@ async fn invite(
         end_date: Some(end_date.text().to_owned()),
         groups: Some(groups.join(",")),
         language: Some(language.text().to_owned()),
+        note: Some(note.text().to_owned()),
     };
-    let invitation = admin.invitations().invite(fields.parse(&[], i18n::current(), admin.time_zone())?).await?;
+    let invitees = fields.parse_list(i18n::current(), admin.time_zone())?;
 
+    let message = match invitees.as_slice() {
+        [invitee] => describe(admin.invitations().invite(invitee.clone()).await?),
+        _ => admin.invitations().invite_all(invitees).await?.describe(IMPORT_SUMMARY_LIMIT),
+    };
+    Ok(done(paths::PEOPLE, message).with_query("status=invited&sort=newest"))
+}
+
+fn describe(invitation: Invitation) -> String {
     let address = invitation.address.address;
     let sent = if site().demo {
         t!("admin-invited", "demo", address = address)
@@ -56,7 +69,7 @@ async fn invite(
         lines.push(t!("console-end-date", "invited", day = i18n::time::day(at)));
     }
     lines.extend(invitation.created_groups.iter().map(|group| t!("admin-group-created", name = group.as_str())));
-    Ok(done(paths::PEOPLE, lines.join("\n")).with_query("status=invited&sort=newest"))
+    lines.join("\n")
 }
 
 async fn summarize(form: Invite) -> UiResult<ActionSummary> {
@@ -65,20 +78,15 @@ async fn summarize(form: Invite) -> UiResult<ActionSummary> {
         .detail(t!("console-name"), form.name.text())
         .detail(t!("account-user-name"), form.username.text())
         .detail(t!("console-end-date"), form.end_date.text())
-        .detail(t!("console-groups"), form.groups.join(", ")))
+        .detail(t!("console-groups"), form.groups.join(", "))
+        .detail(t!("console-invite-note"), form.note.text()))
 }
 
 pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
-    let field = |name: &'static str, label: String, presence| {
-        let value = frame.entered(Invite::PATH, name, "");
-        let refused = is_refused(&frame, name);
-        view! { <TextField name label value presence refused autocomplete="off" /> }.into_any()
-    };
-
-    let address = field(field!(Invite.address), t!("console-email-address"), Presence::Required);
-    let name = field(field!(Invite.name), t!("console-invite-name"), Presence::Optional);
+    let people = address_and_name_fields(&frame);
     let grants = frame.has(ManageAccounts).then(|| group_and_user_name_fields(&frame, groups));
 
+    let note = note_field(&frame);
     let language = language_field(&frame);
     let last_day = frame.entered(Invite::PATH, field!(Invite.end_date), "");
     let end_date = end_date_field(&frame, field!(Invite.end_date), last_day, Presence::Optional);
@@ -86,10 +94,10 @@ pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
     let side = alternatives(&frame);
 
     view! {
-        <ConsolePage frame title=t!("console-invite-person")>
+        <ConsolePage frame title=t!("console-invite")>
             <Columns side>
                 <FormPanel action=Invite::PATH label cancel=paths::PEOPLE.path() validated_by=ValidatedBy::Browser>
-                    {[Some(address), Some(name), grants, Some(end_date), Some(language)]}
+                    {[Some(people), grants, Some(end_date), Some(note), Some(language)]}
                 </FormPanel>
             </Columns>
         </ConsolePage>
@@ -103,11 +111,33 @@ fn is_refused(frame: &Frame, name: &str) -> bool {
         Some(AdminRefusal::Request(RequestRefusal::Invalid(field))) => field == name,
         Some(AdminRefusal::Invitation(InvitationRefusal::UserNameTaken)) => name == field!(Invite.username),
         Some(
-            AdminRefusal::Invitation(InvitationRefusal::OutsideAddress)
+            AdminRefusal::Invitation(InvitationRefusal::OutsideAddress | InvitationRefusal::InvalidFile(_))
             | AdminRefusal::Request(RequestRefusal::Shared(Refusal::AddressTaken | Refusal::AddressReserved)),
         ) => name == field!(Invite.address),
         _ => false,
     }
+}
+
+fn address_and_name_fields(frame: &Frame) -> AnyView {
+    view! {
+        <TextArea
+            name=field!(Invite.address)
+            label=t!("console-invite-addresses")
+            hint=t!("console-invite-addresses", "hint")
+            value=frame.entered(Invite::PATH, field!(Invite.address), "")
+            maxlength=LIST_MAXLENGTH
+            refused=is_refused(frame, field!(Invite.address))
+        />
+        <TextField
+            name=field!(Invite.name)
+            label=t!("console-invite-name")
+            value=frame.entered(Invite::PATH, field!(Invite.name), "")
+            presence=Presence::Optional
+            refused=is_refused(frame, field!(Invite.name))
+            autocomplete="off"
+        />
+    }
+    .into_any()
 }
 
 /// The fields for what applications trust.
@@ -122,6 +152,22 @@ fn group_and_user_name_fields(frame: &Frame, groups: Vec<GroupView>) -> AnyView 
             value=frame.entered(Invite::PATH, field!(Invite.username), "")
             presence=Presence::Optional
             refused=is_refused(frame, field!(Invite.username))
+            autocomplete="off"
+        />
+    }
+    .into_any()
+}
+
+fn note_field(frame: &Frame) -> AnyView {
+    let name = field!(Invite.note);
+    view! {
+        <TextField
+            name
+            label=t!("console-invite-note", "label")
+            hint=t!("console-invite-note", "hint")
+            value=frame.entered(Invite::PATH, name, "")
+            presence=Presence::Optional
+            refused=is_refused(frame, name)
             autocomplete="off"
         />
     }

@@ -2,11 +2,13 @@
 
 use std::net::IpAddr;
 
-use postern_admin::{AccountQuery, AdminError, InvitationRefusal, InvitationReport};
-use postern_core::model::{Language, Refusal};
+use postern_admin::{AccountQuery, AdminError, InvitationRefusal, InvitationReport, InviteeFields, RequestRefusal};
+use postern_core::model::{Language, Refusal, TimeZone};
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
+use postern_identity::admission::Invitee;
 use postern_identity::backend::Settings;
 use postern_web::ui::decode_text;
+use serde_json::{Value, json};
 
 use crate::harness::accounts::{BOB, HOUR, email_account, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};
@@ -102,6 +104,39 @@ async fn preview_and_import_name_external_addresses_only_if_domains_are_configur
 async fn invited(app: &TestApp) -> Vec<String> {
     let invitations = app.portal.admin.invitations().list(None).await.done().items.into_iter();
     invitations.map(|it| format!("{} {}", it.address.address, it.display_name.unwrap_or_default())).collect()
+}
+
+fn parse_list(fields: Value) -> Result<Vec<Invitee>, AdminError<InvitationRefusal>> {
+    let fields: InviteeFields = serde_json::from_value(fields).expect("fields");
+    fields.parse_list(Language::English, &TimeZone::UTC)
+}
+
+#[tokio::test]
+async fn pasted_list_skips_people_with_an_account_and_keeps_earlier_groups() {
+    let app = TestApp::open().await;
+    email_account(&app).await;
+    import(&app, BOB).await.done();
+
+    let invitees = parse_list(json!({ "address": format!("Name\tE-mail\r\nAda\t{ADA}\r\nBob\t{BOB}") })).done();
+    let report = app.portal.admin.invitations().invite_all(invitees).await.done();
+
+    assert_eq!((report.invited, report.have_account), (1, 1));
+    assert_eq!(invited(&app).await, [format!("{BOB} Bob")]);
+    assert_eq!(find(&app, "", "staff", "").await.len(), 1);
+}
+
+#[test]
+fn one_name_for_several_people_is_rejected() {
+    let refusal = parse_list(json!({ "address": format!("{ADA}, {BOB}"), "name": "Ada" })).refusal();
+    assert_eq!(refusal.details(), ["For several people, leave the name and user name empty."]);
+}
+
+#[test]
+fn note_with_a_link_a_line_break_or_too_many_characters_is_rejected() {
+    for note in ["Sign in at evil\u{200b}.example", "Hello\nAccept invitation:", &"x".repeat(201)] {
+        let refusal = parse_list(json!({ "address": ADA, "note": note })).refusal();
+        assert_eq!(refusal, InvitationRefusal::Request(RequestRefusal::Invalid("note".to_owned())), "{note}");
+    }
 }
 
 #[tokio::test]

@@ -85,7 +85,7 @@ const ADMIN_FORMS: [(&str, &[&str]); 33] = [
     ("/forms/admin/groups/change", &["id", "name", "description"]),
     ("/forms/admin/groups/delete", &["group"]),
     ("/forms/admin/invitations/import", &["file"]),
-    ("/forms/admin/invitations/invite", &["address", "name", "username", "groups", "end_date"]),
+    ("/forms/admin/invitations/invite", &["address", "name", "username", "groups", "end_date", "note"]),
     ("/forms/admin/invitations/preview", &["file", "groups"]),
     ("/forms/admin/people/change", &["action", "to", "person", "page", "next"]),
     ("/forms/admin/release-address", &["address"]),
