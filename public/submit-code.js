@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * Submits a form as soon as its code is complete: `data-digits` on the field is the number of digits. The checkbox
- * beside it (`data-submit-at`) switches this off for this browser, on every page.
+ * in `data-auto-submit` switches this off for this browser, on every page.
  */
 
 const SETTING = "submit-codes";
@@ -35,21 +35,35 @@ function remember(enabled) {
   }
 }
 
+/**
+ * @param {HTMLInputElement} field
+ * @param {HTMLInputElement | null | undefined} box the checkbox, if this page has one
+ */
+function watch(field, box) {
+  const button = /** @type {HTMLElement | null | undefined} */ (field.form?.querySelector("[type=submit]"));
+  const digits = Number(field.getAttribute("data-digits"));
+  const description = field.getAttribute("aria-describedby") ?? "";
+  const isOn = () => box?.checked ?? isEnabled();
+
+  const describe = () => field.setAttribute("aria-describedby", isOn() ? `${description} ${field.id}-auto-submit` : description);
+  describe();
+  box?.addEventListener("change", describe);
+
+  field.addEventListener("input", () => {
+    if (isOn() && isComplete(field.value, digits)) button?.click();
+  });
+}
+
 function start() {
-  for (const root of document.querySelectorAll("[data-submit-at]")) {
-    const box = root.querySelector("input");
-    const form = root.closest("form");
-    const field = /** @type {HTMLInputElement | null | undefined} */ (form?.querySelector("[data-digits]"));
-    const button = /** @type {HTMLElement | null | undefined} */ (form?.querySelector("[type=submit]"));
-    if (!box || !field || !button) continue;
-    const digits = Number(field.getAttribute("data-digits"));
+  const option = document.querySelector("[data-auto-submit]");
+  const box = option?.querySelector("input");
+  if (option && box) {
     box.checked = isEnabled();
     box.addEventListener("change", () => remember(box.checked));
-    field.addEventListener("input", () => {
-      if (box.checked && isComplete(field.value, digits)) button.click();
-    });
-    root.removeAttribute("hidden");
+    option.removeAttribute("hidden");
   }
+
+  for (const field of document.querySelectorAll("input[data-digits]")) watch(/** @type {HTMLInputElement} */ (field), box);
 }
 
 if (typeof document !== "undefined") start();

@@ -33,14 +33,14 @@ export class BasePage {
    * Enters a code. With scripts, a complete code must submit its form by itself, as it does by default. In all other
    * cases the button is pressed.
    */
-  protected async submitCode(field: Locator, code: string, button: string | RegExp = "Confirm") {
+  protected async submitCode(field: Locator, code: string) {
     // Until the page's scripts have run, a form that will submit itself looks like one that will not.
     await this.page.waitForLoadState();
     const digits = code.replace(/[\s-]/gu, "");
-    const automatic = this.page.locator(`form:has([data-submit-at]:not([hidden])) [data-digits="${digits.length}"]`);
+    const automatic = this.page.locator(`[aria-describedby$="-auto-submit"][data-digits="${digits.length}"]`);
     if (/^\d+$/u.test(digits) && (await field.and(automatic).count()) > 0) return this.navigate(() => field.fill(code));
     await field.fill(code);
-    await this.press(button);
+    await this.press(/^(Confirm|Verify)$/);
   }
 
   async followLink(name: string | RegExp, within: Page | Locator = this.page) {

@@ -8,7 +8,7 @@ export type Method = "Passkey" | "Authenticator app" | "Hardware token" | "Recov
 
 export class Challenge extends BasePage {
   get code() {
-    return this.page.getByLabel(t(/^(Code from the app|Next code from the token|Recovery code|Code from the email)$/));
+    return this.page.getByLabel(t(/^(Code from the app|Next code from the token|Recovery code|[68]-digit code)$/));
   }
 
   /** The factor that is requested. */

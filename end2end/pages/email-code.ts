@@ -27,10 +27,11 @@ export class EmailCode extends BasePage {
   }
 
   async resend() {
+    await this.expand(texts.codeHelp);
     await this.press("Send a new code");
   }
 
   async useAnotherAddress() {
-    await this.press("Wrong address? Change it");
+    await this.press("Change email address");
   }
 }

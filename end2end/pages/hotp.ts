@@ -34,7 +34,7 @@ export class Hotp extends BasePage {
 
   async type(code: string) {
     await this.reveal(texts.manage);
-    await this.submitCode(this.code, code, /^(Confirm|Verify)$/);
+    await this.submitCode(this.code, code);
   }
 
   /** Enters the codes as a USB token does, which presses Enter after each. */

@@ -48,11 +48,12 @@ export class SignIn extends BasePage {
   }
 
   async resend() {
+    await this.expand(texts.codeHelp);
     await this.press("Send a new code");
   }
 
   async useAnotherAddress() {
-    await this.press("Wrong address? Change it");
+    await this.press("Change email address");
   }
 
   /** Cancels the sign-in at the second factor. */

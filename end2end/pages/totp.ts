@@ -45,7 +45,7 @@ export class Totp extends BasePage {
 
   async type(code: string) {
     await this.reveal(texts.manage);
-    await this.submitCode(this.code, code, /^(Confirm|Verify)$/);
+    await this.submitCode(this.code, code);
   }
 
   async startOver() {

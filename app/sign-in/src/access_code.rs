@@ -65,11 +65,10 @@ pub fn view(address: &str, challenge: &Challenge<'_>) -> AnyView {
                 inputmode="numeric"
                 maxlength=64
                 mono=true
-                hint=t!("access-code-label", "hint")
                 refused
                 autofocus=true
             >
-                <Submit label=t!("challenge-confirm") />
+                <Submit label=t!("challenge-verify") />
             </TextField>
         </PostForm>
         <ul class="points">

@@ -85,6 +85,7 @@ impl<'a> Challenge<'a> {
             let href = format!("{}?{FACTOR_PARAM}={}", Page::SIGN_IN, AccessCode::KIND);
             view! { <ButtonLink label=t!("access-code-use") href kind=Kind::Outlined /> }
         });
+        let auto_submit = current.digits.is_some().then(|| view! { <AutoSubmit /> });
 
         view! {
             {form}
@@ -94,6 +95,7 @@ impl<'a> Challenge<'a> {
                 <p class="quiet">{t!("challenge-no-factor-text", contact = contact)}</p>
                 {lost_device}
                 {access_code}
+                {auto_submit}
             </Disclosure>
         }
         .into_any()

@@ -339,10 +339,11 @@ impl FirstStep {
 }
 
 pub fn code_step(sent: SentCodeView) -> AnyView {
-    let heading = sent.heading();
+    let heading = sent.heading(Some(Cancel::PATH));
     view! {
+        <Emblem icon=IconName::Mail />
         {heading}
-        <CodeEntryCard sent verify=VerifyCode::PATH resend=ResendCode::PATH another=Cancel::PATH />
+        <CodeEntryCard sent verify=VerifyCode::PATH resend=ResendCode::PATH may_be_withheld=true />
     }
     .into_any()
 }

@@ -77,8 +77,7 @@ fn first_steps(samples: &mut Samples) {
         samples.add(format!("sign-in-{name}"), Page::SIGN_IN, || step.view(ORIGIN, at()));
     }
 
-    let resent =
-        SentCodeView { attempts_left: 5, note: Some(NoteView::info(message!("email-code-new-code"))), ..sent(None) };
+    let resent = SentCodeView { note: Some(NoteView::info(message!("email-code-new-code"))), ..sent(None) };
     add(samples, "sent", || code_step(sent(None)));
     add(samples, "sent-fresh", || code_step(resent));
     add(samples, "sent-wrong", || code_step(sent(Some(wrong_code()))));

@@ -119,7 +119,7 @@ test("changing the email address notifies both addresses and ends other sessions
   await visitor.page.clock.fastForward(COOLDOWN_SECONDS * 1000);
   await changeAddress.expectMessage(texts.sendNow);
   await changeAddress.requestCode(GRACE);
-  await changeAddress.expectHeading("Enter the code from the new mailbox");
+  await changeAddress.expectHeading("Check your email");
   await changeAddress.type("12345");
   await changeAddress.expectMessage(texts.notAnEmailCode);
   await changeAddress.type((await mail?.code(GRACE)) ?? "");

@@ -51,11 +51,11 @@ test("recovery by telephone sends three emails besides the code", { tag: "@slow"
 
   const field = bruno.page.getByLabel("Temporary access code");
   await field.fill(code.slice(1));
-  await recovery.press("Confirm");
+  await recovery.press("Verify");
   await recovery.expectMessage("An access code has 20 digits.");
   await expect(field).toHaveValue(code.slice(1));
   await field.fill(code.replaceAll(" ", "-"));
-  await recovery.press("Confirm");
+  await recovery.press("Verify");
   await bruno.addApp();
 
   const issued = await company.mail.read(BRUNO.address, /A recovery link was created/);

@@ -1,32 +1,24 @@
 // Forms for codes submit themselves as soon as the code is complete, unless the user has disabled that.
-import { TotpApp } from "../../fixtures/authenticator.ts";
 import { expect, test } from "../../fixtures/test.ts";
 import { texts } from "../../pages/texts.ts";
 
-test("complete code is submitted automatically until the user switches that off", async ({ visitor: { totp, page } }) => {
-  await totp.open();
-  await totp.choose();
-  const app = new TotpApp(await totp.key());
-  const autoSubmit = page.getByLabel("Submit automatically after 6 digits");
-  await expect(autoSubmit).toBeChecked();
-  const code = app.now();
-  const head = code.slice(0, 3);
-  const tail = code.slice(3);
-  await totp.code.pressSequentially(`${head} ${tail.slice(0, 2)}`);
-  await totp.navigate(() => totp.code.pressSequentially(tail.slice(2)));
-  await totp.expectEnrolled();
-  await totp.reveal(texts.manage);
+test("complete code is submitted automatically until the user switches that off", async ({ visitor }) => {
+  const { emailCode, page } = visitor;
+  const code = await visitor.requestEmailCode();
+  const wrong = code === "111111" ? "222 222" : "111 111";
+  await expect(emailCode.code).toHaveAccessibleDescription("The code is submitted after its last digit.");
+  await emailCode.navigate(() => emailCode.code.pressSequentially(wrong));
+  await emailCode.expectMessage(texts.wrongCode);
 
-  await expect(autoSubmit).toBeChecked();
-  await autoSubmit.uncheck();
-  await totp.reload();
-  await totp.reveal(texts.manage);
-  await expect(autoSubmit).not.toBeChecked();
-  const posts = totp.monitor.posts();
+  await emailCode.expand(texts.codeHelp);
+  await page.getByLabel("Submit automatically").uncheck();
+  await emailCode.reload();
+  await expect(emailCode.code).not.toHaveAccessibleDescription(/submitted/);
+  const posts = emailCode.monitor.posts();
   // The second input would be lost if the first one submitted the form.
-  await totp.code.fill(app.wrong());
-  await totp.code.fill(app.next());
-  await totp.press("Verify");
-  await totp.expectMessage(texts.accepted);
-  expect(totp.monitor.posts()).toBe(posts + 1);
+  await emailCode.code.fill(wrong);
+  await emailCode.code.fill(code);
+  await emailCode.press("Verify");
+  await emailCode.expectMessage(texts.accepted);
+  expect(emailCode.monitor.posts()).toBe(posts + 1);
 });

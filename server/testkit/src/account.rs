@@ -84,7 +84,7 @@ pub async fn request_sign_in_code(app: &TestApp, browser: &mut Browser, address:
     let before = codes_sent_to(app, address).len();
     let page = browser.open("/sign-in").await;
     let page = browser.submit(&page, forms::SEND, &[("address", address)]).await;
-    page.page(200, "Enter the code from the email");
+    page.page(200, "Check your email");
     (page, wait_for_code(app, address, before).await)
 }
 

@@ -191,7 +191,7 @@ impl Portal {
         let mut inbox = self.mail.inbox(address);
         let page = browser.open("/sign-in").await;
         let page = browser.submit(&page, "/forms/sign-in/send", &[("address", address)]).await;
-        page.page(200, "Enter the code from the email");
+        page.page(200, "Check your email");
         browser.submit(&page, "/forms/sign-in/check", &[("code", &inbox.next_code().await)]).await
     }
 

@@ -34,7 +34,6 @@ save-account-factor-stale = Eine dieser Methoden haben Sie vor mehr als 10 Minut
 
 ## Email code
 
-email-code-sent-to = Wir haben einen Code an { $address } gesendet. Sie können diese Seite verlassen, um Ihre E-Mails zu lesen.
 email-code-no-address = Geben Sie Ihre E-Mail-Adresse ein.
     .text = Zum Beispiel: ada@example.org.
 
@@ -346,7 +345,6 @@ change-address-heading = E-Mail-Adresse ändern
 change-address-intro = Sie melden sich mit { $current } an, bis Sie die neue Adresse bestätigen.
 change-address-address = Neue E-Mail-Adresse
 change-address-hint = Wir informieren Ihre alte Adresse über die Änderung.
-change-address-sent-heading = Geben Sie den Code aus dem neuen Postfach ein
 change-address-back = Abbrechen und Adresse behalten
 change-address-address-taken = Diese E-Mail-Adresse gehört zu einem anderen Konto.
     .text = Verwenden Sie eine andere Adresse, oder melden Sie sich in jenem Konto an und löschen Sie es zuerst.

@@ -34,7 +34,6 @@ save-account-factor-stale = You confirmed one of these methods more than 10 minu
 
 ## Email code
 
-email-code-sent-to = We sent a code to { $address }. You can leave this page to check your email.
 email-code-no-address = Enter your email address.
     .text = For example: ada@example.org.
 
@@ -346,7 +345,6 @@ change-address-heading = Change your email address
 change-address-intro = You sign in with { $current } until you confirm the new address.
 change-address-address = New email address
 change-address-hint = We will tell your old address about the change.
-change-address-sent-heading = Enter the code from the new mailbox
 change-address-back = Cancel and keep your address
 change-address-address-taken = Another account uses this email address.
     .text = Use a different address, or sign in to that account and delete it first.

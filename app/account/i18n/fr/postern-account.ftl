@@ -34,7 +34,6 @@ save-account-factor-stale = Vous avez confirmé l’une de ces méthodes il y a 
 
 ## Email code
 
-email-code-sent-to = Nous avons envoyé un code à { $address }. Vous pouvez quitter cette page pour consulter vos e-mails.
 email-code-no-address = Saisissez votre adresse e-mail.
     .text = Par exemple : ada@example.org.
 
@@ -346,7 +345,6 @@ change-address-heading = Modifier votre adresse e-mail
 change-address-intro = Vous vous connectez avec { $current } jusqu’à la confirmation de la nouvelle adresse.
 change-address-address = Nouvelle adresse e-mail
 change-address-hint = Votre ancienne adresse sera informée du changement.
-change-address-sent-heading = Saisissez le code reçu à la nouvelle adresse
 change-address-back = Annuler et garder votre adresse
 change-address-address-taken = Un autre compte utilise cette adresse e-mail.
     .text = Utilisez une autre adresse, ou connectez-vous d’abord à ce compte pour le supprimer.

@@ -80,10 +80,11 @@ pub(super) fn ChangeAddressPage(
 ) -> impl IntoView {
     let content = if let Some(code) = pending.filter(|_| flash.echoed(field!(SendCode.address)).is_none()) {
         let sent = SentCodeView::new(&code, Some(&flash), now);
+        let heading = sent.heading(Some(CancelCode::PATH));
         view! {
-            <Heading title=t!("change-address-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
-            <Note note=sent.note.clone() />
-            <CodeEntryCard sent verify=VerifyCode::PATH resend=ResendCode::PATH another=CancelCode::PATH />
+            <Emblem icon=IconName::Mail />
+            {heading}
+            <CodeEntryCard sent verify=VerifyCode::PATH resend=ResendCode::PATH />
         }
         .into_any()
     } else {

@@ -1,7 +1,5 @@
 ## Email code
 
-email-code-sent-heading = E-Mail-Code eingeben
-email-code-sent-to = Wir haben einen Code an { $address } gesendet. Sie können diese Seite verlassen, um Ihre E-Mails zu lesen.
 
 ## Step-up
 

@@ -1,7 +1,5 @@
 ## Email code
 
-email-code-sent-heading = Enter the code from the email
-email-code-sent-to = We sent a code to { $address }. You can leave this page to check your email.
 
 ## Step-up
 

@@ -1,7 +1,5 @@
 ## Email code
 
-email-code-sent-heading = Saisissez le code reçu par e-mail
-email-code-sent-to = Nous avons envoyé un code à { $address }. Vous pouvez quitter cette page pour consulter vos e-mails.
 
 ## Step-up
 

@@ -143,11 +143,12 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
             </div>
         }
         .into_any(),
-        Step::EnterCode(sent) => {
-            let note = sent.note.clone().or(note);
+        Step::EnterCode(mut sent) => {
+            sent.note = sent.note.or(note);
+            let heading = sent.heading(None);
             view! {
-                <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
-                <Note note />
+                <Emblem icon=IconName::Mail />
+                {heading}
                 <CodeEntryCard
                     sent
                     verify={action::<email::VerifyCode>(FORM_SCOPE)}

@@ -117,15 +117,39 @@ fn flash_note(flash: &FlashMessage, now: Timestamp) -> Option<NoteView> {
 
 #[component]
 pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoView {
-    let (title, note) = match &stage {
-        Stage::EnterAddress(form) => (t!("clients-title"), form.note.clone()),
-        Stage::EnterCode(sent) => (t!("email-code-sent-heading"), sent.note.clone()),
-        Stage::SignIn { .. } => (t!("clients-has-account-heading"), None),
-        Stage::Keys(_) => (t!("clients-title"), None),
-    };
-    let note = note.or_else(|| flash_note(&flash, now));
-    let (text, content) = stage.render(&flash, now);
+    let note = flash_note(&flash, now);
 
+    match stage {
+        Stage::EnterAddress(form) => {
+            let note = form.note.clone().or(note);
+            let send = action::<email::SendCode>(FORM_SCOPE);
+            let card = view! { <AddressCard send form hint=t!("clients-address-hint") /> };
+            topics(t!("clients-title"), note, t!("clients-verify-first"), card.into_any())
+        }
+        Stage::EnterCode(mut sent) => {
+            sent.note = sent.note.or(note);
+            code_page(sent)
+        }
+        Stage::SignIn { address, href } => {
+            let text = t!("clients-has-account", address = address.to_string());
+            let actions = view! {
+                <div class="topic-actions"><ButtonLink href label=t!("clients-sign-in") /><OtherAddress /></div>
+            };
+            topics(t!("clients-has-account-heading"), note, text, actions.into_any())
+        }
+        Stage::Keys(list) => {
+            let text = if list.account.is_some() {
+                t!("clients-intro", "account")
+            } else {
+                t!("clients-intro", address = list.owner.to_string())
+            };
+            topics(t!("clients-title"), note, text, key_list(list, &flash, now))
+        }
+    }
+}
+
+/// Renders the page around `content`, which `text` explains.
+fn topics(title: String, note: Option<NoteView>, text: String, content: AnyView) -> AnyView {
     view! {
         <SingleColumn class="wide topics api-keys">
             <Heading title />
@@ -139,42 +163,22 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
             </Topic>
         </SingleColumn>
     }
+    .into_any()
 }
 
-impl Stage {
-    /// Returns the explanation, and the content of the card beside it.
-    fn render(self, flash: &FlashMessage, now: Timestamp) -> (String, AnyView) {
-        match self {
-            Self::EnterAddress(form) => {
-                let send = action::<email::SendCode>(FORM_SCOPE);
-                let card = view! { <AddressCard send form hint=t!("clients-address-hint") /> };
-                (t!("clients-verify-first"), card.into_any())
-            }
-            Self::EnterCode(sent) => {
-                let text = t!("email-code-sent-to", address = &sent.address);
-                let card = view! {
-                    <CodeEntryCard
-                        sent
-                        verify={action::<email::VerifyCode>(FORM_SCOPE)}
-                        resend={action::<email::ResendCode>(FORM_SCOPE)}
-                        another={action::<email::UseAnotherAddress>(FORM_SCOPE)}
-                    />
-                };
-                (text, card.into_any())
-            }
-            Self::SignIn { address, href } => {
-                let actions = view! {
-                    <div class="topic-actions"><ButtonLink href label=t!("clients-sign-in") /><OtherAddress /></div>
-                };
-                (t!("clients-has-account", address = address.to_string()), actions.into_any())
-            }
-            Self::Keys(list) if list.account.is_some() => (t!("clients-intro", "account"), key_list(list, flash, now)),
-            Self::Keys(list) => {
-                let text = t!("clients-intro", address = list.owner.to_string());
-                (text, key_list(list, flash, now))
-            }
-        }
+fn code_page(sent: SentCodeView) -> AnyView {
+    let heading = sent.heading(Some(&action::<email::UseAnotherAddress>(FORM_SCOPE)));
+    let verify = action::<email::VerifyCode>(FORM_SCOPE);
+    let resend = action::<email::ResendCode>(FORM_SCOPE);
+
+    view! {
+        <CardPage>
+            <Emblem icon=IconName::Mail />
+            {heading}
+            <CodeEntryCard sent verify resend />
+        </CardPage>
     }
+    .into_any()
 }
 
 #[component]

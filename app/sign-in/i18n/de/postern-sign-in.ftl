@@ -20,11 +20,11 @@ save-account-heading = In einem Konto speichern
 
 email-code-address = E-Mail-Adresse
 email-code-send = Code senden
-email-code-sent-heading = E-Mail-Code eingeben
-email-code-sent-to = Wir haben einen Code an { $address } gesendet. Sie können diese Seite verlassen, um Ihre E-Mails zu lesen.
-email-code-code = Code aus der E-Mail
-email-code-confirm = Bestätigen
-email-code-spaces = Leerzeichen stören nicht.
+email-code-sent-heading = Prüfen Sie Ihre E-Mails
+email-code-sent-to = Wir haben einen Code gesendet an { $address }
+email-code-change = Ändern
+    .label = E-Mail-Adresse ändern
+email-code-code = { $digits }-stelliger Code
 email-code-attempts-left =
     { $count ->
         [one] Noch { $count } Versuch.
@@ -32,10 +32,10 @@ email-code-attempts-left =
     }
 email-code-expires = Der Code läuft in { $time } ab.
     .elapsed = Der Code ist abgelaufen. Fordern Sie einen neuen an.
-email-code-not-received = Keine E-Mail bekommen?
-    .text = Sehen Sie im Spam-Ordner nach. Ein neuer Code ersetzt den alten.
-email-code-need-another = Brauchen Sie einen anderen Code?
-    .text = Ein neuer Code ersetzt den alten.
+email-code-help = Neuer Code oder Hilfe nötig?
+    .browser = Er gilt nur in diesem Browser.
+    .spam = Kommt keine E-Mail an, sehen Sie im Spam-Ordner nach oder wenden Sie sich an { $contact }.
+    .recipients = Wir senden nur dann einen Code, wenn die Adresse ein Konto hat oder eines erstellen darf.
 email-code-resend = Neuen Code senden
 email-code-resend-in = Einen neuen Code können Sie in { $time } anfordern.
     .elapsed = Sie können jetzt einen neuen Code anfordern.
@@ -48,7 +48,7 @@ email-code-no-code = Geben Sie den Code ein.
 email-code-malformed = Das ist kein Code aus der E-Mail.
     .text = Der Code besteht aus { $digits } Ziffern.
 email-code-wrong = Dieser Code ist nicht richtig.
-    .text = Vergleichen Sie ihn mit der neuesten E-Mail. Nach { $attempts } falschen Versuchen brauchen Sie einen neuen Code.
+    .text = Vergleichen Sie ihn mit der neuesten E-Mail.
 
 ## TOTP and HOTP
 
@@ -128,7 +128,6 @@ hotp-resync = Token nicht synchron?
 hotp-resync-text = Wenn Sie viele Codes erzeugen, ohne sie einzugeben, erkennt dieses Portal neue nicht mehr. Erzeugen Sie zwei Codes direkt nacheinander und geben Sie beide ein.
 hotp-resync-first = Erster Code
 hotp-resync-second = Zweiter Code
-hotp-resync-try = Beide Codes zählen als ein Versuch.
 hotp-resync-now = Synchronisieren
 hotp-bad-setting = Diese Einstellungen sind nicht möglich.
     .text = Wählen Sie 6 oder 8 Ziffern, eine ganze Zahl als Anfangszähler und 5 bis 10 Codes, die übersprungen werden dürfen.
@@ -207,7 +206,6 @@ webauthn-browser-failed = Ihr Browser konnte die Anfrage nicht abschließen.
 
 recovery-codes-label-name = Wiederherstellungscode
 recovery-codes-label-requirement = einer der Codes, die Sie gespeichert haben
-recovery-codes-code-hint = Fünf Gruppen mit je vier Zeichen, zum Beispiel k7qm-x3fp-9t2w-hc4v-b8nd. Jeder Code funktioniert einmal, und Sie erhalten eine E-Mail, wenn einer verwendet wird.
 recovery-codes-title = Wiederherstellungscodes
 recovery-codes-heading = Speichern Sie Ihre Codes
 recovery-codes-intro = Wir zeigen diese Codes nur einmal. Bewahren Sie sie auf Papier oder in einem Passwortmanager auf, nicht auf dem Telefon, mit dem Sie sich anmelden.
@@ -257,7 +255,6 @@ sign-in-help-locked-out = Nichts funktioniert?
 sign-in-help-back = Zurück zur Anmeldung
 sign-in-not-saved = Speichern Sie zuerst, was Sie eingerichtet haben.
     .text = Wenn Sie sich jetzt anmelden, werden die Methoden dieser Sitzung gelöscht. Speichern Sie sie stattdessen in einem neuen Konto.
-sign-in-wrong-address = Falsche Adresse? Ändern
 sign-in-second-heading = Mit einer zweiten Methode bestätigen
 sign-in-second-intro = Sie melden sich als { $address } an.
 sign-in-not-you = Das sind nicht Sie?
@@ -278,10 +275,9 @@ sign-in-address-taken = Für diese Adresse wird gerade ein Konto angelegt.
 
 challenge-others = Andere Möglichkeiten
 challenge-locked-label = Gesperrt: zu viele falsche Versuche
-challenge-no-factor = Sie können nichts davon verwenden?
+challenge-no-factor = Gerät verloren oder Hilfe nötig?
 challenge-no-factor-text = Mit Ihrer E-Mail-Adresse allein können Sie sich nicht anmelden. Haben Sie alle anderen Methoden verloren, wenden Sie sich an { $contact }.
-challenge-code-hint = Leerzeichen sind erlaubt.
-challenge-confirm = Bestätigen
+challenge-verify = Prüfen
 challenge-email-send = Code senden
 challenge-email-goes-to = Wir senden einen Code an { $address }, die E-Mail-Adresse dieses Kontos.
 challenge-locked = Diese Methode ist nach zu vielen falschen Versuchen gesperrt.
@@ -324,7 +320,6 @@ access-code-heading = Geben Sie Ihren Zugangscode ein
 access-code-intro = Haben Sie ein Telefon oder einen Passkey verloren, bitten Sie { $contact } um einen befristeten Zugangscode.
     .no-factor = Ihr Konto hat keinen nutzbaren zweiten Faktor. Bitten Sie { $contact } um einen befristeten Zugangscode, falls Sie noch keinen haben.
 access-code-label = Befristeter Zugangscode
-    .hint = 20 Ziffern. Leerzeichen sind erlaubt.
 access-code-malformed = Ein Zugangscode hat 20 Ziffern.
     .text = Prüfen Sie, ob es fünf Vierergruppen sind. Es ist nicht der Code aus der E-Mail.
 access-code-wrong = Dieser Zugangscode ist falsch oder nicht mehr gültig.

@@ -20,11 +20,11 @@ save-account-heading = Save to an account
 
 email-code-address = Email address
 email-code-send = Send code
-email-code-sent-heading = Enter the code from the email
-email-code-sent-to = We sent a code to { $address }. You can leave this page to check your email.
-email-code-code = Code from the email
-email-code-confirm = Confirm
-email-code-spaces = You can include spaces.
+email-code-sent-heading = Check your email
+email-code-sent-to = We sent a code to { $address }
+email-code-change = Change
+    .label = Change email address
+email-code-code = { $digits }-digit code
 email-code-attempts-left =
     { $count ->
         [one] { $count } attempt left.
@@ -32,10 +32,10 @@ email-code-attempts-left =
     }
 email-code-expires = The code expires in { $time }.
     .elapsed = The code has expired. Send a new one.
-email-code-not-received = Didn’t get the email?
-    .text = Check your spam folder. A new code replaces the old one.
-email-code-need-another = Need another code?
-    .text = A new code replaces the old one.
+email-code-help = Need a new code or help?
+    .browser = It works only in this browser.
+    .spam = If no email arrives, check your spam folder or contact { $contact }.
+    .recipients = We send a code only if the address has an account or may create one.
 email-code-resend = Send a new code
 email-code-resend-in = You can send a new code in { $time }.
     .elapsed = You can send a new code now.
@@ -48,7 +48,7 @@ email-code-no-code = Enter the code.
 email-code-malformed = That is not a code from the email.
     .text = The code has { $digits } digits and nothing else.
 email-code-wrong = That code is not correct.
-    .text = Compare it with the newest email. After { $attempts } wrong attempts, you need a new code.
+    .text = Compare it with the newest email.
 
 ## TOTP and HOTP
 
@@ -128,7 +128,6 @@ hotp-resync = Token out of sync?
 hotp-resync-text = If you create many codes without entering them, this portal no longer recognises new ones. Create two codes, one directly after the other, and enter both.
 hotp-resync-first = First code
 hotp-resync-second = Second code
-hotp-resync-try = Both codes count as one attempt.
 hotp-resync-now = Synchronise
 hotp-bad-setting = Those settings are not possible.
     .text = Choose 6 or 8 digits, a whole number as the first counter, and 5 to 10 codes that may be skipped.
@@ -207,7 +206,6 @@ webauthn-browser-failed = Your browser could not complete the request.
 
 recovery-codes-label-name = Recovery code
 recovery-codes-label-requirement = one of the codes you saved
-recovery-codes-code-hint = Five groups of four characters, such as k7qm-x3fp-9t2w-hc4v-b8nd. Each code works once, and we email you when one is used.
 recovery-codes-title = Recovery codes
 recovery-codes-heading = Save your recovery codes
 recovery-codes-intro = We show these codes only once. Keep them on paper or in a password manager, not on the phone that you sign in with.
@@ -257,7 +255,6 @@ sign-in-help-locked-out = Nothing works?
 sign-in-help-back = Back to sign-in
 sign-in-not-saved = Save what you have set up first.
     .text = If you sign in now, the methods of this session are deleted. Save them to a new account instead.
-sign-in-wrong-address = Wrong address? Change it
 sign-in-second-heading = Confirm with a second method
 sign-in-second-intro = You are signing in as { $address }.
 sign-in-not-you = Not you?
@@ -278,10 +275,9 @@ sign-in-address-taken = An account for this address is being created.
 
 challenge-others = Other ways to confirm
 challenge-locked-label = Locked: too many wrong attempts
-challenge-no-factor = Can’t use any of these?
+challenge-no-factor = Lost a device or need help?
 challenge-no-factor-text = You can’t sign in with your email alone. If you have lost all your other methods, contact { $contact }.
-challenge-code-hint = You can include spaces.
-challenge-confirm = Confirm
+challenge-verify = Verify
 challenge-email-send = Send code
 challenge-email-goes-to = We will email a code to { $address }, the address of this account.
 challenge-locked = This method is locked after too many wrong attempts.
@@ -324,7 +320,6 @@ access-code-heading = Enter your access code
 access-code-intro = If you have lost a phone or passkey, { $contact } can give you a temporary access code.
     .no-factor = Your account has no usable second factor. Ask { $contact } for a temporary access code, if you do not have one yet.
 access-code-label = Temporary access code
-    .hint = 20 digits. You can include spaces.
 access-code-malformed = An access code has 20 digits.
     .text = Check that you have five groups of four. It is not the code from the email.
 access-code-wrong = This access code is wrong or no longer valid.

@@ -20,11 +20,11 @@ save-account-heading = Enregistrer dans un compte
 
 email-code-address = Adresse e-mail
 email-code-send = Envoyer le code
-email-code-sent-heading = Saisissez le code reçu par e-mail
-email-code-sent-to = Nous avons envoyé un code à { $address }. Vous pouvez quitter cette page pour consulter vos e-mails.
-email-code-code = Code reçu par e-mail
-email-code-confirm = Confirmer
-email-code-spaces = Les espaces sont acceptés.
+email-code-sent-heading = Consultez vos e-mails
+email-code-sent-to = Nous avons envoyé un code à { $address }
+email-code-change = Modifier
+    .label = Modifier l’adresse e-mail
+email-code-code = Code à { $digits } chiffres
 email-code-attempts-left =
     { $count ->
         [one] Il reste { $count } tentative.
@@ -32,10 +32,10 @@ email-code-attempts-left =
     }
 email-code-expires = Le code expire dans { $time }.
     .elapsed = Le code a expiré. Demandez-en un nouveau.
-email-code-not-received = Vous n’avez pas reçu l’e-mail ?
-    .text = Vérifiez votre courrier indésirable. Tout nouveau code remplace le précédent.
-email-code-need-another = Besoin d’un autre code ?
-    .text = Tout nouveau code remplace le précédent.
+email-code-help = Besoin d’un nouveau code ou d’aide ?
+    .browser = Il ne fonctionne que dans ce navigateur.
+    .spam = Si aucun e-mail n’arrive, vérifiez votre courrier indésirable ou contactez { $contact }.
+    .recipients = Nous n’envoyons un code que si l’adresse a un compte ou peut en créer un.
 email-code-resend = Envoyer un nouveau code
 email-code-resend-in = Vous pourrez demander un nouveau code dans { $time }.
     .elapsed = Vous pouvez maintenant demander un nouveau code.
@@ -48,7 +48,7 @@ email-code-no-code = Saisissez le code.
 email-code-malformed = Ce n’est pas un code reçu par e-mail.
     .text = Le code se compose uniquement de { $digits } chiffres.
 email-code-wrong = Ce code est incorrect.
-    .text = Comparez-le à celui du dernier e-mail. Après { $attempts } erreurs, il vous faudra un nouveau code.
+    .text = Comparez-le à celui du dernier e-mail.
 
 ## TOTP and HOTP
 
@@ -128,7 +128,6 @@ hotp-resync = Jeton désynchronisé ?
 hotp-resync-text = Si vous générez beaucoup de codes sans les saisir, ce portail ne reconnaît plus les suivants. Générez deux codes consécutifs et saisissez-les.
 hotp-resync-first = Premier code
 hotp-resync-second = Second code
-hotp-resync-try = Les deux codes comptent pour une seule tentative.
 hotp-resync-now = Synchroniser
 hotp-bad-setting = Ces paramètres ne sont pas valides.
     .text = Choisissez 6 ou 8 chiffres, un nombre entier comme compteur initial et 5 à 10 codes sautés tolérés.
@@ -207,7 +206,6 @@ webauthn-browser-failed = Votre navigateur n’a pas pu traiter la demande.
 
 recovery-codes-label-name = Code de récupération
 recovery-codes-label-requirement = l’un des codes que vous avez conservés
-recovery-codes-code-hint = Cinq groupes de quatre caractères, comme k7qm-x3fp-9t2w-hc4v-b8nd. Chaque code ne sert qu’une fois et nous vous signalons chaque utilisation par e-mail.
 recovery-codes-title = Codes de récupération
 recovery-codes-heading = Conservez vos codes de récupération
 recovery-codes-intro = Ces codes ne s’affichent qu’une fois. Conservez-les sur papier ou dans un gestionnaire de mots de passe, mais pas sur le téléphone qui vous sert à vous connecter.
@@ -257,7 +255,6 @@ sign-in-help-locked-out = Rien ne fonctionne ?
 sign-in-help-back = Retour à la connexion
 sign-in-not-saved = Enregistrez d’abord ce que vous avez configuré.
     .text = Si vous vous connectez maintenant, les méthodes de cette session seront supprimées. Enregistrez-les plutôt dans un nouveau compte.
-sign-in-wrong-address = Mauvaise adresse ? Modifiez-la
 sign-in-second-heading = Confirmez avec une seconde méthode
 sign-in-second-intro = Vous vous connectez en tant que { $address }.
 sign-in-not-you = Ce n’est pas vous ?
@@ -278,10 +275,9 @@ sign-in-address-taken = Un compte est en cours de création pour cette adresse.
 
 challenge-others = Autres méthodes de confirmation
 challenge-locked-label = Bloqué : trop de tentatives infructueuses
-challenge-no-factor = Vous ne pouvez utiliser aucune de ces méthodes ?
+challenge-no-factor = Appareil perdu ou besoin d’aide ?
 challenge-no-factor-text = Votre e-mail ne suffit pas pour vous connecter. Si vous avez perdu toutes vos autres méthodes, contactez { $contact }.
-challenge-code-hint = Les espaces sont acceptés.
-challenge-confirm = Confirmer
+challenge-verify = Vérifier
 challenge-email-send = Envoyer le code
 challenge-email-goes-to = Nous enverrons un code à { $address }, l’adresse de ce compte.
 challenge-locked = Cette méthode est bloquée après trop de tentatives infructueuses.
@@ -324,7 +320,6 @@ access-code-heading = Saisissez votre code d’accès
 access-code-intro = Si vous avez perdu un téléphone ou une clé d’accès, contactez { $contact } pour obtenir un code d’accès temporaire.
     .no-factor = Votre compte n’a aucun second facteur utilisable. Si vous n’avez pas encore de code d’accès temporaire, contactez { $contact }.
 access-code-label = Code d’accès temporaire
-    .hint = 20 chiffres. Les espaces sont acceptés.
 access-code-malformed = Un code d’accès comporte 20 chiffres.
     .text = Vérifiez qu’il y a cinq groupes de quatre chiffres. Ce n’est pas le code reçu par e-mail.
 access-code-wrong = Ce code d’accès est incorrect ou n’est plus valable.

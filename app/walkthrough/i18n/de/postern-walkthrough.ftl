@@ -161,7 +161,7 @@ attack-invalid = Die Kopie gilt nicht mehr.
 
 email-code-ask-heading = E-Mail-Adresse bestätigen
 email-code-ask-intro = Wir senden Ihnen per E-Mail einen Code, den Sie hier eingeben.
-email-code-sent-heading = E-Mail-Code eingeben
+email-code-sent-heading = Prüfen Sie Ihre E-Mails
 email-code-demo = Jede Adresse genügt. Die Demo zeigt den Code hier an.
     .sent = Der Code für { $address } liegt im Demo-Posteingang.
 email-code-address-hint = Wir löschen sie, wenn die Sitzung endet.

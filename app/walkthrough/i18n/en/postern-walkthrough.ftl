@@ -161,7 +161,7 @@ attack-invalid = The copy is no longer valid.
 
 email-code-ask-heading = Confirm your email address
 email-code-ask-intro = We will email you a code to enter here.
-email-code-sent-heading = Enter the code from the email
+email-code-sent-heading = Check your email
 email-code-demo = Any address will do. The demo shows the code here.
     .sent = The code for { $address } is in the demo inbox.
 email-code-address-hint = We delete it when the session ends.

@@ -161,7 +161,7 @@ attack-invalid = La copie n’est plus valide.
 
 email-code-ask-heading = Confirmer votre adresse e-mail
 email-code-ask-intro = Nous vous enverrons par e-mail un code à saisir ici.
-email-code-sent-heading = Saisissez le code reçu par e-mail
+email-code-sent-heading = Consultez vos e-mails
 email-code-demo = Toute adresse convient. La démo affiche le code ici.
     .sent = Le code pour { $address } est dans la boîte de démonstration.
 email-code-address-hint = Elle sera supprimée à la fin de la session.

@@ -130,7 +130,7 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut browser = app.browser();
         let (page, _) = request_sign_in_code(&app, &mut browser, ADA).await;
-        assert!(page.text().contains(ADA) && page.text().contains("Wrong address? Change it"), "{}", page.text());
+        assert!(page.text().contains(ADA) && page.text().contains("Change"), "{}", page.text());
         let page = browser.submit(&page, forms::SWITCH_EMAIL, &[]).await;
         assert!(page.has_form(forms::SEND) && !page.text().contains(ADA), "{}", page.text());
     }

@@ -220,7 +220,7 @@ on_each_store! {
         assert!(!page.has_form(forms::DISABLE));
         let before = codes_sent_to(&app, ADA).len();
         let page = browser.submit(&page, forms::DISABLE_SEND, &[]).await;
-        page.page(200, "Enter the code from the email");
+        page.page(200, "Check your email");
         let code = wait_for_code(&app, ADA, before).await;
         let wrong = browser.submit(&page, forms::DISABLE_CHECK, &[("code", "12")]).await;
         assert!(wrong.flash_message().expect("a message").contains("not a code from the email"), "{}", wrong.text());
@@ -345,7 +345,7 @@ on_each_store! {
         let page = browser.open("/clients").await;
         let page = browser.submit(&page, forms::SWITCH_EMAIL, &[]).await;
         let page = browser.submit(&page, forms::SEND, &[("address", GRACE)]).await;
-        page.page(200, "Enter the code from the email");
+        page.page(200, "Check your email");
         let code = wait_for_code(&app, GRACE, 0).await;
         let page = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
         assert!(page.text().contains(GRACE) && !page.body.contains(&key[..8]), "{}", page.text());

@@ -111,7 +111,7 @@ async fn observe_sign_in(
         store.take_calls();
         let response = browser.post_form(form, fields).await;
         let page = browser.get("/sign-in").await;
-        page.page(200, "Enter the code from the email");
+        page.page(200, "Check your email");
         let calls = store.take_calls();
         assert!(!calls.is_empty());
         observations.push((observable_parts(&response, address), observable_parts(&page, address), calls));

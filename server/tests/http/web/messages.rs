@@ -80,7 +80,7 @@ on_each_store! {
         let mut browser = pending_sign_in(&app, ADA).await;
         app.advance(60);
         let response = browser.submit(&tab, forms::SEND, &[("address", GRACE)]).await;
-        response.page(200, "Enter the code from the email");
+        response.page(200, "Check your email");
         assert!(response.text().contains(GRACE));
         let code = wait_for_code(&app, GRACE, 0).await;
         browser.submit(&response, forms::CHECK, &[("code", &code)]).await.page(200, "Your applications");

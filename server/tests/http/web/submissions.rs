@@ -162,7 +162,7 @@ on_each_store! {
         let mut browser = app.browser();
         let (page, code) = request_sign_in_code(&app, &mut browser, ADA).await;
         let wrong = if code == "123456" { "654321" } else { "123456" };
-        browser.submit(&page, forms::CHECK, &[("code", wrong)]).await.page(200, "Enter the code from the email");
+        browser.submit(&page, forms::CHECK, &[("code", wrong)]).await.page(200, "Check your email");
         browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Your applications");
     }
 

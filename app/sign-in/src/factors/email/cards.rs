@@ -2,10 +2,9 @@
 
 use std::fmt::Display;
 
-use postern_core::factor::email_code;
 use postern_core::model::{Hint, NextAttempt, Refusal, Timestamp};
 use postern_identity::factor_method::{Delivery, SentCode};
-use postern_identity::i18n::Message;
+use postern_identity::i18n::{Message, SLOT};
 use postern_web::ui::Site;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest};
 use postern_web::ui::prelude::*;
@@ -42,7 +41,8 @@ pub struct SentCodeView {
     pub address: String,
     /// The number of digits of the code.
     pub digits: u8,
-    pub attempts_left: u32,
+    /// The attempts that are left, if the last code was wrong.
+    pub attempts_left: Option<u32>,
     pub expires_at: Timestamp,
     pub expires_in_secs: u64,
     /// Seconds until another code can be sent; 0 if it can be sent immediately.
@@ -70,11 +70,15 @@ impl SentCodeView {
             flash.and_then(FlashMessage::refusal)
         };
         let note = refusal.map(|refusal| describe(refusal, now, &CodeWording { digits: code.digits }));
+        let attempts_left = match (refusal, code.next_attempt) {
+            (Some(Refusal::Wrong { .. }), NextAttempt::Left(left)) => Some(left),
+            _ => None,
+        };
 
         Self {
             address: code.to.to_string(),
             digits: code.digits,
-            attempts_left: if let NextAttempt::Left(left) = code.next_attempt { left } else { 0 },
+            attempts_left,
             expires_at: code.expires_at,
             expires_in_secs: now.secs_until(code.expires_at),
             resend_in_secs: now.secs_until(code.resend_at),
@@ -84,14 +88,33 @@ impl SentCodeView {
         }
     }
 
-    /// Renders the heading of a page that asks for the code, and the note below it.
-    pub fn heading(&self) -> AnyView {
+    /// Renders the heading of a page that asks for the code, with the [recipient](Self::recipient) and the note.
+    pub fn heading(&self, change: Option<&str>) -> AnyView {
         view! {
-            <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &self.address) />
+            <div class="heading">
+                <h1>{t!("email-code-sent-heading")}</h1>
+                {self.recipient(change)}
+            </div>
             <Note note=self.note.clone() />
         }
         .into_any()
     }
+
+    /// Says where the code was sent. `change` is the form action for switching to another address, if that is allowed.
+    pub fn recipient(&self, change: Option<&str>) -> AnyView {
+        let address = view! { <strong>{with_addresses(&self.address)}</strong> };
+        let sentence = embed(&t!("email-code-sent-to", address = SLOT), address);
+        let change = change.map(change_address_button);
+
+        view! { <div class="recipient"><p>{sentence}</p>" "{change}</div> }.into_any()
+    }
+}
+
+/// Renders the button beside the recipient of a code.
+pub fn change_address_button(action: &str) -> AnyView {
+    let action = action.to_owned();
+    let described = t!("email-code-change", "label");
+    view! { <ButtonForm action label=t!("email-code-change") described kind=Kind::Quiet /> }.into_any()
 }
 
 /// The email address input and its submit button.
@@ -129,7 +152,7 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     let (note, form) = match &request.choice.delivery {
         Some(Delivery::Sent(code)) => {
             let sent = SentCodeView::new(code, request.flash, request.now);
-            let intro = view! { <p class="quiet">{t!("email-code-sent-to", address = &sent.address)}</p> };
+            let intro = sent.recipient(None);
             (sent.note.clone(), view! { {intro}<CodeEntryCard sent verify=request.action resend=send /> }.into_any())
         }
         Some(Delivery::NotSent { to }) => {
@@ -144,49 +167,33 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     ChallengeForm { note: view! { <Note note /> }.into_any(), form }
 }
 
-/// The code input, or just a resend button if the code is no longer valid.
+/// The code input with its help, or just a resend button if the code is no longer valid.
 #[component]
 pub fn CodeEntryCard(
     sent: SentCodeView,
     #[prop(into)] verify: String,
     #[prop(into)] resend: String,
-    /// The form action for switching to a different email address, if allowed.
-    #[prop(optional, into)]
-    another: Option<String>,
+    /// Whether the code is withheld from an address that can neither sign in nor sign up.
+    #[prop(optional)]
+    may_be_withheld: bool,
 ) -> impl IntoView {
-    // Resend is the primary button only if a new code is needed and can be sent immediately.
-    let kind = if sent.needs_resend && sent.resend_in_secs == 0 { Kind::Filled } else { Kind::Outlined };
-    let countdown = view! { <Countdown text=countdown!("email-code-resend-in") secs=sent.resend_in_secs /> };
-    let buttons = view! {
-        <div class="actions">
-            <ButtonForm once=true action=resend label=t!("email-code-resend") kind />
-            {another.map(|action| view! { <ButtonForm action label=t!("sign-in-wrong-address") kind=Kind::Quiet /> })}
-        </div>
-    };
+    let resend = resend_form(&sent, resend);
+    let is_demo = use_context::<Site>().is_some_and(|site| site.demo);
+    let spam = (!is_demo).then(|| view! { <p class="hint">{t!("email-code-help", "spam", contact = contact())}</p> });
     if sent.needs_resend {
-        return view! { <Card><p class="quiet">{countdown}</p>{buttons}</Card> }.into_any();
+        return view! { <Card>{resend}{spam}</Card> }.into_any();
     }
 
-    let tries_left = t!("email-code-attempts-left", count = sent.attempts_left);
-    let attempts =
-        if sent.is_invalid { view! { <strong>{tries_left}</strong> }.into_any() } else { tries_left.into_any() };
-
-    let hint = view! {
-        {t!("email-code-spaces")}
-        " "
-        {attempts}
-        " "
-        <Countdown text=countdown!("email-code-expires") secs=sent.expires_in_secs />
-    };
-
+    let label = t!("email-code-code", digits = sent.digits);
+    let hint = sent
+        .attempts_left
+        .map(|left| view! { <strong>{t!("email-code-attempts-left", count = left)}</strong> }.into_any());
+    let recipients = may_be_withheld.then(|| view! { <p class="hint">{t!("email-code-help", "recipients")}</p> });
     let inbox = hooks().and_then(|hooks| hooks.inbox_panel(sent.expires_at, &verify));
-    let is_demo = use_context::<Site>().is_some_and(|site| site.demo);
-    let help = if is_demo { message!("email-code-need-another") } else { message!("email-code-not-received") };
-
     let form = view! {
         <PostForm once=true action=verify>
-            <CodeField label=t!("email-code-code") digits=sent.digits refused=sent.is_invalid autofocus=true hint=hint.into_any()>
-                <Submit label=t!("email-code-confirm") />
+            <CodeField label digits=sent.digits refused=sent.is_invalid autofocus=true hint>
+                <Submit label=t!("challenge-verify") />
             </CodeField>
         </PostForm>
     };
@@ -194,14 +201,30 @@ pub fn CodeEntryCard(
     view! {
         <Card>
             {with_demo_panel(form, inbox)}
-            <div class="aside">
-                <h2>{help.title}</h2>
-                <p class="quiet">{help.text}" "{countdown}</p>
-                {buttons}
-            </div>
+            <Disclosure summary=t!("email-code-help")>
+                {resend}
+                <p class="hint">
+                    <Countdown text=countdown!("email-code-expires") secs=sent.expires_in_secs at_end=OnExpiry::Reload />
+                    " "
+                    {t!("email-code-help", "browser")}
+                </p>
+                {spam}
+                {recipients}
+                <AutoSubmit />
+            </Disclosure>
         </Card>
     }
     .into_any()
+}
+
+/// Renders the resend button and its wait. It is the primary button once the code no longer works.
+fn resend_form(sent: &SentCodeView, action: String) -> AnyView {
+    let kind = if sent.needs_resend { Kind::Filled } else { Kind::Outlined };
+    let secs = sent.resend_in_secs;
+    let wait =
+        (secs > 0).then(|| view! { <p class="hint"><Countdown text=countdown!("email-code-resend-in") secs /></p> });
+
+    view! { <ButtonForm once=true action label=t!("email-code-resend") kind />{wait} }.into_any()
 }
 
 /// Error messages for the email address form.
@@ -228,6 +251,6 @@ impl Wording for CodeWording {
     }
 
     fn wrong(&self, _hint: Option<&Hint>) -> Message {
-        message!("email-code-wrong", attempts = email_code::ATTEMPTS.blocked_at)
+        message!("email-code-wrong")
     }
 }

@@ -67,7 +67,7 @@ fn ResyncPage(answer: AnswerState, back: Page) -> impl IntoView {
 #[component]
 pub fn ResyncFields(action: &'static str, answer: AnswerState, autofocus: bool, kind: Kind) -> impl IntoView {
     let refused = answer.is_invalid;
-    let hint = code_hint(&answer, Some(t!("hotp-resync-try").into_any()));
+    let hint = code_hint(&answer);
     view! {
         <PostForm once=true validated_by=ValidatedBy::Browser action class="stack">
             <CodeField label=t!("hotp-resync-first") id="first-code" refused autofocus />

@@ -18,11 +18,11 @@ pub fn challenge_form(request: ChallengeRequest<'_>, label: String, wrong: Messa
     let kind = request.choice.kind.clone();
     let answer = request.state(&CodeWording { kind, format, wrong });
 
-    let hint = code_hint(&answer, Some(t!("challenge-code-hint").into_any()));
+    let hint = code_hint(&answer);
     let panel = hooks().and_then(|hooks| hooks.authenticator_panel(&request.choice.kind));
     let field = view! {
         <CodeField label=label digits=digits refused=answer.is_invalid autofocus=true hint=hint>
-            <Submit label=t!("challenge-confirm") />
+            <Submit label=t!("challenge-verify") />
         </CodeField>
     };
     let form = view! {

@@ -78,7 +78,7 @@ pub fn CodeForm(
     let label = code_label(&kind);
     let refused = answer.is_invalid;
     let autofocus = answer.note.is_some();
-    let hint = code_hint(&answer, hint);
+    let hint = code_hint(&answer).or(hint);
     let field = view! { <CodeField label digits refused autofocus hint>{children()}</CodeField> };
     let panel = hooks().and_then(|hooks| hooks.authenticator_panel(&kind));
 

@@ -88,8 +88,7 @@ impl FactorModule for RecoveryModule {
     /// typo.
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
         let answer = request.state(&RecoveryWording);
-        let attempts_hint = (answer.attempts_left.is_some() || answer.wait_secs.is_some())
-            .then(|| view! { <p class="hint">{code_hint(&answer, None)}</p> });
+        let attempts_hint = code_hint(&answer).map(|hint| view! { <p class="hint">{hint}</p> });
         let form = view! {
             <PostForm once=true action=request.action class="stacked-form">
                 <TextField
@@ -98,11 +97,10 @@ impl FactorModule for RecoveryModule {
                     autocomplete="off"
                     maxlength=64
                     mono=true
-                    hint=t!("recovery-codes-code-hint")
                     refused=answer.is_invalid
                     autofocus=true
                 >
-                    <Submit label=t!("challenge-confirm") />
+                    <Submit label=t!("challenge-verify") />
                 </TextField>
                 {attempts_hint}
             </PostForm>

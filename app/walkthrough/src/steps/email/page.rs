@@ -7,7 +7,9 @@ use postern_core::model::{EmailAddress, Refusal, Timestamp};
 use postern_identity::email::CodeForm;
 use postern_identity::services::IdentityServices;
 use postern_identity::sessions::SessionState;
-use postern_sign_in::factors::email::cards::{AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView};
+use postern_sign_in::factors::email::cards::{
+    AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView, change_address_button,
+};
 use postern_sign_in::factors::email::{
     self, EmailCode, EmailCodes, ResendCode, SendCode, UseAnotherAddress, VerifyCode,
 };
@@ -103,19 +105,15 @@ pub fn EmailCodePage(
     match (pending, verified, flash.refusal()) {
         (Some(code), ..) if !edits_address => {
             let sent = SentCodeView::new(&code, Some(&flash), now);
-            let heading = if demo_address.is_some() {
-                let lede = t!("email-code-demo", "sent", address = &sent.address);
-                view! { <Heading title=t!("email-code-sent-heading") lede /><Note note=sent.note.clone() /> }.into_any()
-            } else {
-                sent.heading()
-            };
+            let change = action::<UseAnotherAddress>(SCOPE);
+            let heading =
+                if demo_address.is_some() { demo_heading(&sent, &change) } else { sent.heading(Some(&change)) };
             view! {
                 {heading}
                 <CodeEntryCard
                     sent
                     verify={action::<VerifyCode>(SCOPE)}
                     resend={action::<ResendCode>(SCOPE)}
-                    another={action::<UseAnotherAddress>(SCOPE)}
                 />
             }
             .into_any()
@@ -161,4 +159,18 @@ fn verified_address(verified: Verified, note: Option<NoteView>, next: Option<Nex
             </div>
         </VerifiedStep>
     }
+}
+
+/// Renders the heading of the code page in a demo, which sends no email.
+fn demo_heading(sent: &SentCodeView, change: &str) -> AnyView {
+    let text = t!("email-code-demo", "sent", address = &sent.address);
+
+    view! {
+        <div class="heading">
+            <h1>{t!("email-code-sent-heading")}</h1>
+            <div class="recipient"><p>{with_addresses(&text)}</p>" "{change_address_button(change)}</div>
+        </div>
+        <Note note=sent.note.clone() />
+    }
+    .into_any()
 }

@@ -159,7 +159,7 @@ pub fn CodeField(
     #[prop(into)] label: String,
     #[prop(optional, into)] id: Option<String>,
     #[prop(default = "code")] name: &'static str,
-    /// The expected code length. If set, the form offers auto-submit after the last digit.
+    /// The expected code length. If set, the form is submitted after the last digit, unless [`AutoSubmit`] is off.
     #[prop(optional_no_strip, into)]
     digits: Option<u8>,
     /// Whether to mark the field as invalid.
@@ -167,7 +167,7 @@ pub fn CodeField(
     refused: bool,
     #[prop(optional)] autofocus: bool,
     /// The text below the field.
-    #[prop(optional, into)]
+    #[prop(optional_no_strip, into)]
     hint: Option<AnyView>,
     /// The button beside the field.
     #[prop(optional)]
@@ -176,6 +176,10 @@ pub fn CodeField(
     let id = id.unwrap_or_else(|| "code".to_owned());
     let hint_id = format!("{id}-hint");
     let described_by = described_by(hint.is_some(), &hint_id, refused);
+    // The script adds this to the field's description while it applies.
+    let auto_submit_hint = digits.is_some().then(|| {
+        view! { <span id=format!("{id}-auto-submit") hidden=true>{t!("layout-auto-submit", "hint")}</span> }
+    });
 
     view! {
         <div class="field">
@@ -201,17 +205,18 @@ pub fn CodeField(
                 {children.map(|children| children())}
             </div>
             {hint.map(|hint| view! { <p class="hint" id=hint_id>{hint}</p> })}
-            {digits.map(auto_submit_checkbox)}
+            {auto_submit_hint}
         </div>
     }
 }
 
-/// The option to submit the form after the last digit. `public/submit-code.js` shows it and remembers the choice.
-fn auto_submit_checkbox(digits: u8) -> impl IntoView {
+/// The option to submit every code after its last digit. `public/submit-code.js` shows it and remembers the choice.
+#[component]
+pub fn AutoSubmit() -> impl IntoView {
     view! {
-        <label class="tick submit-at" hidden=true data-submit-at="">
+        <label class="tick hint" hidden=true data-auto-submit="">
             <input type="checkbox" />
-            <span>{t!("layout-submit-at", digits = digits)}</span>
+            <span>{t!("layout-auto-submit")}</span>
         </label>
     }
 }

@@ -13,7 +13,7 @@ on_each_store! {
         let mut browser = visitor(&app).await;
         let page = browser.open("/email-code").await;
         let page = browser.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
-        page.page(200, "Enter the code from the email");
+        page.page(200, "Check your email");
         assert!(page.text().contains(ADDRESS), "{}", page.text());
         let code = app.wait_for_email_code(1).await;
         let page = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
