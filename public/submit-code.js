@@ -17,6 +17,20 @@ export function isComplete(text, digits) {
   return /^\p{Nd}+$/u.test(code) && [...code].length === digits;
 }
 
+/**
+ * Returns the code in a text, if there is exactly one. Among other words, a code is one number or two halves.
+ * @param {string} text
+ * @param {number} digits
+ */
+export function findCode(text, digits) {
+  if (isComplete(text, digits)) return text;
+
+  const half = String.raw`\p{Nd}{${digits / 2}}`;
+  const number = new RegExp(String.raw`(?<![\p{Nd}a-z])${half}(?:[\s\p{Pd}]?${half})+(?![\p{Nd}a-z])`, "giu");
+  const codes = new Set(text.match(number)?.filter((match) => isComplete(match, digits)));
+  return codes.size === 1 ? [...codes][0] : undefined;
+}
+
 /** Reads the setting. If storage is disabled, the setting applies only to this page. */
 function isEnabled() {
   try {
@@ -50,7 +64,11 @@ function watch(field, box) {
   box?.addEventListener("change", describe);
 
   field.addEventListener("input", () => {
-    if (isOn() && isComplete(field.value, digits)) button?.click();
+    const code = findCode(field.value, digits);
+    if (!code) return;
+
+    field.value = code;
+    if (isOn()) button?.click();
   });
 }
 

@@ -36,9 +36,9 @@ export class BasePage {
   protected async submitCode(field: Locator, code: string) {
     // Until the page's scripts have run, a form that will submit itself looks like one that will not.
     await this.page.waitForLoadState();
-    const digits = code.replace(/[\s-]/gu, "");
+    const digits = code.replace(/\D/gu, "");
     const automatic = this.page.locator(`[aria-describedby$="-auto-submit"][data-digits="${digits.length}"]`);
-    if (/^\d+$/u.test(digits) && (await field.and(automatic).count()) > 0) return this.navigate(() => field.fill(code));
+    if ((await field.and(automatic).count()) > 0) return this.navigate(() => field.fill(code));
     await field.fill(code);
     await this.press(/^(Confirm|Verify)$/);
   }

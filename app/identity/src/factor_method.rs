@@ -30,7 +30,7 @@ pub trait FactorMethod: Factor {
         request: VerificationRequest<'_>,
         answer: &str,
     ) -> Result<Passed> {
-        let code: Code = answer.parse()?;
+        let code = Code::from_pasted(answer)?;
         identity.verifier.verify(request, &self.kind(), &Submission::Code(&code)).await
     }
 }

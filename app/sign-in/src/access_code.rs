@@ -1,5 +1,6 @@
 //! The step of `/sign-in` that asks for a temporary access code instead of a second factor.
 
+use postern_core::model::pasted_text::MAX_PASTED_CHARS;
 use postern_core::model::{AccessCode, Hint, Refusal};
 use postern_identity::i18n::{Message, support_contact};
 use postern_web::ui::prelude::*;
@@ -29,7 +30,7 @@ pub fn is_selected(pending: &PendingSignInState, challenge: &Challenge<'_>) -> b
 #[server(prefix = "/forms", endpoint = "sign-in/access-code", protocol = HtmlForm)]
 async fn verify_access_code(access_code: Input) -> UiResult {
     let (request, sign_in) = context::<SignIn>()?;
-    let code: AccessCode = access_code.required()?.parse()?;
+    let code = AccessCode::from_pasted(access_code.required()?)?;
 
     let signed_in = sign_in.verify_access_code(&request.context, &code).await?;
     request.session.sign_in(signed_in).await?;
@@ -63,7 +64,7 @@ pub fn view(address: &str, challenge: &Challenge<'_>) -> AnyView {
                 value
                 autocomplete="off"
                 inputmode="numeric"
-                maxlength=64
+                maxlength=MAX_PASTED_CHARS
                 mono=true
                 refused
                 autofocus=true

@@ -29,13 +29,13 @@ test("wrong code uses an attempt, a malformed one does not, and the correct one 
   await emailCode.type("");
   await emailCode.expectMessage(texts.noCode);
   await emailCode.type("12345");
-  await emailCode.expectMessage(texts.notAnEmailCode, "6 digits and nothing else");
+  await emailCode.expectMessage(texts.notAnEmailCode, "6 digits");
   await emailCode.type(wrong(code));
   await emailCode.expectMessage(texts.wrongCode);
   await expect(emailCode.page.getByText("4 attempts left.")).toBeVisible();
   await expect(emailCode.code).toHaveAttribute("aria-invalid", "true");
   await expect(emailCode.code).toHaveValue("");
-  await emailCode.type(` ${code.slice(0, 3)}-${code.slice(3)} `);
+  await emailCode.type(`Postern: ${code.slice(0, 3)} ${code.slice(3)} is your code`);
   await emailCode.expectHeading(texts.addressConfirmed);
 });
 

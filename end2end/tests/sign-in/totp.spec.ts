@@ -23,7 +23,7 @@ test("during enrolment, a wrong code, clock drift and ignored settings get diffe
   await totp.type("");
   await totp.expectMessage(texts.noCode);
   await totp.type("12345");
-  await totp.expectMessage("That is not a code from the app.", "8 digits and nothing else");
+  await totp.expectMessage("That is not a code from the app.", "8 digits");
   await totp.type(app.wrong());
   await totp.expectMessage(texts.wrongCode);
   await expect(totp.page.getByText("4 attempts left before you have to wait.")).toBeVisible();

@@ -19,6 +19,6 @@ test("complete code is submitted automatically until the user switches that off"
   await emailCode.code.fill(wrong);
   await emailCode.code.fill(code);
   await emailCode.press("Verify");
-  await emailCode.expectMessage(texts.accepted);
+  await emailCode.expectHeading(texts.addressConfirmed);
   expect(emailCode.monitor.posts()).toBe(posts + 1);
 });

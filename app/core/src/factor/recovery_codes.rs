@@ -11,7 +11,8 @@ use zeroize::Zeroizing;
 
 pub use super::verifier::HashedCode;
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
-use crate::model::typed_text::code_chars;
+use crate::model::pasted_text::{normalise, only};
+use crate::model::typed_text::{code_chars, is_dash};
 use crate::model::{
     Argon2Params, FactorId, FactorKind, FactorLevel, FactorState, Refusal, Secret, SessionHandle, Timestamp, secret,
 };
@@ -41,6 +42,18 @@ impl RecoveryCode {
         let mut bytes = Zeroizing::new([0; CODE_LEN]);
         random(&mut *bytes);
         Self(Secret::new(bytes.iter().map(|byte| char::from(ALPHABET[usize::from(byte & 31)])).collect()))
+    }
+
+    /// Parses a code, or a text with exactly one.
+    ///
+    /// # Errors
+    /// [`Refusal::NotACode`] if the text has no code, or several.
+    pub fn from_pasted(text: &str) -> Result<Self, Refusal> {
+        text.parse().or_else(|_| {
+            let text = normalise(text)?;
+            let words = text.expose().split(|c: char| !c.is_alphanumeric() && !is_dash(c));
+            only(words.filter_map(|word| word.parse().ok()))
+        })
     }
 
     /// Returns the four characters that identify the code within its set. They are stored unencrypted in the record.

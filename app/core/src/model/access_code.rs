@@ -4,6 +4,7 @@ use std::str::FromStr;
 
 use subtle::ConstantTimeEq as _;
 
+use super::pasted_text::parse_number;
 use super::typed_text::code_chars;
 use super::{FactorKind, RecoveryLink, Refusal, Secret};
 
@@ -28,6 +29,14 @@ impl AccessCode {
         // The modulo bias is below 2^-61.
         let number = u128::from_be_bytes(link.nonce) % MODULUS;
         Self(Secret::new(format!("{number:0DIGITS$}")))
+    }
+
+    /// Parses a code, or a text with exactly one.
+    ///
+    /// # Errors
+    /// [`Refusal::NotACode`] if the text has no code, or several.
+    pub fn from_pasted(text: &str) -> Result<Self, Refusal> {
+        text.parse().or_else(|_| parse_number(text, DIGITS))
     }
 
     /// Returns whether this is the code of `link`. The comparison takes constant time.
@@ -84,6 +93,12 @@ mod tests {
             let code: AccessCode = text.parse().expect(text);
             assert!(code.matches(&link(u128::MAX)) && !code.matches(&link(u128::MAX - 1)), "{text}");
         }
+    }
+
+    #[test]
+    fn code_is_found_in_pasted_text() {
+        let code = AccessCode::from_pasted("Use 6337 4607 4317 6821 1455 within 24 hours.").expect("a code");
+        assert!(code.matches(&link(u128::MAX)));
     }
 
     #[test]

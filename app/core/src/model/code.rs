@@ -2,6 +2,7 @@
 
 use std::str::FromStr;
 
+use super::pasted_text::parse_number;
 use super::typed_text::code_chars;
 use super::{Refusal, Secret};
 
@@ -18,6 +19,16 @@ impl Code {
     pub const SHORT: u8 = 6;
     /// The only other number of digits.
     pub const LONG: u8 = 8;
+
+    /// Parses a code, or a text with exactly one. A number of the usual length wins over a longer one.
+    ///
+    /// # Errors
+    /// [`Refusal::NotACode`] if the text has no code, or several.
+    pub fn from_pasted(text: &str) -> Result<Self, Refusal> {
+        text.parse()
+            .or_else(|_| parse_number(text, Self::SHORT.into()))
+            .or_else(|_| parse_number(text, Self::LONG.into()))
+    }
 
     /// Returns the 6 or 8 ASCII digits.
     pub fn digits(&self) -> &str {
@@ -40,6 +51,7 @@ impl FromStr for Code {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::model::pasted_text::MAX_PASTED_CHARS;
 
     #[test]
     fn separators_are_ignored_and_other_non_digits_are_rejected() {
@@ -67,6 +79,7 @@ mod tests {
             "4829130",
             "482913000",
             "48291a",
+            "482913.",
             "482913\0",
             "+82913",
             "48291\u{b2}",
@@ -75,6 +88,30 @@ mod tests {
             long.as_str(),
         ] {
             assert_eq!(bad.parse::<Code>().err(), Some(Refusal::NotACode), "{bad:?}");
+        }
+    }
+
+    #[test]
+    fn pasted_text_with_one_code_counts_as_that_code() {
+        for text in [
+            "49 3813",
+            "493813.",
+            "Postern: 493813 is your code",
+            "Studio 54 493 813 (5 minutes)",
+            "493813 is your code. Enter 493813 by 12:30:45",
+            "Ticket 20261231: 493\u{200b}813",
+            "验证码４９３８１３。",
+        ] {
+            assert_eq!(Code::from_pasted(text).expect(text).digits(), "493813");
+        }
+        assert_eq!(Code::from_pasted("2026-12-31: 4938-1300.").expect("eight").digits(), "49381300");
+    }
+
+    #[test]
+    fn pasted_text_without_exactly_one_code_is_rejected() {
+        let long = format!("493813{}", ".".repeat(MAX_PASTED_CHARS));
+        for text in ["493813 or 493814", "493813 493814", "4938130.", "id=a493813", "Call 555 493 813", long.as_str()] {
+            assert_eq!(Code::from_pasted(text).err(), Some(Refusal::NotACode), "{text}");
         }
     }
 }

@@ -24,6 +24,7 @@ mod id;
 mod invitation;
 mod key_error;
 mod language;
+pub mod pasted_text;
 mod radius;
 mod refusal;
 mod role;

@@ -46,7 +46,7 @@ email-code-no-address = Enter your email address.
 email-code-no-code = Enter the code.
     .text = You find it in the email that we sent you.
 email-code-malformed = That is not a code from the email.
-    .text = The code has { $digits } digits and nothing else.
+    .text = The code has { $digits } digits.
 email-code-wrong = That code is not correct.
     .text = Compare it with the newest email.
 
@@ -70,7 +70,7 @@ oath-attempts-left =
 oath-missing = Enter the code.
     .text = Your app shows it.
 oath-malformed = That is not a code from the app.
-    .text = The code has { $digits } digits and nothing else.
+    .text = The code has { $digits } digits.
 oath-used = That code has already been used.
 oath-used-wait = Each code works once. Wait about { $time } for the next one.
     .elapsed = Each code works once. Enter the one that your app shows now.

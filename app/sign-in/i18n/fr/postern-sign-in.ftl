@@ -46,7 +46,7 @@ email-code-no-address = Saisissez votre adresse e-mail.
 email-code-no-code = Saisissez le code.
     .text = Il figure dans l’e-mail que nous vous avons envoyé.
 email-code-malformed = Ce n’est pas un code reçu par e-mail.
-    .text = Le code se compose uniquement de { $digits } chiffres.
+    .text = Le code se compose de { $digits } chiffres.
 email-code-wrong = Ce code est incorrect.
     .text = Comparez-le à celui du dernier e-mail.
 
@@ -70,7 +70,7 @@ oath-attempts-left =
 oath-missing = Saisissez le code.
     .text = Il s’affiche dans votre application.
 oath-malformed = Ce n’est pas un code de l’application.
-    .text = Le code se compose uniquement de { $digits } chiffres.
+    .text = Le code se compose de { $digits } chiffres.
 oath-used = Ce code a déjà été utilisé.
 oath-used-wait = Chaque code ne sert qu’une fois. Le suivant s’affichera dans environ { $time }.
     .elapsed = Chaque code ne sert qu’une fois. Saisissez celui que votre application affiche maintenant.

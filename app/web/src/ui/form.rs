@@ -123,13 +123,13 @@ impl Input {
         self.optional().map(str::parse).transpose().map_err(|_| Refusal::BadSetting(setting.to_owned()))
     }
 
-    /// Parses a one-time code.
+    /// Parses a one-time code, which may have been pasted with the text around it.
     ///
     /// # Errors
     ///
     /// [`Refusal::Missing`] if the field is blank, [`Refusal::NotACode`] if it is malformed.
     pub fn code(&self) -> Result<Code, Refusal> {
-        self.required()?.parse()
+        Code::from_pasted(self.required()?)
     }
 }
 
@@ -172,6 +172,7 @@ mod tests {
         assert_eq!((form.empty.text(), form.bare.text(), form.missing.text()), ("", "", ""));
         assert_eq!(form.empty.required(), Err(Refusal::Missing));
         assert!(form.code.code().is_ok());
+        assert!(Input::from("Postern: 493813 is your code").code().is_ok());
         assert!(matches!(form.name.code(), Err(Refusal::NotACode)));
         assert_eq!(form.missing.number::<u8>("digits"), Ok(None));
         assert_eq!(form.name.number::<u8>("digits"), Err(Refusal::BadSetting("digits".to_owned())));

@@ -209,3 +209,11 @@ mod parsing {
         assert!(!format!("{code:?}").contains("x3fp"), "{code:?}");
     }
 }
+
+#[test]
+fn pasted_text_must_have_exactly_one_code() {
+    let code: RecoveryCode = "k7qm-x3fp-9t2w-hc4v-b8nd".parse().expect("a code");
+
+    assert_eq!(RecoveryCode::from_pasted("3. k7qm-x3fp-9t2w-hc4v-b8nd (work)"), Ok(code));
+    assert_eq!(RecoveryCode::from_pasted("k7qm-x3fp-9t2w-hc4v-b8nd x3fp-9t2w-hc4v-b8nd-k7qm"), Err(Refusal::NotACode));
+}

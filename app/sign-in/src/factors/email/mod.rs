@@ -9,7 +9,7 @@ use async_trait::async_trait;
 use postern_core::engine::Result;
 use postern_core::factor::email_code::{EmailFactor, Purpose, State};
 use postern_core::factor::{Factor, FactorWrapper};
-use postern_core::model::Refusal;
+use postern_core::model::{Code, Refusal};
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::{ChallengeSender, Delivery, FactorMethod, Recipient, SentCode};
 use postern_identity::services::IdentityServices;
@@ -45,7 +45,7 @@ impl FactorMethod for EmailModule {
         if request.new_session.is_some() {
             return Err(Refusal::NotEnrolled.into());
         }
-        let code = answer.parse()?;
+        let code = Code::from_pasted(answer)?;
         EmailCodes::new(identity).verify(request.context, &code).await
     }
 }

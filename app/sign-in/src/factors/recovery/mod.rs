@@ -9,6 +9,7 @@ use postern_core::engine::Result;
 use postern_core::factor::recovery_codes::{RecoveryCode, RecoveryCodes};
 use postern_core::factor::{Factor, FactorWrapper};
 use postern_core::model::Hint;
+use postern_core::model::pasted_text::MAX_PASTED_CHARS;
 use postern_identity::factor_method::FactorMethod;
 use postern_identity::i18n::Message;
 use postern_identity::services::IdentityServices;
@@ -61,7 +62,7 @@ impl FactorMethod for RecoveryModule {
         request: VerificationRequest<'_>,
         answer: &str,
     ) -> Result<Passed> {
-        let code: RecoveryCode = answer.parse()?;
+        let code = RecoveryCode::from_pasted(answer)?;
         RecoveryCodeService::new(identity).verify(request, &code).await
     }
 }
@@ -95,7 +96,7 @@ impl FactorModule for RecoveryModule {
                     label=t!("recovery-codes-label-name")
                     name="code"
                     autocomplete="off"
-                    maxlength=64
+                    maxlength=MAX_PASTED_CHARS
                     mono=true
                     refused=answer.is_invalid
                     autofocus=true

@@ -2,6 +2,7 @@
 //! one primary button.
 
 use leptos::prelude::*;
+use postern_core::model::pasted_text::MAX_PASTED_CHARS;
 
 use super::icon::{Icon, IconName};
 use super::note::REFUSAL_ID;
@@ -153,7 +154,7 @@ pub fn ButtonForm(
     }
 }
 
-/// A one-time code input. It accepts more characters than a code has, because pasted codes may contain spaces.
+/// A one-time code input. It accepts more characters than a code has, because a code may be pasted with its text.
 #[component]
 pub fn CodeField(
     #[prop(into)] label: String,
@@ -196,7 +197,7 @@ pub fn CodeField(
                     autocomplete="one-time-code"
                     autocapitalize="off"
                     spellcheck="false"
-                    maxlength="64"
+                    maxlength=MAX_PASTED_CHARS.to_string()
                     required=true
                     autofocus=autofocus
                     aria-invalid=refused.then_some("true")
