@@ -144,7 +144,7 @@ fn table(frame: &Frame, tokens: Vec<AdminToken>) -> AnyView {
 
     let rows = tokens.into_iter().map(row).collect();
 
-    view! { <Table columns rows /><p class="hint">{t!("console-api-tokens-own")}</p> }.into_any()
+    view! { <Table columns rows /> }.into_any()
 }
 
 fn scopes(token: &AdminToken) -> AnyView {
@@ -163,10 +163,9 @@ pub fn new_view(frame: Frame) -> AnyView {
     let options = LIFETIMES.map(|days| (days.to_string(), t!("console-api-token-days", count = days))).into();
     let chosen = frame.entered(Create::PATH, field!(Create.days), &DEFAULT_LIFETIME.to_string());
     let value = frame.entered(Create::PATH, field!(Create.name), "");
-    let hint = t!("console-api-token-name-hint");
 
     let fields = view! {
-        <TextField label=t!("console-name") name=field!(Create.name) value hint autocomplete="off" />
+        <TextField label=t!("console-name") name=field!(Create.name) value autocomplete="off" />
         <Fieldset legend=t!("console-api-token-scopes") hint=t!("console-api-token-scopes-hint")>{checkboxes}</Fieldset>
         <Select name=field!(Create.days) label=t!("console-api-token-lifetime") options chosen />
     }

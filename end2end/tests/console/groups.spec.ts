@@ -13,7 +13,7 @@ test("rename a group", { tag: "@slow" }, async ({ adminConsole: admin, company }
     await admin.click(admin.section("Groups"));
     await admin.click(admin.link("staff"));
     await admin.click(admin.link("Edit"));
-    await expect(admin.main).toContainText("Applications see this name");
+    await expect(admin.main).toContainText("also change it in applications");
     await admin.main.getByLabel("Name", { exact: true }).fill("employees");
     await admin.click(admin.button("Save"));
   });

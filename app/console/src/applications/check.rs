@@ -137,7 +137,6 @@ fn claims_panel(claims: Claims) -> AnyView {
     let facts: Vec<_> = claims.into_iter().map(fact).collect();
     view! {
         <Panel title=t!("console-app-claims") is_padded=true>
-            <p class="hint">{t!("console-app-claims", "hint")}</p>
             <Facts>{facts}</Facts>
         </Panel>
     }

@@ -49,7 +49,6 @@ async fn remove_icon(id: Input) -> UiResult {
 pub fn view(frame: Frame, application: &ApplicationView, has_icon: bool) -> AnyView {
     let parents = parents(application);
     let emblem = view! { <ApplicationIcon name=application.name.clone() /> }.into_any();
-    let lede = t!("console-app-icon", "lede").into_any();
     let remove = has_icon.then(|| remove_button(application));
 
     let hidden = vec![(field!(UploadIcon.id), application.id.clone())];
@@ -58,7 +57,7 @@ pub fn view(frame: Frame, application: &ApplicationView, has_icon: bool) -> AnyV
     let cancel = application_url(&application.id);
 
     view! {
-        <ConsolePage frame title=t!("console-app-icon") parents emblem lede>
+        <ConsolePage frame title=t!("console-app-icon") parents emblem>
             <FormPanel action=UploadIcon::PATH multipart=true hidden label cancel>
                 <FileField
                     name=field!(UploadIcon.file)

@@ -106,9 +106,8 @@ pub fn view(frame: Frame, query: &ListQuery, mut applications: Vec<ApplicationVi
     let add = add.into_any();
 
     if applications.is_empty() {
-        let text = t!("console-app-none", "text");
         let empty =
-            view! { <EmptyState icon=IconName::Grid title=t!("console-app-none") text>{add}</EmptyState> }.into_any();
+            view! { <EmptyState icon=IconName::Grid title=t!("console-app-none")>{add}</EmptyState> }.into_any();
         return view! { <ConsolePage frame title>{empty}</ConsolePage> }.into_any();
     }
 

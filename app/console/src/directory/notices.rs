@@ -94,7 +94,6 @@ pub fn progress_panel(run: &Progress) -> AnyView {
         <Panel title=t!("console-directory-progress") note is_padded=true>
             <label for="progress">{text}</label>
             <progress id="progress" max=total value=value></progress>
-            <p class="hint">{t!("console-directory-progress", "hint")}</p>
         </Panel>
     }
     .into_any()

@@ -32,8 +32,7 @@ pub fn view(frame: Frame, groups: Vec<GroupView>, search: &str, offset: usize) -
         view! { <ButtonLink label=t!("console-create-group") href=paths::NEW_GROUP.path() icon=IconName::Plus /> }
     });
     let content = if groups.is_empty() {
-        view! { <EmptyState icon=IconName::Users title=t!("console-no-groups") text=t!("console-groups-intro") /> }
-            .into_any()
+        view! { <EmptyState icon=IconName::Users title=t!("console-no-groups") /> }.into_any()
     } else {
         let value = search.to_owned();
         let filters = view! { <Filters><Search page=PAGE label=t!("console-search-groups") value /></Filters> };

@@ -121,7 +121,6 @@ pub fn new_view(frame: Frame) -> AnyView {
         <TextField
             label=t!("console-token-seed")
             name=field!(Add.seed)
-            hint=t!("console-token-seed-hint")
             autocomplete="off"
             mono=true
         />

@@ -155,7 +155,7 @@ fn old_sample_history(frame: &Frame, overview: &Overview) -> Option<Problem> {
         icon: IconName::Users,
         tone: Tone::Warning,
         message: message!("console-problem-sample-history", day = i18n::time::day(last_day)),
-        action: Some(NavLink::new(t!("sample-company-reset"), Page::SAMPLE_RESET.path())),
+        action: Some(NavLink::new(t!("console-reset-sample-company"), Page::SAMPLE_RESET.path())),
     })
 }
 

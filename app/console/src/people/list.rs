@@ -59,8 +59,7 @@ pub fn view(
         .then(|| view! { <Banner tone=Tone::Neutral>{t!("console-people-add-administrator")}</Banner> }.into_any());
     let is_unused = frame.totals.people == 0 && !query.is_filtered();
     let content = if is_unused {
-        let text = t!("console-people-none", "text");
-        view! { <EmptyState icon=IconName::User title=t!("console-people-none") text /> }.into_any()
+        view! { <EmptyState icon=IconName::User title=t!("console-people-none") /> }.into_any()
     } else {
         let actions = selection::actions(&frame, &list.people, selected);
         let checkboxes = (!actions.is_empty()).then_some(selected);

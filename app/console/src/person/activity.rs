@@ -36,7 +36,6 @@ pub fn tab(context: &PersonContext, catalog: &FactorCatalog) -> AnyView {
     let content = timeline(rows.collect());
     view! {
         <Panel title=t!("console-activity") actions=audit_log.into_any() is_padded=true>
-            <p class="hint">{t!("console-person-activity", "hint")}</p>
             {content}
         </Panel>
     }

@@ -72,11 +72,10 @@ fn url_check(context: &PersonContext, CheckedUrl { url, verdict }: CheckedUrl) -
     });
 
     let label = t!("console-person-check-url");
-    let hint = t!("console-person-check-url", "hint");
     view! {
         <form method="get" action=paths::PERSON.path() class="filters url-check" novalidate=true>
             <Hidden fields />
-            <TextField name="url" label value=url hint maxlength=2000 inputmode="url" autocomplete="off">
+            <TextField name="url" label value=url maxlength=2000 inputmode="url" autocomplete="off">
                 <Submit label=t!("console-check") kind=Kind::Outlined />
             </TextField>
         </form>

@@ -1,7 +1,6 @@
 //! What a change would do to a person, in the words of its confirmation.
 
 use postern_admin::{DisabledBy, FactorView};
-use postern_directory::LinkStatus;
 use postern_identity::people::LifecycleState;
 
 use super::context::{PersonContext, factor_name, is_key, is_recovery_codes, with_punycode};
@@ -42,14 +41,12 @@ pub fn address_confirmation(context: &PersonContext, address: &str) -> Option<Qu
 
 pub fn unlinking(context: &PersonContext) -> Question {
     let is_disabled = context.is_disabled_by(DisabledBy::Directory);
-    let has_entry = context.link().is_some_and(|link| link.status != LinkStatus::Missing);
     Question {
         title: t!("console-person-unlink", "question", name = context.name()),
         warning: (!is_disabled).then(|| t!("console-person-unlink", "warning")),
         consequences: vec![
             Some(t!("console-person-unlink", "text")),
             is_disabled.then(|| t!("console-person-unlink", "disabled")),
-            has_entry.then(|| t!("console-person-unlink", "entry")),
         ],
     }
 }

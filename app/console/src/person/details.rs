@@ -57,10 +57,9 @@ fn name_field(context: &PersonContext) -> AnyView {
     let value = entered(name);
     let refused = is_name_refused(context);
     let label = t!("console-name");
-    let hint = t!("console-person-set-name", "hint");
     view! {
         <Hidden fields />
-        <TextField name label value hint refused presence=Presence::Optional autocomplete="off" />
+        <TextField name label value refused presence=Presence::Optional autocomplete="off" />
     }
     .into_any()
 }

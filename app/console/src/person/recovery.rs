@@ -138,7 +138,6 @@ fn link_panel(link: &IssuedRecoveryLink) -> AnyView {
 
     view! {
         <Panel title=t!("console-person-recovery-qr", "title") is_padded=true>
-            <p>{t!("console-person-recovery-qr", "text")}</p>
             {qr_code}
             <CopyValue id="secret" label=t!("console-person-recovery-link") value=url />
         </Panel>

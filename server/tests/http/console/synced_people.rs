@@ -107,7 +107,7 @@ async fn operator_can_add_and_lift_only_their_own_mark_of_disabling() {
     assert_eq!(portal.account().await.disabled_by, [DisabledBy::Operator, DisabledBy::Directory]);
 
     let question = portal.ask("enable").await.expect("a link");
-    assert!(question.text().contains("so it stays disabled until the directory enables the person"));
+    assert!(question.text().contains("stays disabled until the directory enables the person"));
     let page = portal.administrator.submit(&question, CHANGE, &[]).await;
     assert!(page.text().contains("Grace Hopper stays disabled"), "{}", page.text());
 }

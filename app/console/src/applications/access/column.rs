@@ -55,8 +55,7 @@ pub fn application_form(
         let fresh = fresh_field(&draft, t!("console-access-fresh", "never"));
         view! { <div class="level-fields">{level}{fresh}</div> }.into_any()
     };
-    let secondary = hint_line(t!("console-access-review", "hint"));
-    view! { <DraftForm draft secondary>{who}{level}</DraftForm> }.into_any()
+    view! { <DraftForm draft>{who}{level}</DraftForm> }.into_any()
 }
 
 fn admitted(coverage: LevelCoverage) -> String {

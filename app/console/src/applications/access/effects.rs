@@ -157,8 +157,7 @@ pub fn people(review: &Review, now: Timestamp) -> AnyView {
 
     if panels.is_empty() && impact.public_urls.is_empty() && !impact.accepts_weaker_proof {
         let title = t!("console-access-nobody-affected");
-        let text = t!("console-access-nobody-affected", "text");
-        panels.push(view! { <Panel><EmptyState icon=IconName::Users title text /></Panel> }.into_any());
+        panels.push(view! { <Panel><EmptyState icon=IconName::Users title /></Panel> }.into_any());
     }
 
     let notes = notes(review).into_iter().map(hint_line);

@@ -106,7 +106,7 @@ impl Candidates {
 
 /// A form that leads to the review of a draft. `secondary` follows its button.
 #[component]
-pub fn DraftForm(draft: Draft, secondary: AnyView, children: Children) -> impl IntoView {
+pub fn DraftForm(draft: Draft, #[prop(optional)] secondary: Option<AnyView>, children: Children) -> impl IntoView {
     let mut fields = vec![("id", draft.id), ("version", draft.version), ("baseline", draft.baseline.0)];
     if draft.change == ChangeKind::Rule {
         fields.push(("change", "rule".to_owned()));
