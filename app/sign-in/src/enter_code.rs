@@ -56,7 +56,6 @@ pub fn OtherBrowserPage(form: CodeForm) -> impl IntoView {
         <CardPage>
             <Heading title=t!("enter-code-heading") lede=t!("enter-code-intro") />
             <Card>
-                <p>{t!("enter-code-start-again")}</p>
                 <div class="actions">
                     <ButtonLink label=t!("enter-code-continue") href=form.path() kind=Kind::Outlined />
                 </div>

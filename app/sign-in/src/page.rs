@@ -282,8 +282,8 @@ impl FirstStep {
         let value = remembered.unwrap_or(value);
 
         let note = match flash.outcome() {
-            Some(Outcome::SignedOut) => Some(NoteView::done(message!("sign-in-signed-out"))),
-            Some(Outcome::AccountDeleted) => Some(NoteView::done(message!("sign-in-account-deleted"))),
+            Some(Outcome::SignedOut) => Some(NoteView::done(Message::title_only(t!("sign-in-signed-out")))),
+            Some(Outcome::AccountDeleted) => Some(NoteView::done(Message::title_only(t!("sign-in-account-deleted")))),
             Some(Outcome::AddressRestored) => Some(NoteView::done(message!("recovery-address-restored"))),
             _ => note,
         };

@@ -84,7 +84,7 @@ pub fn address_step(flash: &FlashMessage, now: Timestamp) -> AnyView {
 
 #[component]
 fn ValidLink(address: String, ticket: String) -> impl IntoView {
-    let points = [t!("recovery-have-factor-ready"), t!("recovery-ends-sessions"), t!("recovery-single-use")];
+    let points = [t!("recovery-have-factor-ready"), t!("recovery-ends-sessions")];
     let hidden = vec![(field!(Recover.ticket), ticket)];
     view! {
         <Heading title=t!("recovery-title") lede=t!("recovery-intro", address = address) />

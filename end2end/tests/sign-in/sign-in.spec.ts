@@ -29,7 +29,7 @@ test.describe("without scripts", () => {
     expect((await mail?.read("Ada@Example.org", /: Your account was created$/))?.text).toContain("/not-me?ticket=");
 
     await account.signOut();
-    await signIn.expectMessage("You are signed out.", "This browser no longer has access to your account.");
+    await signIn.expectMessage("You are signed out.");
     await account.open();
     await signIn.expectHeading(texts.signIn);
     await visitor.signInByEmail(ADA);

@@ -11,7 +11,7 @@ email-code-no-address = Geben Sie Ihre E-Mail-Adresse ein.
 
 passkey-create = Passkey hinzufügen
 webauthn-already-registered = Dieser Passkey ist schon registriert.
-    .text = Sie können ihn weiter verwenden. Für einen weiteren brauchen Sie ein anderes Gerät oder einen anderen Sicherheitsschlüssel.
+    .text = Für einen weiteren brauchen Sie ein anderes Gerät oder einen anderen Sicherheitsschlüssel.
 
 ## Recovery codes
 

@@ -11,7 +11,7 @@ email-code-no-address = Enter your email address.
 
 passkey-create = Add a passkey
 webauthn-already-registered = That passkey is already registered.
-    .text = You can keep using it. To add another, use a different device or security key.
+    .text = To add another, use a different device or security key.
 
 ## Recovery codes
 

@@ -11,7 +11,7 @@ email-code-no-address = Saisissez votre adresse e-mail.
 
 passkey-create = Ajouter une clé d’accès
 webauthn-already-registered = Cette clé d’accès est déjà enregistrée.
-    .text = Vous pouvez continuer à l’utiliser. Pour en ajouter une, utilisez un autre appareil ou une autre clé de sécurité.
+    .text = Pour en ajouter une, utilisez un autre appareil ou une autre clé de sécurité.
 
 ## Recovery codes
 

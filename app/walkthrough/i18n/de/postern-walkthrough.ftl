@@ -268,7 +268,7 @@ hotp-removed = Das Hardware-Token ist entfernt.
 ## Step: passkey
 
 refusal-too-many-keys = Sie können keinen weiteren Passkey registrieren.
-    .text = Sie haben die Höchstzahl erreicht. Entfernen Sie zuerst einen.
+    .text = Entfernen Sie zuerst einen.
 webauthn-label-set-up = Passkey registrieren
 passkey-add-heading = Passkey hinzufügen
 webauthn-no-scripts-text = Passkeys brauchen JavaScript. Die anderen Methoden funktionieren ohne.

@@ -268,7 +268,7 @@ hotp-removed = Hardware token removed.
 ## Step: passkey
 
 refusal-too-many-keys = You can’t register another passkey.
-    .text = You have reached the maximum number. Remove one first.
+    .text = Remove one first.
 webauthn-label-set-up = Register a passkey
 passkey-add-heading = Add a passkey
 webauthn-no-scripts-text = Passkeys need JavaScript. The other methods work without it.

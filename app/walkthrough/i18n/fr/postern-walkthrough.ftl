@@ -268,7 +268,7 @@ hotp-removed = Jeton matériel supprimé.
 ## Step: passkey
 
 refusal-too-many-keys = Vous ne pouvez pas enregistrer d’autre clé d’accès.
-    .text = Vous avez atteint le maximum. Supprimez-en d’abord une.
+    .text = Supprimez-en d’abord une.
 webauthn-label-set-up = Enregistrer une clé d’accès
 passkey-add-heading = Ajouter une clé d’accès
 webauthn-no-scripts-text = Les clés d’accès nécessitent JavaScript, contrairement aux autres méthodes.

@@ -118,7 +118,7 @@ on_each_store! {
         let page = owner.browser.open("/account/security").await;
         let result_page = owner.browser.post(&page, forms::NEW_CODES, &[]).await;
         result_page.page(200, "Save your recovery codes");
-        assert!(result_page.has_form(forms::KEEP_CODES) && result_page.text().contains("Your old codes still work"), "{}", result_page.text());
+        assert!(result_page.has_form(forms::KEEP_CODES) && result_page.text().contains("Your old codes work until"), "{}", result_page.text());
         app.advance(721);
         let mut browser = pending_sign_in(&app, ADA).await;
         let page = browser.open("/sign-in?with=recovery").await;
