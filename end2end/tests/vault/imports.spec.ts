@@ -137,7 +137,7 @@ test("each kind of unreadable file gets its own error", { tag: "@slow" }, async 
   }
   await page.getByLabel("otpauth links").fill(part(0).slice(0, -20));
   await vault.clickButton("Import");
-  await vault.expectStatus("None of the entries can be imported.");
+  await vault.expectStatus("The reasons are below.");
   await expect(vault.dialog.getByRole("listitem")).toHaveText(/^Number 1 This link can’t be read/);
 });
 

@@ -181,7 +181,7 @@ pub fn DisableBySecretPage(flash: FlashMessage, now: Timestamp) -> impl IntoView
     let names = [field!(DisableBySecret.key), field!(DisableBySecret.secret)];
     view! {
         <CardPage>
-            <Heading title=t!("clients-by-secret-heading") lede=t!("clients-by-secret-intro") />
+            <Heading title=t!("clients-by-secret-heading") />
             <Note note />
             <Card>
                 <p class="panel">{t!("clients-disable-what")}</p>

@@ -104,12 +104,12 @@ fn flash_note(flash: &FlashMessage, now: Timestamp) -> Option<NoteView> {
             let text = t!("clients-key-sent", "text", address = flash.echoed("to")?);
             NoteView::done(Message::new(t!("clients-key-sent"), text))
         }
-        Some(KeyOutcome::SecretSaved) => NoteView::done(message!("clients-secret-saved")),
-        Some(KeyOutcome::Disabled) => NoteView::done(message!("clients-key-disabled")),
-        Some(KeyOutcome::Kept) => NoteView::done(message!("clients-key-kept")),
+        Some(KeyOutcome::SecretSaved) => NoteView::done(Message::title_only(t!("clients-secret-saved"))),
+        Some(KeyOutcome::Disabled) => NoteView::done(Message::title_only(t!("clients-key-disabled"))),
+        Some(KeyOutcome::Kept) => NoteView::done(Message::title_only(t!("clients-key-kept"))),
         Some(KeyOutcome::NotFound) => NoteView::info(message!("clients-key-gone")),
         None if flash.outcome() == Some(Outcome::AddressVerified) => {
-            NoteView::done(message!("clients-address-verified"))
+            NoteView::done(Message::title_only(t!("clients-address-verified")))
         }
         None => refusal_note(flash, CredentialFields::Key, now)?,
     })
@@ -242,7 +242,6 @@ fn activation_form(flash: &FlashMessage, is_next: bool, is_visitor: bool) -> Any
                     name=field!(Activate.key)
                     value
                     autocomplete="off"
-                    hint=t!("clients-activate-text")
                     refused
                     autofocus=is_next
                     mono=true

@@ -155,13 +155,14 @@ fn suspension_notice(client: &Client, account: Option<UserId>) -> AnyView {
     }
 
     let reason = match client.suspended_by {
-        Some(SuspensionCause::Report) => t!("clients-suspended-report", contact = contact()),
-        Some(SuspensionCause::Deletion) => t!("clients-suspended-deletion", contact = contact()),
-        Some(SuspensionCause::ForgottenAddress) => t!("clients-suspended-address", contact = contact()),
-        Some(SuspensionCause::Operator) => t!("clients-suspended-operator", contact = contact()),
-        None => t!("clients-suspended-disabled", contact = contact()),
+        Some(SuspensionCause::Report) => t!("clients-suspended-report"),
+        Some(SuspensionCause::Deletion) => t!("clients-suspended-deletion"),
+        Some(SuspensionCause::ForgottenAddress) => t!("clients-suspended-address"),
+        Some(SuspensionCause::Operator) => t!("clients-suspended-operator"),
+        None => t!("clients-suspended-disabled"),
     };
-    remark(reason, None)
+    let remedy = t!("clients-suspended-remedy", contact = contact());
+    remark(format!("{reason} {remedy}"), None)
 }
 
 fn remark(text: String, button: Option<AnyView>) -> AnyView {

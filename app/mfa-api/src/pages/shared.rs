@@ -93,10 +93,9 @@ pub fn credential_inputs(
     flash: &FlashMessage,
 ) -> AnyView {
     let refused = has_invalid_fields(flash);
-    let hint = t!("clients-secret-hint");
     view! {
         <TextField label name=key value=flash.echoed(key).unwrap_or_default() autocomplete="off" refused mono=true />
-        <TextField label=secret_label name=secret kind="password" autocomplete="off" hint refused mono=true />
+        <TextField label=secret_label name=secret kind="password" autocomplete="off" refused mono=true />
     }
     .into_any()
 }

@@ -110,7 +110,7 @@ pub fn DealPage(
 
     view! {
         <SingleColumn class="wide quorum">
-            <Heading title=t!("quorum-task-split") lede=t!("quorum-deal-intro") />
+            <Heading title=t!("quorum-task-split") />
             {error.map(|error| view! { <Note note=error.note /> })}
             <section data-stage="deal" data-now=now data-most=max_size>
                 <div class="says" data-says=""></div>
@@ -256,7 +256,7 @@ fn ScriptTemplates(site: SiteInfo, max_size: u8, scripts: String) -> impl IntoVi
             data-unnamed=t!("quorum-unnamed", index = "{index}")
             data-scripts=scripts
         >
-            <ShareCards view=SharesView::template() site by_browser=true />
+            <ShareCards view=SharesView::template() site />
         </template>
         {notes.map(|(when, note)| view! { <NoteTemplate when note /> }).collect_view()}
         <NoteTemplate when="purpose" note=FormError::invalid_purpose().note />

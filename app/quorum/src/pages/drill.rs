@@ -4,6 +4,7 @@
 use http::StatusCode;
 use postern_core::engine::{self, none_if_refused};
 use postern_core::model::{DrillId, Refusal, Timestamp};
+use postern_identity::i18n::Message;
 use postern_identity::i18n::SLOT;
 use postern_web::session::Creator;
 use postern_web::ui::page_cookie::public_flash;
@@ -89,7 +90,8 @@ async fn answer_drill(public_key: Input, signature: Input) -> UiResult {
 async fn reply(id: DrillId, error: Option<UseCaseError>) -> UiResult {
     let (note, status) =
         error.map(FormError::from_use_case).transpose()?.map(|error| (error.note, error.status)).unzip();
-    let note = note.or(public_flash().map(|DrillOutcome::Answered| NoteView::done(message!("quorum-drill-done"))));
+    let note = note
+        .or(public_flash().map(|DrillOutcome::Answered| NoteView::done(Message::title_only(t!("quorum-drill-done")))));
     let Some(drill) = none_if_refused(expect_context::<Quorum>().drill(&id).await)? else {
         return Ok(Missing::UnknownDrill.reply());
     };
@@ -126,7 +128,6 @@ pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteIn
                     label=t!("quorum-your-share")
                     name="share"
                     rows=4
-                    hint=t!("quorum-your-share-hint")
                     errors="share other-group"
                     mono=true
                 />

@@ -163,9 +163,8 @@ fn secret_error(error: SecretError) -> String {
 fn share_error(error: ShareError) -> Message {
     match error {
         ShareError::Malformed => message!("quorum-share-form"),
-        ShareError::Index => message!("quorum-share-index"),
         ShareError::Truncated => message!("quorum-share-cut"),
-        ShareError::Damaged | ShareError::Inconsistent => message!("quorum-share-damaged"),
+        ShareError::Index | ShareError::Damaged | ShareError::Inconsistent => message!("quorum-share-damaged"),
         ShareError::Version => message!("quorum-share-version", contact = contact()),
     }
 }

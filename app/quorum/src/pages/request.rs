@@ -109,7 +109,7 @@ pub fn CodeRequestPage(
     let invalid = error.as_ref().and_then(|error| error.field);
     view! {
         <CardPage class="quorum-card">
-            <Heading title=t!("quorum-task-ask") lede=t!("quorum-ask-intro") />
+            <Heading title=t!("quorum-task-ask") />
             {error.map(|error| view! { <Note note=error.note /> })}
             <RequestedBy label=t!("quorum-shown-as") address />
             <PostForm once=true action=RequestCodes::PATH class="stack">
@@ -176,7 +176,6 @@ fn ShareField(share: Input, invalid: Option<Field>, qr_reader: Option<String>) -
             name=field!(RequestForm.share)
             value=share.text()
             rows=4
-            hint=t!("quorum-your-share-hint")
             refused=invalid == Some(Field::Share)
             mono=true
         >

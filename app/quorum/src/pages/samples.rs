@@ -1,6 +1,7 @@
 //! Test fixtures that render the quorum pages in each state.
 
 use postern_core::model::{EmailAddress, Secret, Timestamp};
+use postern_identity::i18n::Message;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
@@ -125,7 +126,7 @@ fn drills(samples: &mut Samples) {
 
     for (name, note) in [
         ("drill", None),
-        ("drill-answered", Some(NoteView::done(message!("quorum-drill-done")))),
+        ("drill-answered", Some(NoteView::done(Message::title_only(t!("quorum-drill-done"))))),
         ("drill-refused", Some(error(QuorumRefusal::WrongSignature).note)),
     ] {
         let drill = Drill {

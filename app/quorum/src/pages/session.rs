@@ -408,6 +408,5 @@ fn CurrentCode(code: Code) -> impl IntoView {
                 <Countdown text=countdown!("quorum-code-left") secs=code.expires_in at_end=OnExpiry::Reload />
             </p>
         </div>
-        <p class="footnote">{t!("quorum-code-intro")}</p>
     }
 }

@@ -82,13 +82,13 @@ pub fn SharesPage(view: SharesView, site: SiteInfo) -> impl IntoView {
     view! {
         <SingleColumn class="wide quorum shares-page">
             <Heading title />
-            <ShareCards view site by_browser=false />
+            <ShareCards view site />
         </SingleColumn>
     }
 }
 
 #[component]
-pub fn ShareCards(view: SharesView, site: SiteInfo, by_browser: bool) -> impl IntoView {
+pub fn ShareCards(view: SharesView, site: SiteInfo) -> impl IntoView {
     let SharesView { group, shares, custodians, expires_at } = view;
     let card = |share| view! { <ShareCard share group=group.clone() site=site.clone() /> };
     let cards = shares.into_iter().map(card).collect_view();
@@ -104,7 +104,6 @@ pub fn ShareCards(view: SharesView, site: SiteInfo, by_browser: bool) -> impl In
 
     view! {
         <Note note=note />
-        {by_browser.then(|| view! { <p>{t!("quorum-created-by-browser")}</p> })}
         <p hidden=true data-print="" class="print-all">
             <button type="button" class="button filled">{t!("quorum-print")}</button>
         </p>

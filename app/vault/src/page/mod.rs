@@ -94,7 +94,6 @@ fn ClosedVault(unused_days: Option<u64>, availability: Availability) -> impl Int
             </div>
             <div class="tasks-foot quiet small">
                 <p><Icon name=IconName::Lock />{t!("vault-secret-stays")}</p>
-                {(availability == Availability::Everyone).then(|| view! { <p>{t!("vault-no-account")}</p> })}
                 {unused_days.map(|days| view! { <p><Icon name=IconName::Clock />{t!("vault-unused", days = days)}</p> })}
             </div>
         </section>
@@ -240,7 +239,7 @@ fn QrCodes() -> impl IntoView {
         <section data-stage="codes" hidden=true>
             <div class="made-heading stack">
                 <h2>{t!("vault-codes-heading")}</h2>
-                <p>{t!("vault-codes-text")}</p>
+                <p>{t!("vault-show-qr-text")}</p>
                 <div class="keeping">
                     <p hidden=true data-print="">
                         <button type="button" class="button outlined small">{t!("vault-print")}</button>

@@ -119,7 +119,7 @@ on_each_store! {
         let app = TestApp::with(backend, &[("POSTERN_MFA_API_GATEWAY_KEY", "hunter2hunter2hunter2"), ("POSTERN_SUPPORT_CONTACT", "it@example.org")]).await;
         let mut browser = verified_visitor(&app, ADA).await;
         let page = browser.open("/clients").await;
-        assert!(page.text().contains("You can’t request keys on this page. Ask it@example.org for one. It will be sent to you by email.") && !page.has_form(forms::REQUEST_KEY), "{}", page.text());
+        assert!(page.text().contains("Ask it@example.org for a key.") && !page.has_form(forms::REQUEST_KEY), "{}", page.text());
         let received = app.mail.received().len();
         browser.post_form(forms::REQUEST_KEY, &[]).await;
         app.advance(31);
@@ -162,7 +162,7 @@ on_each_store! {
         let page = browser.open("/").await;
         assert_eq!(page.attribute("footer a[href^='/clients']", "href").as_deref(), Some("/clients"));
         let page = assert_page(&mut browser, "/clients", "MFA API keys").await;
-        assert!(page.text().contains("With an API key, your own service can use this portal to check its users’ second factors. We send keys by email, so confirm your email address first.") && !page.has_form(forms::REQUEST_KEY), "{}", page.text());
+        assert!(page.text().contains("With an API key, your own service can use this portal to check its users’ second factors.") && !page.has_form(forms::REQUEST_KEY), "{}", page.text());
         let page = verify_email(&app, &mut browser, ADA).await;
         assert!(page.flash_message().expect("a message").contains("Email address confirmed."), "{}", page.text());
         assert!(page.text().contains("You have no active keys.") && page.text().contains(ADA), "{}", page.text());

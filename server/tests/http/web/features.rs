@@ -103,7 +103,6 @@ async fn creating_a_vault_needs_an_account_and_using_it_does_not() {
 
     let page = ada.open("/vault").await;
     page.page(200, "Your vault");
-    assert!(!page.body.contains("don’t need an account"));
 
     let without_account = app.browser().get("/vault").await;
     without_account.page(200, "Your vault");
