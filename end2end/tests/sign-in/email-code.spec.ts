@@ -60,3 +60,15 @@ test("resending after the cooldown invalidates the previous code", { tag: "@slow
   await outbox.open();
   await expect(outbox.emails).toHaveCount(2);
 });
+
+test("open page says when the code has expired, and offers a new one", { tag: "@slow" }, async ({ visitor, portal }) => {
+  const { emailCode, page } = visitor;
+  const lifetimeSeconds = 300;
+  await page.clock.install();
+  await visitor.requestEmailCode();
+
+  portal.clock.advance(lifetimeSeconds);
+  await emailCode.navigate(() => page.clock.fastForward(lifetimeSeconds * 1000));
+  await emailCode.expectMessage("That code has expired.");
+  await expect(page.locator("main .button.filled")).toHaveText("Send a new code");
+});

@@ -17,7 +17,7 @@ test.describe("without scripts", () => {
     await signIn.expectHeading(texts.signIn);
     await signIn.requestCode("Ada@Example.org");
     await signIn.expectHeading(texts.enterEmailCode);
-    await signIn.type((await mail?.code("Ada@Example.org")) ?? "");
+    await signIn.type(`Postern: ${await mail?.code("Ada@Example.org")} is your code`);
     await account.expectMessage("Your account has been created.");
     await account.expectAddress("Ada@Example.org");
     await expect(account.offer).toContainText("Add a sign-in method");
