@@ -12,6 +12,7 @@ export const texts = {
   demo: "No email is sent",
   signIn: "Sign in or sign up",
   enterEmailCode: "Check your email",
+  checkDemoInbox: "Check the demo inbox",
   askForAddress: "Confirm your email address",
   addressConfirmed: "Email address confirmed",
   notAnAddress: "That is not an email address.",

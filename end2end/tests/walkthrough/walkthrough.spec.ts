@@ -52,7 +52,10 @@ test.describe("without a device or scripts", () => {
     await overview.open();
 
     for (const step of [CODE_CLICKS.slice(0, 2), CODE_CLICKS.slice(2, 4), CODE_CLICKS.slice(4, 6), [...CODE_CLICKS.slice(6), DEMO_KEY_CLICK]]) {
-      await clickThrough(visitor, step);
+      await clickThrough(visitor, step.slice(0, 1));
+      await expectWithoutScrolling(page.getByRole("main"));
+
+      await clickThrough(visitor, step.slice(1));
       await overview.press(texts.replay);
       await overview.press(texts.phish);
       await expectWithoutScrolling(page.getByRole("main"));

@@ -14,7 +14,7 @@ test("email and TOTP verification work by keyboard", { tag: "@slow" }, async ({ 
   const { overview, emailCode, totp, page } = visitor;
   await overview.open();
   await enter(overview, button(texts.start));
-  await emailCode.expectHeading(texts.enterEmailCode);
+  await emailCode.expectHeading(texts.checkDemoInbox);
   await enter(emailCode, button(texts.useCode));
   await emailCode.expectHeading(texts.addressConfirmed);
 

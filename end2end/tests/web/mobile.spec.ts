@@ -14,12 +14,12 @@ test.describe("on a phone", () => {
     await browser.send("Page.setWebLifecycleState", { state: "active" });
     await expect(emailCode.code).toHaveValue(code.slice(0, 3));
     await emailCode.reload();
-    await emailCode.expectHeading(texts.enterEmailCode);
+    await emailCode.expectHeading(texts.checkDemoInbox);
     await page.close();
 
     const restored = await visitor.newTab();
     await restored.emailCode.open();
-    await expect(restored.emailCode.heading).toHaveText(texts.enterEmailCode);
+    await expect(restored.emailCode.heading).toHaveText(texts.checkDemoInbox);
     await expect(restored.page.getByText("ada@example.org")).toBeVisible();
     await restored.emailCode.type(code);
     await restored.emailCode.expectHeading(texts.addressConfirmed);
@@ -32,6 +32,6 @@ test.describe("on a phone", () => {
     await outbox.open();
     await outbox.navigate(() => outbox.emails.getByRole("link").click());
     await expect(page).toHaveURL(/\/email-code$/);
-    await emailCode.expectHeading(texts.enterEmailCode);
+    await emailCode.expectHeading(texts.checkDemoInbox);
   });
 });

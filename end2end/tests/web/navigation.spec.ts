@@ -15,7 +15,7 @@ test("back, forward and reload do not resubmit a form", { tag: "@slow" }, async 
   await emailCode.expectMessage(texts.notAnEmailCode);
   await emailCode.back();
   await emailCode.navigate(() => page.goForward());
-  await emailCode.expectHeading(texts.enterEmailCode);
+  await emailCode.expectHeading(texts.checkDemoInbox);
   expect(visitor.monitor.posts()).toBe(posts);
 });
 
@@ -41,7 +41,7 @@ test("code entered again in a second tab is reported as used, and the address st
   const code = await visitor.requestEmailCode();
   const other = await visitor.newTab();
   await other.emailCode.open();
-  await other.emailCode.expectHeading(texts.enterEmailCode);
+  await other.emailCode.expectHeading(texts.checkDemoInbox);
   await visitor.emailCode.type(code);
   await visitor.emailCode.expectHeading(texts.addressConfirmed);
   await other.emailCode.type(code);

@@ -161,9 +161,9 @@ attack-invalid = The copy is no longer valid.
 
 email-code-ask-heading = Confirm your email address
 email-code-ask-intro = We will email you a code to enter here.
-email-code-sent-heading = Check your email
 email-code-demo = Any address will do. The demo shows the code here.
-    .sent = The code for { $address } is in the demo inbox.
+    .sent = It has a code for { $address }.
+    .heading = Check the demo inbox
 email-code-address-hint = We delete it when the session ends.
 email-code-manage = Verify again or change the address
 email-code-another = Use a different address
@@ -269,7 +269,6 @@ hotp-removed = Hardware token removed.
 
 refusal-too-many-keys = You can’t register another passkey.
     .text = Remove one first.
-webauthn-label-set-up = Register a passkey
 passkey-add-heading = Add a passkey
 webauthn-no-scripts-text = Passkeys need JavaScript. The other methods work without it.
 webauthn-no-scripts-link = Choose another method

@@ -85,13 +85,14 @@ async fn demo_starts_with_a_code_for_an_address_of_the_visitors_own() {
     let start = async |browser: &mut Browser| {
         let front = browser.open("/").await;
         let page = browser.submit(&front, START, &[]).await;
+        page.page(200, "Check the demo inbox");
         assert_eq!(page.flash_message(), None);
-        page.texts(".lede, .demo-panel .digits")
+        page.texts(".heading bdi, .demo-panel .digits")
     };
     let mut browser = app.browser();
 
     let first = start(&mut browser).await;
-    assert!(first[0].ends_with("is in the demo inbox."), "{first:?}");
+    assert!(first[0].ends_with("@example.org"), "{first:?}");
     assert_eq!(start(&mut browser).await, first);
     assert_ne!(start(&mut app.browser()).await[0], first[0]);
 }

@@ -167,7 +167,7 @@ fn demo_heading(sent: &SentCodeView, change: &str) -> AnyView {
 
     view! {
         <div class="heading">
-            <h1>{t!("email-code-sent-heading")}</h1>
+            <h1>{t!("email-code-demo", "heading")}</h1>
             <div class="recipient"><p>{with_addresses(&text)}</p>" "{change_address_button(change)}</div>
         </div>
         <Note note=sent.note.clone() />
