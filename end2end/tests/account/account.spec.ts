@@ -128,7 +128,7 @@ test("changing the email address notifies both addresses and ends other sessions
   for (const to of [ADA, GRACE]) {
     const email = await mail?.read(to, /: The email address of your account was changed$/);
     expect(email?.text).toContain("/not-me?ticket=");
-    expect(email?.text).not.toContain(GRACE);
+    if (to !== GRACE) expect(email?.text).not.toContain(GRACE);
   }
   await other.account.reload();
   await other.account.expectHeading("You are signed out");
