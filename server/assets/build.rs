@@ -45,7 +45,16 @@ fn stylesheet(dir: &Path, frame: &str) -> Vec<u8> {
     let order = fs::read_to_string(dir.join("order")).expect("style/order can be read");
     let lines = order.lines().filter_map(|line| line.split_once(' '));
     let names = lines.filter(|(_, frames)| frames.split_whitespace().any(|it| it == frame)).map(|(name, _)| name);
-    names.flat_map(|name| fs::read(dir.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"))).collect()
+    let read = |name: &str| fs::read_to_string(dir.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"));
+    let css: String = names.map(read).collect();
+
+    css.split_inclusive('\n').filter(|line| !is_comment(line)).flat_map(str::bytes).collect()
+}
+
+/// Returns whether a line of CSS is one whole comment, which browsers need not download.
+fn is_comment(line: &str) -> bool {
+    let comment = line.trim().strip_prefix("/*").and_then(|text| text.split_once("*/"));
+    comment.is_some_and(|(_, rest)| rest.is_empty())
 }
 
 /// Recursively collects the files in `dir`, keyed by their path relative to `root`.
