@@ -45,21 +45,25 @@ pub fn attack_cards(target: &Target) -> AnyView {
 }
 
 fn card(target: &Target, attack: Attack) -> Option<AnyView> {
-    let (drawing, arrow, label) = match attack {
-        Attack::Replay => (attackers_copy(target), t!("attack-replay", "arrow"), t!("attack-replay", "button")),
-        Attack::Phishing => (fake_site(target), t!("attack-phishing", "arrow"), t!("attack-phishing", "button")),
-    };
-
     let result = match target.state(attack) {
         AttackState::NothingToReplay | AttackState::NeedsDevice => return None,
         AttackState::Ready => {
             let action = action::<RunAttack>(scope(&target.kind, attack));
+            let label = match attack {
+                Attack::Replay => t!("attack-replay", "button"),
+                Attack::Phishing => t!("attack-phishing", "button"),
+            };
             view! { <ButtonForm once=true action label kind=Kind::Outlined /> }.into_any()
         }
         AttackState::Done(outcome) => {
             let Message { title, text } = outcome.reason(&target.kind);
             view! { <div class=outcome.class()>{outcome.verdict()}<p>{title}</p><p>{text}</p></div> }.into_any()
         }
+    };
+
+    let (drawing, arrow) = match attack {
+        Attack::Replay => (attackers_copy(target), t!("attack-replay", "arrow")),
+        Attack::Phishing => (fake_site(target), t!("attack-phishing", "arrow")),
     };
 
     let card = view! {
