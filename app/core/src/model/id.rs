@@ -54,7 +54,7 @@ macro_rules! id {
 
         impl fmt::Display for $name {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str(&BASE64URL_NOPAD.encode(&self.0))
+                f.write_str(BASE64URL_NOPAD.encode_mut_str(&self.0, &mut [0; 22]))
             }
         }
 
