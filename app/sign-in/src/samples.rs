@@ -201,7 +201,6 @@ fn recovery_steps(samples: &mut Samples) {
 fn interrupted_form(path: &str) -> RefusedForm {
     let summary = match path {
         "add" => ActionSummary::add_factor(),
-        "export" => ActionSummary::new(t!("step-up-submit-export")),
         "recovery-codes" => ActionSummary::new(t!("step-up-submit-recovery-codes")),
         "address/send" => {
             let label = t!("step-up-submit-send-code", address = "ada@example.net");
@@ -252,7 +251,7 @@ fn step_ups(samples: &mut Samples) {
     };
 
     add("mail", &|| ask("add", email(false, None)));
-    add("mail-wait", &|| ask("export", email(false, Some(too_many_sends()))));
+    add("mail-wait", &|| ask("add", email(false, Some(too_many_sends()))));
     add("mail-sent", &|| ask("recovery-codes", email(true, None)));
     add("mail-wrong", &|| ask("address/send", email(true, Some(wrong_code()))));
 

@@ -158,7 +158,7 @@ pub fn challenge_step(form: Option<&RefusedForm>, reason: Option<InsufficientPro
         Some(form) if form.page.is_admin() => t!("step-up-intro-admin"),
         _ => t!("step-up-intro-change"),
     };
-    let summary = form.and_then(|form| form.summary.clone()).map(summary_card);
+    let summary = form.and_then(|form| form.summary.clone()).map(summary_panel);
     let reason = reason.zip(form).map(|(reason, form)| reason.view(form));
     view! {
         <Heading title=t!("step-up-heading") lede />
@@ -170,15 +170,15 @@ pub fn challenge_step(form: Option<&RefusedForm>, reason: Option<InsufficientPro
 }
 
 /// Names an interrupted action and what it acts on.
-fn summary_card(ActionSummary { label, details, is_destructive }: ActionSummary) -> AnyView {
+fn summary_panel(ActionSummary { label, details, is_destructive }: ActionSummary) -> AnyView {
     let details = details.into_iter().map(|(name, value)| view! { <Fact name>{value}</Fact> }).collect_view();
     view! {
-        <Card class="action-summary">
+        <div class="panel action-summary">
             <Facts>
                 <Fact name=t!("step-up-action")><strong class=is_destructive.then_some("destructive")>{label}</strong></Fact>
                 {details}
             </Facts>
-        </Card>
+        </div>
     }
     .into_any()
 }

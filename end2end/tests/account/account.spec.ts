@@ -82,6 +82,23 @@ test.describe("without scripts", () => {
     await expect(signIn.page.locator(".challenge")).toContainText(`<b>Ada's</b> "phone" & more`);
   });
 
+  test("step-up finishes the action that it names, and a reload does not repeat it", async ({ visitor, portal }) => {
+    const { page, stepUp } = visitor;
+    await visitor.signInByEmail();
+    const app = await visitor.enrolTotp();
+    portal.clock.advance(11 * 60);
+    await page.goto("/clients");
+    await page.locator("#name").fill("Shop");
+    await stepUp.press("Create key");
+    await expect(page.locator(".action-summary dd")).toHaveText(["Create API key", "Shop"]);
+
+    await stepUp.type(app.ahead(11 * 60));
+    await stepUp.expectHeading("Your key for Shop");
+    await page.reload();
+    await page.goto("/clients");
+    await expect(page.locator(".item-title strong")).toHaveText(["Shop"]);
+  });
+
   test("step-up without a pending action verifies a factor and returns to the account", async ({ visitor }) => {
     const { account, stepUp } = visitor;
     await visitor.signInByEmail();

@@ -140,7 +140,6 @@ step-up-submit-end-other-sessions = Andere Sitzungen beenden
 step-up-submit-keep-factor = Methode behalten
 step-up-submit-approve-key = Passkey freigeben
 step-up-submit-release-address = Adresse freigeben
-step-up-submit-export = Daten exportieren
 step-up-submit-delete-account = Konto löschen
 step-up-submit-remove-app-password = App-Passwort entfernen
 step-up-confirmed = Identität bestätigt.

@@ -140,7 +140,6 @@ step-up-submit-end-other-sessions = End other sessions
 step-up-submit-keep-factor = Keep method
 step-up-submit-approve-key = Approve passkey
 step-up-submit-release-address = Release address
-step-up-submit-export = Export data
 step-up-submit-delete-account = Delete account
 step-up-submit-remove-app-password = Remove app password
 step-up-confirmed = Identity confirmed.

@@ -140,7 +140,6 @@ step-up-submit-end-other-sessions = Fermer les autres sessions
 step-up-submit-keep-factor = Conserver la méthode
 step-up-submit-approve-key = Approuver la clé d’accès
 step-up-submit-release-address = Libérer l’adresse
-step-up-submit-export = Exporter les données
 step-up-submit-delete-account = Supprimer le compte
 step-up-submit-remove-app-password = Supprimer le mot de passe d’application
 step-up-confirmed = Identité confirmée.

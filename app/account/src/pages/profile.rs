@@ -18,8 +18,8 @@ pub fn routes() -> GuardedRoutes {
         .account_page(PAGE, load_page)
         .form::<SetName>(PAGE, &[field!(SetName.display_name)])
         .with_summary(summarize_set_name)
+        // It has no summary: a download that followed a step-up would leave the browser on that page.
         .form::<ExportData>(PAGE, &[])
-        .with_summary(summarize_export)
         .require_enrolment()
 }
 
@@ -82,10 +82,6 @@ async fn summarize_set_name(form: SetName) -> UiResult<ActionSummary> {
 pub async fn export_data() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     Ok(Reply::file("postern-account.json", &accounts.export(&request.context).await?))
-}
-
-async fn summarize_export(_: ExportData) -> UiResult<ActionSummary> {
-    Ok(ActionSummary::new(t!("step-up-submit-export")))
 }
 
 #[component]

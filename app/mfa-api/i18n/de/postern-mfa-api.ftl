@@ -5,6 +5,7 @@
 
 step-up-submit-disable-key = API-Schlüssel deaktivieren
 step-up-submit-keep-api-key = API-Schlüssel behalten
+step-up-submit-create-api-key = API-Schlüssel erstellen
 
 ## API clients
 

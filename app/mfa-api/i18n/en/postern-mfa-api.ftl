@@ -5,6 +5,7 @@
 
 step-up-submit-disable-key = Disable API key
 step-up-submit-keep-api-key = Keep API key
+step-up-submit-create-api-key = Create API key
 
 ## API clients
 

@@ -5,6 +5,7 @@
 
 step-up-submit-disable-key = Désactiver la clé d’API
 step-up-submit-keep-api-key = Conserver la clé d’API
+step-up-submit-create-api-key = Créer une clé d’API
 
 ## API clients
 

@@ -64,7 +64,8 @@ pub struct ChallengeRequest<'a> {
     /// The flash message from the previous submission, if it concerns this factor.
     pub flash: Option<&'a FlashMessage>,
     pub now: Timestamp,
-    /// The form action. It accepts user input in the `code` field, or a script-generated response in `answer`. Only a form with a submission token resumes an action after a step-up.
+    /// The form action. It accepts user input in the `code` field, or a script-generated response in `answer`.
+    /// Only a form with a submission token resumes an action after a step-up.
     pub action: String,
     /// The path from which a script loads the WebAuthn options.
     pub key_options: &'static str,

@@ -145,7 +145,7 @@ on_each_store! {
 
         let page = owner.browser.submit(&page, forms::CREATE, &[("name", "Shop")]).await;
         page.page(200, "Confirm it’s you");
-        assert!(page.text().contains("Create key") && page.text().contains("Shop"), "{}", page.text());
+        assert!(page.text().contains("Create API key") && page.text().contains("Shop"), "{}", page.text());
         let code = owner.next_code(&app);
         let page = owner.browser.post(&page, testkit::account::forms::STEP_UP, &[("code", &code)]).await;
         page.page(200, "Your key for Shop");

@@ -63,6 +63,16 @@ on_each_store! {
         assert!(pass_step_up(&app, &mut owner, &first_tab).await.has_form(forms::DELETE));
     }
 
+    async fn step_up_for_a_download_returns_to_its_page(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        app.advance(STALE_SECS);
+        let profile = owner.browser.open("/account/profile").await;
+        let page = owner.browser.submit(&profile, forms::EXPORT, &[]).await;
+
+        pass_step_up(&app, &mut owner, &page).await.page(200, "Profile");
+    }
+
     async fn address_change_resumes_after_step_up(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
@@ -119,7 +129,6 @@ on_each_store! {
             ("/account/sessions", forms::END_OTHERS, vec![], "End other sessions"),
             ("/account/security", forms::SIGN_OUT_DEVICE, vec![("device", handle.as_str())], "Sign out device"),
             ("/account/security", forms::NEW_CODES, vec![], "Get new recovery codes"),
-            ("/account/profile", forms::EXPORT, vec![], "Export data"),
             ("/hotp", "/forms/hotp/begin", vec![], "Add a sign-in method"),
             ("/account/delete", forms::DELETE, vec![("address", ADA)], "Delete account"),
         ] {
