@@ -10,7 +10,7 @@ use super::components::{
     Banner, Checkbox, Column, Confirmation, ConsolePage, EmptyState, Fieldset, FormPanel, Panel, Place, Select, Table,
     Tags,
 };
-use super::{Frame, action_summary, authorize, done, requested_id};
+use super::{Frame, authorize, done, requested_id};
 use crate::components::{id_url, page_reply, section_link};
 use crate::{ConsoleRoutes, paths};
 
@@ -76,7 +76,7 @@ async fn create(name: Input, #[server(default)] scope: Vec<String>, days: Input)
 
 async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
     let days: u64 = parse(form.days.text(), "days")?;
-    Ok(action_summary(t!("console-create-api-token"))
+    Ok(ActionSummary::new(t!("console-create-api-token"))
         .detail(t!("console-name"), form.name.text())
         .detail(t!("console-api-token-scopes"), form.scope.join("\n"))
         .detail(t!("console-api-token-lifetime"), t!("console-api-token-days", count = days)))
@@ -93,7 +93,7 @@ async fn revoke(token: Input) -> UiResult {
 
 async fn summarize_revoke(form: Revoke) -> UiResult<ActionSummary> {
     let token = own_token(form.token.text()).await?;
-    Ok(action_summary(t!("console-revoke-api-token")).detail(t!("console-api-token"), token.name).destructive())
+    Ok(ActionSummary::new(t!("console-revoke-api-token")).detail(t!("console-api-token"), token.name).destructive())
 }
 
 /// `tokens` is `None` for the demo's administrator, who has no account.

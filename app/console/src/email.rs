@@ -9,7 +9,7 @@ use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 
 use super::components::{Form, Section, Status, TimeOrNever};
-use super::{Frame, action_summary, authorize, describe_account, done};
+use super::{Frame, authorize, describe_account, done};
 use crate::paths;
 
 pub fn routes() -> Routes {
@@ -29,7 +29,7 @@ async fn test_address(address: Input) -> UiResult {
 
 async fn summarize_test_address(form: TestAddress) -> UiResult<ActionSummary> {
     let to: EmailAddress = parse(form.address.text(), "address")?;
-    Ok(action_summary(t!("console-test-email-send")).detail(t!("console-email-address"), to.to_punycode()))
+    Ok(ActionSummary::new(t!("console-test-email-send")).detail(t!("console-email-address"), to.to_punycode()))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/people/test-email", protocol = HtmlForm)]
@@ -43,7 +43,8 @@ async fn test_person(id: Input) -> UiResult {
 
 async fn summarize_test_person(form: TestPerson) -> UiResult<ActionSummary> {
     let account = authorize().await?.inspection().account(&form.id.text()).await?;
-    Ok(action_summary(t!("console-test-email-send")).detail(t!("console-email-address"), describe_account(&account)))
+    Ok(ActionSummary::new(t!("console-test-email-send"))
+        .detail(t!("console-email-address"), describe_account(&account)))
 }
 
 async fn send_test(admin: &Administration, to: &EmailAddress, page: Page) -> UiResult {

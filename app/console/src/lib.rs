@@ -288,11 +288,6 @@ fn done(page: Page, text: String) -> Reply {
     Reply::flash(FlashMessage::custom(&text), page)
 }
 
-/// Describes a change in the console for a step-up.
-fn action_summary(action: String) -> ActionSummary {
-    ActionSummary::new(action)
-}
-
 /// Names an account by what its owner cannot choose freely: the address and the user name.
 fn describe_account(account: &AccountView) -> String {
     format!("{} ({})", account.address.ascii_address, account.user_name)

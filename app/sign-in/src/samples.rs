@@ -201,18 +201,18 @@ fn recovery_steps(samples: &mut Samples) {
 fn interrupted_form(path: &str) -> RefusedForm {
     let summary = match path {
         "add" => ActionSummary::add_factor(),
-        "recovery-codes" => ActionSummary::new(t!("step-up-submit-recovery-codes")),
+        "recovery-codes" => ActionSummary::new(t!("step-up-action-recovery-codes")),
         "address/send" => {
-            let label = t!("step-up-submit-send-code", address = "ada@example.net");
+            let label = t!("step-up-action-send-code", address = "ada@example.net");
             ActionSummary::new(label)
         }
-        "delete" => ActionSummary::new(t!("step-up-submit-delete-account")),
+        "delete" => ActionSummary::new(t!("step-up-action-delete-account")),
         "rename" => ActionSummary::rename_factor(PHONE, "Work phone"),
-        "end-others" => ActionSummary::new(t!("step-up-submit-end-other-sessions")),
+        "end-others" => ActionSummary::new(t!("step-up-action-end-other-sessions")),
         "role" => ActionSummary::new(t!("admin-grant-role"))
             .detail(t!("admin-account"), "grace.hopper@example.org (grace.hopper)")
             .detail(t!("admin-role"), t!("role-help-desk")),
-        _ => ActionSummary::new(t!("step-up-submit-remove-factor", name = PHONE)).destructive(),
+        _ => ActionSummary::new(t!("step-up-action-remove-factor", name = PHONE)).destructive(),
     };
     RefusedForm {
         path: format!("/forms/account/{path}"),

@@ -42,7 +42,7 @@ pub async fn send_code(address: Input) -> UiResult {
 }
 
 async fn summarize_send_code(form: SendCode) -> UiResult<ActionSummary> {
-    let label = t!("step-up-submit-send-code", address = form.address.text());
+    let label = t!("step-up-action-send-code", address = form.address.text());
     Ok(ActionSummary::new(label))
 }
 

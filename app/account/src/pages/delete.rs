@@ -43,7 +43,7 @@ async fn delete(address: Input, release: Input) -> UiResult {
 
 async fn summarize(form: Delete) -> UiResult<ActionSummary> {
     let release = if form.release.is_checked() { t!("step-up-yes") } else { String::new() };
-    let summary = ActionSummary::new(t!("step-up-submit-delete-account"));
+    let summary = ActionSummary::new(t!("step-up-action-delete-account"));
     Ok(summary
         .detail(t!("account-address"), form.address.text())
         .detail(t!("recovery-release-own"), release)

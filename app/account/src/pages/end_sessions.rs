@@ -33,7 +33,7 @@ async fn end_others() -> UiResult {
 async fn summarize(_: EndOthers) -> UiResult<ActionSummary> {
     let state = request()?.state().await?;
     let tokens: Vec<_> = assurance::valid_admin_tokens(state.user(), state.now).map(|it| it.name.as_str()).collect();
-    let summary = ActionSummary::new(t!("step-up-submit-end-other-sessions"));
+    let summary = ActionSummary::new(t!("step-up-action-end-other-sessions"));
     Ok(summary.detail(t!("step-up-revoked-tokens"), tokens.join(", ")))
 }
 

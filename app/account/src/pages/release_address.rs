@@ -35,7 +35,7 @@ async fn release_address(address: Input) -> UiResult {
 }
 
 async fn summarize_release_address(form: ReleaseAddress) -> UiResult<ActionSummary> {
-    let summary = ActionSummary::new(t!("step-up-submit-release-address"));
+    let summary = ActionSummary::new(t!("step-up-action-release-address"));
     Ok(summary.detail(t!("recovery-former-address"), form.address.text()))
 }
 

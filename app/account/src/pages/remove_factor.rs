@@ -63,7 +63,7 @@ async fn remove_factor(factor: Input) -> UiResult {
 
 async fn summarize(form: RemoveFactor) -> UiResult<ActionSummary> {
     let name = request()?.state().await?.factor_name(form.factor.text())?;
-    let label = t!("step-up-submit-remove-factor", name = name);
+    let label = t!("step-up-action-remove-factor", name = name);
     Ok(ActionSummary::new(label).destructive())
 }
 

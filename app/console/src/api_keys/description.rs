@@ -7,7 +7,7 @@ use postern_identity::i18n::{self, SLOT};
 use postern_web::ui::prelude::*;
 
 use crate::components::{Item, Items, Section, TimeOrNever, id_url, in_one_line, section_link};
-use crate::{Frame, action_summary, authorize, paths};
+use crate::{Frame, authorize, paths};
 
 /// Renders the name, followed by what the owner cannot choose.
 pub fn key_name(key: &ApiKeyView) -> AnyView {
@@ -61,7 +61,7 @@ fn item(key: &ApiKeyView, now: Timestamp, action: Option<AnyView>) -> AnyView {
 /// Describes a change to the key with this handle for a step-up.
 pub async fn summarize_change(handle: &Input, action: String) -> UiResult<ActionSummary> {
     let key = authorize().await?.api_keys().get(handle.text()).await?;
-    Ok(action_summary(action)
+    Ok(ActionSummary::new(action)
         .detail(t!("console-api-key"), key.label())
         .detail(t!("console-api-key", "owner"), key.owner))
 }

@@ -12,7 +12,7 @@ use super::fields::{Fields, entries, host_entries, yes_if_checked};
 use super::page::Tab;
 use super::secrets::show_credentials;
 use crate::components::{ConsolePage, Fieldset, FormPanel, NavLink, RadioCard, page_reply, warning_banner};
-use crate::{ConsoleRoutes, Frame, action_summary, authorize, done, paths};
+use crate::{ConsoleRoutes, Frame, authorize, done, paths};
 
 const CHOICE: Page = paths::NEW_APPLICATION;
 const PROXY: Page = paths::NEW_PROXY_APPLICATION;
@@ -74,7 +74,7 @@ pub fn summarize(name: &Input, everyone: &Input, groups: &[String], level: &Inpu
         [] => t!("console-access-nobody"),
         groups => groups.join(", "),
     };
-    Ok(action_summary(t!("console-app-add"))
+    Ok(ActionSummary::new(t!("console-app-add"))
         .detail(t!("console-name"), name.text())
         .detail(t!("console-who"), who)
         .detail(t!("console-level"), level_name(parse(level.text(), "level")?)))

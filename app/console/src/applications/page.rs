@@ -9,7 +9,7 @@ use postern_web::ui::prelude::*;
 use strum::{EnumIter, IntoEnumIterator as _};
 
 use crate::components::{Banner, ConsolePage, Menu, NavLink, TimeOrNever, application_url, id_url, quiet_link, url};
-use crate::{Frame, action_summary, authorize, paths};
+use crate::{Frame, authorize, paths};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter)]
 pub enum Tab {
@@ -81,7 +81,7 @@ pub fn parents(application: &ApplicationView) -> Vec<NavLink> {
 /// Describes an action on the application with this id for a step-up.
 pub async fn summarize(action: String, id: &Input) -> UiResult<ActionSummary> {
     let application = authorize().await?.applications().get(id.text()).await?.application;
-    Ok(action_summary(action).detail(t!("console-app"), application.name))
+    Ok(ActionSummary::new(action).detail(t!("console-app"), application.name))
 }
 
 pub fn kind_name(kind: ConnectionKind) -> String {

@@ -10,7 +10,7 @@ use strum::IntoEnumIterator as _;
 use super::baseline::Baseline;
 use super::page::{Tab, can_change};
 use crate::components::{Checkbox, Hidden, Panel, Select, Tags, warning_banner};
-use crate::{Frame, action_summary, authorize, done, paths};
+use crate::{Frame, authorize, done, paths};
 
 /// The repeated fields come last, because only the first values of a refused form are echoed.
 const FIELDS: [&str; 9] =
@@ -87,7 +87,7 @@ async fn summarize(form: SendGroups) -> UiResult<ActionSummary> {
     };
     let attribute = (saved.connection == ConnectionKind::Radius).then(|| attribute_label(form.radius_groups.text()));
 
-    Ok(action_summary(t!("console-app-save"))
+    Ok(ActionSummary::new(t!("console-app-save"))
         .detail(t!("console-app"), saved.name)
         .detail(t!("console-sent-groups"), groups)
         .detail(t!("console-sent-groups", "attribute"), attribute.unwrap_or_default()))

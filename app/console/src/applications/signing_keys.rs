@@ -6,7 +6,7 @@ use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 
 use crate::components::{Bullets, Confirmation, ConsolePage, page_reply};
-use crate::{ConsoleRoutes, Frame, action_summary, authorize, done, paths};
+use crate::{ConsoleRoutes, Frame, authorize, done, paths};
 
 const PAGE: Page = paths::ROTATE_SIGNING_KEYS;
 
@@ -14,7 +14,7 @@ pub fn routes() -> Routes {
     Routes::new()
         .console_page(PAGE, load_page)
         .form::<RotateSigningKeys>(Page::ADMIN, &[])
-        .with_summary(async |_: RotateSigningKeys| Ok(action_summary(t!("console-rotate-keys"))))
+        .with_summary(async |_: RotateSigningKeys| Ok(ActionSummary::new(t!("console-rotate-keys"))))
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {

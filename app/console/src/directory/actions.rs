@@ -8,7 +8,7 @@ use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 
 use super::counts::counts_in_words;
 use super::{Directory, PAGE};
-use crate::{Frame, action_summary, authorize, done};
+use crate::{Frame, authorize, done};
 
 pub fn routes() -> Routes {
     Routes::new()
@@ -85,7 +85,7 @@ async fn summarize_confirmation(form: ConfirmChanges) -> UiResult<ActionSummary>
 fn directory_summary(admin: &Administration, action: String) -> UiResult<ActionSummary> {
     let directory = admin.directory();
     let settings = directory.settings().ok_or(DirectoryRefusal::NotConfigured)?;
-    Ok(action_summary(action).detail(t!("console-directory"), &settings.url))
+    Ok(ActionSummary::new(action).detail(t!("console-directory"), &settings.url))
 }
 
 /// Starts a run, and redirects to the page. That shows the result of a short run, and the progress of a long one.

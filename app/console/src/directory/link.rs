@@ -9,7 +9,7 @@ use postern_web::ui::prelude::*;
 use super::actions::start;
 use super::lists::entry_name;
 use crate::components::{Banner, Confirmation, ConsolePage, fact_list, isolated, page_reply, person_url, url};
-use crate::{ConsoleRoutes, Frame, action_summary, authorize, paths};
+use crate::{ConsoleRoutes, Frame, authorize, paths};
 
 const PAGE: Page = paths::LINK_ENTRY;
 
@@ -78,7 +78,7 @@ async fn link_entry(entry: Input, address: Input) -> UiResult {
 async fn summarize(form: LinkEntry) -> UiResult<ActionSummary> {
     let candidate = Candidate::find(&authorize().await?, form.entry.text(), form.address.text()).await?;
     let candidate = candidate.ok_or_else(|| RequestRefusal::invalid("entry"))?;
-    Ok(action_summary(t!("console-directory-link"))
+    Ok(ActionSummary::new(t!("console-directory-link"))
         .detail(t!("console-directory-link", "entry"), &candidate.conflict.person.dn)
         .detail(t!("console-directory-link", "account"), candidate.describe_account()))
 }

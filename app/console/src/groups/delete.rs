@@ -6,7 +6,7 @@ use postern_web::ui::prelude::*;
 
 use super::{application_list, explain_in_file, members_of, parents, requested_group};
 use crate::components::{Banner, Confirmation, ConsolePage, Panel, account_link, group_url, page_reply, url};
-use crate::{ConsoleRoutes, Frame, action_summary, authorize, done, paths};
+use crate::{ConsoleRoutes, Frame, authorize, done, paths};
 
 const PAGE: Page = paths::DELETE_GROUP;
 
@@ -35,7 +35,7 @@ async fn delete_group(group: Input) -> UiResult {
 
 async fn summarize(form: DeleteGroup) -> UiResult<ActionSummary> {
     let group = authorize().await?.groups().get(form.group.text()).await?.group;
-    Ok(action_summary(t!("console-delete-group"))
+    Ok(ActionSummary::new(t!("console-delete-group"))
         .detail(t!("console-group"), group.name)
         .detail(t!("console-group-members"), group.members)
         .destructive())

@@ -6,7 +6,7 @@ use postern_web::ui::prelude::*;
 
 use super::{explain_in_file, parents, requested_group};
 use crate::components::{Banner, ConsolePage, FormPanel, group_url, page_reply, warning_banner};
-use crate::{ConsoleRoutes, Frame, action_summary, authorize, done, paths};
+use crate::{ConsoleRoutes, Frame, authorize, done, paths};
 
 const NEW: Page = paths::NEW_GROUP;
 const EDIT: Page = paths::EDIT_GROUP;
@@ -38,7 +38,7 @@ async fn create_group(name: Input, description: Input) -> UiResult {
 }
 
 async fn summarize_create(form: CreateGroup) -> UiResult<ActionSummary> {
-    Ok(action_summary(t!("console-create-group"))
+    Ok(ActionSummary::new(t!("console-create-group"))
         .detail(t!("console-name"), form.name.text())
         .detail(t!("console-description"), form.description.text()))
 }
@@ -59,7 +59,7 @@ async fn change_group(id: Input, name: Input, description: Input) -> UiResult {
 
 async fn summarize_change(form: ChangeGroup) -> UiResult<ActionSummary> {
     let current = authorize().await?.groups().get(form.id.text()).await?;
-    Ok(action_summary(t!("console-edit-group"))
+    Ok(ActionSummary::new(t!("console-edit-group"))
         .detail(t!("console-group"), current.name)
         .detail(t!("console-name"), form.name.text())
         .detail(t!("console-description"), form.description.text()))

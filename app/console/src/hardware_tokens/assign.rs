@@ -10,7 +10,7 @@ use postern_web::ui::prelude::*;
 use crate::components::{
     ConsolePage, EmptyState, Filters, Form, Panel, PeopleSearch, PersonPicker, Select, find_people, page_reply, url,
 };
-use crate::{ConsoleRoutes, Frame, action_summary, authorize, describe_account, done, paths};
+use crate::{ConsoleRoutes, Frame, authorize, describe_account, done, paths};
 
 const PAGE: Page = paths::ASSIGN_TOKEN;
 
@@ -62,7 +62,7 @@ async fn assign(serial: Input, account: Input, search: Input, find: Input) -> Ui
 
 async fn summarize(form: Assign) -> UiResult<ActionSummary> {
     let account = authorize().await?.inspection().account(&form.account.text()).await?;
-    Ok(action_summary(t!("console-assign-token"))
+    Ok(ActionSummary::new(t!("console-assign-token"))
         .detail(t!("console-token-serial"), form.serial.text())
         .detail(t!("console-person"), describe_account(&account)))
 }

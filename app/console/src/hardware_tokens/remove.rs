@@ -5,9 +5,7 @@ use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_web::ui::prelude::*;
 
 use crate::components::{Confirmation, ConsolePage, page_reply, person_link, url, warning_banner};
-use crate::{
-    ConsoleRoutes, Frame, action_summary, authorize, describe_account, done, paths, requested_id, require_to_change,
-};
+use crate::{ConsoleRoutes, Frame, authorize, describe_account, done, paths, requested_id, require_to_change};
 
 const LIST: Page = paths::HARDWARE_TOKENS;
 const TAKE_BACK: Page = paths::TAKE_BACK_TOKEN;
@@ -58,7 +56,7 @@ async fn take_back(serial: Input, account: Input) -> UiResult {
 
 async fn summarize_take_back(form: TakeBack) -> UiResult<ActionSummary> {
     let account = authorize().await?.inspection().account(&form.account.text()).await?;
-    Ok(action_summary(t!("console-take-back-token", "submit"))
+    Ok(ActionSummary::new(t!("console-take-back-token", "submit"))
         .detail(t!("console-token-serial"), form.serial.text())
         .detail(t!("console-person"), describe_account(&account))
         .destructive())
@@ -71,7 +69,9 @@ async fn delete_token(serial: Input) -> UiResult {
 }
 
 async fn summarize_delete(form: DeleteToken) -> UiResult<ActionSummary> {
-    Ok(action_summary(t!("console-delete-token")).detail(t!("console-token-serial"), form.serial.text()).destructive())
+    Ok(ActionSummary::new(t!("console-delete-token"))
+        .detail(t!("console-token-serial"), form.serial.text())
+        .destructive())
 }
 
 pub fn take_back_view(frame: Frame, serial: String, assignee: TokenAssignee) -> AnyView {

@@ -5,7 +5,7 @@ use postern_web::ui::prelude::*;
 
 use super::Report;
 use super::figures::add_administrator_url;
-use crate::{Frame, action_summary, authorize, done, paths};
+use crate::{Frame, authorize, done, paths};
 
 struct Step {
     label: String,
@@ -17,7 +17,7 @@ struct Step {
 pub fn routes() -> Routes {
     Routes::new()
         .form::<HideChecklist>(Page::ADMIN, &[])
-        .with_summary(async |_: HideChecklist| Ok(action_summary(t!("console-hide-checklist"))))
+        .with_summary(async |_: HideChecklist| Ok(ActionSummary::new(t!("console-hide-checklist"))))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/hide-checklist", protocol = HtmlForm)]

@@ -10,7 +10,7 @@ use postern_web::ui::prelude::*;
 
 use crate::components::{Columns, ConsolePage, FormPanel, GroupPicker, Section, Select, page_reply};
 use crate::end_date::{end_date_field, last_moment};
-use crate::{ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, action_summary, authorize, done, paths};
+use crate::{ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, authorize, done, paths};
 
 const PAGE: Page = paths::INVITE;
 
@@ -73,7 +73,7 @@ fn describe(invitation: Invitation) -> String {
 }
 
 async fn summarize(form: Invite) -> UiResult<ActionSummary> {
-    Ok(action_summary(t!("console-invite", "button"))
+    Ok(ActionSummary::new(t!("console-invite", "button"))
         .detail(t!("console-email-address"), form.address.text())
         .detail(t!("console-name"), form.name.text())
         .detail(t!("account-user-name"), form.username.text())

@@ -5,7 +5,7 @@ use postern_core::model::Permission::ManageAccounts;
 use postern_web::ui::prelude::*;
 
 use crate::components::{ConsolePage, FormPanel, page_reply};
-use crate::{ConsoleRoutes, Frame, action_summary, authorize, done, paths};
+use crate::{ConsoleRoutes, Frame, authorize, done, paths};
 
 const PAGE: Page = paths::RELEASE_ADDRESS;
 
@@ -28,7 +28,7 @@ async fn release(address: Input) -> UiResult {
 }
 
 async fn summarize(form: Release) -> UiResult<ActionSummary> {
-    Ok(action_summary(t!("console-release")).detail(t!("console-email-address"), form.address.text()))
+    Ok(ActionSummary::new(t!("console-release")).detail(t!("console-email-address"), form.address.text()))
 }
 
 pub fn view(frame: Frame) -> AnyView {

@@ -13,7 +13,7 @@ use postern_web::ui::activity::{method_added, method_used};
 use postern_web::ui::prelude::*;
 
 use crate::components::{ConsolePage, NavLink, id_url, isolated, page_reply, person_url, url};
-use crate::{Frame, action_summary, authorize, describe_account, done, paths, require_to_change};
+use crate::{Frame, authorize, describe_account, done, paths, require_to_change};
 
 pub struct PersonContext {
     pub frame: Frame,
@@ -165,5 +165,5 @@ pub fn changed(account: &AccountView, text: String) -> Reply {
 /// Describes a change to the person with this id for a step-up.
 pub async fn summarize(id: &Input, action: String) -> UiResult<(ActionSummary, AccountView)> {
     let account = authorize().await?.inspection().account(&id.text()).await?;
-    Ok((action_summary(action).detail(t!("console-person"), describe_account(&account)), account))
+    Ok((ActionSummary::new(action).detail(t!("console-person"), describe_account(&account)), account))
 }

@@ -3,9 +3,9 @@
 
 ## Step-up
 
-step-up-submit-disable-key = API-Schlüssel deaktivieren
-step-up-submit-keep-api-key = API-Schlüssel behalten
-step-up-submit-create-api-key = API-Schlüssel erstellen
+step-up-action-disable-key = API-Schlüssel deaktivieren
+step-up-action-keep-api-key = API-Schlüssel behalten
+step-up-action-create-api-key = API-Schlüssel erstellen
 
 ## API clients
 

@@ -3,9 +3,9 @@
 
 ## Step-up
 
-step-up-submit-disable-key = Disable API key
-step-up-submit-keep-api-key = Keep API key
-step-up-submit-create-api-key = Create API key
+step-up-action-disable-key = Disable API key
+step-up-action-keep-api-key = Keep API key
+step-up-action-create-api-key = Create API key
 
 ## API clients
 

@@ -3,9 +3,9 @@
 
 ## Step-up
 
-step-up-submit-disable-key = Désactiver la clé d’API
-step-up-submit-keep-api-key = Conserver la clé d’API
-step-up-submit-create-api-key = Créer une clé d’API
+step-up-action-disable-key = Désactiver la clé d’API
+step-up-action-keep-api-key = Conserver la clé d’API
+step-up-action-create-api-key = Créer une clé d’API
 
 ## API clients
 

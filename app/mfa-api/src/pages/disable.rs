@@ -94,7 +94,7 @@ async fn disable(client: Input) -> UiResult {
 async fn summarize_disable(form: Disable) -> UiResult<ActionSummary> {
     let (_, clients, owner) = owner_context().await?;
     let client = clients.ownership.find_owned(&owner, form.client.text()).await?;
-    let summary = ActionSummary::new(t!("step-up-submit-disable-key"));
+    let summary = ActionSummary::new(t!("step-up-action-disable-key"));
     Ok(with_key(summary, &client).destructive())
 }
 

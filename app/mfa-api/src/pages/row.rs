@@ -38,7 +38,7 @@ async fn keep(client: Input) -> UiResult {
 async fn summarize_keep(form: Keep) -> UiResult<ActionSummary> {
     let (_, clients, owner) = owner_context().await?;
     let client = clients.ownership.find_owned(&owner, form.client.text()).await?;
-    let summary = ActionSummary::new(t!("step-up-submit-keep-api-key"));
+    let summary = ActionSummary::new(t!("step-up-action-keep-api-key"));
     Ok(with_key(summary, &client))
 }
 

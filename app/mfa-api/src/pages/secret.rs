@@ -27,7 +27,7 @@ pub async fn create(name: Input) -> UiResult {
 }
 
 async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
-    let summary = ActionSummary::new(t!("step-up-submit-create-api-key"));
+    let summary = ActionSummary::new(t!("step-up-action-create-api-key"));
     Ok(summary.detail(t!("clients-name"), form.name.text()))
 }
 

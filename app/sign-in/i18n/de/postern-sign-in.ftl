@@ -292,11 +292,11 @@ step-up-intro-change = Das schützt Ihr Konto.
 step-up-intro-resumed = Bestätigen Sie, um diese Aktion abzuschließen.
 step-up-action = Aktion
 step-up-back = Abbrechen und nichts ändern
-step-up-submit-remove-factor = „{ $name }“ entfernen
-step-up-submit-recovery-codes = Neue Wiederherstellungscodes abrufen
-step-up-submit-send-code = Code an { $address } senden
-step-up-submit-end-other-sessions = Andere Sitzungen beenden
-step-up-submit-delete-account = Konto löschen
+step-up-action-remove-factor = „{ $name }“ entfernen
+step-up-action-recovery-codes = Neue Wiederherstellungscodes abrufen
+step-up-action-send-code = Code an { $address } senden
+step-up-action-end-other-sessions = Andere Sitzungen beenden
+step-up-action-delete-account = Konto löschen
 step-up-confirmed = Identität bestätigt.
     .text = In den nächsten 10 Minuten fragen wir nicht noch einmal. Sie können jetzt abschließen, was Sie begonnen haben.
 

@@ -292,11 +292,11 @@ step-up-intro-change = This protects your account.
 step-up-intro-resumed = Confirm to finish this action.
 step-up-action = Action
 step-up-back = Cancel and change nothing
-step-up-submit-remove-factor = Remove “{ $name }”
-step-up-submit-recovery-codes = Get new recovery codes
-step-up-submit-send-code = Send a code to { $address }
-step-up-submit-end-other-sessions = End other sessions
-step-up-submit-delete-account = Delete account
+step-up-action-remove-factor = Remove “{ $name }”
+step-up-action-recovery-codes = Get new recovery codes
+step-up-action-send-code = Send a code to { $address }
+step-up-action-end-other-sessions = End other sessions
+step-up-action-delete-account = Delete account
 step-up-confirmed = Identity confirmed.
     .text = You will not be asked again for 10 minutes. You can now finish what you started.
 

@@ -292,11 +292,11 @@ step-up-intro-change = Cela protège votre compte.
 step-up-intro-resumed = Confirmez pour terminer cette action.
 step-up-action = Action
 step-up-back = Annuler sans rien modifier
-step-up-submit-remove-factor = Supprimer « { $name } »
-step-up-submit-recovery-codes = Générer de nouveaux codes de récupération
-step-up-submit-send-code = Envoyer un code à { $address }
-step-up-submit-end-other-sessions = Fermer les autres sessions
-step-up-submit-delete-account = Supprimer le compte
+step-up-action-remove-factor = Supprimer « { $name } »
+step-up-action-recovery-codes = Générer de nouveaux codes de récupération
+step-up-action-send-code = Envoyer un code à { $address }
+step-up-action-end-other-sessions = Fermer les autres sessions
+step-up-action-delete-account = Supprimer le compte
 step-up-confirmed = Identité confirmée.
     .text = Cette confirmation est valable 10 minutes. Vous pouvez reprendre là où vous en étiez.
 

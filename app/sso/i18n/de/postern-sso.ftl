@@ -11,7 +11,7 @@ refusal-bad-name = Dieser Name kann nicht verwendet werden.
 ## Step-up
 
 step-up-yes = Ja
-step-up-submit-create-app-password = App-Passwort „{ $name }“ erstellen
+step-up-action-create-app-password = App-Passwort „{ $name }“ erstellen
 
 ## Account
 

@@ -11,7 +11,7 @@ refusal-bad-name = That name can’t be used.
 ## Step-up
 
 step-up-yes = Yes
-step-up-submit-create-app-password = Create app password “{ $name }”
+step-up-action-create-app-password = Create app password “{ $name }”
 
 ## Account
 

@@ -11,7 +11,7 @@ refusal-bad-name = Ce nom ne peut pas être utilisé.
 ## Step-up
 
 step-up-yes = Oui
-step-up-submit-create-app-password = Créer le mot de passe d’application « { $name } »
+step-up-action-create-app-password = Créer le mot de passe d’application « { $name } »
 
 ## Account
 

@@ -49,7 +49,7 @@ pub async fn create(name: Input, #[server(default)] host: Vec<String>, protected
 }
 
 async fn summarize(form: Create) -> UiResult<ActionSummary> {
-    let label = t!("step-up-submit-create-app-password", name = form.name.text());
+    let label = t!("step-up-action-create-app-password", name = form.name.text());
     let protected = if form.protected.is_checked() { t!("step-up-yes") } else { String::new() };
     let lifetime = lifetime_choices().find(|(value, _)| *value == form.lifetime.text()).map(|(_, label)| label);
     Ok(ActionSummary::new(label)

@@ -213,8 +213,8 @@ challenge-trust-meaning = Zum Anmelden genügt hier dann ein Code per E-Mail. W�
 ## Step-up
 
 step-up-factor = Methode
-step-up-submit-add-factor = Anmeldemethode hinzufügen
-step-up-submit-rename-factor = Methode in „{ $name }“ umbenennen
+step-up-action-add-factor = Anmeldemethode hinzufügen
+step-up-action-rename-factor = Methode in „{ $name }“ umbenennen
 
 ## Account recovery
 

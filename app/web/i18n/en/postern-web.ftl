@@ -213,8 +213,8 @@ challenge-trust-meaning = An email code will then be enough to sign in here. Don
 ## Step-up
 
 step-up-factor = Method
-step-up-submit-add-factor = Add a sign-in method
-step-up-submit-rename-factor = Rename method to “{ $name }”
+step-up-action-add-factor = Add a sign-in method
+step-up-action-rename-factor = Rename method to “{ $name }”
 
 ## Account recovery
 

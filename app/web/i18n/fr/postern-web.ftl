@@ -213,8 +213,8 @@ challenge-trust-meaning = Un code par e-mail suffira alors pour vous y connecter
 ## Step-up
 
 step-up-factor = Méthode
-step-up-submit-add-factor = Ajouter une méthode de connexion
-step-up-submit-rename-factor = Renommer la méthode en « { $name } »
+step-up-action-add-factor = Ajouter une méthode de connexion
+step-up-action-rename-factor = Renommer la méthode en « { $name } »
 
 ## Account recovery
 

@@ -108,12 +108,12 @@ impl ActionSummary {
 
     /// Describes the enrolment of a factor.
     pub fn add_factor() -> Self {
-        Self::new(t!("step-up-submit-add-factor"))
+        Self::new(t!("step-up-action-add-factor"))
     }
 
     /// Describes the renaming of a factor.
     pub fn rename_factor(old_name: &str, new_name: &str) -> Self {
-        Self::new(t!("step-up-submit-rename-factor", name = new_name)).detail(t!("step-up-factor"), old_name)
+        Self::new(t!("step-up-action-rename-factor", name = new_name)).detail(t!("step-up-factor"), old_name)
     }
 
     /// Adds a value, unless it is blank.

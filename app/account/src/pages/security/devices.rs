@@ -37,7 +37,7 @@ async fn summarize_sign_out_device(form: SignOutDevice) -> UiResult<ActionSummar
     let devices = accounts.devices(&*request.state().await?).await?;
     let device = devices.iter().find(|it| it.handle.to_string() == form.device.text()).ok_or(UiError::BadRequest)?;
     let device = format!("{}, {}", device.heading(), t!("account-from", network = &device.network));
-    let summary = ActionSummary::new(t!("step-up-submit-sign-out-device"));
+    let summary = ActionSummary::new(t!("step-up-action-sign-out-device"));
     Ok(summary.detail(t!("step-up-device"), device))
 }
 
@@ -64,7 +64,7 @@ async fn summarize_remove_app_password(form: RemoveAppPassword) -> UiResult<Acti
     let state = request()?.state().await?;
     let mut passwords = state.account().into_iter().flat_map(|account| &account.app_passwords);
     let password = passwords.find(|it| it.id.to_string() == form.app_password.text()).ok_or(UiError::BadRequest)?;
-    let summary = ActionSummary::new(t!("step-up-submit-remove-app-password"));
+    let summary = ActionSummary::new(t!("step-up-action-remove-app-password"));
     Ok(summary.detail(t!("app-password-name"), &password.name))
 }
 

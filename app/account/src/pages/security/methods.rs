@@ -49,7 +49,7 @@ async fn keep_factor(factor: Input) -> UiResult {
 
 async fn summarize_keep_factor(form: KeepFactor) -> UiResult<ActionSummary> {
     let name = request()?.state().await?.factor_name(form.factor.text())?;
-    let summary = ActionSummary::new(t!("step-up-submit-keep-factor"));
+    let summary = ActionSummary::new(t!("step-up-action-keep-factor"));
     Ok(summary.detail(t!("step-up-factor"), name))
 }
 
@@ -70,7 +70,7 @@ async fn summarize_approve_key(form: ApproveKey) -> UiResult<ActionSummary> {
     let approval_code = form.fingerprint.text();
     let key = security_key::find_by_approval_code(state.enrolled(), approval_code);
     let name = key.map(|key| key.name.as_str()).unwrap_or_default();
-    let summary = ActionSummary::new(t!("step-up-submit-approve-key"));
+    let summary = ActionSummary::new(t!("step-up-action-approve-key"));
     Ok(summary.detail(t!("step-up-factor"), name).detail(t!("admin-fingerprint"), approval_code))
 }
 

@@ -15,9 +15,9 @@ pub const SHEET_SCRIPTS: &[&str] = &["copy.js", "save.js"];
 pub fn routes(identity: &IdentityServices) -> Routes {
     Routes::new()
         .form::<GenerateCodes>(Page::SECURITY, &[])
-        .with_summary(async |_: GenerateCodes| Ok(ActionSummary::new(t!("step-up-submit-recovery-codes"))))
+        .with_summary(async |_: GenerateCodes| Ok(ActionSummary::new(t!("step-up-action-recovery-codes"))))
         .form::<ActivateCodes>(Page::SECURITY, &[field!(ActivateCodes.set)])
-        .with_summary(async |_: ActivateCodes| Ok(ActionSummary::new(t!("step-up-submit-recovery-codes"))))
+        .with_summary(async |_: ActivateCodes| Ok(ActionSummary::new(t!("step-up-action-recovery-codes"))))
         .provide(RecoveryCodeService::new(identity))
 }
 
