@@ -79,7 +79,13 @@ fn page_view(rows: Vec<Row>, note: Option<NoteView>, session: SessionCard, compa
         (t!("results-heading", verified = targets.len(), total = rows.len()), t!("results-intro"))
     } else {
         let has_passkey = targets.iter().any(|target| target.is_passkey());
-        let lesson = if has_passkey { t!("results-worked", "passkey") } else { t!("results-worked", "codes") };
+        let lesson = if company.is_none() {
+            t!("results-worked", "replay-only")
+        } else if has_passkey {
+            t!("results-worked", "passkey")
+        } else {
+            t!("results-worked", "codes")
+        };
         (t!("results-worked", worked = worked, total = done), lesson)
     };
     let banner = match ready {

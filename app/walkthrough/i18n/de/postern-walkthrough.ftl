@@ -73,6 +73,7 @@ results-intro = Welche davon würden einen Angreifer aufhalten?
 results-worked = Gelungene Angriffe: { $worked } von { $total }
     .passkey = Eine gefälschte Website kann jeden Code weitergeben, aber Ihren Passkey nicht verwenden.
     .codes = Eine gefälschte Website kann jeden Code weitergeben. Probieren Sie einen Passkey aus.
+    .replay-only = Die gefälschte Website gibt es nur in der Demo.
 results-run = Greifen Sie jetzt an
     .text = Simulierte Angriffe, echte Ergebnisse.
     .skip = Direkt zur Beispielfirma

@@ -70,9 +70,13 @@ walkthrough-progress = Methods verified: { $verified } of { $total }
 results-title = Your results
 results-heading = You tried { $verified } of { $total } sign-in methods
 results-intro = Which of them would stop an attacker?
-results-worked = { $worked } of { $total } attacks worked
+results-worked = { $total ->
+        [one] { $worked } of { $total } attack worked
+       *[other] { $worked } of { $total } attacks worked
+    }
     .passkey = A fake site can pass on any code, but it cannot use your passkey.
     .codes = A fake site can pass on any code. Try a passkey.
+    .replay-only = The fake site runs only in the demo.
 results-run = Now attack them
     .text = Simulated attacks, real results.
     .skip = Skip to the sample company

@@ -73,6 +73,7 @@ results-intro = Lesquelles arrêteraient un attaquant ?
 results-worked = Attaques réussies : { $worked } sur { $total }
     .passkey = Un faux site peut transmettre n’importe quel code, mais pas utiliser votre clé d’accès.
     .codes = Un faux site peut transmettre n’importe quel code. Essayez une clé d’accès.
+    .replay-only = Le faux site n’existe que dans la démonstration.
 results-run = Passez à l’attaque
     .text = Attaques simulées, résultats réels.
     .skip = Passer à l’entreprise fictive

@@ -2,7 +2,7 @@
 
 use testkit::app::{Backend, TestApp};
 use testkit::on_each_store;
-use testkit::visit::{forms, verify_address, visitor};
+use testkit::visit::{forms, request_email_code, visitor};
 
 use super::devices::{enrol, verify_email};
 
@@ -83,10 +83,12 @@ async fn later_steps_and_results_say_that_the_session_has_ended() {
 async fn results_of_a_real_portal_offer_nothing_that_needs_the_demo() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = visitor(&app).await;
-    verify_address(&app, &mut browser, 1).await;
+    let code = request_email_code(&app, &mut browser, 1).await;
+    browser.post_form(forms::CHECK, &[("code", &code)]).await;
 
     assert_eq!(browser.post_form("/forms/try/email/phishing", &[]).await.status, 404);
     browser.post_form(RUN_ATTACKS, &[]).await;
+    assert_eq!(browser.open(RESULTS).await.texts(".lede"), ["The fake site runs only in the demo."]);
 
     let page = browser.open(RESULTS).await;
     assert_eq!(page.texts("[data-attack=Phishing]"), ["Not run: needs your mailbox"]);
