@@ -100,7 +100,7 @@ fn with_demo(routes: Routes, services: &Services) -> Routes {
     let Services { sample_company, admin, identity, oidc, notes, demo, sign_in, .. } = services;
     let company =
         sample_company::routes(sample_company.clone(), admin, identity.sessions.clone(), oidc.clone(), notes.clone());
-    let routes = sample_company::guard_walkthrough(routes, sample_company.clone());
+    let routes = sample_company::adapt_features(routes, sample_company.clone());
     demo.attach(Routes::from_iter([routes, company]), identity, sign_in.clone(), admin)
 }
 

@@ -279,6 +279,15 @@ impl Routes {
         })
     }
 
+    /// Like [`before_pages`](Self::before_pages), but also before each form, which may reply with a page.
+    pub fn before_pages_and_forms<F: Future<Output = UiResult<()>> + Send + 'static>(self, hook: fn() -> F) -> Self {
+        self.before_pages(hook).layer(move |routes| {
+            for form in &mut routes.forms {
+                form.before.push(Arc::new(move || hook().map(|result| result.map(|()| None)).boxed()));
+            }
+        })
+    }
+
     /// Lets `hook` reply in place of this group's loaders and forms of `pages`.
     pub fn intercept<F>(self, pages: &'static [Page], hook: fn() -> F) -> Self
     where

@@ -77,6 +77,9 @@ on_each_store! {
         assert!(step_up.texts("a.method, form.ceremony").is_empty(), "only the demo key can answer");
         let response = browser.submit(&step_up, DEMO_KEY, &[]).await;
         assert_shows(&arrive(&mut browser, response).await, "You came in at level 3");
+
+        let codes = browser.post_form(forms::NEW_CODES, &[]).await;
+        assert!(codes.texts("title").concat().contains("Alder & Finch"), "{codes:?}");
     }
 }
 

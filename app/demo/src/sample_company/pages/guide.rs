@@ -9,7 +9,7 @@ use crate::sample_company::client::start_path;
 use crate::sample_company::company::{EMPLOYEE, NAME, WIKI};
 
 /// Gives the employee's pages the company's name, and her home page the guide.
-pub async fn provide_guide() -> UiResult<()> {
+pub async fn provide_name_and_guide() -> UiResult<()> {
     let has_session = request().is_ok();
     if has_session && is_employee().await? {
         provide_context(OrganisationName(NAME));

@@ -31,10 +31,10 @@ pub const COMPANY_VIEWS: CompanyViews = CompanyViews {
 
 /// Makes the walkthrough among `features` lead to the company, and its steps ask the employee to sign out first.
 /// Her other pages become those of the company.
-pub fn guard_walkthrough(features: Routes, company: SampleCompany) -> Routes {
+pub fn adapt_features(features: Routes, company: SampleCompany) -> Routes {
     features
         .intercept(&exit::STEPS, exit::ask_to_leave)
-        .before_pages(guide::provide_guide)
+        .before_pages_and_forms(guide::provide_name_and_guide)
         .provide(company)
         .provide(COMPANY_VIEWS)
 }
@@ -48,7 +48,7 @@ pub fn routes(
     notes: Notes,
 ) -> Routes {
     Routes::from_iter([company::routes(), entry::routes(), exit::routes(), reset::routes(), application::routes()])
-        .before_pages(guide::provide_guide)
+        .before_pages_and_forms(guide::provide_name_and_guide)
         .provide(company)
         .provide(Authorizer::new(admin))
         .provide(sessions)
