@@ -83,6 +83,7 @@ suggest-review = Prüfen Sie Ihre gesperrten Methoden
     .action = Prüfen
 suggest-token = Ihnen wurde ein Hardware-Token zugewiesen
     .text = Geben Sie zwei seiner Codes ein, um es zu verwenden.
+    .state = Ihnen zugewiesen, nicht eingerichtet
 suggest-upcoming = Behalten Sie Ihren Zugriff auf { $name }
 suggest-factor = Schützen Sie Ihr Konto
     .text = Wer Ihr Postfach lesen kann, kann sich als Sie anmelden.

@@ -83,6 +83,7 @@ suggest-review = Review your suspended methods
     .action = Review
 suggest-token = A hardware token was assigned to you
     .text = Enter two of its codes to start using it.
+    .state = Assigned to you, not set up
 suggest-upcoming = Keep your access to { $name }
 suggest-factor = Protect your account
     .text = Anyone who can read your mailbox can sign in as you.

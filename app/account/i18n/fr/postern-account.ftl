@@ -83,6 +83,7 @@ suggest-review = Vérifiez vos méthodes suspendues
     .action = Vérifier
 suggest-token = Un jeton matériel vous a été attribué
     .text = Saisissez deux de ses codes pour commencer à l’utiliser.
+    .state = Attribué à votre compte, non configuré
 suggest-upcoming = Gardez votre accès à { $name }
 suggest-factor = Protégez votre compte
     .text = Quiconque peut lire votre boîte mail peut se connecter à votre place.

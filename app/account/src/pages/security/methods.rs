@@ -209,7 +209,7 @@ fn approval_form(key: &Method, refused_value: Option<String>) -> AnyView {
 fn assigned_token(serial: &str) -> AnyView {
     let href = returning_to(confirmation_url(serial), PAGE);
     let label = t!("hardware-token-set-up", serial = serial);
-    let facts = vec![t!("suggest-token").into_any()];
+    let facts = vec![t!("suggest-token", "state").into_any()];
     view! {
         <li class="item">
             <ItemLabel icon=IconName::Token name=t!("hotp-label-name") facts />
