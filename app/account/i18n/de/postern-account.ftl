@@ -399,7 +399,7 @@ remove-factor-opened-this = Sie haben sich mit dieser Methode angemeldet und mü
 
 report-unnamed-factor = Anmeldemethode
 report-heading = Waren Sie das?
-report-intro = Wenn ja, schließen Sie diese Seite.
+report-intro = Wenn ja, schließen Sie diese Seite. Wenn Sie das nicht waren, sichern Sie unten Ihr Konto.
 report-what = Was
 report-at = Wann
 report-from = Von

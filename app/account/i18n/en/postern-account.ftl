@@ -399,7 +399,7 @@ remove-factor-opened-this = You signed in with this method, so you will have to 
 
 report-unnamed-factor = a sign-in method
 report-heading = Was this you?
-report-intro = If it was, close this page.
+report-intro = If it was, close this page. If you did not do this, secure your account below.
 report-what = What
 report-at = When
 report-from = From

@@ -399,7 +399,7 @@ remove-factor-opened-this = Vous avez ouvert cette session avec cette méthode. 
 
 report-unnamed-factor = une méthode de connexion
 report-heading = Était-ce bien vous ?
-report-intro = Si oui, fermez cette page.
+report-intro = Si oui, fermez cette page. Sinon, sécurisez votre compte ci-dessous.
 report-what = Événement
 report-at = Date
 report-from = Origine

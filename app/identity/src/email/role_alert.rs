@@ -31,10 +31,10 @@ pub(crate) struct RoleAlert<'a> {
 pub(crate) fn role_alert(from: Sender<'_>, to: Person, alert: &RoleAlert<'_>) -> Email {
     let address = alert.address.to_punycode();
     let text = match alert.gain {
-        RoleGain::Granted => t!("mail-role-alert", "granted", address = address),
-        RoleGain::KeyConfirmed => t!("mail-role-alert", "key", address = address),
-        RoleGain::Enabled => t!("mail-role-alert", "enabled", address = address),
-        RoleGain::Extended => t!("mail-role-alert", "extended", address = address),
+        RoleGain::Granted => t!("mail-role-alert", "granted", address = &address),
+        RoleGain::KeyConfirmed => t!("mail-role-alert", "key", address = &address),
+        RoleGain::Enabled => t!("mail-role-alert", "enabled", address = &address),
+        RoleGain::Extended => t!("mail-role-alert", "extended", address = &address),
     };
 
     let mut details = vec![
@@ -50,7 +50,7 @@ pub(crate) fn role_alert(from: Sender<'_>, to: Person, alert: &RoleAlert<'_>) ->
         text,
         panel: Panel { details, ..Panel::default() },
         button: Some(from.link(t!("mail-role-alert", "button"), &path)),
-        if_unexpected: Some(Advice::new(t!("mail-role-alert", "unexpected"))),
+        if_unexpected: Some(Advice::new(t!("mail-role-alert", "unexpected", address = &address))),
         ..Content::default()
     }
     .render(from, Envelope { to: to.address, created_at: alert.at, ttl: NOTIFICATION_LIFETIME, requested_by: None })
