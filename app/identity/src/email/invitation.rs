@@ -4,7 +4,7 @@ use postern_core::model::{Email, EmailKind, Timestamp};
 use postern_core::rules::limits::INVITATION_LIFETIME;
 
 use super::layout::{Advice, Content, Envelope, Link, Panel, Quote, Sender};
-use super::person::{Person, introduce};
+use super::person::Person;
 
 /// How many applications fit side by side on a phone.
 const MAX_APPLICATIONS: usize = 4;
@@ -27,21 +27,35 @@ impl InvitationEmail<'_> {
     /// Renders the email in the current language. It expires together with the invitation.
     pub fn render(self, from: Sender<'_>, now: Timestamp) -> Email {
         let inviter = self.inviter.as_ref();
-        let short_name = inviter.map_or_else(|| t!("mail-issuer"), Person::name_or_address);
         let expiry = from.day_and_time(now + INVITATION_LIFETIME);
 
+        let subject = match inviter {
+            Some(person) => t!("mail-invitation", "subject", inviter = person.name_or_address(), portal = from.portal),
+            None => t!("mail-invitation", "subject-unnamed", portal = from.portal),
+        };
+
+        let text = match inviter {
+            Some(person) if person.is_help_desk() => {
+                t!("mail-invitation", "help-desk", inviter = person.name_and_address(), portal = from.portal)
+            }
+            Some(person) => t!("mail-invitation", "text", inviter = person.name_and_address(), portal = from.portal),
+            None => t!("mail-invitation", "unnamed", portal = from.portal),
+        };
+
         let advice = match (inviter, from.support) {
-            (Some(_), Some(contact)) => t!("mail-contact", "either", person = &short_name, contact = contact),
-            (Some(_), None) => t!("mail-contact", contact = &short_name),
+            (Some(person), Some(contact)) => {
+                t!("mail-contact", "either", person = person.name_or_address(), contact = contact)
+            }
+            (Some(person), None) => t!("mail-contact", contact = person.name_or_address()),
             (None, _) => t!("mail-contact", contact = from.contact()),
         };
 
         let content = Content {
             kind: EmailKind::Invitation,
-            subject: Some(t!("mail-invitation", "subject", inviter = short_name, portal = from.portal)),
+            subject: Some(subject),
             heading: t!("mail-invitation"),
             greeting: self.to.greeting(),
-            text: t!("mail-invitation", "text", inviter = introduce(inviter), portal = from.portal),
+            text,
             highlight: inviter.map(Person::highlight),
             quote: self.note.map(|note| Quote { caption: self.note_caption(), text: note.to_owned() }),
             panel: applications_panel(self.applications),

@@ -10,7 +10,7 @@ use postern_core::rules::limits::{NOTIFICATION_LIFETIME, REPORT_LINK_LIFETIME};
 use serde::{Deserialize, Serialize};
 
 use super::layout::{Advice, Content, Envelope, Highlight, Item, Link, Panel, Sender};
-use super::person::{Person, introduce};
+use super::person::Person;
 use crate::i18n::{self, support_contact};
 
 /// Maximum number of source networks listed in a digest email.
@@ -177,12 +177,20 @@ impl AccountChange {
             Self::KeyApproved(name) => t!("notification-key-approved", "text", name = name),
             Self::KeyConfirmed(name) => t!("notification-key-approved", "confirmed", name = name),
             Self::RoleKeyConfirmed { name, .. } => t!("notification-role-key-confirmed", "text", name = name),
-            Self::RecoveryLinkIssued(recovery) => {
-                t!("notification-recovery-link-issued", "text", issuer = introduce(recovery.issuer.as_ref()))
-            }
-            Self::RecoveryLinkRedeemed(recovery) => {
-                t!("notification-recovery-link-redeemed", "text", issuer = introduce(recovery.issuer.as_ref()))
-            }
+            Self::RecoveryLinkIssued(recovery) => match &recovery.issuer {
+                Some(person) if person.is_help_desk() => {
+                    t!("notification-recovery-link-issued", "help-desk", issuer = person.name_and_address())
+                }
+                Some(person) => t!("notification-recovery-link-issued", "text", issuer = person.name_and_address()),
+                None => t!("notification-recovery-link-issued", "unnamed"),
+            },
+            Self::RecoveryLinkRedeemed(recovery) => match &recovery.issuer {
+                Some(person) if person.is_help_desk() => {
+                    t!("notification-recovery-link-redeemed", "help-desk", issuer = person.name_and_address())
+                }
+                Some(person) => t!("notification-recovery-link-redeemed", "text", issuer = person.name_and_address()),
+                None => t!("notification-recovery-link-redeemed", "unnamed"),
+            },
             Self::AddressReleased(name) => t!("notification-address-released", "text", name = name),
             Self::FactorsReset => t!("notification-reset", "text", contact = support_contact(support)),
             Self::Unblocked => t!("notification-unblocked", "text"),

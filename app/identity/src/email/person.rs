@@ -21,6 +21,10 @@ impl Person {
         Self { address, name: name.filter(|name| !contains_link(name)), role }
     }
 
+    pub(super) fn is_help_desk(&self) -> bool {
+        self.role == Some(Role::HelpDesk)
+    }
+
     pub(super) fn greeting(&self) -> Option<String> {
         self.name.as_ref().map(|name| t!("mail-greeting", name = name))
     }
@@ -39,16 +43,5 @@ impl Person {
 
     pub(super) fn highlight(&self) -> Highlight {
         Highlight { text: self.name_or_address(), url: None }
-    }
-}
-
-/// Names the issuer of an invitation or a recovery link, at the start of a sentence. The command line has none.
-pub(super) fn introduce(issuer: Option<&Person>) -> String {
-    match issuer {
-        Some(person) if person.role == Some(Role::HelpDesk) => {
-            t!("mail-issuer", "help-desk", person = person.name_and_address())
-        }
-        Some(person) => person.name_and_address(),
-        None => t!("mail-issuer"),
     }
 }
