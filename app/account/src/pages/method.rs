@@ -132,9 +132,7 @@ impl Method {
         };
         let description = self.unless_in_name(description).map(IntoAny::into_any);
 
-        let [added, used] = history(&self.record, now);
-        let history = view! { {added}" "<br />{used} }.into_any();
-        let facts = description.into_iter().chain([history]).collect();
+        let facts = description.into_iter().chain([history(&self.record, now)]).collect();
         view! { <ItemLabel icon=self.authenticator.icon() name=self.record.name.clone() badges facts /> }.into_any()
     }
 
@@ -151,10 +149,10 @@ impl Method {
 }
 
 /// Says when and where a method was added and last used, which tells it from others of its kind.
-pub(super) fn history(record: &FactorRecord, now: Timestamp) -> [String; 2] {
+pub(super) fn history(record: &FactorRecord, now: Timestamp) -> AnyView {
     let added_at = record.confirmed_at.unwrap_or(record.added_at);
-    [
-        method_added(added_at, record.added_in.as_ref(), now),
-        method_used(record.last_used_at, record.last_used_in.as_ref(), now),
-    ]
+    let added = method_added(added_at, record.added_in.as_ref(), now);
+    let used = method_used(record.last_used_at, record.last_used_in.as_ref(), now);
+
+    view! { {added}" "<br />{used} }.into_any()
 }

@@ -75,12 +75,11 @@ fn find_removable(state: &SessionState, id: FactorId) -> Option<&FactorRecord> {
 pub(super) fn RemoveFactorPage(
     id: FactorId,
     name: String,
-    history: [String; 2],
+    history: AnyView,
     label: FactorLabel,
     warning: Option<Message>,
     ends_session: bool,
 ) -> impl IntoView {
-    let [added, used] = history;
     let action = RemoveFactor::PATH;
     let hidden = vec![(field!(RemoveFactor.factor), id.to_string())];
     // The step-up that follows may ask for the very factor that is being removed.
@@ -91,7 +90,7 @@ pub(super) fn RemoveFactorPage(
     view! {
         <CardPage>
             <Emblem icon=IconName::Alert />
-            <Heading title=t!("remove-factor-heading", name = &name)>{added}" "<br />{used}</Heading>
+            <Heading title=t!("remove-factor-heading", name = &name)>{history}</Heading>
             {warning}
             <Card>
                 <p>{t!("remove-factor-consequence")}</p>
