@@ -139,7 +139,7 @@ export class Account extends BasePage {
     await this.press("Get new codes");
   }
 
-  private async showSecurity() {
+  async showSecurity() {
     if (new URL(this.page.url()).pathname !== PATHS.Security) await this.show("Security");
   }
 }
