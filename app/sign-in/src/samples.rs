@@ -226,11 +226,7 @@ fn interrupted_form(path: &str) -> RefusedForm {
 
 fn step_ups(samples: &mut Samples) {
     let mut add = |name: &str, step: &dyn Fn() -> AnyView| {
-        samples.add(
-            format!("step-up-{name}"),
-            Page::ACCOUNT,
-            || view! { <StepUpPage back=Page::ACCOUNT.path() step=step() /> },
-        );
+        samples.add(format!("step-up-{name}"), Page::ACCOUNT, || view! { <StepUpPage step=step() /> });
     };
     let ask = |path, challenge| challenge_step(Some(&interrupted_form(path)), None, challenge);
     let factor = |kind, refusal| challenge(step_up::FLOW, &kind, refusal, 4);

@@ -25,7 +25,7 @@ pub const FLOW: Flow = Flow {
 
 pub fn routes(factors: &FactorCatalog) -> Routes {
     let forms = verification_routes::<VerifyFactor>(factors, FactorLevel::Mail, SessionPolicy::Required, PAGE);
-    forms.sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
+    forms.sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page).form::<Cancel>(PAGE, &[])
 }
 
 async fn load_page() -> UiResult {
@@ -45,16 +45,27 @@ async fn load_page() -> UiResult {
         return Ok(Reply::redirect(page));
     }
 
-    // An enrolment is cancelled to where it began.
-    let origin = ReturnAddress::current().map(|address| address.page());
-    let origin = origin.filter(|page| !page.opens_application()).map(|page| page.to_string());
-    let form_page = form.as_ref().filter(|form| !form.page.opens_application()).map(RefusedForm::page_url);
-    let back = origin.or(form_page).unwrap_or_else(|| Page::ACCOUNT.to_string());
-
     let flash = request.flash(PAGE).await?.unwrap_or_default();
     let challenge = load_challenge(&request, &sign_in, &state, &kinds, &flash).await?;
     let step = challenge_step(form.as_ref(), reason.filter(|_| flash.refusal().is_none()), challenge);
-    Ok(Reply::page(t!("step-up-title"), SCRIPTS, view! { <StepUpPage back step /> }))
+    Ok(Reply::page(t!("step-up-title"), SCRIPTS, view! { <StepUpPage step /> }))
+}
+
+/// Deletes the waiting form, so that no later step-up can finish it, and returns to where it began.
+#[server(prefix = "/forms", endpoint = "step-up/cancel", protocol = HtmlForm)]
+async fn cancel() -> UiResult {
+    let request = request()?;
+    let pending = PendingStepUp::load(&request).await?;
+    if let Some(pending) = &pending {
+        pending.delete(&request).await?;
+    }
+
+    let origin = ReturnAddress::current().map(|address| address.page());
+    let origin = origin.filter(|page| !page.opens_application()).map(|page| page.to_string());
+    // A page that needs the step-up would ask for it again, and so would the console's pages with a form.
+    let form = pending.map(|pending| pending.form).filter(|form| !form.is_page() && !form.page.is_admin());
+    let back = origin.or(form.as_ref().map(RefusedForm::page_url));
+    Ok(Reply::redirect_to(back.as_deref().unwrap_or(Page::ACCOUNT.path())))
 }
 
 /// Renders a challenge restricted to the given factor kinds. An empty `kinds` allows any factor.
@@ -104,10 +115,7 @@ pub async fn answer_step_up(kind: &FactorKind, answer: UiResult<FactorAnswer>) -
 
 /// Resumes the form that the step-up page has described. For any other, returns to its page.
 async fn resume(request: &RequestContext, sessions: &UserSessions, verified: FactorId) -> Result<Reply, InternalError> {
-    let shown = PendingStepUp::load_shown(request).await?;
-    let was_shown = shown.is_some();
-    let pending = if was_shown { shown } else { PendingStepUp::load(request).await? };
-    let Some(pending) = pending else { return Ok(continue_without_form()) };
+    let Some(pending) = PendingStepUp::load(request).await? else { return Ok(continue_without_form()) };
 
     // The form keeps waiting for the right key. This only spares a detour: whoever needs the proof checks it again.
     if pending.accepted_kinds == [security_key::KIND]
@@ -116,7 +124,7 @@ async fn resume(request: &RequestContext, sessions: &UserSessions, verified: Fac
     {
         return Ok(Reply::redirect(PAGE));
     }
-    if was_shown {
+    if pending.was_shown() {
         return pending.resume(request, verified).await;
     }
 
@@ -139,12 +147,12 @@ fn continue_without_form() -> Reply {
 }
 
 #[component]
-pub fn StepUpPage(#[prop(into)] back: String, step: AnyView) -> impl IntoView {
+pub fn StepUpPage(step: AnyView) -> impl IntoView {
     view! {
         <CardPage class="step-up">
             <Emblem icon=IconName::ShieldCheck />
             {step}
-            <p class="links"><a class=Kind::Quiet.class() href=back>{t!("step-up-back")}</a></p>
+            <div class="links"><ButtonForm once=true action=Cancel::PATH label=t!("step-up-back") kind=Kind::Quiet /></div>
         </CardPage>
     }
 }

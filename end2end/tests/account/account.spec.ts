@@ -112,7 +112,7 @@ test.describe("without scripts", () => {
     await account.show("Activity");
     await expect(account.events.first()).toContainText("Identity confirmed with Authenticator app");
     await stepUp.open();
-    await stepUp.followLink("Cancel and change nothing");
+    await stepUp.press("Cancel and change nothing");
     await account.expectAddress(ADA);
   });
 });

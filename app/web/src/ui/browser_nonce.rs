@@ -24,8 +24,12 @@ impl NonceCookie {
     /// Returns a new nonce, which the response gives to the browser.
     pub fn issue(self, session: &CurrentSession, random: [u8; 16], https: bool) -> String {
         let nonce = BASE64URL_NOPAD.encode(&random);
-        session.set_cookie(cookies::build(self.name(https), nonce.clone(), NOTE_LIFETIME, https));
+        self.set(session, nonce.clone(), https);
         nonce
+    }
+
+    pub fn set(self, session: &CurrentSession, nonce: String, https: bool) {
+        session.set_cookie(cookies::build(self.name(https), nonce, NOTE_LIFETIME, https));
     }
 
     /// Returns the nonce that the current request presents.

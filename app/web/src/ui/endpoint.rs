@@ -24,6 +24,7 @@ use postern_core::model::Refusal;
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
 
+use super::browser_nonce::NonceCookie;
 use super::context::{RequestContext, SessionPolicy, provide_request, request};
 use super::destination::Destination;
 use super::document::to_html;
@@ -279,12 +280,16 @@ impl Endpoint<FormHandler> {
         let Some(page) = *page else { return run(body).await };
         let context: RequestContext = request()?;
 
-        if self.handler.summarize.is_some() && shown_nonce().is_some() {
+        let shown = shown_nonce();
+        if self.handler.summarize.is_some() && shown.is_some() {
             let Some(saved) = PendingStepUp::take(&context, &self.path).await? else {
                 return Ok(ErrorPage::AlreadySubmitted.reply(StatusCode::CONFLICT, &context.app, &self.path));
             };
             body = saved;
             provide_context(FormBody(body.clone()));
+        } else if let Some(nonce) = shown {
+            // After a wrong code, the step-up page must show the same action, whatever other tabs have submitted.
+            NonceCookie::StepUp.set(&context.session, nonce, context.app.is_https());
         }
 
         match run(body.clone()).await {

@@ -89,13 +89,22 @@ impl PendingStepUp {
         Self { form, accepted_kinds, verified_with: None, nonce, note }.save(request).await
     }
 
-    /// Returns the form that this browser submitted last, if it still waits.
+    /// Returns the form that the page which sent this request has [shown](Self::mark_as_shown), or else the one that
+    /// this browser submitted last. Returns `None` if it no longer waits.
     ///
     /// # Errors
     /// Fails if the stored form is unreadable.
     pub async fn load(request: &RequestContext) -> Result<Option<Self>, InternalError> {
-        let Some(nonce) = NonceCookie::StepUp.read(request.app.is_https()) else { return Ok(None) };
-        Self::find(request, &nonce).await
+        let nonce = shown_nonce().or_else(|| NonceCookie::StepUp.read(request.app.is_https()));
+        let Some(nonce) = nonce else { return Ok(None) };
+
+        for note in [own_note(&nonce), NOTE.to_owned()] {
+            let found: Option<Self> = request.app.notes.get(&request.context, note).await?;
+            if let Some(pending) = found.filter(|pending| pending.nonce == nonce) {
+                return Ok(Some(pending));
+            }
+        }
+        Ok(None)
     }
 
     /// Makes the forms of the current page refer to this one, if the page describes it in full. The cookie cannot say
@@ -106,23 +115,9 @@ impl PendingStepUp {
         }
     }
 
-    /// Returns the form that was [shown](Self::mark_as_shown) on the page that has sent this request, if it still waits.
-    ///
-    /// # Errors
-    /// Fails as [`load`](Self::load) does.
-    pub async fn load_shown(request: &RequestContext) -> Result<Option<Self>, InternalError> {
-        let Some(nonce) = shown_nonce() else { return Ok(None) };
-        Ok(Self::find(request, &nonce).await?.filter(|pending| pending.form.can_be_resumed()))
-    }
-
-    async fn find(request: &RequestContext, nonce: &str) -> Result<Option<Self>, InternalError> {
-        for note in [own_note(nonce), NOTE.to_owned()] {
-            let found: Option<Self> = request.app.notes.get(&request.context, note).await?;
-            if let Some(pending) = found.filter(|pending| pending.nonce == nonce) {
-                return Ok(Some(pending));
-            }
-        }
-        Ok(None)
+    /// Returns whether this request comes from a page that has described this form in full.
+    pub fn was_shown(&self) -> bool {
+        self.form.can_be_resumed() && shown_nonce().is_some_and(|nonce| nonce == self.nonce)
     }
 
     /// Records the factor that was verified for this form, and has the browser repeat its request at the form's path
@@ -139,7 +134,7 @@ impl PendingStepUp {
     /// Returns the body of the form at `path` that this request [resumes](Self::resume), and provides its
     /// [`StepUpFactor`]. Only one request gets them, also among concurrent ones.
     pub(super) async fn take(request: &RequestContext, path: &str) -> Result<Option<Bytes>, InternalError> {
-        let pending = Self::load_shown(request).await?.filter(|pending| pending.form.path == path);
+        let pending = Self::load(request).await?.filter(|pending| pending.form.path == path);
         let Some(pending @ Self { verified_with: Some(factor), .. }) = pending else { return Ok(None) };
 
         let is_first = request.app.notes.reserve(&request.context, &own_note(&pending.nonce), 1).await?;

@@ -38,10 +38,11 @@ const FORM_FIELDS: [(&str, &[&str]); 20] = [
     ("/forms/session/begin", &["sign-in"]),
 ];
 
-const FIELDLESS_FORMS: [&str; 7] = [
+const FIELDLESS_FORMS: [&str; 8] = [
     forms::RESEND,
     forms::SWITCH_EMAIL,
     forms::SIGN_OUT,
+    "/forms/step-up/cancel",
     forms::STEP_UP_SEND,
     forms::END_OTHERS,
     "/forms/account/address/resend",

@@ -49,6 +49,8 @@ on_each_store! {
         let rejected = owner.browser.post_form(forms::DELETE, &[("address", ADA)]).await;
         open_step_up(&mut owner, rejected, "Delete account").await;
 
+        let first_tab = owner.browser.submit(&first_tab, forms::STEP_UP, &[("code", "12345")]).await;
+        owner.browser.post_form(forms::DELETE, &[("address", ADA)]).await;
         pass_step_up(&app, &mut owner, &first_tab).await.page(200, "Security");
         assert!(factors(&mut owner.browser).await.iter().any(|factor| factor["name"] == "Blue telephone"));
     }
@@ -71,6 +73,20 @@ on_each_store! {
         let page = owner.browser.submit(&profile, forms::EXPORT, &[]).await;
 
         pass_step_up(&app, &mut owner, &page).await.page(200, "Profile");
+    }
+
+    async fn cancelled_action_is_not_finished_and_leaves_another_tab_alone(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        app.advance(STALE_SECS);
+        let rejected = owner.browser.post_form(forms::DELETE, &[("address", ADA)]).await;
+        let cancelled = open_step_up(&mut owner, rejected, "Delete account").await;
+        assert!(owner.browser.submit(&cancelled, "/forms/step-up/cancel", &[]).await.has_form(forms::DELETE));
+        let rejected = owner.browser.post_form(forms::END_OTHERS, &[]).await;
+        let other_tab = owner.browser.follow(rejected).await;
+
+        pass_step_up(&app, &mut owner, &cancelled).await.page(200, "Your applications");
+        pass_step_up(&app, &mut owner, &other_tab).await.page(200, "Security");
     }
 
     async fn address_change_resumes_after_step_up(backend: Backend) {

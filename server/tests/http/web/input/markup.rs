@@ -98,7 +98,7 @@ const ADMIN_FORMS: [(&str, &[&str]); 33] = [
 ];
 
 /// Forms without user-editable fields.
-const BUTTON_ONLY_FORMS: [&str; 28] = [
+const BUTTON_ONLY_FORMS: [&str; 29] = [
     "/forms/account/totp/begin",
     "/forms/account/hotp/begin",
     "/forms/admin/applications/rotate-keys",
@@ -118,6 +118,7 @@ const BUTTON_ONLY_FORMS: [&str; 28] = [
     "/forms/clients/saved",
     "/forms/session/start-over",
     "/forms/account/keep-codes",
+    "/forms/step-up/cancel",
     "/forms/step-up/email/send",
     "/forms/sign-in/resend",
     "/forms/account/address/resend",
