@@ -51,10 +51,10 @@ impl ConcurrencyLimit {
         }
     }
 
-    /// Allows one more delivery if all those `in_progress` are stalled. A server that looks up each recipient's domain
-    /// is as slow as that domain's owner likes, and other people's codes must get past.
-    pub fn raise_if_stalled(&mut self, in_progress: usize, now: Timestamp) {
-        if in_progress >= self.total && *self.busy_since.get_or_insert(now) + STALL <= now {
+    /// Allows one more delivery if a share that is full has stalled. A server that looks up each recipient's domain
+    /// is as slow as that domain's owner likes, and other people's emails must get past.
+    pub fn raise_if_stalled(&mut self, now: Timestamp) {
+        if *self.busy_since.get_or_insert(now) + STALL <= now {
             self.raise(now);
         }
     }

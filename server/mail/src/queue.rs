@@ -40,6 +40,10 @@ const INVITATION_PAUSE: Duration = Duration::from_secs(1);
 /// during an outage. That attempt may take minutes.
 const MAX_WAIT_FOR_ATTEMPT: Duration = Duration::from_secs(10);
 
+/// How long all slots may be taken by the same deliveries before the urgent ones give up theirs. Otherwise new codes
+/// would expire while older ones wait for a confirmation.
+const MAX_STANDSTILL: Duration = Duration::from_mins(1);
+
 /// Timing options for the mail queue worker.
 #[derive(Clone, Copy, Debug)]
 pub struct QueueOptions {
@@ -117,7 +121,8 @@ enum Feedback {
 #[derive(Default)]
 struct Deliveries {
     urgent: JoinSet<Feedback>,
-    bulk: JoinSet<Feedback>,
+    notifications: JoinSet<Feedback>,
+    invitations: JoinSet<Feedback>,
     /// When the latest of them began.
     started_at: Option<Timestamp>,
     /// When an invitation or a reminder was last deferred.
@@ -126,7 +131,11 @@ struct Deliveries {
 
 impl Deliveries {
     fn len(&self) -> usize {
-        self.urgent.len() + self.bulk.len()
+        self.urgent.len() + self.bulk_len()
+    }
+
+    fn bulk_len(&self) -> usize {
+        self.notifications.len() + self.invitations.len()
     }
 
     fn is_empty(&self) -> bool {
@@ -134,7 +143,11 @@ impl Deliveries {
     }
 
     fn spawn(&mut self, lane: Lane, delivery: impl Future<Output = Feedback> + Send + 'static, now: Timestamp) {
-        let tasks = if lane == Lane::Urgent { &mut self.urgent } else { &mut self.bulk };
+        let tasks = match lane {
+            Lane::Urgent => &mut self.urgent,
+            Lane::Invitation => &mut self.invitations,
+            _ => &mut self.notifications,
+        };
         tasks.spawn(delivery);
         self.started_at = Some(now);
     }
@@ -142,21 +155,35 @@ impl Deliveries {
     /// Returns whether it is this lane's turn during an outage, when emails are tried one at a time. A code waits no
     /// longer than [`MAX_WAIT_FOR_ATTEMPT`] for that.
     fn has_turn(&self, lane: Lane, now: Timestamp) -> bool {
-        let is_recent = self.started_at.is_some_and(|at| (at..at + MAX_WAIT_FOR_ATTEMPT).contains(&now));
-        self.is_empty() || (lane == Lane::Urgent && !is_recent)
+        self.is_empty() || (lane == Lane::Urgent && !self.has_started_within(MAX_WAIT_FOR_ATTEMPT, now))
+    }
+
+    fn has_started_within(&self, period: Duration, now: Timestamp) -> bool {
+        self.started_at.is_some_and(|at| (at..at + period).contains(&now))
+    }
+
+    /// Returns whether the share of bulk emails has room for this lane. Slow invitations cannot take it all from
+    /// notifications.
+    fn has_room_for(&self, lane: Lane, limit: &ConcurrencyLimit) -> bool {
+        match lane {
+            Lane::Urgent => true,
+            Lane::Notification if self.notifications.is_empty() => true,
+            _ => self.bulk_len() < limit.bulk(),
+        }
     }
 
     /// Returns how many deliveries count towards the limit. Slow bulk emails that began under a higher limit do not take
     /// the share of urgent ones.
     fn slots_in_use(&self, limit: &ConcurrencyLimit) -> usize {
-        self.urgent.len() + self.bulk.len().min(limit.bulk())
+        self.urgent.len() + self.bulk_len().min(limit.bulk())
     }
 
     /// Waits for a delivery to end. Returns `None` if there is none.
     async fn join_next(&mut self) -> Option<Feedback> {
         let result = tokio::select! {
             Some(result) = self.urgent.join_next() => result,
-            Some(result) = self.bulk.join_next() => result,
+            Some(result) = self.notifications.join_next() => result,
+            Some(result) = self.invitations.join_next() => result,
             else => return None,
         };
         Some(result.unwrap_or(Feedback::None))
@@ -171,6 +198,8 @@ pub struct Queue {
     clock: Arc<dyn Clock>,
     source: Arc<dyn EmailSource>,
     wake: Arc<Notify>,
+    /// Ends the urgent deliveries in progress: see [`MAX_STANDSTILL`].
+    standstill: Arc<Notify>,
     health: Arc<MailHealth>,
     options: QueueOptions,
 }
@@ -187,7 +216,16 @@ impl Queue {
     ) -> Self {
         // Initialise every counter to zero, so that Prometheus sees the first increment.
         drop(["delivered", "deferred", "rejected", "expired", "corrupt"].map(result_counter));
-        Self { store, transport, clock, source: Arc::new(source), wake, health: Arc::default(), options }
+        Self {
+            store,
+            transport,
+            clock,
+            source: Arc::new(source),
+            wake,
+            standstill: Arc::default(),
+            health: Arc::default(),
+            options,
+        }
     }
 
     pub fn health(&self) -> Arc<MailHealth> {
@@ -233,8 +271,17 @@ impl Queue {
                 }
                 self.transport.close_idle_connections();
 
-                limit.raise_if_stalled(deliveries.len(), self.clock.now());
-                let is_at_limit = deliveries.len() >= limit.total() || deliveries.bulk.len() >= limit.bulk();
+                let now = self.clock.now();
+                let is_at_limit = deliveries.len() >= limit.total() || deliveries.bulk_len() >= limit.bulk();
+                if is_at_limit {
+                    limit.raise_if_stalled(now);
+                }
+                if deliveries.slots_in_use(&limit) >= limit.total()
+                    && !deliveries.has_started_within(MAX_STANDSTILL, now)
+                {
+                    self.standstill.notify_waiters();
+                }
+
                 tokio::select! {
                     () = shutdown.cancelled() => break,
                     Some(feedback) = deliveries.join_next() => {
@@ -265,23 +312,26 @@ impl Queue {
         limit: &ConcurrencyLimit,
     ) -> Result<(), StoreError> {
         while deliveries.slots_in_use(limit) < limit.total() {
-            let mut job = self.lease(Lane::Urgent, deliveries).await?;
-            if job.is_none() && deliveries.bulk.len() < limit.bulk() {
-                job = self.lease_bulk(deliveries).await?;
-            }
-
-            let Some(job) = job else { break };
+            let Some(job) = self.lease_next(deliveries, limit).await? else { break };
             deliveries.spawn(job.id.lane, self.clone().process(job), self.clock.now());
         }
         Ok(())
     }
 
-    /// Leases a notification, or else an invitation or a reminder.
-    async fn lease_bulk(&self, deliveries: &Deliveries) -> Result<Option<LeasedJob>, StoreError> {
-        match self.lease(Lane::Notification, deliveries).await? {
-            Some(job) => Ok(Some(job)),
-            None => self.lease(Lane::Invitation, deliveries).await,
+    /// Leases the most urgent email for which there is room.
+    async fn lease_next(
+        &self,
+        deliveries: &Deliveries,
+        limit: &ConcurrencyLimit,
+    ) -> Result<Option<LeasedJob>, StoreError> {
+        for lane in [Lane::Urgent, Lane::Notification, Lane::Invitation] {
+            if deliveries.has_room_for(lane, limit)
+                && let Some(job) = self.lease(lane, deliveries).await?
+            {
+                return Ok(Some(job));
+            }
         }
+        Ok(None)
     }
 
     /// Leases a due email, unless its lane has to wait.
@@ -328,7 +378,13 @@ impl Queue {
             return Feedback::None;
         }
 
-        let result = self.with_lease_renewal(job, self.transport.deliver(email, &message_id(job))).await;
+        let id = message_id(job);
+        let result = tokio::select! {
+            result = self.with_lease_renewal(job, self.transport.deliver(email, &id)) => result,
+            () = self.standstill.notified(), if job.id.lane == Lane::Urgent => {
+                Err(DeliveryError::Unattributed("the server has finished no email for a minute".to_owned()))
+            }
+        };
         // Read once, so that the reported failure and the next attempt are based on the same time.
         let now = self.clock.now();
         self.update_health(email, &result, now).await;

@@ -119,6 +119,31 @@ async fn code_gets_past_stalled_deliveries() {
 }
 
 #[tokio::test]
+async fn stalled_deliveries_that_fill_their_share_hold_up_neither_a_code_nor_a_notification() {
+    for (stalled_lane, share, lane) in [(Lane::Urgent, 32, Lane::Urgent), (Lane::Invitation, 24, Lane::Notification)] {
+        let store = Arc::new(MemoryStore::default());
+        let clock = Arc::new(ManualClock::default());
+        for _ in 0..share {
+            enqueue_in(&*store, stalled_lane, &email(&clock), &clock).await;
+        }
+        let mailer = BlockingMailer::new();
+        let options = QueueOptions { lease: Duration::from_mins(2), grace: Duration::ZERO, ..OPTIONS };
+        let worker = Worker::with_options(&store, mailer.clone(), &clock, options);
+        mailer.wait_for_started(3).await;
+        wait_for_polls(&store).await;
+        clock.advance(Duration::from_secs(1));
+        mailer.wait_for_started(share).await;
+
+        enqueue_in(&*store, lane, &email_with_subject("new", &clock), &clock).await;
+        clock.advance(Duration::from_mins(1));
+
+        mailer.wait_for_started(share + 1).await;
+        assert_eq!(mailer.subjects()[share], "new");
+        worker.stop().await;
+    }
+}
+
+#[tokio::test]
 async fn parallel_deliveries_double_while_emails_are_waiting() {
     for (lane, rounds) in [(Lane::Urgent, [4, 8, 16, 32, 32]), (Lane::Notification, [3, 5, 9, 15, 24])] {
         let store = Arc::new(MemoryStore::default());
