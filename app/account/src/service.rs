@@ -387,7 +387,7 @@ impl Accounts {
                     name: factor.name.clone(),
                     provider: None,
                     is_before_codes: false,
-                    is_first: false,
+                    is_welcome: false,
                 };
                 effects.record(user, context, &factor.kind, &change)?;
                 Ok(factor.name)

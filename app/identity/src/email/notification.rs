@@ -1,6 +1,8 @@
 //! Notifications: what happened to an account, when, from where, and how to report it. They contain nothing that can be
 //! used to sign in.
 
+use std::time::Duration;
+
 use postern_core::factor::recovery_codes;
 use postern_core::model::{
     BrowserName, Email, EmailAddress, EventKind, EventSource, FactorId, FactorRecord, Language, Role, SessionHandle,
@@ -13,6 +15,10 @@ use super::layout::{Advice, Content, Envelope, Highlight, Item, Link, Panel, Sen
 use super::person::Person;
 use crate::i18n::{self, support_contact};
 
+/// How long an account counts as new: a week to accept the invitation, and another to add a factor. The owner of an
+/// older one would ignore a welcome, although it may announce an attacker's factor.
+const WELCOME_PERIOD: Duration = Duration::from_hours(14 * 24);
+
 /// Maximum number of source networks listed in a digest email.
 const MAX_SOURCES: usize = 5;
 
@@ -24,8 +30,8 @@ pub enum AccountChange {
         provider: Option<&'static str>,
         /// Whether the account has no recovery codes yet. The notification then covers those that come with the factor.
         is_before_codes: bool,
-        /// Whether the account has never had a second factor. The notification is then a welcome.
-        is_first: bool,
+        /// Whether this is the first second factor of a new account.
+        is_welcome: bool,
     },
     FactorRenamed(String),
     FactorRemoved(String),
@@ -84,10 +90,13 @@ pub struct Recovery {
 
 impl AccountChange {
     /// Returns the change for a new factor. `user` is the state before the factor is added.
-    pub fn enrolment(user: &User, name: String, provider: Option<&'static str>) -> Self {
+    pub fn enrolment(user: &User, name: String, provider: Option<&'static str>, now: Timestamp) -> Self {
         let is_before_codes = user.find_by_kind(&recovery_codes::KIND).is_none();
-        let is_first = user.account.as_ref().is_some_and(|account| !account.has_had_second_factor);
-        Self::FactorAdded { name, provider, is_before_codes, is_first }
+        let is_welcome = user
+            .account
+            .as_ref()
+            .is_some_and(|account| !account.has_had_second_factor && now < account.created_at + WELCOME_PERIOD);
+        Self::FactorAdded { name, provider, is_before_codes, is_welcome }
     }
 
     pub const fn kind(&self) -> EventKind {
@@ -394,7 +403,7 @@ fn describe_change(from: Sender<'_>, change: &AccountChange, origin: &ChangeOrig
     };
 
     match change {
-        AccountChange::FactorAdded { name, provider, is_before_codes, is_first } => {
+        AccountChange::FactorAdded { name, provider, is_before_codes, is_welcome } => {
             content.panel = Panel {
                 caption: Some(t!("notification-enrolled", "caption", time = time)),
                 items: vec![Item { name: name.clone(), description: origin.describe() }],
@@ -404,7 +413,7 @@ fn describe_change(from: Sender<'_>, change: &AccountChange, origin: &ChangeOrig
             if *is_before_codes {
                 content.notes.push(t!("notification-enrolled", "codes"));
             }
-            if *is_first { into_welcome(from, content) } else { content }
+            if *is_welcome { into_welcome(from, content) } else { content }
         }
         AccountChange::RecoveryLinkIssued(recovery) => {
             // The text says who made the change.

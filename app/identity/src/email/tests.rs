@@ -71,12 +71,12 @@ fn changes() -> [AccountChange; 29] {
     };
     let lost = FactorRecord::confirmed([1; 16].into(), totp::KIND, name(), Vec::new().into(), at());
     [
-        AccountChange::FactorAdded { name: name(), provider: None, is_before_codes: true, is_first: true },
+        AccountChange::FactorAdded { name: name(), provider: None, is_before_codes: true, is_welcome: true },
         AccountChange::FactorAdded {
             name: name(),
             provider: Some("1Password"),
             is_before_codes: false,
-            is_first: false,
+            is_welcome: false,
         },
         AccountChange::FactorRenamed(name()),
         AccountChange::FactorRemoved(name()),

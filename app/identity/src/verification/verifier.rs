@@ -274,7 +274,7 @@ impl VerificationContext for UserVerification<'_> {
             None if *confirmed_now => EventKind::Enrolled,
             None => EventKind::Passed,
         };
-        let enrolment = (event == EventKind::Enrolled).then(|| AccountChange::enrolment(user, name.clone(), None));
+        let enrolment = (event == EventKind::Enrolled).then(|| AccountChange::enrolment(user, name.clone(), None, now));
 
         let factor = user.factor(*id).ok_or(Refusal::NotEnrolled)?;
         let level = if *confirmed_now {

@@ -69,6 +69,17 @@ async fn provider_of_passkey_with_chosen_name_is_shown_to_owner_and_operator() {
 }
 
 #[tokio::test]
+async fn first_factor_of_an_old_account_is_not_announced_as_a_welcome() {
+    let app = TestApp::open().await;
+    email_account(&app).await;
+    app.advance(std::time::Duration::from_hours(31 * 24));
+    let ada = with_firefox(email_account(&app).await);
+    let code = ada.start_totp().await.code(app.now());
+
+    assert_notifies(&ada, Box::pin(ada.submit_totp(&code)), &["A sign-in method was added"]).await;
+}
+
+#[tokio::test]
 async fn adding_renaming_and_removing_factor_notifies_owner() {
     let app = TestApp::open().await;
     let ada = with_firefox(email_account(&app).await);

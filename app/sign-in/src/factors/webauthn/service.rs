@@ -171,7 +171,7 @@ impl SecurityKeys {
         let added = self.editor.update(context, |user, effects| {
             let authorized_by = self.policy.authorize(OwnerAction::AddFactor, context, user, effects.now)?;
             let name = check_new_key(user, &state, name.as_deref())?;
-            let change = AccountChange::enrolment(user, name.clone(), state.provider());
+            let change = AccountChange::enrolment(user, name.clone(), state.provider(), effects.now);
 
             let handle = context.session.handle;
             let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), effects.now)

@@ -22,9 +22,11 @@ impl Departure {
             Self::Disabled => admin.accounts().disable(&address).await.expect("an account"),
             Self::Deleted => admin.accounts().delete(&address).await.expect("an account"),
             Self::Reported => {
-                enrol_totp(app, &mut signed_in(app, address).await).await;
+                let mut thief = signed_in(app, address).await;
+                enrol_totp(app, &mut thief).await;
+                assert_eq!(thief.api_delete("/totp").await.status, 204);
                 let mut browser = app.browser();
-                let page = browser.open(&emailed_link(app, address, "Welcome").await).await;
+                let page = browser.open(&emailed_link(app, address, "was removed").await).await;
                 browser.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
             }
         }
