@@ -113,16 +113,22 @@ pub(crate) fn imported_name(text: &str, max_chars: usize) -> Option<String> {
 
 /// Returns whether a mail program may turn a part of `text` into a link: a URL, a network path, a domain or an IP address.
 pub fn contains_link(text: &str) -> bool {
-    let chars: Vec<char> = text.chars().collect();
+    // Host names ignore some marks, and take three more characters for a dot (RFC 3490 §3.1).
+    let is_ignored = |c: char| is_invisible(c) || c.general_category() == GeneralCategory::NonspacingMark;
+    let chars: Vec<char> = text.chars().filter(|c| !is_ignored(*c)).collect();
     let has_domain = chars.windows(4).any(|window| match window {
         [before, '.', first, second] => before.is_alphanumeric() && first.is_alphabetic() && second.is_alphabetic(),
+        [before, '。' | '．' | '｡', first, _] => before.is_ascii_alphanumeric() && first.is_ascii_alphabetic(),
         _ => false,
     });
 
     let mut numbers = text.split(|c: char| !c.is_ascii_digit() && c != '.');
     let has_ip_address = numbers.any(|number| number.trim_matches('.').parse::<Ipv4Addr>().is_ok());
 
-    has_domain || has_ip_address || text.contains("://") || text.contains(r"\\")
+    // In a subject, an encoded word can stand for any of these (RFC 2047).
+    let has_encoded_word = text.contains("=?");
+
+    has_domain || has_ip_address || has_encoded_word || text.contains("://") || text.contains(r"\\")
 }
 
 fn is_within_length(text: &str, max_chars: usize) -> bool {
@@ -137,6 +143,9 @@ mod tests {
     fn links_are_told_from_abbreviations_and_dates() {
         for text in ["See evil.example.", "http://intranet", "eve@evil.example", "At 192.0.2.7.", r"\\host\share"] {
             assert!(contains_link(text), "{text}");
+        }
+        for disguised in ["evil\u{fe0f}.example", "evil。example", "=?utf-8?q?evil=2Eexample?="] {
+            assert!(contains_link(disguised), "{disguised}");
         }
         for text in ["J.R.R. Tolkien", "Soon, e.g. at 9.30 a.m. Thanks!", "Bis 16.03.2027", "Well...done"] {
             assert!(!contains_link(text), "{text}");
