@@ -12,7 +12,7 @@ const MAX_PEOPLE: usize = 100;
 const MAX_BYTES: usize = 8_000;
 
 /// What mail programs put around names and addresses.
-const PADDING: [char; 4] = [' ', '\u{a0}', '"', '\''];
+const PADDING: [char; 3] = [' ', '\u{a0}', '"'];
 
 /// A person in a list.
 #[derive(Debug)]
@@ -52,7 +52,7 @@ fn read_line(line: &str) -> Vec<Result<Entry, String>> {
     }
 
     let entry = match cells[..] {
-        [name, address] | [address, name] if address.contains('@') => read_entry(name, address),
+        [name, address] | [address, name] if address.contains('@') && !contains_link(name) => read_entry(name, address),
         // After a full name, the next cell is more likely a department than a last name.
         [first, last, address] | [address, first, last] if address.contains('@') && !first.contains(' ') => {
             read_entry(&format!("{first} {last}"), address)
@@ -96,12 +96,12 @@ fn read_recipient(text: &str) -> Vec<Result<Entry, String>> {
 }
 
 fn read_entry(name: &str, address: &str) -> Result<Entry, String> {
-    let text = address.trim_matches(PADDING).trim_start_matches("mailto:");
+    let text = unquote(address).trim_start_matches("mailto:");
     let address = text.parse().map_err(|_| t!("import-invalid-address", value = quoted(text)))?;
 
     // Mail programs repeat the address after the name, or in its place.
     let name = name.replace(&format!("({text})"), "");
-    let name = name.trim_matches(PADDING);
+    let name = unquote(&name);
     if name.eq_ignore_ascii_case(text) {
         return Ok(Entry { address, name: None });
     }
@@ -112,6 +112,12 @@ fn read_entry(name: &str, address: &str) -> Result<Entry, String> {
     }
     let name = checked_display_name(name).map_err(|_| unreadable(name))?;
     Ok(Entry { address, name })
+}
+
+/// Removes apostrophes only in pairs, because an address may begin with one.
+fn unquote(text: &str) -> &str {
+    let text = text.trim_matches(PADDING);
+    text.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\'')).unwrap_or(text)
 }
 
 fn unreadable(text: &str) -> String {
@@ -150,6 +156,7 @@ mod tests {
             ("ada@example, ben@example.org", "ada@example"),
             ("ada.example.org, ben@example.org", "ada.example.org"),
             ("ada.example.org, Ben <ben@example.org>", "ada.example.org"),
+            ("ada.example.org\tben@example.org", "ada.example.org"),
             ("Ada King; Ben <ben@example.org>", "Ada King"),
             ("ada@example.org Ben <ben@example.org>", "ada@example.org"),
             ("Ada King\tSales\tada@example.org", "Sales"),
@@ -157,6 +164,11 @@ mod tests {
             let problems = read(text).expect_err(text);
             assert!(problems[0].reason.contains(part), "{problems:?}");
         }
+    }
+
+    #[test]
+    fn address_keeps_its_own_apostrophe() {
+        assert_eq!(read("'tis@example.org").expect("an address")[0].address.to_string(), "'tis@example.org");
     }
 
     #[test]
