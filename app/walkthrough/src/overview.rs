@@ -71,7 +71,7 @@ fn WalkthroughPage(
         None if company.is_some() => (t!("walkthrough-heading"), t!("walkthrough-intro-demo")),
         None => (t!("walkthrough-heading"), t!("walkthrough-intro")),
     };
-    let action = if has_begun { continue_action(&steps, is_visitor) } else { Some(start_action(company.is_some())) };
+    let action = if has_begun { continue_button(&steps, is_visitor) } else { Some(start_button(company.is_some())) };
     let is_finished = steps.iter().all(|step| step.state != StepState::Next);
     let start_over = is_finished.then_some(StartOver::PATH);
 
@@ -140,7 +140,7 @@ pub fn primary_action(button: AnyView, caption: String) -> AnyView {
     view! { <div class="next-step">{button}<p class="quiet">{caption}</p></div> }.into_any()
 }
 
-fn start_action(is_demo: bool) -> AnyView {
+fn start_button(is_demo: bool) -> AnyView {
     let label = t!("walkthrough-start");
     let icon = IconName::ArrowRight;
     let button = if is_demo {
@@ -151,7 +151,7 @@ fn start_action(is_demo: bool) -> AnyView {
     primary_action(button, t!("walkthrough-start", "text"))
 }
 
-fn continue_action(steps: &[Step], is_visitor: bool) -> Option<AnyView> {
+fn continue_button(steps: &[Step], is_visitor: bool) -> Option<AnyView> {
     let next = NextStep::find(steps, Page::WALKTHROUGH, is_visitor)?;
     let verified = steps.iter().filter(|step| step.state.is_passed()).count();
     let caption = t!("walkthrough-progress", verified = verified, total = steps.len());
