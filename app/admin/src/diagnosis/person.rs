@@ -3,7 +3,6 @@
 use std::net::IpAddr;
 
 use postern_core::assurance;
-use postern_core::engine::InternalError;
 use postern_core::model::Permission::{self, ReadAccounts};
 use postern_core::model::{Event, EventKind, EventSource, Network};
 use postern_identity::admission::inviter_name;
@@ -74,11 +73,10 @@ impl DiagnosisService {
         let user = &found.user;
         let now = self.backend.now();
 
-        let account = self.inspection.account_view(&found).await?;
-        let activity = self.activity.list(found.id, now).await?;
+        let (activity, devices) = self.inspection.load_activity_and_devices(&found).await?;
+        let account = self.inspection.account_view(&found, &activity, &devices).await?;
         let circumstances = Circumstances { network: last_network(&activity), mail_failure };
         let catalog = self.registry.current().await?;
-        let devices = InternalError::skip_unreadable(self.provider.devices(found.id, user).await.map(Some))?;
 
         let mut groups = if account.groups.is_empty() { Vec::new() } else { self.groups.list().await? };
         groups.retain(|group| account.groups.iter().any(|name| name.as_str() == group.name));
@@ -93,7 +91,7 @@ impl DiagnosisService {
             sign_in: self.examine_account(&found, &circumstances).await?,
             applications: catalog.explain_applications(&self.targets.principal(&found, &catalog)?, now),
             applications_without_logout: self.provider.applications_without_logout(found.id, user).await?,
-            devices: devices.unwrap_or_default(),
+            devices,
             activity,
             groups,
             token_factors: tokens.map(|token| token.factor.to_string()).collect(),

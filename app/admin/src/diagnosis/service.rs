@@ -68,7 +68,7 @@ pub struct DiagnosisService {
     verifier: Arc<Verifier>,
     factors: Factors,
     repository: UserRepository,
-    pub(super) activity: ActivityLog,
+    activity: ActivityLog,
     emails: EmailQueue,
     pub(super) registry: Registry,
     pub(super) provider: Provider,

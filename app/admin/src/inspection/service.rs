@@ -20,7 +20,7 @@ use postern_identity::import::non_blank;
 use postern_identity::people::{
     AccountFilter, AccountSort, AccountStatus, LifecycleState, People, PeoplePage, StatusFilter,
 };
-use postern_sso::oidc::Provider;
+use postern_sso::oidc::{Device, Provider};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
@@ -228,11 +228,28 @@ impl InspectionService {
     /// Fails if the operator may not read accounts, or if no account or more than one matches.
     pub async fn account(&self, account: AccountRef<'_>) -> Result<AccountView> {
         self.operator.require(ReadAccounts)?;
-        self.account_view(&self.targets.find_account(account).await?).await
+        let found = self.targets.find_account(account).await?;
+        let (activity, devices) = self.load_activity_and_devices(&found).await?;
+        self.account_view(&found, &activity, &devices).await
+    }
+
+    /// Unreadable devices are left out. The caller checks the operator's permission.
+    pub(crate) async fn load_activity_and_devices(
+        &self,
+        found: &FoundAccount,
+    ) -> Result<(Vec<Event>, Vec<Device>), InternalError> {
+        let activity = self.activity.list(found.id, self.backend.now()).await?;
+        let devices = InternalError::skip_unreadable(self.provider.devices(found.id, &found.user).await.map(Some))?;
+        Ok((activity, devices.unwrap_or_default()))
     }
 
     /// Returns the details of an account that is loaded already. The caller checks the operator's permission.
-    pub(crate) async fn account_view(&self, found: &FoundAccount) -> Result<AccountView> {
+    pub(crate) async fn account_view(
+        &self,
+        found: &FoundAccount,
+        activity: &[Event],
+        devices: &[Device],
+    ) -> Result<AccountView> {
         let now = self.backend.now();
         let catalog = self.registry.refresh().await?;
         let last_email = self.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
@@ -243,8 +260,6 @@ impl InspectionService {
             .chain(user.suspended())
             .map(|record| factor(user, record, self.operator.is_command_line()));
         let factors = factors.collect::<Result<_, InternalError>>()?;
-        let activity = self.activity.list(found.id, now).await?;
-        let devices = InternalError::skip_unreadable(self.provider.devices(found.id, user).await.map(Some))?;
         let history = user.account.iter().flat_map(Account::address_history);
 
         Ok(AccountView {
@@ -268,7 +283,7 @@ impl InspectionService {
             factors,
             unconfirmed_tokens: HardwareTokens::unconfirmed(user).map(|token| token.serial.clone()).collect(),
             sessions: sessions(user, self.backend.settings.session_timeouts, now).into_iter().map(session).collect(),
-            devices: devices.unwrap_or_default().into_iter().map(Into::into).collect(),
+            devices: devices.iter().cloned().map(Into::into).collect(),
             app_passwords: summary.app_passwords,
             locked_applications: locked_applications(user, &catalog),
             admin_tokens: assurance::valid_admin_tokens(user, now).map(Into::into).collect(),
