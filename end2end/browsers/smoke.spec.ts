@@ -34,7 +34,7 @@ async function signIn(browser: Browser, origin: string) {
   await browser.waitForText(texts.enterEmailCode);
   const code = await mailedCode(browser, origin);
   await browser.open(`${origin}/sign-in`);
-  await browser.enter(texts.emailCode, code);
+  await browser.enter("6-digit code", code);
 }
 
 for (const scripts of [true, false]) {
