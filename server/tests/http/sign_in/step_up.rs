@@ -62,7 +62,10 @@ on_each_store! {
         let first_tab = owner.browser.open("/step-up").await;
         owner.browser.post_form(forms::DELETE, &[("address", ADA)]).await;
 
-        assert!(pass_step_up(&app, &mut owner, &first_tab).await.has_form(forms::DELETE));
+        let code = owner.next_code(&app);
+        let response = owner.browser.post(&first_tab, forms::STEP_UP, &[("code", &code)]).await;
+        assert_eq!(response.path, forms::STEP_UP, "the request was not passed on to the form");
+        assert!(owner.browser.follow(response).await.has_form(forms::DELETE));
     }
 
     async fn step_up_for_a_download_returns_to_its_page(backend: Backend) {
