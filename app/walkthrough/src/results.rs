@@ -6,7 +6,7 @@ use postern_identity::sessions::SessionState;
 use postern_sign_in::factors::email::EmailCodes;
 use postern_web::ui::prelude::*;
 
-use crate::attacks::{Attack, AttackOutcome, AttackState, FAKE_SITE, Target, copied_answer};
+use crate::attacks::{Attack, AttackLog, AttackOutcome, AttackState, FAKE_SITE, Target, copied_answer};
 use crate::company::CompanyViews;
 use crate::comparison::Comparison;
 use crate::devices::demo_key::DemoKey;
@@ -29,10 +29,10 @@ struct Row {
     target: Option<Target>,
 }
 
-async fn load_rows(request: &RequestContext, state: &SessionState) -> UiResult<Vec<Row>> {
+async fn load_rows(request: &RequestContext, state: &SessionState, log: &AttackLog) -> UiResult<Vec<Row>> {
     let mut rows = Vec::new();
     for step in Step::all() {
-        let target = Target::load(request, state, &step.kind).await?;
+        let target = Target::from_log(request, state, &step.kind, log).await?;
         rows.push(Row { step, target });
     }
     Ok(rows)
@@ -47,8 +47,9 @@ async fn load_page() -> UiResult {
     let state = request.state().await?;
     let flash = request.flash(RESULTS).await?.unwrap_or_default();
     let note = flash.refusal().map(|refusal| describe(refusal, state.now, &DefaultWording));
-    let rows = load_rows(&request, &state).await?;
-    let session = SessionCard::load(&request, &state).await?;
+    let log = AttackLog::load(&request).await?;
+    let rows = load_rows(&request, &state, &log).await?;
+    let session = SessionCard::load(&request, &state, &log).await?;
 
     Ok(Reply::page(t!("results-title"), &["countdown.js"], page_view(rows, note, session, use_context())))
 }
@@ -59,7 +60,8 @@ async fn run_attacks() -> UiResult {
     let request = request()?;
     let state = request.state().await?;
 
-    for row in load_rows(&request, &state).await? {
+    let log = AttackLog::load(&request).await?;
+    for row in load_rows(&request, &state, &log).await? {
         let Some(target) = row.target else { continue };
         for attack in Attack::ALL {
             target.run(&request, &state, attack).await?;

@@ -27,13 +27,12 @@ pub struct SessionCard {
 }
 
 impl SessionCard {
-    pub async fn load(request: &RequestContext, state: &SessionState) -> UiResult<Self> {
+    pub async fn load(request: &RequestContext, state: &SessionState, log: &AttackLog) -> UiResult<Self> {
         let codes = expect_context::<EmailCodes>();
         let can_save = state.address()?.is_some();
         let has_address = can_save || codes.pending(&request.context, Purpose::Prove).await?.is_some();
 
-        let log = AttackLog::load(request).await?;
-        let contents = contents(state, &log, has_address);
+        let contents = contents(state, log, has_address);
         Ok(Self { session: SessionView::new(state)?, store: expect_context(), contents, can_save })
     }
 

@@ -40,9 +40,21 @@ pub struct Target {
 impl Target {
     /// Returns `None` for an account, and for a method that is not verified.
     pub async fn load(request: &RequestContext, state: &SessionState, kind: &FactorKind) -> Result<Option<Self>> {
+        if state.account().is_some() || last_used_factor(state, kind).is_none() {
+            return Ok(None);
+        }
+        Self::from_log(request, state, kind, &AttackLog::load(request).await?).await
+    }
+
+    /// Like [`Self::load`], for a page that has loaded the log already.
+    pub async fn from_log(
+        request: &RequestContext,
+        state: &SessionState,
+        kind: &FactorKind,
+        log: &AttackLog,
+    ) -> Result<Option<Self>> {
         let verified = last_used_factor(state, kind).filter(|_| state.account().is_none());
         let Some((factor, used_at)) = verified else { return Ok(None) };
-        let log = AttackLog::load(request).await?;
         let is_demo = request.app.demo;
 
         let (used_answer, next_code) = if [totp::KIND, hotp::KIND].contains(kind) {
