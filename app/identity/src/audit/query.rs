@@ -25,6 +25,9 @@ const MAX_SEGMENTS_PER_READ: usize = 32;
 /// How many pending events one call reads at most.
 const MAX_PENDING: usize = 1_000;
 
+/// If the log changes during this many reads, the daily counts leave out the pending events.
+const MAX_COUNT_ATTEMPTS: usize = 3;
+
 /// Sorts after every id.
 const AFTER_ALL_IDS: &str = "g";
 
@@ -211,9 +214,16 @@ impl AuditLog {
     pub async fn daily_counts(&self) -> Result<Vec<(Timestamp, DailyCounts)>, InternalError> {
         let zone = &self.backend.settings.time_zone;
         let mut head = self.head().await?;
-        let pending = self.pending(Order::Descending, None, MAX_PENDING).await?;
-        for event in pending.items.into_iter().filter_map(|stored| stored.event) {
-            head.count(&event, zone);
+        for _ in 0..MAX_COUNT_ATTEMPTS {
+            let pending = self.pending(Order::Descending, None, MAX_PENDING).await?;
+            let before = std::mem::replace(&mut head, self.head().await?);
+            // Events that were chained between the reads would be missed, or counted twice.
+            if before.days == head.days {
+                for event in pending.items.into_iter().filter_map(|stored| stored.event) {
+                    head.count(&event, zone);
+                }
+                break;
+            }
         }
 
         let today = zone.epoch_day(self.backend.now());
