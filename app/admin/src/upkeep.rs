@@ -333,15 +333,7 @@ impl Upkeep {
     /// by the settled time, because it cannot be undone. A failure for one account is only logged.
     pub async fn disable_ended_accounts(&self) -> Result<(), InternalError> {
         let earliest = self.backend.time_bounds().earliest;
-        let mut ids = Vec::new();
-        let select = |id, row: &PersonRow| {
-            if row.has_ended(earliest) && row.standing.state != LifecycleState::Disabled {
-                ids.push(id);
-            }
-        };
-        self.people.for_each(select).await?;
-
-        for id in ids {
+        for id in self.people.ended_by(earliest).await? {
             metrics::best_effort("end dates", self.disable_ended_account(id, earliest).await);
         }
         Ok(())

@@ -216,7 +216,7 @@ impl AccountEditor {
         let mut index = UniqueIndex { tx, lookup: &self.backend.lookup, id };
         index.update(&before.unique_keys, &after.unique_keys).await?;
         if before.row != after.row {
-            people::stage_row(tx, id, after.row.as_ref())?;
+            people::stage_row(&self.backend, tx, id, before.row.as_ref(), after.row.as_ref())?;
         }
         if before.is_administrator != after.is_administrator {
             update_administrator_list(tx, id, after.is_administrator).await?;

@@ -4,11 +4,11 @@ use postern_core::engine::InternalError;
 use postern_core::model::{Account, AppPasswordId, UserId};
 
 use super::addresses::address_of;
-use super::rebuild::put_account;
 use super::tables;
 use crate::backend::Backend;
 use crate::email::{self, EmailQueue, ExpiringCredential, Person};
 use crate::i18n;
+use crate::people::{self, PersonRow};
 
 /// Queues the expiry notices that are due for an account. The same commit marks their credentials, so no other
 /// instance or later call repeats them. This does not count as using the account.
@@ -31,6 +31,7 @@ pub async fn announce_expiries(backend: &Backend, emails: &EmailQueue, id: UserI
         if due.is_empty() || user.is_disabled_or_ended(now) {
             break;
         }
+        let row_before = PersonRow::of(&user);
         let owner = address_of(&user)?.map(|address| Person::new(&user, address));
         let (Some(owner), Some(account)) = (owner, &mut user.account) else { break };
 
@@ -44,7 +45,8 @@ pub async fn announce_expiries(backend: &Backend, emails: &EmailQueue, id: UserI
             mark_announced(account, credential.id);
         }
 
-        put_account(&mut tx, id, &user)?;
+        tx.put(&tables::user(id), &user, None)?;
+        people::stage_row(backend, &mut tx, id, row_before.as_ref(), PersonRow::of(&user).as_ref())?;
         if tx.commit().await?.is_done() {
             break;
         }

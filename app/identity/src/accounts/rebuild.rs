@@ -39,7 +39,7 @@ pub async fn rebuild_derived(
         tx.put(&tables::credential(lookup, &credential), &CredentialEntry { user: id, is_removed: false }, None)?;
     }
 
-    people::stage_row(tx, id, PersonRow::of(&user).as_ref())?;
+    people::stage_rebuilt_row(tx, id, PersonRow::of(&user).as_ref())?;
     if user.is_administrator() {
         update_administrator_list(tx, id, true).await?;
     }
@@ -140,9 +140,9 @@ async fn load_account(tx: &mut Transaction<'_>, id: UserId) -> Result<Option<Use
 }
 
 /// Writes an account without `AccountEditor::save`, which would count as using it, and touch a unique key that it has lost.
-pub(super) fn put_account(tx: &mut Transaction<'_>, id: UserId, user: &User) -> Result<(), InternalError> {
+fn put_account(tx: &mut Transaction<'_>, id: UserId, user: &User) -> Result<(), InternalError> {
     tx.put(&tables::user(id), user, None)?;
-    people::stage_row(tx, id, PersonRow::of(user).as_ref())
+    people::stage_rebuilt_row(tx, id, PersonRow::of(user).as_ref())
 }
 
 fn user_name(user: &User) -> Option<UserName> {

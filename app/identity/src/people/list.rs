@@ -213,6 +213,17 @@ impl People {
         self.select(|row| row.notice_periods.iter().any(|period| period.contains(&now))).await
     }
 
+    /// Returns the accounts that are not disabled although they have ended by `time`. Does not load the list.
+    pub async fn ended_by(&self, time: Timestamp) -> Result<Vec<UserId>, InternalError> {
+        let entries = self.backend.records.range_all(&tables::end_dates_until(time), self.backend.now()).await?;
+        Ok(entries.into_iter().filter_map(|entry| entry.record.ok()).collect())
+    }
+
+    /// Updates this instance's copy, if it has one, before the logs drop the changes that it lacks.
+    pub async fn follow_changes(&self) -> Result<(), InternalError> {
+        if self.repository.is_loaded().await { self.repository.refresh().await.map(drop) } else { Ok(()) }
+    }
+
     /// Checks that every account has its row.
     ///
     /// # Errors

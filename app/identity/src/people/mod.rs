@@ -18,5 +18,5 @@ pub mod tables;
 pub use list::{Coverage, People, PeoplePage, StatusMatches};
 pub use query::{AccountFilter, AccountOrder, AccountSort, StatusCounts, StatusFilter};
 pub use records::{PeopleCursor, PersonRow, has_unverified_address, strongest_factor};
-pub(crate) use repository::stage_row;
+pub(crate) use repository::{stage_rebuilt_row, stage_row};
 pub use status::{AccountStatus, LifecycleState};

@@ -120,6 +120,10 @@ impl PersonRow {
         }
     }
 
+    pub(super) fn pending_end_date(&self) -> Option<Timestamp> {
+        self.ends_at.filter(|_| self.standing.state != LifecycleState::Disabled)
+    }
+
     /// Returns whether the account's end date has passed.
     pub fn has_ended(&self, now: Timestamp) -> bool {
         now.has_reached(self.ends_at)

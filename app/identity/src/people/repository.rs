@@ -1,15 +1,17 @@
 //! Reads and writes the rows of the list of people.
 //!
 //! Encrypted records can be searched neither by a part of a name nor in order, so each instance keeps a decrypted copy
-//! of the rows in memory. They are divided into 256 buckets, and a commit that changes a row also overwrites its bucket's
-//! marker. A reader loads all markers in one call, and then the buckets that have changed.
+//! of the rows in memory. They are divided into 256 buckets, and a commit that changes a row appends the id to its
+//! bucket's log, from which readers learn which rows to load. A rebuild overwrites the bucket's marker instead, and
+//! readers then load the whole bucket.
 
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use itertools::Itertools as _;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{GroupId, UserId};
-use postern_core::port::{Key, Revision};
+use postern_core::port::{Key, LoadedRecord, LogEntry, Revision};
 use tokio::sync::{Mutex, MutexGuard};
 
 use super::records::PersonRow;
@@ -17,13 +19,46 @@ use super::tables;
 use crate::backend::Backend;
 use crate::search::fold;
 
+/// How many changes the log of a bucket keeps.
+const LOG_CAPACITY: usize = 64;
+
 /// Replaces an account's row, or with `None` removes it.
-pub(crate) fn stage_row(tx: &mut Transaction<'_>, id: UserId, row: Option<&PersonRow>) -> Result<(), InternalError> {
+pub(crate) fn stage_row(
+    backend: &Backend,
+    tx: &mut Transaction<'_>,
+    id: UserId,
+    before: Option<&PersonRow>,
+    after: Option<&PersonRow>,
+) -> Result<(), InternalError> {
+    if let Some(at) = before.and_then(PersonRow::pending_end_date) {
+        tx.delete(&tables::end_date(at, id));
+    }
+
+    let log = tables::change_log(tables::bucket_of(id));
+    let value = backend.records.seal(&log, &id)?;
+    tx.append(LogEntry { log: log.untyped(), value, capacity: LOG_CAPACITY, expires_at: None });
+    put_row(tx, id, after)
+}
+
+/// Like [`stage_row`], for a rebuild, which would only flood the log.
+pub(crate) fn stage_rebuilt_row(
+    tx: &mut Transaction<'_>,
+    id: UserId,
+    row: Option<&PersonRow>,
+) -> Result<(), InternalError> {
+    tx.put(&tables::people_changed(tables::bucket_of(id)), &(), None)?;
+    put_row(tx, id, row)
+}
+
+fn put_row(tx: &mut Transaction<'_>, id: UserId, row: Option<&PersonRow>) -> Result<(), InternalError> {
     match row {
         Some(row) => tx.put(&tables::person(id), row, None)?,
         None => tx.delete(&tables::person(id)),
     }
-    tx.put(&tables::people_changed(tables::bucket_of(id)), &(), None)
+    if let Some(at) = row.and_then(PersonRow::pending_end_date) {
+        tx.put(&tables::end_date(at, id), &id, None)?;
+    }
+    Ok(())
 }
 
 pub(super) struct PeopleRepository {
@@ -36,19 +71,36 @@ impl PeopleRepository {
         Self { backend, buckets: Mutex::default() }
     }
 
+    pub async fn is_loaded(&self) -> bool {
+        !self.buckets.lock().await.is_empty()
+    }
+
     /// Returns the rows, with all commits that had finished when this was called.
     pub async fn refresh(&self) -> Result<MutexGuard<'_, Vec<Bucket>>, InternalError> {
         let mut buckets = self.buckets.lock().await;
         let keys: Vec<Key> = (0..=u8::MAX).map(|number| tables::people_changed(number).untyped()).collect();
         let markers = self.backend.store.load_each(&keys, self.backend.now()).await?;
+        let logs: Vec<Key> = (0..=u8::MAX).map(|number| tables::change_log(number).untyped()).collect();
+        let heads = self.backend.store.recent_each(&logs, 1, self.backend.now()).await?;
+
         buckets.resize_with(keys.len(), Bucket::default);
-        for (number, marker) in (0..=u8::MAX).zip(markers) {
+        for ((number, marker), mut head) in (0..=u8::MAX).zip(markers).zip(heads) {
             let bucket = &mut buckets[usize::from(number)];
             let marker = marker.map(|marker| marker.revision);
-            if bucket.marker != marker {
-                bucket.reload(number, &self.backend).await?;
-                bucket.marker = marker;
+            let head = head.pop();
+            if bucket.marker == marker && bucket.head == head {
+                continue;
             }
+
+            if bucket.marker == marker
+                && let Some(ids) = bucket.changed_ids(number, &self.backend).await?
+            {
+                bucket.update(ids, &self.backend).await?;
+            } else {
+                bucket.reload(number, &self.backend).await?;
+            }
+            bucket.marker = marker;
+            bucket.head = head;
         }
         Ok(buckets)
     }
@@ -58,6 +110,8 @@ impl PeopleRepository {
 pub(super) struct Bucket {
     /// The revision of the marker that was read before the rows.
     marker: Option<Revision>,
+    /// The newest entry of the log at that time. Its nonce makes it unique.
+    head: Option<Vec<u8>>,
     /// In the order in which they were decoded, so that a scan reads memory sequentially.
     pub rows: Vec<(UserId, Entry)>,
     /// How many of the rows are in each group.
@@ -67,40 +121,73 @@ pub(super) struct Bucket {
 }
 
 impl Bucket {
-    /// Loads the rows, and decrypts those that have changed. Corrupt ones are logged and skipped.
-    async fn reload(&mut self, number: u8, backend: &Backend) -> Result<(), InternalError> {
-        let records = backend.store.range_all(tables::people(number), backend.now()).await?;
-        let mut known: HashMap<_, _> = std::mem::take(self).rows.into_iter().collect();
-        self.rows.reserve_exact(records.len());
+    /// Returns the accounts whose rows have changed, or `None` if the log may lack some.
+    async fn changed_ids(&self, number: u8, backend: &Backend) -> Result<Option<Vec<UserId>>, InternalError> {
+        if self.rows.is_empty() {
+            return Ok(None);
+        }
 
-        for (position, record) in records {
-            let Ok(id) = position.parse() else { continue };
-            let entry = match known.remove(&id) {
-                Some(entry) if entry.revision == record.revision => Ok(entry),
-                _ => {
-                    let row = backend.records.open(&tables::person(id), &record.value);
-                    row.map(|row| Entry::new(record.revision, row))
-                }
-            };
+        let log = tables::change_log(number);
+        let entries = backend.store.recent(&log, LOG_CAPACITY, backend.now()).await?;
+        let count = match &self.head {
+            Some(head) => entries.iter().position(|entry| entry == head),
+            None => (entries.len() < LOG_CAPACITY).then_some(entries.len()),
+        };
 
-            match InternalError::skip_unreadable(entry.map(Some))? {
-                Some(entry) => self.push(id, entry),
-                None => self.unreadable.push(id),
+        let Some(count) = count else { return Ok(None) };
+        Ok(entries[..count].iter().map(|entry| backend.records.open(&log, entry).ok()).unique().collect())
+    }
+
+    async fn update(&mut self, ids: Vec<UserId>, backend: &Backend) -> Result<(), InternalError> {
+        let keys: Vec<Key> = ids.iter().map(|id| tables::person(*id).untyped()).collect();
+        let records = backend.store.load_each(&keys, backend.now()).await?;
+
+        for (_, entry) in self.rows.extract_if(.., |(id, _)| ids.contains(id)) {
+            for group in entry.row.groups {
+                self.group_sizes.entry(group).and_modify(|size| *size -= 1);
+            }
+        }
+        self.group_sizes.retain(|_, size| *size > 0);
+        self.unreadable.retain(|id| !ids.contains(id));
+
+        for (id, record) in ids.into_iter().zip(records) {
+            if let Some(record) = record {
+                self.add(id, &record, backend)?;
             }
         }
         Ok(())
     }
 
-    fn push(&mut self, id: UserId, entry: Entry) {
-        for group in &entry.row.groups {
+    async fn reload(&mut self, number: u8, backend: &Backend) -> Result<(), InternalError> {
+        let records = backend.store.range_all(tables::people(number), backend.now()).await?;
+        *self = Self { rows: Vec::with_capacity(records.len()), ..Self::default() };
+
+        for (position, record) in records {
+            let Ok(id) = position.parse() else { continue };
+            self.add(id, &record, backend)?;
+        }
+        Ok(())
+    }
+
+    /// Decrypts a row. A corrupt one is logged and skipped.
+    fn add(&mut self, id: UserId, record: &LoadedRecord, backend: &Backend) -> Result<(), InternalError> {
+        let row = backend.records.open(&tables::person(id), &record.value);
+        let Some(row) = InternalError::skip_unreadable(row.map(Some))? else {
+            self.unreadable.push(id);
+            return Ok(());
+        };
+
+        for group in &row.groups {
             *self.group_sizes.entry(*group).or_default() += 1;
         }
-        self.rows.push((id, entry));
+        // Doubling would waste as much memory as the rows take.
+        self.rows.reserve_exact(1);
+        self.rows.push((id, Entry::new(row)));
+        Ok(())
     }
 }
 
 pub(super) struct Entry {
-    revision: Revision,
     pub row: PersonRow,
     /// The folded names and addresses, one on each line. One text is faster to search than several.
     pub searchable: Box<str>,
@@ -110,7 +197,7 @@ pub(super) struct Entry {
 }
 
 impl Entry {
-    fn new(revision: Revision, row: PersonRow) -> Self {
+    fn new(row: PersonRow) -> Self {
         let others = row.addresses.iter().filter(|address| **address != row.address);
         let name = row.display_name.as_ref().unwrap_or(&row.user_name);
         let texts = [name, &row.address, &row.user_name].into_iter().chain(others);
@@ -119,7 +206,7 @@ impl Entry {
         let name_end = lines[0].len();
         let address_end = name_end + 1 + lines[1].len();
         let searchable = lines.join("\n").into();
-        Self { revision, row, searchable, name_end, address_end }
+        Self { row, searchable, name_end, address_end }
     }
 
     pub fn name(&self) -> &str {

@@ -1,7 +1,7 @@
 //! The store keys of the list of people.
 
 use postern_core::engine::{KIB, RecordKey};
-use postern_core::model::UserId;
+use postern_core::model::{Timestamp, UserId};
 use postern_core::port::{IndexRange, Key, Order, PORTAL_SLOT};
 
 use super::records::{PeopleCursor, PersonRow};
@@ -40,9 +40,26 @@ fn people_index(bucket: u8) -> String {
     format!("person/{bucket:02x}")
 }
 
-/// A record that is overwritten with every change to a bucket. Only its revision matters.
+/// A record that is overwritten whenever a row of a bucket is rebuilt. Only its revision matters.
 pub(super) fn people_changed(bucket: u8) -> RecordKey<()> {
     RecordKey::new(Key::identity_slot(DERIVED), format_args!("people-changed/{bucket:02x}"), KIB)
+}
+
+/// The log of the accounts in a bucket whose rows have changed.
+pub(super) fn change_log(bucket: u8) -> RecordKey<UserId> {
+    RecordKey::new(Key::identity_slot(DERIVED), format_args!("people-changed-ids/{bucket:02x}"), KIB)
+}
+
+/// The end date of an account that is not disabled yet.
+pub(super) fn end_date(at: Timestamp, id: UserId) -> RecordKey<UserId> {
+    RecordKey::ordered(Key::identity_slot(DERIVED), "end-date", format_args!("{:020}-{id}", at.as_millis()), KIB)
+}
+
+/// The first page of the end dates up to and including `time`.
+pub(super) fn end_dates_until(time: Timestamp) -> IndexRange {
+    let slot = Key::identity_slot(DERIVED);
+    let after = Some(format!("{:020}", time.as_millis() + 1));
+    IndexRange { slot, index: "end-date".to_owned(), order: Order::Descending, after, limit: 1_000 }
 }
 
 /// The associated data of a cursor into the list of people.

@@ -69,7 +69,7 @@ async fn notice_is_repeated_after_a_restore_which_may_have_lost_it() {
     let backup = back_up(&app.portal, app.now()).await;
     let report = restore_over(&*app.store, &backup, app.now()).await.expect("a restore");
     let restored = app.second_instance().await;
-    restored.portal.maintenance.complete_restore(&report, backup.as_of).await.expect("a store");
+    restored.portal.maintenance.complete_restore(&report, backup.as_of, |_, _| ()).await.expect("a store");
 
     assert_eq!(notices(&restored).await.len(), 1);
 }
@@ -128,5 +128,5 @@ async fn run_without_a_due_notice_loads_no_account() {
     let before = app.store.calls();
     app.portal.upkeep.announce_expiries().await.expect("a store");
 
-    assert_eq!(app.store.calls() - before, 1, "the markers of the list of people");
+    assert_eq!(app.store.calls() - before, 2, "the markers and the logs of the list of people");
 }

@@ -96,7 +96,7 @@ async fn page_of_an_unchanged_list_takes_three_store_calls() {
     first_page(&app, &search("p")).await;
     let before = app.store.calls();
     first_page(&app, &search("some")).await;
-    assert_eq!(app.store.calls() - before, 3, "the markers, the accounts and their last emails");
+    assert_eq!(app.store.calls() - before, 4, "the markers, the logs, the accounts and their last emails");
 }
 
 #[tokio::test]
@@ -108,7 +108,11 @@ async fn listing_all_accounts_searches_the_list_once() {
     let batches = inspection.all_accounts(&AccountQuery::default()).await.done();
     let sizes: Vec<usize> = batches.map_ok(|batch| batch.len()).try_collect().await.expect("a store");
     assert_eq!(sizes, [50, 10]);
-    assert_eq!(app.store.calls() - before, 1 + 2 * 2, "the markers once, and accounts and last emails for each batch");
+    assert_eq!(
+        app.store.calls() - before,
+        2 + 2 * 2,
+        "markers and logs once, and accounts and last emails for each batch"
+    );
 }
 
 #[tokio::test]
