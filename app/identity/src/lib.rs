@@ -11,6 +11,7 @@
 //! | [`mod@settings`] | the settings, each declared once with its default, help text and parser |
 //! | [`origin`] | the origin at which a request has reached a demo |
 //! | [`backend`] | store, clock, randomness, settings, rate limits per network |
+//! | [`schedule`] | running a periodic job on one instance |
 //! | [`import`] | reading CSV files, and naming their bad rows |
 //! | [`search`] | comparing texts without regard to case and accents |
 //! | [`audit`] | the audit log |
@@ -45,6 +46,7 @@ pub mod hardware_tokens;
 pub mod import;
 pub mod origin;
 pub mod people;
+pub mod schedule;
 pub mod search;
 pub mod services;
 pub mod sessions;

@@ -4,9 +4,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_core::engine::{InternalError, none_if_refused};
+use postern_core::metrics::best_effort;
 use postern_core::model::{Network, TimeBounds, Timestamp};
 use postern_core::port::{Count, Window};
 use postern_identity::backend::Backend;
+use postern_identity::schedule::Schedule;
 
 use super::entry::{EncSecret, Entry, MAX_ENTRIES, Replacement, UserHash};
 use super::error::{Result, VaultRefusal};
@@ -34,7 +36,7 @@ const TOUCH_INTERVAL: Duration = Duration::from_hours(24);
 
 /// How often all vaults are swept. Each time the whole store is scanned.
 const SWEEP_INTERVAL: Duration = Duration::from_hours(24);
-const RETRY_INTERVAL: Duration = Duration::from_mins(10);
+const POLL_INTERVAL: Duration = Duration::from_mins(10);
 
 /// The result of [`Vaults::add`].
 #[derive(Debug)]
@@ -241,24 +243,14 @@ impl Vaults {
     }
 }
 
-/// Sweeps all vaults at start and once a day, until `stop`.
-pub async fn sweep_vaults(vaults: Vaults, stop: impl Future<Output = ()>) {
-    let sweeping = async {
-        loop {
-            let wait = match vaults.sweep().await {
-                Ok(_) => SWEEP_INTERVAL,
-                Err(error) => {
-                    tracing::warn!(%error, retry_minutes = RETRY_INTERVAL.as_secs() / 60, "vault sweep failed");
-                    RETRY_INTERVAL
-                }
-            };
-            tokio::time::sleep(wait).await;
-        }
-    };
-
-    tokio::select! {
-        () = sweeping => {}
-        () = stop => {}
+/// Sweeps all vaults once a day, until cancelled.
+pub async fn sweep_vaults(vaults: Vaults) {
+    let mut schedule = Schedule::new(vaults.backend.clone(), "vaults");
+    let settings = format!("{:?}", vaults.unused_ttl);
+    loop {
+        let job = async { best_effort("vault sweep", vaults.sweep().await).is_some() };
+        schedule.run_if_due(SWEEP_INTERVAL, &settings, job).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
 

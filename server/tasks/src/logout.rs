@@ -23,9 +23,6 @@ use crate::tasks::Tasks;
 
 /// How often the queue is checked for retries, and for logouts that other processes have queued.
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
-const SWEEP_INTERVAL: Duration = Duration::from_hours(1);
-/// How soon a sweep for a stricter application is repeated after a failure.
-const SWEEP_RETRY_DELAY: Duration = Duration::from_mins(1);
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 const MAX_CONCURRENT_REQUESTS: usize = 128;
 /// An application that does not respond occupies no more than these.
@@ -36,7 +33,6 @@ const SLOT_TIMEOUT: Duration = Duration::from_millis(500);
 /// Adds the tasks that end invalid grants and deliver logouts.
 pub fn schedule(tasks: &mut Tasks, provider: Provider) {
     tasks.add(deliver(provider.logouts.clone()));
-    tasks.add(enforce_restrictions(provider.clone()));
     tasks.add(sweep(provider));
 }
 
@@ -105,21 +101,10 @@ fn is_permanent(status: StatusCode) -> bool {
     status == StatusCode::BAD_REQUEST
 }
 
-/// Ends the grants that a restore or a change to an application has invalidated, at startup and after each such change.
-async fn enforce_restrictions(provider: Provider) {
-    loop {
-        let result = provider.enforce_restrictions().await;
-        let delay = if result.is_ok() { POLL_INTERVAL } else { SWEEP_RETRY_DELAY };
-        best_effort("grant sweep", result);
-        sleep(delay).await;
-    }
-}
-
-/// Ends the grants that have grown too old.
 async fn sweep(provider: Provider) {
     loop {
-        sleep(SWEEP_INTERVAL).await;
-        best_effort("grant sweep", provider.end_invalid_grants().await);
+        provider.sweep_if_due().await;
+        sleep(POLL_INTERVAL).await;
     }
 }
 

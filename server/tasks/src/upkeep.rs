@@ -5,6 +5,7 @@ use std::time::Duration;
 use postern_admin::upkeep::Upkeep;
 use postern_backup::Maintenance;
 use postern_core::metrics::best_effort;
+use postern_identity::schedule::Schedule;
 use postern_platform::telemetry::RateLimit;
 use tokio::time::{sleep, timeout};
 
@@ -18,10 +19,12 @@ const FAILURES_INTERVAL: Duration = Duration::from_mins(10);
 const MAINTENANCE_INTERVAL: Duration = Duration::from_hours(1);
 /// How often expired activity is erased.
 const ACTIVITY_INTERVAL: Duration = Duration::from_hours(24);
-/// How long after startup that first happens. It reads every account's logs, which would slow a start down.
-const ACTIVITY_DELAY: Duration = Duration::from_mins(10);
+/// How often to look whether one of those two jobs is due.
+const SCHEDULE_INTERVAL: Duration = Duration::from_mins(1);
 /// How often accounts are disabled whose end date has passed.
 const END_DATE_INTERVAL: Duration = Duration::from_mins(1);
+/// How often a loaded list of people is updated.
+const PEOPLE_INTERVAL: Duration = Duration::from_secs(30);
 /// The limit for the last round, so that a store outage cannot delay an exit.
 const EXIT_TIMEOUT: Duration = Duration::from_secs(2);
 
@@ -29,9 +32,11 @@ const EXIT_TIMEOUT: Duration = Duration::from_secs(2);
 pub fn schedule(tasks: &mut Tasks, upkeep: Upkeep, maintenance: Maintenance) {
     tasks.add(run_follow_ups(upkeep.clone()));
     tasks.add(disable_ended_accounts(upkeep.clone()));
+    tasks.add(follow_people(upkeep.clone()));
     tasks.add(record_failures(upkeep.clone()));
     tasks.add(erase_expired_activity(upkeep.clone()));
-    tasks.add(maintain_accounts(upkeep, maintenance));
+    tasks.add(maintain_accounts(upkeep.clone()));
+    tasks.add(complete_startup(upkeep, maintenance));
 }
 
 /// Runs follow-ups: those of this process at once, and others within seconds.
@@ -51,6 +56,14 @@ async fn disable_ended_accounts(upkeep: Upkeep) {
     }
 }
 
+async fn follow_people(upkeep: Upkeep) {
+    loop {
+        sleep(PEOPLE_INTERVAL).await;
+        // The health check reports store errors.
+        _ = upkeep.people.follow_changes().await;
+    }
+}
+
 /// Writes summarised failures to the audit log.
 async fn record_failures(upkeep: Upkeep) {
     loop {
@@ -59,28 +72,36 @@ async fn record_failures(upkeep: Upkeep) {
     }
 }
 
-/// Erases expired activity, soon after startup and then daily.
 async fn erase_expired_activity(upkeep: Upkeep) {
-    sleep(ACTIVITY_DELAY).await;
+    let mut schedule = Schedule::new(upkeep.backend.clone(), "activity");
     loop {
-        best_effort("erasure of old activity", upkeep.erase_expired_activity().await);
-        sleep(ACTIVITY_INTERVAL).await;
+        sleep(SCHEDULE_INTERVAL).await;
+        let job = async { best_effort("erasure of old activity", upkeep.erase_expired_activity().await).is_some() };
+        schedule.run_if_due(ACTIVITY_INTERVAL, "", job).await;
     }
 }
 
-/// Completes an interrupted restore, corrects times, announces expiries and deletes unused accounts, at startup and then
-/// hourly. A required second factor is phased in only once, so that instances with different settings do not keep
-/// opening windows.
-async fn maintain_accounts(upkeep: Upkeep, maintenance: Maintenance) {
-    let mut is_phased_in = false;
+/// Corrects times, announces expiries and deletes unused accounts.
+async fn maintain_accounts(upkeep: Upkeep) {
+    let mut schedule = Schedule::new(upkeep.backend.clone(), "accounts");
+    let settings = format!("{:?}", upkeep.backend.settings.delete_unused_after);
     loop {
-        let lists_everybody = best_effort("rebuild", maintenance.rebuild_if_needed().await).is_some();
-        if lists_everybody && !is_phased_in {
-            is_phased_in = best_effort("enrolment window", upkeep.phase_in_second_factor().await).is_some();
-        }
-        best_effort("correction of email code times", upkeep.correct_email_code_times().await);
-        best_effort("expiry notice", upkeep.announce_expiries().await);
-        best_effort("deletion of unused accounts", upkeep.delete_unused_accounts().await);
+        let job = async {
+            best_effort("correction of email code times", upkeep.correct_email_code_times().await);
+            best_effort("expiry notice", upkeep.announce_expiries().await);
+            best_effort("deletion of unused accounts", upkeep.delete_unused_accounts().await).is_some()
+        };
+        schedule.run_if_due(MAINTENANCE_INTERVAL, &settings, Box::pin(job)).await;
+        sleep(SCHEDULE_INTERVAL).await;
+    }
+}
+
+/// Completes an interrupted restore. Then phases in a required second factor, only once, so that instances with
+/// different settings do not keep opening windows.
+async fn complete_startup(upkeep: Upkeep, maintenance: Maintenance) {
+    while best_effort("rebuild", maintenance.rebuild_if_needed().await).is_none()
+        || best_effort("enrolment window", upkeep.phase_in_second_factor().await).is_none()
+    {
         sleep(MAINTENANCE_INTERVAL).await;
     }
 }

@@ -222,7 +222,7 @@ impl Application {
         }
     }
 
-    fn to_restriction(&self) -> Option<Restriction> {
+    pub(super) fn to_restriction(&self) -> Option<Restriction> {
         Some(Restriction {
             epoch: self.epoch() + 1,
             requirement: self.requirement.clone(),

@@ -173,9 +173,11 @@ impl Catalog {
         !self.clients.is_empty() || !self.stored.unreadable.is_empty()
     }
 
-    /// Returns whether an application may refuse an OpenID Connect token that it accepts in `other`.
-    pub(super) fn restricts_tokens_of(&self, other: &Self) -> bool {
-        self.applications().any(|it| other.by_id.get(&it.id).is_some_and(|before| it.restricts_tokens_of(before)))
+    /// Returns a text that changes whenever an OpenID Connect application gets stricter.
+    pub fn token_rules(&self) -> String {
+        let rules =
+            self.applications().filter_map(|it| Some((&it.id, it.to_restriction()?, &it.openid()?.redirect_uris)));
+        serde_json::json!(rules.collect::<Vec<_>>()).to_string()
     }
 
     /// Returns the application behind the gate that has a host, given in lower case.

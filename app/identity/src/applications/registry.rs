@@ -49,7 +49,6 @@ struct State {
     checked_at: Option<Timestamp>,
     /// Whether the configuration files have changed while that could not be audited.
     is_audit_due: bool,
-    restriction_count: u64,
 }
 
 /// Why reloaded files are not applied.
@@ -67,12 +66,7 @@ impl Registry {
     /// Unreadable records are logged and skipped.
     pub async fn open(backend: Arc<Backend>, audit: AuditLog) -> Result<Self, InternalError> {
         let catalog = Catalog::new(Arc::default(), Arc::new(load(&backend).await?), &backend.settings, backend.now());
-        let state = State {
-            catalog: Arc::new(catalog),
-            checked_at: Some(backend.now()),
-            is_audit_due: false,
-            restriction_count: 0,
-        };
+        let state = State { catalog: Arc::new(catalog), checked_at: Some(backend.now()), is_audit_due: false };
         Ok(Self { backend, audit, state: Arc::new(RwLock::new(state)), loading: Arc::default() })
     }
 
@@ -147,20 +141,11 @@ impl Registry {
         self.backend.get(&tables::icon(&owner)).await
     }
 
-    /// Returns how often this process has seen an OpenID Connect application get stricter: by a change in the store or
-    /// in a file, or by a level that has started.
-    pub fn restriction_count(&self) -> u64 {
-        self.state.read().restriction_count
-    }
-
     fn rebuild(&self, parts: impl FnOnce(&Catalog) -> (Arc<Declarations>, Arc<StoredRecords>)) {
         let mut state = self.state.write();
         let (declarations, stored) = parts(&state.catalog);
         let catalog = Catalog::new(declarations, stored, &self.backend.settings, self.backend.time_bounds().latest);
 
-        if catalog.restricts_tokens_of(&state.catalog) {
-            state.restriction_count += 1;
-        }
         state.catalog = Arc::new(catalog);
     }
 

@@ -1,13 +1,16 @@
 //! The provider's service, and what it tells others about itself.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use postern_core::engine::InternalError;
+use postern_core::metrics::best_effort;
 use postern_core::model::{FactorId, Network, SessionHandle, Timestamp, User, UserId};
 use postern_identity::accounts::{AccountEditor, UserRepository};
 use postern_identity::applications::{Algorithm, Catalog, Monitor, OpenIdApplication, Registry, Scope};
 use postern_identity::audit::{AuditEvent, AuditLog};
 use postern_identity::backend::Backend;
+use postern_identity::schedule::Schedule;
 use postern_identity::services::IdentityServices;
 use postern_identity::sessions::UserSessions;
 use serde::Deserialize;
@@ -22,6 +25,8 @@ use super::logout::LogoutQueue;
 use super::path;
 use super::repository::{GrantRepository, known_client};
 
+const SWEEP_INTERVAL: Duration = Duration::from_hours(1);
+
 /// The OpenID provider.
 #[derive(Clone)]
 pub struct Provider {
@@ -35,8 +40,7 @@ pub struct Provider {
     pub(super) keys: Arc<SigningKeys>,
     pub(super) grants: Arc<GrantRepository>,
     pub logouts: LogoutQueue,
-    /// The [`Registry::restriction_count`] up to which this process has ended the grants.
-    enforced_restrictions: Arc<Mutex<Option<u64>>>,
+    sweeps: Arc<Mutex<Schedule>>,
 }
 
 /// What an `id_token_hint` says.
@@ -53,6 +57,7 @@ impl Provider {
         let keys = Arc::new(SigningKeys::new(backend.clone()));
         let logouts = LogoutQueue::new(backend.clone(), registry.clone(), monitor.clone(), keys.clone());
         let grants = Arc::new(GrantRepository::new(identity, registry.clone(), logouts.clone()));
+        let sweeps = Arc::new(Mutex::new(Schedule::new(backend.clone(), "grants")));
 
         Self {
             editor: identity.editor.clone(),
@@ -65,7 +70,7 @@ impl Provider {
             keys,
             grants,
             logouts,
-            enforced_restrictions: Arc::default(),
+            sweeps,
         }
     }
 
@@ -88,20 +93,13 @@ impl Provider {
         if self.is_enabled().await? { self.grants.sweep().await } else { Ok(()) }
     }
 
-    /// Like [`Self::end_invalid_grants`], but does nothing unless this is the first call, or an application has got
-    /// stricter since the last. Until then its tokens are only refused, and it gets no logouts.
-    ///
-    /// # Errors
-    /// After an error, the next call tries again.
-    pub async fn enforce_restrictions(&self) -> Result<(), InternalError> {
-        let mut enforced = self.enforced_restrictions.lock().await;
-        let count = Some(self.registry.restriction_count());
-
-        if *enforced != count {
-            Box::pin(self.end_invalid_grants()).await?;
-            *enforced = count;
-        }
-        Ok(())
+    /// Calls [`Self::end_invalid_grants`] on one instance: hourly, and when the rules for tokens have changed. Until
+    /// then, invalid tokens are only refused, and their applications get no logouts.
+    pub async fn sweep_if_due(&self) {
+        let settings = &self.backend.settings;
+        let rules = format!("{} {}", settings.require_second_factor, self.registry.last_known().token_rules());
+        let job = async { best_effort("grant sweep", Box::pin(self.end_invalid_grants()).await).is_some() };
+        self.sweeps.lock().await.run_if_due(SWEEP_INTERVAL, &rules, job).await;
     }
 
     /// Ends the grants of one account that are no longer valid, and queues their back-channel logouts. The grants of

@@ -3,6 +3,7 @@
 mod assurance;
 mod audit_log;
 mod audit_values;
+mod background_reads;
 mod commits;
 mod digest;
 mod dump;

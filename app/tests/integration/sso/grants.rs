@@ -161,7 +161,7 @@ async fn stored_wiki() -> (TestApp, Client, TokenResponse) {
     let [wiki, ..] = clients();
     register(&app, &[]).await;
     wiki.store(&app, REDIRECT_URI).await;
-    app.portal.oidc.enforce_restrictions().await.expect("a store");
+    app.portal.oidc.sweep_if_due().await;
 
     let tokens = open(wiki, &email_account(&app).await).await;
     (app, wiki, tokens)
@@ -214,7 +214,7 @@ async fn undone_restriction_leaves_its_logouts_to_the_sweep_and_spares_newer_gra
     app.advance(HOUR);
     let newer = open(wiki, &email_account(&app).await).await;
 
-    oidc.enforce_restrictions().await.expect("a store");
+    oidc.sweep_if_due().await;
 
     assert!(oidc.logouts.lease().await.expect("a store").is_some());
     assert!(wiki.refresh(&app, &newer).await.is_some());
@@ -226,7 +226,7 @@ async fn undone_restriction_no_longer_applies_to_a_grant_that_has_passed_a_sweep
     change_wiki(&app, &json!({ "refresh_lifetime": DAY.as_secs() })).await;
     change_wiki(&app, &json!({ "refresh_lifetime": (DAY * 30).as_secs() })).await;
 
-    app.portal.oidc.enforce_restrictions().await.expect("a store");
+    app.portal.oidc.sweep_if_due().await;
     app.advance(DAY * 2);
 
     assert!(wiki.refresh(&app, &tokens).await.is_some());
@@ -260,9 +260,9 @@ async fn grants_are_swept_once_after_an_application_gets_stricter() {
     let (app, _, _) = stored_wiki().await;
     change_wiki(&app, &json!({ "level": 2 })).await;
 
-    app.portal.oidc.enforce_restrictions().await.expect("a store");
+    app.portal.oidc.sweep_if_due().await;
     let calls = app.store.calls();
-    app.portal.oidc.enforce_restrictions().await.expect("a store");
+    app.portal.oidc.sweep_if_due().await;
 
     assert_eq!(app.store.calls(), calls);
     assert!(app.portal.oidc.logouts.lease().await.expect("a store").is_some());
@@ -291,7 +291,7 @@ async fn removing_a_redirect_uri_ends_only_its_codes_and_tokens() {
     assert!(!has_access(&app, &stolen).await);
     assert!(wiki.refresh(&app, &stolen).await.is_none());
 
-    app.portal.oidc.enforce_restrictions().await.expect("a store");
+    app.portal.oidc.sweep_if_due().await;
 
     let logout = (wiki.registration(&app).id.clone(), handle_in(&stolen.id_token));
     assert_eq!(deliver_logouts(&app).await, BTreeSet::from([logout]));
@@ -372,7 +372,7 @@ async fn removing_a_redirect_uri_from_a_file_ends_only_its_grants() {
         let [wiki, ..] = clients();
         register(&app, &[]).await;
         wiki.declare_with(&app, &[REDIRECT_URI, OTHER_URI]);
-        app.portal.oidc.enforce_restrictions().await.expect("a store");
+        app.portal.oidc.sweep_if_due().await;
 
         let ada = email_account(&app).await;
         let kept = open(wiki, &ada).await;
@@ -384,7 +384,7 @@ async fn removing_a_redirect_uri_from_a_file_ends_only_its_grants() {
         wiki.declare_with(&app, &[REDIRECT_URI]);
         assert!(!has_access(&app, &stolen).await);
 
-        app.portal.oidc.enforce_restrictions().await.expect("a store");
+        app.portal.oidc.sweep_if_due().await;
         wiki.declare_with(&app, &[REDIRECT_URI, OTHER_URI]);
 
         assert!(wiki.refresh(&app, &stolen).await.is_none());

@@ -2,7 +2,7 @@
 
 use std::net::SocketAddr;
 
-use postern_core::port::{Key, LoadedRecord};
+use postern_core::port::Key;
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
@@ -80,12 +80,10 @@ fn entry(text: &str) -> Value {
     json!({ "enc_secret": text })
 }
 
-/// Waits until the record of the last recount differs from `previous`, and returns it.
-pub async fn wait_for_recount(app: &TestApp, previous: Option<LoadedRecord>) -> Option<LoadedRecord> {
+/// Waits until a new portal has counted the quota.
+pub async fn wait_for_recount(app: &TestApp) {
     let key = Key::new("vaults", "counted-at");
-    let last_recount = async || app.load_record(&key).await;
-    wait::until("the quota is recounted", async || last_recount().await != previous).await;
-    last_recount().await
+    wait::until("the quota is recounted", async || app.load_record(&key).await.is_some()).await;
 }
 
 on_each_store! {
@@ -209,7 +207,7 @@ on_each_store! {
 
     async fn exceeding_total_quota_returns_507(backend: Backend) {
         let app = TestApp::with(backend, &[("POSTERN_VAULT_MAX_BYTES", "1024")]).await;
-        wait_for_recount(&app, None).await;
+        wait_for_recount(&app).await;
         let mut ada = VaultClient::new(&app, HASH);
         ada.add(json!([entry("A"), entry("B"), entry("C")])).await.problem(507, "vaults-full");
         ada.list().await.problem(404, "no-vault");

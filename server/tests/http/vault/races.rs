@@ -6,12 +6,11 @@ use tokio::task::JoinSet;
 
 use crate::vault::api::{HASH, VaultClient, wait_for_recount};
 
-/// Starts two processes and returns a client for each, once both have recounted the quota as they do at start.
+/// Starts two processes and returns a client for each, once the first has counted the quota.
 async fn two_processes() -> (TestApp, [VaultClient; 2]) {
     let mut app = TestApp::with(Backend::redis(), &[("POSTERN_VAULT_MAX_BYTES", "5120")]).await;
-    let first_recount = wait_for_recount(&app, None).await;
+    wait_for_recount(&app).await;
     let second = app.spawn_process();
-    wait_for_recount(&app, first_recount).await;
     let ada = VaultClient::new(&app, HASH);
     let clients = [ada.clone(), ada.at(second)];
     (app, clients)

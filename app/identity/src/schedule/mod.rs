@@ -1,0 +1,105 @@
+//! Runs a periodic job on one instance, and not again after a restart. A job must tolerate running twice.
+
+pub mod tables;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::model::Timestamp;
+use postern_core::port::Expect;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
+use tokio::time::timeout;
+
+use crate::backend::Backend;
+
+/// How long the store remembers a run, and so the longest interval.
+pub const RETENTION: Duration = Duration::from_hours(24);
+/// How soon a run is repeated that has failed, or whose instance has died.
+const LEASE: Duration = Duration::from_mins(5);
+const RENEWAL_INTERVAL: Duration = Duration::from_mins(1);
+
+/// A hash of the origin, the ids of the master keys, and the other settings on which a job depends.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Fingerprint([u8; 32]);
+
+impl Fingerprint {
+    pub fn new(backend: &Backend, settings: &str) -> Self {
+        let text = format!("{} {:?} {settings}", backend.settings.origin, backend.records.sealer.ids());
+        Self(Sha256::digest(text).into())
+    }
+}
+
+#[derive(Clone, Copy, Serialize, Deserialize)]
+struct Run {
+    fingerprint: Fingerprint,
+    at: Timestamp,
+    is_complete: bool,
+}
+
+/// One instance's view of when a job is due.
+pub struct Schedule {
+    backend: Arc<Backend>,
+    name: &'static str,
+    /// Limits this instance to one run in each interval, even if the store is full, or if another instance has
+    /// other settings or another time.
+    known: Option<Run>,
+}
+
+impl Schedule {
+    pub const fn new(backend: Arc<Backend>, name: &'static str) -> Self {
+        Self { backend, name, known: None }
+    }
+
+    /// Runs `job`, unless an instance with the same `settings` is running it, or has completed it within `interval`.
+    /// The job returns whether it has succeeded.
+    pub async fn run_if_due(&mut self, interval: Duration, settings: &str, job: impl Future<Output = bool>) {
+        let fingerprint = Fingerprint::new(&self.backend, settings);
+        if !self.claim(interval, fingerprint).await {
+            return;
+        }
+
+        let mut job = Box::pin(job);
+        loop {
+            let outcome = timeout(RENEWAL_INTERVAL, &mut job).await;
+            self.record(Expect::Anything, fingerprint, outcome == Ok(true)).await;
+            if outcome.is_ok() {
+                return;
+            }
+        }
+    }
+
+    async fn claim(&mut self, interval: Duration, fingerprint: Fingerprint) -> bool {
+        let now = self.backend.now();
+        let is_current = |run: Run| {
+            run.fingerprint == fingerprint && now.is_within(run.at, if run.is_complete { interval } else { LEASE })
+        };
+        if self.known.is_some_and(is_current) {
+            return false;
+        }
+
+        let expect = match self.backend.records.load(&tables::last_run(self.name), now).await {
+            Ok(Some((run, _))) if is_current(run) => {
+                self.known = Some(run);
+                return false;
+            }
+            Ok(Some((_, revision))) => Expect::Revision(revision),
+            Ok(None) => Expect::Absent,
+            Err(_) if self.backend.ping().await.is_err() => return false,
+            // The record is damaged.
+            Err(_) => Expect::Anything,
+        };
+        self.record(expect, fingerprint, false).await
+    }
+
+    /// Returns `false` after a conflict. An error stops no job, because some of them make room in a full store.
+    async fn record(&mut self, expect: Expect, fingerprint: Fingerprint, is_complete: bool) -> bool {
+        let now = self.backend.now();
+        let run = Run { fingerprint, at: now, is_complete };
+        self.known = Some(run);
+
+        let key = tables::last_run(self.name);
+        let written = self.backend.records.write(&key, expect, &run, Some(now + RETENTION), now).await;
+        !written.is_ok_and(|outcome| outcome.is_conflict())
+    }
+}
