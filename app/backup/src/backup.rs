@@ -1,28 +1,22 @@
-//! Backup creation, and the checkpoints that restores rely on.
+//! Decides what a backup contains, and authenticates it.
 
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 
-use futures::stream::{self, Stream};
+use futures::stream::{self, Stream, StreamExt as _};
 use postern_core::engine::Result;
 use postern_core::metrics;
 use postern_core::model::{TimeBounds, Timestamp};
-use postern_core::port::{Content, Entropy, Expect, Key, LogEntry, Scope, Store, StoreError, StoredValue, Write};
-use postern_core::seal::Sealer;
+use postern_core::port::{Content, Entropy, Expect, Key, Scope, Store, StoreError, StoredValue, Write};
+use postern_core::seal::{MasterBytes, Sealer};
 use postern_identity::audit::AuditSnapshot;
 use postern_identity::backend::portal_key;
 use postern_identity::people::tables::is_derived;
 
 use super::damage::{is_damaged, placeholders};
+use super::history::{Cause, Checkpoint, History, checkpoints_key, last_commit};
 use super::service::{Maintenance, NotReady};
 use super::tables;
 use super::version::{OpenError, Stamp, State, is_unconverted, version_key, write_version};
-
-/// Checkpoint log capacity: enough for a year of hourly backups.
-pub(super) const MAX_CHECKPOINTS: usize = 10_000;
-
-/// The length of a checkpoint's random id in bytes.
-const CHECKPOINT_ID_BYTES: usize = 16;
 
 /// Authenticates backups and journals by encrypting their hashes with the master key.
 #[derive(Clone)]
@@ -32,6 +26,11 @@ pub struct BackupSealer {
 }
 
 impl BackupSealer {
+    /// Returns `None` if there is no master key.
+    pub fn new(masters: &[MasterBytes], entropy: Arc<dyn Entropy>) -> Option<Self> {
+        Some(Self { sealer: Arc::new(Sealer::new(masters)?), entropy })
+    }
+
     /// Encrypts a backup hash for verification by [`Self::is_authentic`].
     pub fn seal(&self, hash: &[u8; 32]) -> Vec<u8> {
         self.sealer.seal(&backup_seal_key(), hash, &*self.entropy)
@@ -64,31 +63,31 @@ impl BackupSealer {
 }
 
 impl Maintenance {
-    /// Returns the [commit position](postern_core::port::Scan::position) and a batched stream of the still-encrypted
-    /// values to back up.
+    /// Returns the history of a new backup, and pages of its still-encrypted values. The first page is the log of
+    /// checkpoints, so that it can be read without the rest.
     ///
     /// # Errors
     ///
-    /// Fails if the store was emptied or replaced.
-    pub async fn backup(&self) -> Result<(Option<u64>, impl Stream<Item = Result<Vec<StoredValue>>> + use<>)> {
+    /// Fails if the store has lost data, or was replaced.
+    pub async fn backup(&self) -> Result<(History, impl Stream<Item = Result<Vec<StoredValue>>> + use<>)> {
         let now = self.backend.now();
         // Backing up a wiped store would rotate good backups out of retention.
         self.check_identity().await.map_err(|error| match error {
             NotReady::Store(reason) => StoreError::Unavailable(reason),
             error => StoreError::WrongState(error.to_string()),
         })?;
-        if self.was_store_emptied().await? {
-            let reason = "it was wiped, so backups are paused: restore it first";
-            return Err(StoreError::WrongState(reason.to_owned()).into());
+        if let Some(loss) = self.reported_loss().await? {
+            return Err(StoreError::WrongState(format!("backups are paused, because {loss}")).into());
         }
 
-        let last_commit = self.backend.store.scan(Scope::Everything, now).await?.position();
-        self.add_checkpoint(last_commit).await;
-        let audit = if last_commit.is_none() { AuditSnapshot::take(&self.backend).await? } else { None };
+        let _turn = self.backup_start.lock().await;
+        self.add_checkpoint(last_commit(&*self.backend.store, now).await?).await;
+        let mut history = self.history().await?;
+        let audit = if history.position.is_none() { AuditSnapshot::take(&self.backend).await? } else { None };
 
         let bounds = self.backend.time_bounds();
         let scan = self.backend.store.scan(Scope::Everything, bounds.earliest).await?;
-        let position = scan.position();
+        history.position = scan.position();
 
         let pages = stream::try_unfold(Some((scan, audit)), move |state| async move {
             let Some((mut scan, audit)) = state else { return Ok(None) };
@@ -101,37 +100,28 @@ impl Maintenance {
                 return Ok(Some((rest, None)));
             };
 
-            values.retain(|value| is_backed_up(value, bounds));
+            values.retain(|value| is_backed_up(value, bounds) && value.key != checkpoints_key());
             values.retain_mut(|value| audit.as_ref().is_none_or(|audit| audit.roll_back(value)));
             Ok(Some((values, Some((scan, audit)))))
         });
 
-        Ok((position, pages))
+        let first_page = Ok(vec![history.to_log()]);
+        Ok((history, stream::iter([first_page]).chain(pages)))
     }
 
-    /// Returns the number of the store's latest backup, or 0. An unreadable number counts as none, so that it cannot
-    /// stop backups.
-    pub async fn last_backup_number(&self) -> u64 {
-        let stored = self.backend.get(&tables::backup_number()).await.ok().flatten().unwrap_or(0);
-        self.backup_number.fetch_max(stored, Ordering::SeqCst).max(stored)
+    pub async fn history(&self) -> Result<History, StoreError> {
+        History::load(&*self.backend.store, self.backend.now()).await
     }
 
     /// Numbers a backup that is about to begin. `after` is the highest number at its destination, which is ahead of
-    /// the store's after a restore or a rollback. A failure to save it is only logged, as for a checkpoint.
+    /// the store's after a restore or a rollback. A number that cannot be read or saved does not stop the backup.
     pub async fn next_backup_number(&self, after: u64) -> u64 {
-        let number = self.last_backup_number().await.max(after).saturating_add(1);
-        self.backup_number.fetch_max(number, Ordering::SeqCst);
+        let stored = self.backend.get(&tables::backup_number()).await.ok().flatten().unwrap_or(0);
+        let number = stored.max(after).saturating_add(1);
 
         let saved = self.backend.put(&tables::backup_number(), &number, None).await;
         metrics::best_effort("backup number", saved);
         number
-    }
-
-    /// Returns a function that tells the number of the latest backup without calling the store, or keeping it open.
-    pub async fn watch_backup_number(&self) -> Box<dyn Fn() -> u64 + Send> {
-        self.last_backup_number().await;
-        let number = Arc::clone(&self.backup_number);
-        Box::new(move || number.load(Ordering::SeqCst))
     }
 
     /// Returns the store's settled time, if it disagrees with a clock that shows `now`.
@@ -143,7 +133,7 @@ impl Maintenance {
     /// Appends a checkpoint that distinguishes the store from earlier copies. A failure is only logged, so that a full
     /// store can still be opened and backed up.
     pub async fn add_checkpoint(&self, last_commit: Option<u64>) {
-        let checkpoint = checkpoint_entry(&*self.backend.entropy, last_commit);
+        let checkpoint = Checkpoint::new(&*self.backend.entropy, last_commit, Cause::Routine).log_entry();
         metrics::best_effort("backup checkpoint", self.backend.store.append(checkpoint, self.backend.now()).await);
     }
 
@@ -156,30 +146,6 @@ impl Maintenance {
     pub async fn mark_moved(&self) -> Result<()> {
         Ok(write_version(&*self.backend.store, State::Moved, self.backend.now()).await?)
     }
-}
-
-/// Builds a checkpoint: a random ID followed by the latest commit number, if available.
-pub(super) fn new_checkpoint(entropy: &dyn Entropy, position: Option<u64>) -> Vec<u8> {
-    let mut checkpoint = vec![0; CHECKPOINT_ID_BYTES];
-    entropy.fill(&mut checkpoint);
-    checkpoint.extend(position.into_iter().flat_map(u64::to_be_bytes));
-    checkpoint
-}
-
-/// Returns the entry that adds a new checkpoint to their log.
-pub(super) fn checkpoint_entry(entropy: &dyn Entropy, position: Option<u64>) -> LogEntry {
-    let value = new_checkpoint(entropy, position);
-    LogEntry { log: checkpoints(), value, capacity: MAX_CHECKPOINTS, expires_at: None }
-}
-
-pub(super) fn position_before(checkpoint: &[u8]) -> Option<u64> {
-    checkpoint.get(CHECKPOINT_ID_BYTES..)?.try_into().ok().map(u64::from_be_bytes)
-}
-
-/// Store key for the checkpoint log, which records the store's lineage: one entry per backup, restore and embedded
-/// store startup.
-pub(super) fn checkpoints() -> Key {
-    portal_key("checkpoints")
 }
 
 /// The associated data of encrypted backup hashes.

@@ -5,12 +5,13 @@ use std::time::Duration;
 
 use postern_core::engine::records;
 use postern_core::model::Timestamp;
-use postern_core::port::{Content, StoredValue};
+use postern_core::port::{Content, Key, StoreError};
 use postern_core::rules::settling::Settling;
 use postern_core::seal::Sealer;
-use postern_identity::audit::{AuditLog, last_event_in};
+use postern_identity::audit::{self, AuditLog};
 use postern_identity::backend::Backend;
 
+use super::scratch::{ValueKind, Values};
 use super::tables;
 
 /// How often the settled time is saved while the clock agrees with it. Short enough for a restart not to be a jump.
@@ -19,7 +20,7 @@ const SAVE_INTERVAL: Duration = Duration::from_mins(10);
 /// How long after its start a process first saves it.
 const FIRST_SAVE_DELAY: Duration = Duration::from_mins(1);
 
-/// A clock that is further than this ahead of the [`ReachedTime`] is not believed.
+/// A clock that is further than this ahead of the data is not believed.
 const MAX_DOWNTIME: Duration = Duration::from_hours(30 * 24);
 
 /// Advances the settled time. Each instance judges its own clock, and reads the stored time only at its start.
@@ -75,29 +76,21 @@ impl Timekeeper {
     }
 }
 
-/// The time that a closed store or a backup has reached, from the same sources as in [`Timekeeper::load`].
-#[derive(Default)]
-pub(super) struct ReachedTime {
-    settled: Option<Timestamp>,
-    last_event: Option<Timestamp>,
+/// Returns whether [`plausible_time`] reads this key.
+pub(super) fn tells_time(key: &Key) -> bool {
+    *key == *tables::clock() || *key == audit::initial_key()
 }
 
-impl ReachedTime {
-    /// Looks for the time among `values`.
-    pub fn observe(&mut self, values: &[StoredValue], sealer: &Sealer) {
-        let key = tables::clock().untyped();
-        for value in values {
-            match &value.content {
-                Content::Record(record, _) if value.key == key => {
-                    self.settled = records::open(sealer, &key, &record.value).ok().map(Settling::time);
-                }
-                _ => self.last_event = self.last_event.or_else(|| last_event_in(value, sealer)),
-            }
-        }
-    }
+/// Returns `now`, or the time that `values` have reached if `now` is before it or implausibly long after it. That time
+/// has the same sources as in [`Timekeeper::load`].
+pub(super) fn plausible_time(values: &Values, sealer: &Sealer, now: Timestamp) -> Result<Timestamp, StoreError> {
+    let key = tables::clock();
+    let settled = match values.get(&key, ValueKind::Record)? {
+        Some(Content::Record(record, _)) => records::open(sealer, &key, &record.value).ok().map(Settling::time),
+        _ => None,
+    };
+    let head = values.get(&audit::initial_key(), ValueKind::Record)?;
 
-    /// Returns `now`, or the reached time if `now` is before it or implausibly long after it.
-    pub fn correct(&self, now: Timestamp) -> Timestamp {
-        self.settled.or(self.last_event).filter(|reached| !now.is_within(*reached, MAX_DOWNTIME)).unwrap_or(now)
-    }
+    let reached = settled.or_else(|| audit::last_event_in(&head?, sealer));
+    Ok(reached.filter(|reached| !now.is_within(*reached, MAX_DOWNTIME)).unwrap_or(now))
 }

@@ -1,6 +1,6 @@
 //! Opening, checking, upgrading, backing up and restoring the store, and master key rotation.
 //!
-//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//! Whatever uses the store or the scratch database fails if that fails, which the `# Errors` sections do not repeat.
 //!
 //! May use `postern-core` and `postern-identity`.
 
@@ -9,14 +9,16 @@ mod certificates;
 mod clock;
 mod damage;
 mod demo;
+mod history;
 mod key_hosts;
+mod loss;
 mod master_keys;
 mod migrations;
 mod open;
 mod rebuild;
-mod repair;
 mod restore;
 mod rotation;
+mod scratch;
 mod service;
 mod tables;
 mod upgrade;
@@ -28,13 +30,16 @@ pub use clock::Timekeeper;
 pub use damage::{DamagedRecord, REPAIR_ADVICE};
 pub use demo::stage_demo_marker;
 pub use demo::{check_not_demo, check_not_portal};
+pub use history::{Cause, Checkpoint, History, MAX_COMMIT_DISTANCE, Point, checkpoints_key};
 pub use key_hosts::KeyHosts;
+pub use loss::accept_loss;
 pub use master_keys::OLD_KEY_GRACE_PERIOD;
 pub use migrations::{Dataset, MIGRATIONS, Migration, STORE_VERSION, Step, pending_migrations};
 pub use open::{StoreIdentity, open_store};
 pub use open::{StoreState, check, seal_canary};
-pub use restore::{MAX_COMMIT_DISTANCE, RestorePlan, RestoreReport, Restorer, Snapshot};
+pub use restore::{RestorePlan, RestoreReport, Restorer, Snapshot};
 pub use rotation::RotationCounts;
+pub use scratch::{Scratch, ValueKind, Values};
 pub use service::{Maintenance, NotReady};
 pub use tables::{AcmeAccount, IssuedCertificate};
 pub use upgrade::Upgrade;

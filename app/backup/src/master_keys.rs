@@ -3,11 +3,12 @@
 use std::time::Duration;
 
 use postern_core::model::{ADDRESS_RESTORE_PERIOD, Timestamp};
-use postern_core::port::{Content, Expect, Key, Store, StoreError, StoredValue, Write, WriteOutcome};
+use postern_core::port::{Content, Expect, Key, Store, StoreError, Write, WriteOutcome};
 use postern_core::seal::Sealer;
 use postern_identity::backend::portal_key;
 use serde::{Deserialize, Serialize};
 
+use super::scratch::{ValueKind, Values};
 use super::version::OpenError;
 
 /// How long retired master keys remain required for data that is not re-encrypted: sessions, emails and links. One day
@@ -21,11 +22,12 @@ const CLIENT_RECORD_KINDS: [&str; 4] = ["totp", "keys", "credential", "rotation"
 
 /// Name prefixes of the values that are written without a `RecordKey`, and that neither a rotation nor a restore
 /// decrypts. If one is missing here, both report it as unreadable.
-const RAW_KINDS: [&str; 14] = [
+const RAW_KINDS: [&str; 15] = [
     // Not encrypted.
     "checkpoints",
+    "data-loss",
     "deletions",
-    "emptied",
+    "emptied", // Written up to 0.3.0.
     "instance",
     "master-keys",
     "probe",
@@ -91,10 +93,9 @@ pub(super) async fn check_keys(store: &dyn Store, sealer: &Sealer, now: Timestam
 }
 
 /// Returns whether `sealer` has every master key that was in use at `time`, according to the values of a backup.
-pub(super) fn has_keys_for(values: &[StoredValue], sealer: &Sealer, time: Timestamp) -> bool {
-    let key = list_key();
-    let mut lists = values.iter().filter(|value| value.key == key).flat_map(|value| ciphertexts(&value.content));
-    lists.all(|list| check_list(serde_json::from_slice(list).unwrap_or_default(), sealer, time).is_ok())
+pub(super) fn has_keys_for(values: &Values, sealer: &Sealer, time: Timestamp) -> Result<bool, StoreError> {
+    let Some(Content::Record(list, _)) = values.get(&list_key(), ValueKind::Record)? else { return Ok(true) };
+    Ok(check_list(serde_json::from_slice(&list.value).unwrap_or_default(), sealer, time).is_ok())
 }
 
 fn check_list(in_use: Vec<KeyInUse>, sealer: &Sealer, now: Timestamp) -> Result<(), OpenError> {

@@ -1,6 +1,7 @@
 //! The ordered list of migrations, which bring the data of every release since 0.2.0 to the current version.
 //!
-//! A migration changes records in memory and does no I/O, so the same code upgrades a store and restores a backup.
+//! A migration changes records in a [scratch database](super::Scratch), so the same code upgrades a store and
+//! restores a backup.
 
 use std::collections::BTreeMap;
 
@@ -15,6 +16,9 @@ use postern_identity::applications::tables::{is_application, is_group};
 use postern_identity::applications::{self, Application, Groups, SentGroup, SentGroups};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+
+use super::clock::{plausible_time, tells_time};
+use super::scratch::{ValueKind, Values};
 
 /// All migrations, oldest first. Until the last one is released, a change of the layout adds its step there.
 pub const MIGRATIONS: &[Migration] = &[
@@ -41,45 +45,35 @@ pub struct Step {
     /// must not rely on them.
     pub uses: fn(&Key) -> bool,
     /// Must be idempotent: after a crash it runs again, on a mix of old and migrated records. Deletions are stored last.
-    pub apply: fn(&mut Dataset<'_>) -> Result<(), InternalError>,
+    pub apply: fn(&Dataset<'_>) -> Result<(), InternalError>,
 }
 
-/// Encrypted records, with their expiry.
-pub(super) type SealedRecords = BTreeMap<Key, (LoadedRecord, Option<Timestamp>)>;
-
 impl Migration {
-    /// Removes the records that the steps use from `values`, and returns them.
-    pub(super) fn take_records(&self, values: &mut Vec<StoredValue>) -> SealedRecords {
-        let mut records = SealedRecords::new();
-        values.retain(|StoredValue { key, content }| match content {
-            Content::Record(record, expires_at) if self.steps.iter().any(|step| (step.uses)(key)) => {
-                records.insert(key.clone(), (record.clone(), *expires_at));
-                false
-            }
-            _ => true,
-        });
-        records
+    /// Returns whether [`Self::apply`] needs the record at `key`.
+    pub(super) fn uses(&self, key: &Key) -> bool {
+        self.steps.iter().any(|step| (step.uses)(key)) || tells_time(key)
     }
 
-    /// Runs all steps.
-    pub(super) fn apply(
+    /// Runs all steps. A changed record gets the revision 0.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a step fails.
+    pub fn apply(
         &self,
-        records: SealedRecords,
+        values: &Values,
         sealer: &Sealer,
         entropy: &dyn Entropy,
         now: Timestamp,
-    ) -> Result<SealedRecords, InternalError> {
-        let mut dataset = Dataset { records, sealer, entropy, now };
-        for step in self.steps {
-            (step.apply)(&mut dataset)?;
-        }
-        Ok(dataset.records)
+    ) -> Result<(), InternalError> {
+        let dataset = Dataset { values, sealer, entropy, now: plausible_time(values, sealer, now)? };
+        self.steps.iter().try_for_each(|step| (step.apply)(&dataset))
     }
 }
 
 /// The records that a migration works on.
 pub struct Dataset<'a> {
-    records: SealedRecords,
+    values: &'a Values,
     sealer: &'a Sealer,
     entropy: &'a dyn Entropy,
     /// The time of the upgrade or the restore. If the clock is behind the data or over 30 days ahead of it, this is the
@@ -88,17 +82,31 @@ pub struct Dataset<'a> {
 }
 
 impl Dataset<'_> {
-    /// Decodes the records that `filter` selects. An unreadable one is logged and skipped, so that one damaged record
-    /// does not keep the portal down.
-    pub fn read<T: DeserializeOwned>(&self, filter: fn(&Key) -> bool) -> Vec<(Key, T)> {
-        let mut found = Vec::new();
-        for (key, (record, _)) in self.records.iter().filter(|(key, _)| filter(key)) {
-            match records::open(self.sealer, key, &record.value) {
-                Ok(value) => found.push((key.clone(), value)),
+    /// Decodes the records that `filter` selects, and passes each to `visit`. An unreadable one is logged and skipped,
+    /// so that one damaged record does not keep the portal down.
+    pub fn for_each<T: DeserializeOwned>(
+        &self,
+        filter: fn(&Key) -> bool,
+        mut visit: impl FnMut(Key, T) -> Result<(), InternalError>,
+    ) -> Result<(), InternalError> {
+        for value in self.values.select(filter) {
+            let StoredValue { key, content: Content::Record(record, _) } = value? else { continue };
+            match records::open(self.sealer, &key, &record.value) {
+                Ok(value) => visit(key, value)?,
                 Err(error) => tracing::error!(%error, "skipped an unreadable record in a migration"),
             }
         }
-        found
+        Ok(())
+    }
+
+    /// Like [`Self::for_each`], for records that are few enough to fit in memory.
+    pub fn read<T: DeserializeOwned>(&self, filter: fn(&Key) -> bool) -> Result<Vec<(Key, T)>, InternalError> {
+        let mut found = Vec::new();
+        self.for_each(filter, |key, value| {
+            found.push((key, value));
+            Ok(())
+        })?;
+        Ok(found)
     }
 
     /// Replaces a record and keeps its expiry, or creates one that never expires.
@@ -106,18 +114,20 @@ impl Dataset<'_> {
     /// # Errors
     ///
     /// Fails if the record exceeds the size limit of its key.
-    pub fn put<T: Serialize>(&mut self, key: &RecordKey<T>, value: &T) -> Result<(), InternalError> {
+    pub fn put<T: Serialize>(&self, key: &RecordKey<T>, value: &T) -> Result<(), InternalError> {
         let value = records::seal(self.sealer, key, value, self.entropy)?;
-        let key = key.untyped();
-        let expires_at = self.records.get(&key).and_then(|(_, expires_at)| *expires_at);
+        let expires_at = match self.values.get(key, ValueKind::Record)? {
+            Some(Content::Record(_, expires_at)) => expires_at,
+            _ => None,
+        };
 
-        self.records.insert(key, (LoadedRecord { value, revision: Revision(0) }, expires_at));
+        self.values.insert(key, &Content::Record(LoadedRecord { value, revision: Revision(0) }, expires_at))?;
         Ok(())
     }
 
     /// Deletes a record.
-    pub fn remove(&mut self, key: &Key) {
-        self.records.remove(key);
+    pub fn remove(&self, key: &Key) -> Result<(), InternalError> {
+        Ok(self.values.remove(key, ValueKind::Record)?)
     }
 }
 
@@ -139,13 +149,13 @@ fn is_user(key: &Key) -> bool {
 const ACCOUNTS_AND_RULES: Step =
     Step { uses: |key| is_user(key) || is_application(key), apply: migrate_accounts_and_rules };
 
-fn migrate_accounts_and_rules(data: &mut Dataset<'_>) -> Result<(), InternalError> {
-    let stored_applications = data.read::<Application<GroupId>>(is_application);
+fn migrate_accounts_and_rules(data: &Dataset<'_>) -> Result<(), InternalError> {
+    let mut stored_applications = data.read::<Application<GroupId>>(is_application)?;
     let application_ids = application_ids_by_host(&stored_applications);
+    let mut claims = listed_addresses(&mut stored_applications);
 
-    let mut accounts = Vec::new();
-    for (key, mut user) in data.read::<User>(is_user) {
-        let (Some(id), Some(account)) = (accounts::tables::owner(&key), &mut user.account) else { continue };
+    data.for_each(is_user, |key, mut user: User| {
+        let (Some(id), Some(account)) = (accounts::tables::owner(&key), &mut user.account) else { return Ok(()) };
         let mut is_changed = bind_app_passwords(account, &application_ids);
         is_changed |= open_enrolment_window(account, data.now);
         is_changed |= keep_login_name(account);
@@ -154,12 +164,16 @@ fn migrate_accounts_and_rules(data: &mut Dataset<'_>) -> Result<(), InternalErro
         if is_changed {
             data.put(&accounts::tables::user(id), &user)?;
         }
-        accounts.push((id, user));
-    }
+        if let Ok(Some(address)) = address_of(&user)
+            && let Some(claimants) = claims.get_mut(&address.normalized())
+        {
+            claimants.push((!user.is_disabled(), last_written(&user), id));
+        }
+        Ok(())
+    })?;
 
-    let owners = owners_by_address(accounts);
     for (_, before) in stored_applications {
-        let application = name_accounts_by_id(&before, &owners);
+        let application = name_accounts_by_id(&before, &claims);
         if application != before {
             data.put(&applications::tables::application(&application.id), &application)?;
         }
@@ -211,22 +225,28 @@ fn keep_login_name(account: &mut Account) -> bool {
     true
 }
 
-fn owners_by_address(mut accounts: Vec<(UserId, User)>) -> BTreeMap<String, UserId> {
-    // A restore can leave two accounts with one address. As in a rebuild, the one that is in use has it.
-    accounts.sort_by_key(|(_, user)| (!user.is_disabled(), last_written(user)));
+/// The accounts that have each address that a rule lists, with whether they are enabled and when they were last written.
+type Claims = BTreeMap<String, Vec<(bool, Option<Timestamp>, UserId)>>;
 
-    let owner = |(id, user): &(UserId, User)| Some((address_of(user).ok()??.normalized(), *id));
-    accounts.iter().filter_map(owner).collect()
+fn listed_addresses(applications: &mut [(Key, Application<GroupId>)]) -> Claims {
+    let mut claims = Claims::new();
+    for member in applications.iter_mut().flat_map(|(_, application)| application.member_lists_mut()).flatten() {
+        if let Member::Listed(AllowListEntry::Address(address)) = member {
+            claims.insert(address.as_str().to_owned(), Vec::new());
+        }
+    }
+    claims
 }
 
 /// Replaces each address in a stored rule with the account that has it. One without an account is removed, because it
 /// may be a leaver's.
-fn name_accounts_by_id(before: &Application<GroupId>, owners: &BTreeMap<String, UserId>) -> Application<GroupId> {
+fn name_accounts_by_id(before: &Application<GroupId>, claims: &Claims) -> Application<GroupId> {
     let mut application = before.clone();
     for members in application.member_lists_mut() {
         members.retain_mut(|member| {
             let Member::Listed(AllowListEntry::Address(address)) = member else { return true };
-            let Some(id) = owners.get(address.as_str()) else {
+            // A restore can leave two accounts with one address. As in a rebuild, the one that is in use has it.
+            let Some((_, _, id)) = claims[address.as_str()].iter().max() else {
                 let address = address.parse().ok().as_ref().map(EmailAddress::masked);
                 tracing::warn!(application = before.name, address, "removed an address that no account has");
                 return false;
@@ -241,13 +261,13 @@ fn name_accounts_by_id(before: &Application<GroupId>, owners: &BTreeMap<String, 
 /// Version 0.3.0 sent an application the groups that it admits, besides those in its list. They join the list.
 const SENT_GROUPS: Step = Step { uses: |key| is_application(key) || is_group(key), apply: complete_sent_groups };
 
-fn complete_sent_groups(data: &mut Dataset<'_>) -> Result<(), InternalError> {
+fn complete_sent_groups(data: &Dataset<'_>) -> Result<(), InternalError> {
     let mut groups = Groups::default();
-    for group in data.read::<Option<Group>>(is_group).into_iter().filter_map(|(_, group)| group) {
+    for group in data.read::<Option<Group>>(is_group)?.into_iter().filter_map(|(_, group)| group) {
         groups.insert(group);
     }
 
-    for (_, mut stored) in data.read::<Application<GroupId>>(is_application) {
+    for (_, mut stored) in data.read::<Application<GroupId>>(is_application)? {
         let unlisted = groups_sent_besides_list(&stored.map_groups(&|id| groups.name(*id).cloned()));
         let SentGroups::Listed(entries) = &mut stored.sent_groups else { continue };
 

@@ -24,8 +24,18 @@ impl Maintenance {
     /// Makes the unique keys, the list of people and the inventory of hardware tokens agree with the accounts. Scans the
     /// store. Corrupt records are logged and skipped.
     pub async fn rebuild(&self) -> Result<()> {
-        let rebuilds = stream::iter(self.user_ids().await?).map(|id| self.rebuild_unless_corrupt(id));
-        rebuilds.buffer_unordered(CONCURRENCY).try_collect::<()>().await?;
+        self.rebuild_accounts(&self.user_ids().await?, drop).await
+    }
+
+    pub(super) async fn rebuild_accounts(&self, ids: &[UserId], on_progress: impl Fn(u64)) -> Result<()> {
+        let rebuilds = stream::iter(ids.iter().copied()).map(|id| self.rebuild_unless_corrupt(id));
+        let mut rebuilds = rebuilds.buffer_unordered(CONCURRENCY);
+        let mut done = 0;
+        while rebuilds.try_next().await?.is_some() {
+            done += 1;
+            on_progress(done);
+        }
+
         self.backend.store.remove(&tables::rebuild_marker(), self.backend.now()).await?;
         Ok(())
     }

@@ -4,14 +4,15 @@
 //! from memory so that no other instance regenerates them, and readiness fails for a minute to alert monitoring.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use data_encoding::HEXLOWER;
+use futures::lock::Mutex;
 use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
 use postern_core::model::{Timestamp, UserId};
-use postern_core::port::{Commit, Expect, Key, Operation, RecordChange, Scope, StoreError, Write};
+use postern_core::port::{Commit, Expect, Key, Operation, RecordChange, Scope, Store, StoreError, Write};
 use postern_identity::accounts::{AccountEditor, tables};
 use postern_identity::audit::AuditLog;
 use postern_identity::backend::{Backend, portal_key};
@@ -31,8 +32,7 @@ const LOSS_REPORT_PERIOD: Duration = Duration::from_mins(1);
 /// TTL of a readiness probe record, in case deleting it fails.
 const PROBE_TTL: Duration = Duration::from_mins(1);
 
-/// How long backups are suspended after the store was emptied, unless it is restored.
-const BACKUP_PAUSE: Duration = Duration::from_hours(24);
+const WIPED: &str = "the store was wiped; stop all instances and restore the last backup, or run `postern accept-loss`";
 
 /// A readiness check failure. Messages contain no hostnames or personal data.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -68,8 +68,8 @@ pub struct Maintenance {
     pub(super) emails: EmailQueue,
     pub(super) hardware_tokens: HardwareTokens,
     pub(super) identity: Arc<StoreIdentity>,
-    /// The highest backup number that this process has seen. A full store cannot save it.
-    pub(super) backup_number: Arc<AtomicU64>,
+    /// Held from the checkpoint of a backup until its scan has begun, so that no other checkpoint comes between them.
+    pub(super) backup_start: Arc<Mutex<()>>,
 }
 
 impl Maintenance {
@@ -81,7 +81,7 @@ impl Maintenance {
             emails: services.emails.clone(),
             hardware_tokens,
             identity,
-            backup_number: Arc::default(),
+            backup_start: Arc::default(),
         }
     }
 
@@ -124,6 +124,10 @@ impl Maintenance {
         Ok(self.backend.store.ping().await?)
     }
 
+    pub fn store(&self) -> &dyn Store {
+        &*self.backend.store
+    }
+
     /// Returns the public store ID.
     pub fn store_identity(&self) -> &str {
         &self.identity.text
@@ -133,12 +137,6 @@ impl Maintenance {
     pub fn store_emptied_at(&self) -> Option<Timestamp> {
         let lost_at = self.identity.lost_at.load(Ordering::SeqCst);
         (lost_at > 0).then(|| Timestamp::from_millis(lost_at))
-    }
-
-    /// Returns whether this process has found the store wiped, or another one has within a day and no restore followed.
-    pub async fn was_store_emptied(&self) -> Result<bool> {
-        let store = &self.backend.store;
-        Ok(self.store_emptied_at().is_some() || store.load(&emptied_key(), self.backend.now()).await?.is_some())
     }
 
     /// Checks store connectivity and identity, then runs a write-read probe.
@@ -177,6 +175,7 @@ impl Maintenance {
         for (key, expected) in &self.identity.records {
             match store.load(key, now).await? {
                 None => {
+                    self.report_loss(WIPED).await?;
                     // After a conflict, another instance has written it again.
                     store
                         .write(Write::new(key.clone(), Expect::Absent, expected.clone(), None), now)
@@ -184,7 +183,6 @@ impl Maintenance {
                         .ignore_conflict();
                     self.identity.lost_at.store(now.as_millis().max(1), Ordering::SeqCst);
                     tracing::error!(record = key.name(), "the store lost an identity record; it was written again");
-                    store.put(emptied_key(), vec![1], Some(now + BACKUP_PAUSE), now).await?;
                 }
                 // A mismatch can mean that another instance re-encrypted the record or upgraded the store.
                 Some(stored) if stored.value == *expected => {}
@@ -239,9 +237,4 @@ impl Maintenance {
 
         if found.is_some_and(|found| found.value == value) { Ok(()) } else { Err(NotReady::WriteLost) }
     }
-}
-
-/// Store key for the marker that tells other processes, such as `postern backup`, that the store was emptied.
-fn emptied_key() -> Key {
-    portal_key("emptied")
 }

@@ -7,24 +7,24 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::stream::{self, Stream, StreamExt as _, TryStreamExt as _};
+use futures::stream::{self, Stream, TryStreamExt as _};
 use postern_core::engine::{InternalError, records};
 use postern_core::model::{TimeBounds, Timestamp};
 use postern_core::port::{
-    Commit, Entropy, Expect, Operation, RecordChange, Revision, Scope, Store, StoreError, StoredValue, Write,
-    WriteOutcome,
+    Commit, Content, Entropy, Expect, Key, LoadedRecord, Operation, RecordChange, Revision, Scope, Store, StoreError,
+    StoredValue, Write, WriteOutcome,
 };
 use postern_core::rules::settling::Settling;
 use postern_core::seal::{MasterBytes, Sealer};
-use postern_identity::accounts::tables;
 use postern_identity::backend::MAX_CONCURRENT_WRITES;
 use postern_identity::people::tables::rebuild_marker;
 
-use super::backup::{BackupSealer, checkpoint_entry, is_backed_up};
-use super::clock::ReachedTime;
+use super::backup::{BackupSealer, is_backed_up};
 use super::damage::placeholders;
-use super::migrations::{Migration, SealedRecords};
+use super::history::{Cause, Checkpoint, last_commit};
+use super::migrations::Migration;
 use super::open::{StoreState, check_identity};
+use super::scratch::{Scratch, ValueKind, Values};
 use super::tables::clock;
 use super::version::{OpenError, Stamp, State, check_layout, version_key};
 
@@ -102,9 +102,8 @@ impl<'a> Upgrade<'a> {
     pub async fn backup(
         &self,
     ) -> Result<(Option<u64>, impl Stream<Item = Result<Vec<StoredValue>, StoreError>>), StoreError> {
-        let last_commit = self.store.scan(Scope::Everything, self.now).await?.position();
-        let checkpoint = checkpoint_entry(&*self.entropy, last_commit);
-        self.store.append(checkpoint, self.now).await?;
+        let checkpoint = Checkpoint::new(&*self.entropy, last_commit(self.store, self.now).await?, Cause::Routine);
+        self.store.append(checkpoint.log_entry(), self.now).await?;
 
         let bounds = self.time_bounds().await;
         let scan = self.store.scan(Scope::Everything, bounds.earliest).await?;
@@ -137,11 +136,16 @@ impl<'a> Upgrade<'a> {
     /// # Errors
     ///
     /// Fails if another process writes to the store, or a step fails.
-    pub async fn finish(mut self) -> Result<(), InternalError> {
+    pub async fn finish(mut self, scratch: &Scratch) -> Result<(), InternalError> {
         for (index, migration) in self.pending.iter().enumerate() {
-            let (before, reached) = self.load(migration).await?;
-            let after = migration.apply(before.clone(), &self.sealer, &*self.entropy, reached.correct(self.now))?;
-            self.save(before, after).await?;
+            let records = scratch.values();
+            let originals = scratch.values();
+            self.load(migration, &records, &originals).await?;
+            migration.apply(&records, &self.sealer, &*self.entropy, self.now)?;
+
+            // Derived records have no migrations.
+            self.store.put(rebuild_marker(), Vec::new(), None, self.now).await?;
+            self.save(&records, &originals).await?;
 
             let state = if index + 1 == self.pending.len() { State::Open } else { State::Upgrading };
             self.write_stamp(migration.from + 1, state).await?;
@@ -159,46 +163,45 @@ impl<'a> Upgrade<'a> {
         self.store.time_bounds(self.now)
     }
 
-    /// Loads the records that a migration uses. Includes expired ones, because the clock may be wrong at boot.
-    async fn load(&self, migration: &Migration) -> Result<(SealedRecords, ReachedTime), StoreError> {
-        let mut reached = ReachedTime::default();
-        let mut records = SealedRecords::new();
+    /// Copies the records that a migration uses to `records`, and their revisions to `originals`. Includes expired ones,
+    /// because the clock may be wrong at boot.
+    async fn load(&self, migration: &Migration, records: &Values, originals: &Values) -> Result<(), StoreError> {
         let mut scan = self.store.scan(Scope::Everything, Timestamp::from_millis(0)).await?;
-        while let Some(mut values) = scan.next().await? {
-            reached.observe(&values, &self.sealer);
-            records.extend(migration.take_records(&mut values));
+        while let Some(values) = scan.next().await? {
+            for StoredValue { key, content } in values.iter().filter(|value| migration.uses(&value.key)) {
+                let Content::Record(record, expires_at) = content else { continue };
+                let original = LoadedRecord { value: Vec::new(), revision: record.revision };
+                originals.insert(key, &Content::Record(original, *expires_at))?;
+                records.insert(key, content)?;
+            }
         }
-
-        self.check_stamp().await?;
-        Ok((records, reached))
+        self.check_stamp().await
     }
 
-    /// Writes the records that differ, and then deletes those that are gone.
-    async fn save(&self, mut before: SealedRecords, after: SealedRecords) -> Result<(), StoreError> {
-        let mut puts = Vec::new();
-        for (key, (record, expires_at)) in after {
-            let expect = match before.remove(&key) {
-                Some((old, _)) if old == record => continue,
-                Some((old, _)) => Expect::Revision(old.revision),
-                None => Expect::Absent,
-            };
-            puts.push((RecordChange::from(Write::new(key, expect, record.value, expires_at)), expires_at));
-        }
+    /// Writes the records that have changed, and then deletes those that are gone.
+    async fn save(&self, records: &Values, originals: &Values) -> Result<(), StoreError> {
+        let all: fn(&Key) -> bool = |_| true;
+        let migrated = stream::iter(records.select(all));
+        migrated.try_for_each_concurrent(MAX_CONCURRENT_WRITES, |value| self.put_if_changed(value, originals)).await?;
 
-        let mut deletions = Vec::new();
-        for (key, (old, expires_at)) in before {
-            let expect = Expect::Revision(old.revision);
-            deletions.push((RecordChange { key, expect, operation: Operation::Delete }, expires_at));
-        }
-
-        if puts.iter().any(|(change, _)| change.key.name() == tables::USER) {
-            self.store.put(rebuild_marker(), Vec::new(), None, self.now).await?;
-        }
-        for changes in [puts, deletions] {
-            let commits = stream::iter(changes).map(|(change, expires_at)| self.commit(change, expires_at));
-            commits.buffer_unordered(MAX_CONCURRENT_WRITES).try_collect::<()>().await?;
+        for value in originals.select(all) {
+            let StoredValue { key, content: Content::Record(original, expires_at) } = value? else { continue };
+            if !records.has_record(&key)? {
+                let expect = Expect::Revision(original.revision);
+                self.commit(RecordChange { key, expect, operation: Operation::Delete }, expires_at).await?;
+            }
         }
         Ok(())
+    }
+
+    async fn put_if_changed(&self, value: StoredValue, originals: &Values) -> Result<(), StoreError> {
+        let StoredValue { key, content: Content::Record(record, expires_at) } = value else { return Ok(()) };
+        let expect = match originals.get(&key, ValueKind::Record)? {
+            Some(Content::Record(original, _)) if original.revision == record.revision => return Ok(()),
+            Some(Content::Record(original, _)) => Expect::Revision(original.revision),
+            _ => Expect::Absent,
+        };
+        self.commit(Write::new(key, expect, record.value, expires_at).into(), expires_at).await
     }
 
     async fn commit(&self, change: RecordChange, expires_at: Option<Timestamp>) -> Result<(), StoreError> {

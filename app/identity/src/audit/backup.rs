@@ -1,7 +1,6 @@
 //! Keeps the chains whole, and each event single, where records of different times come together: in a scan of Redis,
 //! which is no snapshot, and in a restore over a newer store.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, records};
@@ -104,56 +103,40 @@ fn stored(key: Key, record: LoadedRecord) -> StoredValue {
     StoredValue { key, content: Content::Record(record, None) }
 }
 
-/// Returns what a restore takes from the log of a backup, in addition to the readable records of a `newer` store.
+/// Returns whether a restore takes a record from the log of a backup, if a newer store with this head lacks it.
 ///
-/// These are the segments that the newer store has lost, but not dropped. If it has lost the head, the backup's is
-/// brought up to date. Pending events are left out: the newer store still has them, or has chained them.
-pub fn merge_after_restore<'a>(
-    backup: Vec<StoredValue>,
-    newer: impl Iterator<Item = (&'a Key, &'a Content)>,
-    sealer: &Sealer,
-    entropy: &dyn Entropy,
-) -> Vec<StoredValue> {
-    let key = tables::head().untyped();
-    let newer: BTreeMap<&Key, &Content> = newer.filter(|(key, _)| tables::is_audit_key(key)).collect();
-    let (mut segments, others): (Vec<_>, Vec<_>) =
-        backup.into_iter().partition(|value| tables::parse_segment(&value.key).is_some());
+/// It takes the segments that the newer store has lost, but not dropped, and a lost head. Pending events are left out:
+/// the newer store still has them, or has chained them.
+pub fn is_taken_from_backup(key: &Key, newer_head: Option<&Content>, sealer: &Sealer) -> bool {
+    let segment = tables::parse_segment(key);
+    let Some(head) = newer_head.and_then(|content| open::<Head>(sealer, &tables::head(), content)) else {
+        return segment.is_some() || *key == *tables::head();
+    };
 
-    if let Some(head) = newer.get(&key).and_then(|content| open::<Head>(sealer, &key, content)) {
-        // The sample history of the newer store may have replaced that of the backup.
-        let is_kept = |(name, first_id): (&str, &str)| {
-            name != SAMPLE_CHAIN && head.chain(name).is_some_and(|chain| first_id > chain.start.last_id.as_str())
-        };
-        segments.retain(|value| tables::parse_segment(&value.key).is_some_and(is_kept));
-        return segments;
-    }
-
-    let Some(mut value) = others.into_iter().find(|value| value.key == key) else { return segments };
-
-    if let Some(mut head) = open::<Head>(sealer, &key, &value.content) {
-        for (key, content) in newer.into_iter().filter(|(key, _)| tables::parse_segment(key).is_some()) {
-            if let Some(segment) = open::<Segment>(sealer, key, content) {
-                head.include(segment);
-            }
-        }
-        if let (Content::Record(record, _), Ok(sealed)) =
-            (&mut value.content, records::seal(sealer, &tables::head(), &head, entropy))
-        {
-            record.value = sealed;
-        }
-    }
-
-    segments.push(value);
-    segments
+    // The sample history of the newer store may have replaced that of the backup.
+    segment.is_some_and(|(name, first_id)| {
+        name != SAMPLE_CHAIN && head.chain(name).is_some_and(|chain| first_id > chain.start.last_id.as_str())
+    })
 }
 
-/// Like [`AuditLog::last_event_at`](super::AuditLog::last_event_at), for a scanned value. Returns `None` unless it is
-/// the readable head of the log.
-pub fn last_event_in(StoredValue { key, content }: &StoredValue, sealer: &Sealer) -> Option<Timestamp> {
-    if *key != *tables::head() {
-        return None;
+/// Brings the head from a backup up to date with the segments among the values of a `newer` store.
+pub fn update_head(content: &mut Content, newer: &[StoredValue], sealer: &Sealer, entropy: &dyn Entropy) {
+    let Some(mut head) = open::<Head>(sealer, &tables::head(), content) else { return };
+    for value in newer.iter().filter(|value| tables::parse_segment(&value.key).is_some()) {
+        if let Some(segment) = open::<Segment>(sealer, &value.key, &value.content) {
+            head.include(segment);
+        }
     }
-    open::<Head>(sealer, key, content)?.last_event_at()
+
+    if let (Content::Record(record, _), Ok(sealed)) = (content, records::seal(sealer, &tables::head(), &head, entropy))
+    {
+        record.value = sealed;
+    }
+}
+
+/// Like [`AuditLog::last_event_at`](super::AuditLog::last_event_at), for the encrypted head of a log.
+pub fn last_event_in(head: &Content, sealer: &Sealer) -> Option<Timestamp> {
+    open::<Head>(sealer, &tables::head(), head)?.last_event_at()
 }
 
 fn open<T: serde::de::DeserializeOwned>(sealer: &Sealer, key: &Key, content: &Content) -> Option<T> {

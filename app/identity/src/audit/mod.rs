@@ -30,7 +30,7 @@ mod tables;
 mod value;
 mod verify;
 
-pub use backup::{AuditSnapshot, last_event_in, merge_after_restore};
+pub use backup::{AuditSnapshot, is_taken_from_backup, last_event_in, update_head};
 pub use chain::DailyCounts;
 pub use chain::epoch_day;
 pub use event::{

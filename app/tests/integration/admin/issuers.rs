@@ -140,7 +140,7 @@ async fn restore_repeats_the_withdrawal_of_a_former_operator() {
     let store = Arc::new(MemoryStore::default());
     let report = restore_over(&*store, &backup, app.now()).await.expect("a restore");
     let restored = app.over(store).await;
-    restored.portal.maintenance.complete_restore(&report, backup.as_of).await.expect("a store");
+    restored.portal.maintenance.complete_restore(&report, backup.as_of, |_, _| ()).await.expect("a store");
     let groups = async || restored.portal.admin.inspection().account(&GRACE).await.done().groups;
     assert_eq!(groups().await.len(), 1);
 

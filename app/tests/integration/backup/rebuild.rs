@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use postern_admin::AccountQuery;
-use postern_backup::Snapshot;
 use postern_core::model::{Language, Refusal, Secret, UserId};
 use postern_identity::accounts::tables;
 use postern_identity::admission::Invitee;
@@ -11,17 +10,17 @@ use postern_identity::people::LifecycleState;
 use postern_testing::MemoryStore;
 
 use crate::harness::accounts::{BOB, MINUTE, email_account};
-use crate::harness::restore::{back_up, restore_over};
+use crate::harness::restore::{Backup, back_up, restore_over};
 use crate::harness::{ADA, ResultExt, TestApp};
 
-async fn restore(app: &TestApp, backup: &Snapshot) -> TestApp {
+async fn restore(app: &TestApp, backup: &Backup) -> TestApp {
     let store = Arc::new(MemoryStore::default());
     restore_over(&*store, backup, app.now()).await.expect("a restore");
     app.over(store).await
 }
 
 /// Restores the store as it is now, except that the record of `person` is the one in `earlier`.
-async fn restore_torn(app: &TestApp, earlier: Snapshot, person: UserId) -> TestApp {
+async fn restore_torn(app: &TestApp, earlier: Backup, person: UserId) -> TestApp {
     let key = tables::user(person).untyped();
     let mut backup = back_up(&app.portal, app.now()).await;
     backup.values.retain(|value| value.key != key);

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_admin::AccountSummary;
-use postern_backup::{RestoreReport, Snapshot};
+use postern_backup::RestoreReport;
 use postern_core::engine::records;
 use postern_core::factor::hotp;
 use postern_core::model::{Language, Secret, SessionContext, User};
@@ -14,26 +14,27 @@ use postern_core::seal::Sealer;
 use postern_identity::admission::Invitee;
 use postern_identity::applications::{Declarations, GateSettings};
 use postern_identity::backend::Settings;
+use postern_identity::schedule::Schedule;
 use postern_sign_in::SignInOutcome;
 use postern_sso::gate::AppPasswordRequest;
 use postern_testing::{MemoryStore, SeededEntropy};
 
 use crate::harness::accounts::email_account;
 use crate::harness::oidc::{Client, deliver_logouts, register};
-use crate::harness::restore::{back_up, restore_over};
+use crate::harness::restore::{Backup, back_up, restore_over};
 use crate::harness::{ADA, TestApp, Visitor, address};
 
 const BOB: &str = "bob@example.org";
 const EVE: &str = "eve@example.org";
 
-async fn restore(app: &TestApp, backup: &Snapshot, store: Arc<MemoryStore>) -> (TestApp, RestoreReport) {
+async fn restore(app: &TestApp, backup: &Backup, store: Arc<MemoryStore>) -> (TestApp, RestoreReport) {
     let report = restore_over(&*store, backup, app.now()).await.expect("a restore");
     let restored = app.over(store).await;
-    restored.portal.maintenance.complete_restore(&report, backup.as_of).await.expect("a store");
+    restored.portal.maintenance.complete_restore(&report, backup.as_of, |_, _| ()).await.expect("a store");
     (restored, report)
 }
 
-async fn backup(app: &TestApp) -> Snapshot {
+async fn backup(app: &TestApp) -> Backup {
     back_up(&app.portal, app.now()).await
 }
 
@@ -56,7 +57,7 @@ async fn factor_states(app: &TestApp, key: &Key) -> Vec<Vec<u8>> {
 
 /// Takes a backup, then removes a factor, a group membership and an account, enrols a factor and creates an account.
 /// Returns the modified application and the backup.
-async fn changed_after_backup() -> (TestApp, Snapshot) {
+async fn changed_after_backup() -> (TestApp, Backup) {
     let app = TestApp::open().await;
     let admins = "admins".parse().expect("a group");
     app.account(ADA).await.enrol_totp().await;
@@ -155,7 +156,7 @@ async fn restore_keeps_newer_account_records_and_notifies_owners() {
     let (restored, report) = restore(&app, &backup, app.store.clone()).await;
     assert_eq!(accounts(&restored).await, expected);
     assert_eq!(restored.portal.admin.inspection().account(&address(ADA)).await.expect("an account").activity, activity);
-    assert_eq!((report.accounts_from_newer_store, report.accounts_from_backup.len()), (3, 0));
+    assert_eq!((report.accounts_from_newer_store, report.accounts_from_backup), (3, 0));
     let emails = restored.emails().await;
     assert_eq!(emails.iter().filter(|email| email.text.expose().contains("from a backup")).count(), 3);
     for name in [BOB, "new@example.org"] {
@@ -219,8 +220,8 @@ async fn damaged_and_lost_accounts_are_taken_from_the_backup_and_reported() {
     app.store.remove(&user_key(&bob), app.now()).await.expect("a store");
     let (restored, mut report) = restore(&app, &backup, app.store.clone()).await;
     assert_eq!(accounts(&restored).await, expected);
-    report.accounts_from_backup.sort_by_key(ToString::to_string);
-    assert_eq!(report.accounts_from_backup, [address(ADA), address(BOB)]);
+    report.addresses_from_backup.sort_by_key(ToString::to_string);
+    assert_eq!(report.addresses_from_backup, [address(ADA), address(BOB)]);
 }
 
 #[tokio::test]
@@ -282,7 +283,7 @@ async fn restore_is_rejected_if_store_diverged_before_backup_position() {
         let (app, backup) = Box::pin(changed_after_backup()).await;
         app.portal.maintenance.add_checkpoint(Some(branched_at)).await;
         app.portal.maintenance.add_checkpoint(Some(99)).await;
-        let backup = Snapshot { position: Some(10), ..backup };
+        let backup = Backup { position: Some(10), ..backup };
         assert_eq!(restore_over(&*app.store, &backup, app.now()).await.is_ok(), is_restorable);
     }
 }
@@ -305,7 +306,7 @@ async fn restore_over_newer_format_store_preserves_only_deletions() {
     let upgrade = Write::new(Key::new(PORTAL_SLOT, "version"), Expect::Anything, b"999".to_vec(), None);
     assert!(app.store.write(upgrade, app.now()).await.expect("a store").is_done());
     let (restored, report) = restore(&app, &backup, app.store.clone()).await;
-    assert_eq!((report.used_newer_store, report.accounts_from_backup.len()), (false, 2));
+    assert_eq!((report.used_newer_store, report.accounts_from_backup), (false, 2));
     assert!(restored.portal.admin.inspection().account(&address(EVE)).await.is_err());
 }
 
@@ -318,7 +319,7 @@ async fn migration_backup_preserves_all_credentials_only_if_under_a_day_old() {
     create_app_password(&app, &ada.context).await;
     app.portal.hotp.begin_enrolment(&ada.context, hotp::Setting::default(), None).await.expect("an enrolment");
     let key = user_key(&ada);
-    let backup = Snapshot { is_move: true, ..backup(&app).await };
+    let backup = Backup { is_move: true, ..backup(&app).await };
     let (moved, _) = restore(&app, &backup, Arc::default()).await;
     assert_eq!(factor_states(&moved, &key).await, factor_states(&app, &key).await);
     assert_eq!(accounts(&moved).await[0].app_passwords, 1);
@@ -346,7 +347,7 @@ async fn vaults_can_be_restored_from_an_earlier_snapshot_than_accounts() {
     app.store.remove(&vault, app.now()).await.expect("a store");
     app.account(ADA).await;
     let mut later = backup(&app).await;
-    later.take_vaults_from(earlier);
+    later.vaults_from = Some(Box::new(earlier));
     for store in [Arc::default(), app.store.clone()] {
         let (restored, _) = restore(&app, &later, store).await;
         assert!(restored.store.keys(app.now()).contains(&vault));
@@ -381,11 +382,29 @@ async fn backup_of_wiped_store_fails_until_restore() {
     let (app, backup) = Box::pin(changed_after_backup()).await;
     app.store.restore_snapshot(&MemoryStore::default().snapshot());
     assert!(app.portal.maintenance.backup().await.is_err());
-    app.advance(Duration::from_hours(1));
+    app.advance(Duration::from_hours(31 * 24));
     let command = app.over(app.store.clone()).await;
     assert!(command.portal.maintenance.backup().await.is_err());
     let (restored, _) = restore(&app, &backup, app.store.clone()).await;
     assert!(restored.portal.maintenance.backup().await.is_ok());
+}
+
+#[tokio::test]
+async fn scheduled_jobs_are_due_after_a_restore() {
+    let app = TestApp::open().await;
+    let is_run = async || {
+        let mut has_run = false;
+        let job = async {
+            has_run = true;
+            true
+        };
+        Schedule::new(app.portal.backend.clone(), "scrub").run_if_due(Duration::from_hours(6), "", job).await;
+        has_run
+    };
+    assert_eq!([is_run().await, is_run().await], [true, false]);
+
+    restore(&app, &backup(&app).await, app.store.clone()).await;
+    assert!(is_run().await);
 }
 
 #[tokio::test]
@@ -439,8 +458,8 @@ async fn vault_with_a_damaged_page_is_repaired_as_a_whole_from_an_earlier_backup
 
     let sealer = app.portal.maintenance.backup_sealer();
     let damaged = later.damaged_keys(&sealer);
-    assert!(later.repair_from(later.clone(), &damaged, &sealer).is_empty());
-    assert_eq!(Vec::from_iter(later.repair_from(earlier, &damaged, &sealer)), [page]);
+    assert!(later.repair_from(&later.clone(), &damaged, &sealer).is_empty());
+    assert_eq!(Vec::from_iter(later.repair_from(&earlier, &damaged, &sealer)), [page]);
 
     let (restored, _) = restore(&app, &later, Arc::default()).await;
     assert_eq!(restored.list_entries("damaged").await.expect("a vault"), long);
@@ -475,7 +494,7 @@ async fn recent_leaver_is_logged_out_everywhere_although_the_queue_is_lost() {
         NOTES.redeem(&app, &NOTES.authorize(&ada).await.expect("a code")).await.expect("tokens");
         app.portal.admin.accounts().disable(&ADA).await.expect("done");
         app.advance(Duration::from_hours(24 * days));
-        let backup = Snapshot { is_move, ..backup(&app).await };
+        let backup = Backup { is_move, ..backup(&app).await };
 
         let (restored, _) = restore(&app, &backup, Arc::default()).await;
         let applications = app.portal.applications.last_known().declarations().applications.clone();

@@ -5,20 +5,20 @@ use std::error::Error;
 use std::sync::Arc;
 
 use futures::TryStreamExt as _;
-use postern_backup::{Dataset, MIGRATIONS, Migration, OpenError, Restorer, STORE_VERSION, Step, Upgrade, version_key};
+use postern_backup::{Dataset, MIGRATIONS, Migration, OpenError, STORE_VERSION, Step, Upgrade, version_key};
 use postern_core::engine::{InternalError, KIB, RecordKey, records};
 use postern_core::model::{EnrolmentWindow, LastAccesses, Secret, TimeZone, Timestamp, User};
-use postern_core::port::{Key, PORTAL_SLOT, Store as _};
+use postern_core::port::{Key, PORTAL_SLOT, Store as _, StoredValue};
 use postern_core::rules::settling::Settling;
 use postern_core::seal::Sealer;
 use postern_identity::accounts::{address_of, tables};
 use postern_identity::applications;
 use postern_testing::{MemoryStore, SeededEntropy};
-use postern_vault::VaultRepository;
 use serde_json::json;
 
 use crate::admin::applications::setup::{fields, named, portal};
 use crate::harness::accounts::{DECADE, HOUR};
+use crate::harness::restore::scratch;
 use crate::harness::{ADA, ResultExt, TestApp, masters};
 
 /// Rules name an address, and then an account's slot. They also move to another key.
@@ -49,13 +49,13 @@ fn is_user(key: &Key) -> bool {
     key.name() == tables::USER
 }
 
-fn resolve_addresses(data: &mut Dataset<'_>) -> Result<(), InternalError> {
+fn resolve_addresses(data: &Dataset<'_>) -> Result<(), InternalError> {
     let mut slots = BTreeMap::new();
-    for (key, user) in data.read::<User>(is_user) {
+    for (key, user) in data.read::<User>(is_user)? {
         slots.extend(address_of(&user)?.map(|address| (address.normalized(), key.slot().to_owned())));
     }
 
-    for (key, member) in data.read::<String>(is_rule) {
+    for (key, member) in data.read::<String>(is_rule)? {
         if let Some(slot) = slots.get(&member.to_lowercase()) {
             data.put(&rule(key.slot()), slot)?;
         }
@@ -63,15 +63,15 @@ fn resolve_addresses(data: &mut Dataset<'_>) -> Result<(), InternalError> {
     Ok(())
 }
 
-fn move_old_rule(data: &mut Dataset<'_>) -> Result<(), InternalError> {
-    for (key, member) in data.read::<String>(|key| key.slot() == "old") {
+fn move_old_rule(data: &Dataset<'_>) -> Result<(), InternalError> {
+    for (key, member) in data.read::<String>(|key| key.slot() == "old")? {
         data.put(&rule("renamed"), &member)?;
-        data.remove(&key);
+        data.remove(&key)?;
     }
     Ok(())
 }
 
-fn store_day(data: &mut Dataset<'_>) -> Result<(), InternalError> {
+fn store_day(data: &Dataset<'_>) -> Result<(), InternalError> {
     let day = TimeZone::UTC.iso_day(data.now);
     data.put(&rule("day"), &day)
 }
@@ -107,7 +107,7 @@ async fn find(store: &MemoryStore, now: Timestamp) -> Result<Upgrade<'_>, OpenEr
 async fn upgrade(store: &MemoryStore, now: Timestamp) -> Result<(), Box<dyn Error>> {
     let mut upgrade = find(store, now).await?;
     upgrade.begin().await?;
-    Ok(upgrade.finish().await?)
+    Ok(upgrade.finish(&scratch()).await?)
 }
 
 #[test]
@@ -123,7 +123,7 @@ async fn upgrade_from(app: &TestApp, version: &str) {
     let found = Upgrade::find(&*app.store, MIGRATIONS, &masters(&[1]), None, entropy, app.now()).await;
     let mut upgrade = found.expect("a store").expect("an outdated store");
     upgrade.begin().await.expect("a store");
-    upgrade.finish().await.expect("an upgrade");
+    upgrade.finish(&scratch()).await.expect("an upgrade");
 }
 
 #[tokio::test]
@@ -230,20 +230,26 @@ async fn overtaken_upgrade_neither_backs_up_nor_migrates() {
 
     assert!(slower.backup().await.expect("a store").1.try_concat().await.is_err());
     assert!(slower.begin().await.is_err());
-    assert!(slower.finish().await.is_err());
+    assert!(slower.finish(&scratch()).await.is_err());
     assert_eq!(rules(&app.store), before);
+}
+
+fn migrate_backup(backup: &[StoredValue], migration: &Migration, now: Timestamp) -> Vec<StoredValue> {
+    let sealer = Sealer::new(&masters(&[1])).expect("a master key");
+    let values = scratch().values();
+    values.extend(backup).expect("a database");
+    migration.apply(&values, &sealer, &SeededEntropy::new(9), now).expect("a migration");
+    values.select(|_| true).flatten().collect()
 }
 
 #[tokio::test]
 async fn backup_is_migrated_like_a_store() {
     let (app, expected) = Box::pin(outdated()).await;
     let upgrade = find(&app.store, app.now()).await.expect("a store");
-    let mut values = upgrade.backup().await.expect("a store").1.try_concat().await.expect("a backup");
+    let values = upgrade.backup().await.expect("a store").1.try_concat().await.expect("a backup");
     let count = values.len();
 
-    let restorer =
-        Restorer::new(&masters(&[1]), Arc::new(SeededEntropy::new(9)), &[], VaultRepository::page_keys, app.now());
-    restorer.expect("a master key").migrate(&mut values, EXAMPLE).expect("a migration");
+    let values = migrate_backup(&values, &EXAMPLE[0], app.now());
 
     assert_eq!(values.len(), count);
     let restored = MemoryStore::default();
@@ -261,14 +267,13 @@ async fn assert_migrations_are_dated_from(app: &TestApp, reached: Timestamp) {
         app.store.restore_snapshot(&snapshot);
         let found = Upgrade::find(&*app.store, DATING, &keys, None, Arc::new(SeededEntropy::new(9)), clock).await;
         let mut upgrade = found.expect("a store").expect("an outdated store");
-        let mut values = upgrade.backup().await.expect("a store").1.try_concat().await.expect("a backup");
+        let values = upgrade.backup().await.expect("a store").1.try_concat().await.expect("a backup");
 
         upgrade.begin().await.expect("a store");
-        upgrade.finish().await.expect("an upgrade");
+        upgrade.finish(&scratch()).await.expect("an upgrade");
         assert_eq!(rules(&app.store)["day"], Some(TimeZone::UTC.iso_day(expected)), "upgrade at {clock}");
 
-        let restorer = Restorer::new(&keys, Arc::new(SeededEntropy::new(9)), &[], VaultRepository::page_keys, clock);
-        restorer.expect("a master key").migrate(&mut values, DATING).expect("a migration");
+        let values = migrate_backup(&values, &DATING[0], clock);
         let target = MemoryStore::default();
         target.import(values, reached).await.expect("a store");
         assert_eq!(rules(&target)["day"], Some(TimeZone::UTC.iso_day(expected)), "restore at {clock}");

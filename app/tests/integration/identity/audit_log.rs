@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use futures::TryStreamExt as _;
 use postern_admin::{AuditQuery, ExportFormat};
-use postern_backup::Snapshot;
 use postern_core::model::GroupName;
 use postern_core::port::{Key, Store as _, StoreMemory};
 use postern_identity::audit::{Action, Actor, AuditEvent, AuditRecord};
@@ -12,8 +11,8 @@ use postern_identity::backend::Settings;
 use postern_testing::MemoryStore;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, totp, with_totp};
-use crate::harness::restore::{back_up, restore_over};
-use crate::harness::{ADA, ResultExt, TestApp};
+use crate::harness::restore::{Backup, back_up, restore_over};
+use crate::harness::{ADA, Interleaved, Options, ResultExt, TestApp, after};
 use crate::sso::app_passwords::{CALENDAR, WIKI, send};
 
 fn about(account: &str) -> AuditQuery {
@@ -90,7 +89,7 @@ async fn delete(app: &TestApp, key: &Key) {
 }
 
 /// Restores a backup into an empty store.
-async fn restored(app: &TestApp, backup: &Snapshot) -> TestApp {
+async fn restored(app: &TestApp, backup: &Backup) -> TestApp {
     let store = Arc::new(MemoryStore::default());
     restore_over(&*store, backup, app.now()).await.expect("a restore");
     app.over(store).await
@@ -133,6 +132,22 @@ async fn history_of_an_account_is_complete_sealed_and_survives_its_deletion() {
     let wiki = AuditQuery { application: Some("Wiki.example.org".to_owned()), ..AuditQuery::default() };
     assert_eq!(events(&app, &wiki).await, std::slice::from_ref(opened));
     assert!(!app.store.contains_bytes(b"ada.byron") && !app.store.contains_bytes(b"wiki.example"));
+}
+
+#[tokio::test]
+async fn daily_counts_have_an_event_once_while_it_is_being_chained() {
+    for delay in 0..8 {
+        let options = Options { decorate: |store, _| Arc::new(Interleaved::in_lockstep(store)), ..Options::default() };
+        let app = TestApp::start(options).await;
+        let audit = &app.portal.audit;
+        app.account(ADA).await;
+        let expected = audit.daily_counts().await.expect("a store");
+
+        let (chained, counts) = tokio::join!(audit.chain_pending(), after(delay, audit.daily_counts()));
+
+        chained.expect("a store");
+        assert_eq!(counts.expect("a store"), expected, "after {delay} calls");
+    }
 }
 
 #[tokio::test]

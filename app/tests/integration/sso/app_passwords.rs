@@ -413,7 +413,7 @@ async fn upgrade_binds_an_app_password_of_0_2_0_to_its_application() {
     let found = Upgrade::find(&*app.store, MIGRATIONS, &masters(&[1]), None, entropy, app.now()).await;
     let mut upgrade = found.expect("a store").expect("an outdated store");
     upgrade.begin().await.expect("a store");
-    upgrade.finish().await.expect("a store");
+    upgrade.finish(&crate::harness::restore::scratch()).await.expect("a store");
 
     for url in [GIT, WIKI] {
         send(&app, url, &password).await.expect(url);

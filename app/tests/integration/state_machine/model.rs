@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use postern_admin::AccountView;
-use postern_backup::Snapshot;
 use postern_core::factor::security_key;
 use postern_core::model::{DeviceHandle, EmailAddress, FactorId, Language, SessionHandle, Timestamp};
 use postern_identity::admission::Invitee;
@@ -21,6 +20,7 @@ use super::setup_links::SetupLinks;
 use super::stored::Stored;
 use crate::harness::accounts::{HOUR, MINUTE, hotp, invitation_token, link_token_in, recovery, totp};
 use crate::harness::oidc::{Client, accepted, handle_in, register};
+use crate::harness::restore::Backup;
 use crate::harness::{ADA, CookieJar, ORIGIN, Pages, Phone, ResultExt, TestApp, Token, Visitor};
 
 /// The address of the attacker's own account.
@@ -148,7 +148,7 @@ pub struct Model {
     pub enrolling: Option<SessionHandle>,
     /// Session, time and model step of the last account recovery. Factors enrolled during it are dated to that step.
     pub recovery: Option<(SessionHandle, Timestamp, usize)>,
-    pub backup: Option<Snapshot>,
+    pub backup: Option<Backup>,
     /// Whose security key was approved first. Reset when no approved key remains.
     pub first_key: Option<Actor>,
     /// When the enrolment window was opened last. [`PAYROLL`] admits everybody, so the first key always depends on it.

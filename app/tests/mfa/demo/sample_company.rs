@@ -331,7 +331,7 @@ mod slow {
         reset(&app).await;
         let report = restore_over(&*app.store, &backup, app.now()).await.expect("a restore");
         let restarted = app.second_instance().await;
-        restarted.portal.maintenance.complete_restore(&report, app.now()).await.done();
+        restarted.portal.maintenance.complete_restore(&report, app.now(), |_, _| ()).await.done();
         assert_one_company(&restarted).await;
     }
 }

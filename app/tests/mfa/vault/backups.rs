@@ -28,7 +28,7 @@ async fn lost_page_is_damage_that_an_earlier_backup_repairs() {
 
     let damaged = backup.damaged_keys(&sealer);
     assert_eq!(damaged, BTreeSet::from([page.key.clone()]));
-    assert_eq!(backup.repair_from(earlier, &damaged, &sealer), damaged);
+    assert_eq!(backup.repair_from(&earlier, &damaged, &sealer), damaged);
     assert!(backup.values.contains(&page));
 }
 

@@ -1,0 +1,157 @@
+//! The ancestry of a store, which its backups and journal files carry too.
+//!
+//! Numbers cannot tell two copies of a store apart, because both count on from the same number. So a store logs a random
+//! *checkpoint* for each backup and restore, and the embedded store also for each start. Two histories have parted if
+//! neither [contains](History::contains) the end of the other.
+
+use postern_core::model::Timestamp;
+use postern_core::port::{Content, Entropy, Key, LogEntry, Scope, Store, StoreError, StoredValue};
+use postern_identity::backend::portal_key;
+use serde::{Deserialize, Serialize};
+
+/// Commit numbers further apart than this belong to different stores, since each store starts at a random number.
+pub const MAX_COMMIT_DISTANCE: u64 = 1 << 40;
+
+/// Checkpoint log capacity: enough for a year of hourly backups.
+const MAX_CHECKPOINTS: usize = 10_000;
+
+/// Returns the key of the log of checkpoints.
+pub fn checkpoints_key() -> Key {
+    portal_key("checkpoints")
+}
+
+/// An entry of that log: the id (16 bytes), the position if any (8 bytes), and the cause unless routine (1 byte).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Checkpoint {
+    pub id: u128,
+    /// The last commit before it was drawn. Redis has no commit numbers.
+    pub position: Option<u64>,
+    pub cause: Cause,
+}
+
+/// Why a checkpoint was logged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Cause {
+    /// A start or a backup.
+    Routine = 0,
+    /// A restore that kept the newer store, or an accepted loss.
+    Recovery = 1,
+    /// Any other restore. The original store may still be in use.
+    Copy = 2,
+}
+
+impl Checkpoint {
+    pub fn new(entropy: &dyn Entropy, position: Option<u64>, cause: Cause) -> Self {
+        Self { id: u128::from_be_bytes(entropy.id()), position, cause }
+    }
+
+    pub fn parse(entry: &[u8]) -> Option<Self> {
+        let (id, rest) = entry.split_first_chunk()?;
+        let (position, rest) = rest.as_chunks();
+        let cause = match rest {
+            [1] => Cause::Recovery,
+            [2] => Cause::Copy,
+            _ => Cause::Routine,
+        };
+        Some(Self { id: u128::from_be_bytes(*id), position: position.first().copied().map(u64::from_be_bytes), cause })
+    }
+
+    pub fn log_entry(self) -> LogEntry {
+        let mut value = self.id.to_be_bytes().to_vec();
+        value.extend(self.position.into_iter().flat_map(u64::to_be_bytes));
+        value.extend((self.cause != Cause::Routine).then_some(self.cause as u8));
+        LogEntry { log: checkpoints_key(), value, capacity: MAX_CHECKPOINTS, expires_at: None }
+    }
+}
+
+/// A state of a store: the id of its last checkpoint, and the number of its last commit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Point {
+    pub checkpoint: u128,
+    pub position: Option<u64>,
+}
+
+/// The states that a store has gone through.
+#[derive(Clone, Debug, Default)]
+pub struct History {
+    /// Newest first.
+    pub checkpoints: Vec<Checkpoint>,
+    /// The number of the last commit.
+    pub position: Option<u64>,
+}
+
+impl History {
+    /// Reads the history of a store. A damaged log counts as an empty one, so that it stops neither start nor backup.
+    pub async fn load(store: &dyn Store, now: Timestamp) -> Result<Self, StoreError> {
+        // Restores append without trimming the log.
+        let entries = match store.recent(&checkpoints_key(), 2 * MAX_CHECKPOINTS, now).await {
+            Err(StoreError::Corrupt(_)) => Vec::new(),
+            entries => entries?,
+        };
+        Ok(Self::from_log(&entries, last_commit(store, now).await?))
+    }
+
+    pub fn from_log(entries: &[Vec<u8>], position: Option<u64>) -> Self {
+        Self { checkpoints: entries.iter().filter_map(|entry| Checkpoint::parse(entry)).collect(), position }
+    }
+
+    pub(super) fn to_log(&self) -> StoredValue {
+        let entries = self.checkpoints.iter().map(|checkpoint| checkpoint.log_entry().value).collect();
+        StoredValue { key: checkpoints_key(), content: Content::Log(entries, None) }
+    }
+
+    /// Returns the latest state, or `None` before the first checkpoint.
+    pub fn end(&self) -> Option<Point> {
+        Some(Point { checkpoint: self.checkpoints.first()?.id, position: self.position })
+    }
+
+    /// Returns the checkpoints that follow the one with this id, newest first, or `None` if there is no such one.
+    pub fn checkpoints_after(&self, id: u128) -> Option<&[Checkpoint]> {
+        let index = self.checkpoints.iter().position(|checkpoint| checkpoint.id == id)?;
+        Some(&self.checkpoints[..index])
+    }
+
+    /// Returns whether the store has gone through `point`.
+    pub fn contains(&self, point: Point) -> bool {
+        let Some(later) = self.checkpoints_after(point.checkpoint) else { return false };
+        let Some(position) = point.position else { return true };
+
+        // The store may have branched off between the checkpoint and that commit.
+        let reached = later.last().map_or(self.position, |next| next.position);
+        reached.is_some_and(|reached| reached.wrapping_sub(position) < MAX_COMMIT_DISTANCE)
+    }
+
+    /// Returns whether the store has gone through the latest state of `other`.
+    pub fn descends_from(&self, other: &Self) -> bool {
+        other.end().is_some_and(|end| self.contains(end))
+    }
+
+    /// Returns whether the same store went on from `point`. A copy that was restored from there does not count.
+    pub fn goes_beyond(&self, point: Point) -> bool {
+        let next = self.checkpoints_after(point.checkpoint).and_then(<[_]>::last);
+        let has_more = match next {
+            Some(next) => next.cause != Cause::Copy || next.position > point.position,
+            None => self.position > point.position,
+        };
+        has_more && self.contains(point)
+    }
+
+    /// Adds the older checkpoints that only an ancestor still has. Returns whether there were any.
+    pub fn extend_back(&mut self, ancestor: &Self) -> bool {
+        let Some(shared) = self.checkpoints.last().and_then(|oldest| ancestor.checkpoints_after(oldest.id)) else {
+            return false;
+        };
+
+        let older = &ancestor.checkpoints[shared.len() + 1..];
+        // A damaged file must not lead in a circle.
+        let are_new = older.last().is_some_and(|oldest| self.checkpoints_after(oldest.id).is_none());
+        if are_new {
+            self.checkpoints.extend(older);
+        }
+        are_new
+    }
+}
+
+pub(super) async fn last_commit(store: &dyn Store, now: Timestamp) -> Result<Option<u64>, StoreError> {
+    Ok(store.scan(Scope::Everything, now).await?.position())
+}

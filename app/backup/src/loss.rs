@@ -1,0 +1,33 @@
+//! Marks a store that has lost data. Every process sees the marker, and makes no backup until a restore or an operator
+//! removes it.
+
+use postern_core::model::Timestamp;
+use postern_core::port::{Entropy, Key, Store, StoreError};
+use postern_identity::backend::portal_key;
+
+use super::history::{Cause, Checkpoint, last_commit};
+use super::service::Maintenance;
+
+pub(super) fn loss_key() -> Key {
+    portal_key("data-loss")
+}
+
+impl Maintenance {
+    /// Marks the store. `description` tells the operator what has happened, and what to do.
+    pub async fn report_loss(&self, description: &str) -> Result<(), StoreError> {
+        self.backend.store.put(loss_key(), description.into(), None, self.backend.now()).await
+    }
+
+    /// Returns the description of the loss, if the store is marked.
+    pub async fn reported_loss(&self) -> Result<Option<String>, StoreError> {
+        let marker = self.backend.store.load(&loss_key(), self.backend.now()).await?;
+        Ok(marker.map(|marker| String::from_utf8_lossy(&marker.value).into_owned()))
+    }
+}
+
+/// Removes the marker, and begins a history that no existing file continues.
+pub async fn accept_loss(store: &dyn Store, entropy: &dyn Entropy, now: Timestamp) -> Result<(), StoreError> {
+    let checkpoint = Checkpoint::new(entropy, last_commit(store, now).await?, Cause::Recovery);
+    store.append(checkpoint.log_entry(), now).await?;
+    store.remove(&loss_key(), now).await.map(drop)
+}

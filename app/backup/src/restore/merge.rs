@@ -1,0 +1,323 @@
+//! Merges a snapshot with the store that it replaces.
+//!
+//! If the store descends from the snapshot, it is newer: its readable values take precedence,
+//! and the backup fills the gaps. Any other store, such as a standby copy or a wiped Redis, must not be overwritten if
+//! it may have user data of its own.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use postern_core::engine::records;
+use postern_core::model::{Timestamp, User};
+use postern_core::port::{Content, Key, Scope, Store, StoreError, StoredValue};
+use postern_identity::accounts::tables::{self, DELETIONS_LIMITS, USER};
+use postern_identity::audit::is_audit_key;
+use postern_identity::people::tables::is_derived;
+
+use super::keys::{SHARED_VAULT_SLOT, VAULT, is_carried_over, is_vault_data, record_kind, vault_of};
+use super::plan::RestorePlan;
+use super::report::RestoreReport;
+use super::restorer::Restorer;
+use super::snapshot::{Snapshot, trim_audit_log};
+use crate::damage::placeholders;
+use crate::history::{Cause, Checkpoint, History, checkpoints_key};
+use crate::loss::loss_key;
+use crate::master_keys;
+use crate::scratch::{ValueKind, Values};
+use crate::version::{Stamp, State, version_key};
+
+/// Age after which a migration backup is treated as a regular backup, since it has probably been restored already.
+const MAX_MIGRATION_AGE: Duration = Duration::from_hours(24);
+
+impl Restorer {
+    /// Merges a snapshot with the store that it replaces, if there is one. Writes nothing to the store, and reports its
+    /// failures as problems.
+    pub async fn plan(&self, snapshot: Snapshot, replaced: Option<&dyn Store>) -> Result<RestorePlan, StoreError> {
+        let backup = snapshot.values;
+        let age = snapshot.as_of.until(self.now);
+        let advice = if master_keys::has_keys_for(&backup, &self.sealer, snapshot.as_of)? {
+            "No earlier backup in the same directory has an intact copy"
+        } else {
+            "Add all previous master keys to master_key"
+        };
+
+        // These describe the old store. The vault inactivity period restarts at the restore.
+        let obsolete =
+            [version_key(), master_keys::list_key(), loss_key(), Key::new(SHARED_VAULT_SLOT, "unused-began")];
+        backup.remove_if(|key| obsolete.contains(key) || is_derived(key), |_| Ok(true))?;
+
+        let mut merge = Merge {
+            restorer: self,
+            deleted_accounts: read_log(&backup, &tables::deletions())?,
+            history: History::from_log(&read_log(&backup, &checkpoints_key())?, snapshot.position),
+            newer: backup.scratch.values(),
+            backup,
+            keeps_newer_vaults: !snapshot.rolls_back_vaults,
+            report: RestoreReport { is_move: snapshot.is_move && age < MAX_MIGRATION_AGE, ..RestoreReport::default() },
+        };
+        if let Some(replaced) = replaced
+            && let Err(error) = merge.carry_over(replaced).await
+        {
+            merge.report.is_move = false;
+            merge.report.problems.insert(format!("cannot read all of the existing store: {error}"));
+        }
+        merge.drop_deleted_accounts()?;
+        merge.prepare_backup(age, advice)?;
+
+        let Merge { backup, newer, deleted_accounts, mut history, report, .. } = merge;
+        let cause = if report.used_newer_store { Cause::Recovery } else { Cause::Copy };
+        history.checkpoints.insert(0, Checkpoint::new(&*self.entropy, history.position, cause));
+        backup.extend(&[history.to_log()])?;
+        backup.insert(&tables::deletions(), &Content::Log(deleted_accounts, Some(self.now + DELETIONS_LIMITS.0)))?;
+        Ok(RestorePlan { parts: [backup, newer], report, now: self.now })
+    }
+}
+
+struct Merge<'a> {
+    restorer: &'a Restorer,
+    /// The values of the snapshot that the newer store has neither replaced nor deleted.
+    backup: Values,
+    /// The values that are kept from the newer store.
+    newer: Values,
+    deleted_accounts: Vec<Vec<u8>>,
+    /// That of the snapshot, or of the store if that is newer.
+    history: History,
+    keeps_newer_vaults: bool,
+    report: RestoreReport,
+}
+
+impl Merge<'_> {
+    async fn carry_over(&mut self, store: &dyn Store) -> Result<(), StoreError> {
+        let now = self.restorer.now;
+        // Includes an expired log, because the clock may be ahead.
+        let mut deleted = store.recent(&tables::deletions(), DELETIONS_LIMITS.1, Timestamp::from_secs(0)).await?;
+        prepend_missing(&mut deleted, std::mem::take(&mut self.deleted_accounts));
+        self.deleted_accounts = deleted;
+        self.drop_deleted_accounts()?;
+
+        let stamp = Stamp::load(store, now).await?;
+        let is_closed = stamp.is_some_and(|stamp| matches!(stamp.state, State::Moved | State::Restoring));
+        self.report.is_move &= is_closed;
+
+        let history = History::load(store, now).await?;
+        if !history.descends_from(&self.history) {
+            return self.check_divergence(store, &history, is_closed).await;
+        }
+        if stamp.is_some_and(Stamp::is_newer) {
+            return Ok(());
+        }
+
+        self.history = history;
+        self.report.used_newer_store = true;
+        if let Err(error) = master_keys::check_keys(store, &self.restorer.sealer, now).await {
+            self.report.add_problem(error.to_string());
+        }
+
+        // A scan that fails may have copied half of a vault.
+        let copied = self.copy_newer(store).await;
+        self.choose_vaults()?;
+        copied?;
+
+        trim_audit_log(&self.backup, &self.newer, &self.restorer.backup_sealer())?;
+        if !self.has_lost_account(store).await? {
+            self.drop_deleted(store).await?;
+        }
+        Ok(())
+    }
+
+    /// Reports a store that is not newer than the snapshot, but may have user data that the snapshot lacks.
+    async fn check_divergence(
+        &mut self,
+        store: &dyn Store,
+        history: &History,
+        is_closed: bool,
+    ) -> Result<(), StoreError> {
+        let is_superseded = if is_closed {
+            // A store marked as moved or restoring has no changes after its last checkpoint.
+            history.checkpoints.first().is_none_or(|last| self.history.checkpoints.contains(last))
+        } else {
+            // Only commit numbers show that a store which went back has not changed since.
+            history.end().is_some_and(|end| end.position.is_some() && self.history.goes_beyond(end))
+        };
+        if is_superseded {
+            return Ok(());
+        }
+
+        let mut scan = store.scan(Scope::Everything, self.restorer.now).await?;
+        while !self.report.has_diverged
+            && let Some(values) = scan.next().await?
+        {
+            self.report.has_diverged = values.iter().any(|value| self.restorer.is_user_data(value));
+        }
+        Ok(())
+    }
+
+    async fn copy_newer(&mut self, store: &dyn Store) -> Result<(), StoreError> {
+        let mut scan = store.scan(Scope::Everything, self.restorer.now).await?;
+        while let Some(values) = scan.next().await? {
+            for value in values {
+                if is_carried_over(&value.key) {
+                    self.keep_newer(value)?;
+                } else if self.keeps_newer_vaults && is_vault_data(&value.key) {
+                    self.newer.insert(&value.key, &value.content)?;
+                }
+            }
+        }
+
+        let mut damaged = placeholders(&*scan).into_iter().filter(|value| is_carried_over(&value.key));
+        damaged.try_for_each(|value| self.keep_newer(value))
+    }
+
+    fn keep_newer(&mut self, value: StoredValue) -> Result<(), StoreError> {
+        let is_long_lived = value.is_long_lived(self.restorer.now);
+        let StoredValue { key, mut content } = value;
+        let kind = ValueKind::of(&content);
+        let is_in_backup = self.backup.get(&key, kind)?.is_some();
+
+        self.report.dropped_log_entries += self.restorer.drop_unreadable_entries(&key, &mut content);
+        match self.restorer.prepare(&key, &mut content, false) {
+            Ok(address) if is_long_lived || is_in_backup || address.is_some() => {
+                self.backup.remove(&key, kind)?;
+                // A scan may return a value twice.
+                let is_new = self.newer.insert(&key, &content)?;
+                self.report.accounts_from_newer_store += usize::from(is_new && address.is_some());
+            }
+            Err(error) if is_long_lived && !is_in_backup => {
+                self.report.add_problem(format!("{key}: {error}, and the backup has no copy of it"));
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Keeps the newer store's version of each fully readable vault, and otherwise the backup's.
+    fn choose_vaults(&mut self) -> Result<(), StoreError> {
+        for root in self.newer.select(|key| key.name() == VAULT) {
+            let root = root?;
+            if self.restorer.is_intact_vault(&root, &self.newer)? {
+                self.report.vaults_from_newer_store += 1;
+                continue;
+            }
+            self.newer.remove(&root.key, ValueKind::Record)?;
+            if !self.backup.has_record(&root.key)? {
+                self.report.add_problem("a vault is corrupt, and the backup has no copy of it".to_owned());
+            }
+        }
+
+        let has_shared_data = self.newer.select(|key| key.slot() == SHARED_VAULT_SLOT).next().transpose()?.is_some();
+        self.backup.remove_if(is_vault_data, |value| match vault_of(&value.key) {
+            Some(root) => self.newer.has_record(&root),
+            None => Ok(has_shared_data),
+        })?;
+        self.newer.remove_if(is_vault_data, |value| match vault_of(&value.key) {
+            Some(root) => Ok(!self.newer.has_record(&root)?),
+            // Only the total size is kept, until the next sweep counts it again.
+            None => Ok(!matches!(value.content, Content::Sum(_))),
+        })?;
+        Ok(())
+    }
+
+    /// Returns whether the newer store lacks an account without having its tombstone. It has then lost data, and no
+    /// missing value can be treated as deleted.
+    async fn has_lost_account(&self, store: &dyn Store) -> Result<bool, StoreError> {
+        for value in self.backup.select(|key| key.name() == USER) {
+            let StoredValue { key, content: Content::Record(record, expires_at) } = value? else { continue };
+            // In version 0.1.0, accounts expired and invitations ended without a tombstone.
+            if expires_at.is_none_or(|expires_at| expires_at > self.restorer.now)
+                && !records::open::<User>(&self.restorer.sealer, &key, &record.value)
+                    .is_ok_and(|user| user.is_invited())
+                && self.is_absent(store, &key).await
+            {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// Drops the backup's values that were deleted in the newer store, or expired there.
+    async fn drop_deleted(&mut self, store: &dyn Store) -> Result<(), StoreError> {
+        let with_vaults = self.keeps_newer_vaults;
+        let is_merged = |key: &Key| is_carried_over(key) || (with_vaults && record_kind(key) == VAULT);
+
+        for value in self.backup.select(|key| is_merged(key) && !is_audit_key(key)) {
+            let StoredValue { key, content } = value?;
+            let kind = ValueKind::of(&content);
+            let is_deleted = match kind {
+                // Storage pages are dropped only together with their vault.
+                ValueKind::Record => self.is_absent(store, vault_of(&key).as_ref().unwrap_or(&key)).await,
+                ValueKind::Attempts | ValueKind::Sum => true,
+                ValueKind::Log => false,
+            };
+            if is_deleted {
+                self.backup.remove(&key, kind)?;
+                self.report.deleted_records += usize::from(kind == ValueKind::Record);
+            }
+        }
+        Ok(())
+    }
+
+    /// A damaged record is not absent: a scan skips it, but loading it fails.
+    async fn is_absent(&self, store: &dyn Store, key: &Key) -> bool {
+        matches!(store.load(key, self.restorer.now).await, Ok(None))
+    }
+
+    fn drop_deleted_accounts(&mut self) -> Result<(), StoreError> {
+        let ids: BTreeSet<_> = self.deleted_accounts.iter().map(Vec::as_slice).collect();
+        let is_deleted = |key: &Key| key.identity_owner().is_some_and(|owner| ids.contains(owner.as_bytes()));
+        for values in [&self.backup, &self.newer] {
+            self.report.deleted_records += values.remove_if(is_deleted, |_| Ok(true))?;
+        }
+        Ok(())
+    }
+
+    /// Checks and prepares the values that are taken from a backup of this age. `advice` goes with unreadable ones.
+    fn prepare_backup(&mut self, age: Duration, advice: &str) -> Result<(), StoreError> {
+        let Self { restorer, backup, report, .. } = self;
+        let mut damaged_vaults = BTreeSet::new();
+        for value in backup.select(|_| true) {
+            let StoredValue { key, content: original } = value?;
+            let kind = ValueKind::of(&original);
+            let mut content = original.clone();
+
+            report.dropped_log_entries += restorer.drop_unreadable_entries(&key, &mut content);
+            match restorer.prepare(&key, &mut content, !report.is_move) {
+                Ok(Some(address)) => report.add_account_from_backup(address),
+                Ok(None) if kind == ValueKind::Record && is_carried_over(&key) => {
+                    *report.records_from_backup.entry(record_kind(&key).to_owned()).or_default() += 1;
+                }
+                Ok(None) => report.vaults_from_backup += usize::from(key.name() == VAULT),
+                Err(error) => {
+                    report.add_problem(format!("{key}: {error}. {advice}"));
+                    damaged_vaults.extend(vault_of(&key));
+                    backup.remove(&key, kind)?;
+                    continue;
+                }
+            }
+
+            // Extend the TTL by the backup's age, since later activity may have renewed the record.
+            if let Content::Record(_, Some(expires_at)) = &mut content {
+                *expires_at = *expires_at + age;
+            }
+            if content != original {
+                backup.insert(&key, &content)?;
+            }
+        }
+
+        // A vault that lacks a page could not be opened.
+        backup.remove_if(|key| vault_of(key).is_some_and(|vault| damaged_vaults.contains(&vault)), |_| Ok(true))?;
+        Ok(())
+    }
+}
+
+fn read_log(values: &Values, key: &Key) -> Result<Vec<Vec<u8>>, StoreError> {
+    match values.get(key, ValueKind::Log)? {
+        Some(Content::Log(entries, _)) => Ok(entries),
+        _ => Ok(Vec::new()),
+    }
+}
+
+/// Prepends the entries that are not already in `log`.
+fn prepend_missing(log: &mut Vec<Vec<u8>>, entries: impl IntoIterator<Item = Vec<u8>>) {
+    let mut known: BTreeSet<_> = log.iter().cloned().collect();
+    log.splice(..0, entries.into_iter().filter(|entry| known.insert(entry.clone())));
+}

@@ -1,0 +1,184 @@
+//! Writes a restored store, in an order that lets an interrupted restore be repeated.
+
+use futures::future::try_join_all;
+use postern_core::engine::{InternalError, Result};
+use postern_core::model::{Timestamp, UserId};
+use postern_core::port::{
+    Commit, Content, Expect, Key, LogEntry, Operation, RecordChange, Scope, Store, StoreError, StoredValue, Tally,
+};
+use postern_identity::accounts::tables::{self, USER};
+use postern_identity::backend::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES};
+use postern_identity::people::tables::rebuild_marker;
+
+use super::report::RestoreReport;
+use crate::history::checkpoints_key;
+use crate::open::restored_key;
+use crate::scratch::{ValueKind, Values};
+use crate::service::Maintenance;
+use crate::tables::demo_marker;
+use crate::version::{State, version_key, write_version};
+
+/// The contents of a restored store.
+pub struct RestorePlan {
+    /// The values from the backup, and those from the newer store. None is in both.
+    pub(super) parts: [Values; 2],
+    pub report: RestoreReport,
+    pub(super) now: Timestamp,
+}
+
+impl RestorePlan {
+    /// Returns whether only a demo could open the restored store.
+    pub fn is_of_demo(&self) -> Result<bool, StoreError> {
+        Ok(self.get(&demo_marker(), ValueKind::Record)?.is_some())
+    }
+
+    /// Makes a store contain exactly the planned values. Call [`Maintenance::complete_restore`] afterwards.
+    ///
+    /// `store` must be empty or the store that was merged. Carried-over records are never deleted, so an interrupted
+    /// restore can be retried. The store cannot be opened until the final write.
+    ///
+    /// `on_progress` is called after each batch with the number of values done and the total, which grows while the
+    /// store is scanned.
+    pub async fn write(self, store: &dyn Store, on_progress: impl Fn(u64, u64)) -> Result<RestoreReport, StoreError> {
+        let now = self.now;
+        if !self.report.used_newer_store {
+            // A repeated restore must not mistake the partly overwritten store for a newer one.
+            store.append(LogEntry::tombstone(checkpoints_key()), now).await?;
+        }
+        write_version(store, State::Restoring, now).await?;
+
+        let [backup, newer] = &self.parts;
+        let planned = backup.count()? + newer.count()?;
+        let mut scanned = 0;
+        let on_page = |length: usize| {
+            scanned += length as u64;
+            on_progress(scanned, scanned + planned);
+        };
+        let missing_entries = self.remove_unplanned(store, on_page).await?;
+
+        // Missing accounts tell a repeated restore that the import is incomplete, and checkpoints that it is complete.
+        let stages: [fn(&Key) -> bool; 3] = [
+            |key| key.name() != USER && *key != checkpoints_key(),
+            |key| key.name() == USER,
+            |key| *key == checkpoints_key(),
+        ];
+        let mut done = scanned;
+        for stage in stages {
+            for page in newer.pages(stage).chain(backup.pages(stage)) {
+                let mut page = page?;
+                for value in &mut page {
+                    if let Some(entries) = missing_entries.get(&value.key, ValueKind::of(&value.content))? {
+                        value.content = entries;
+                    }
+                }
+                done += page.len() as u64;
+                store.import(page, now).await?;
+                on_progress(done, scanned + planned);
+            }
+        }
+
+        if !self.report.is_move {
+            let at = now.as_millis().to_string().into_bytes();
+            store.put(restored_key(), at, Some(now + CODE_REPLAY_WINDOW), now).await?;
+        }
+        store.put(rebuild_marker(), Vec::new(), None, now).await?;
+        write_version(store, State::Open, now).await?;
+        Ok(self.report)
+    }
+
+    fn get(&self, key: &Key, kind: ValueKind) -> Result<Option<Content>, StoreError> {
+        let [backup, newer] = &self.parts;
+        Ok(backup.get(key, kind)?.or(newer.get(key, kind)?))
+    }
+
+    /// Removes the values that the import would not overwrite. Importing a log appends to it, so this returns the
+    /// entries that each remaining log still lacks.
+    async fn remove_unplanned(&self, store: &dyn Store, mut on_page: impl FnMut(usize)) -> Result<Values, StoreError> {
+        let missing_entries = self.parts[0].scratch.values();
+        let mut scan = store.scan(Scope::Everything, self.now).await?;
+        while let Some(mut page) = scan.next().await? {
+            on_page(page.len());
+            page.retain(|value| value.key != version_key());
+            try_join_all(page.into_iter().map(|value| self.reconcile(store, value, &missing_entries))).await?;
+        }
+
+        for key in scan.damaged_keys() {
+            // The import overwrites one that the plan has. Deleting it would make a repeated restore drop it.
+            if self.get(&key, ValueKind::Record)?.is_none() {
+                let deletion = RecordChange { key, expect: Expect::Anything, operation: Operation::Delete };
+                // There is no condition that could fail.
+                store
+                    .commit(Commit { records: vec![deletion], ..Commit::default() }, self.now)
+                    .await?
+                    .ignore_conflict();
+            }
+        }
+        Ok(missing_entries)
+    }
+
+    /// Must be idempotent, because a scan may return a value twice.
+    async fn reconcile(
+        &self,
+        store: &dyn Store,
+        existing: StoredValue,
+        missing_entries: &Values,
+    ) -> Result<(), StoreError> {
+        let StoredValue { key, content } = existing;
+        let planned = self.get(&key, ValueKind::of(&content))?;
+        match (content, planned) {
+            (Content::Log(existing, _), Some(Content::Log(mut planned, expires_at)))
+                if planned.ends_with(&existing) =>
+            {
+                planned.truncate(planned.len() - existing.len());
+                missing_entries.insert(&key, &Content::Log(planned, expires_at)).map(drop)
+            }
+            (Content::Log(..), _) => store.append(LogEntry::tombstone(key), self.now).await,
+            (_, Some(_)) => Ok(()),
+            (Content::Record(..), None) => store.remove(&key, self.now).await.map(drop),
+            (Content::Attempts(..), None) => store.reset_attempts(&key).await,
+            (Content::Sum(sum), None) => {
+                store.tally(&Tally { key, delta: 0_i64.saturating_sub_unsigned(sum), limit: u64::MAX }).await.map(drop)
+            }
+        }
+    }
+}
+
+impl Maintenance {
+    /// Rebuilds the derived records of a restored store, repeats follow-ups and, except after a migration, queues an
+    /// email to every account that is enabled when the email is sent. `as_of` is the time of the snapshot.
+    ///
+    /// `on_progress` is called with the number of steps done and the total.
+    pub async fn complete_restore(
+        &self,
+        report: &RestoreReport,
+        as_of: Timestamp,
+        on_progress: impl Fn(u64, u64),
+    ) -> Result<()> {
+        let ids = self.user_ids().await?;
+        let accounts = ids.len() as u64;
+        self.rebuild_accounts(&ids, |done| on_progress(done, 2 * accounts)).await?;
+
+        let now = self.backend.now();
+        let mut done = accounts;
+        for batch in ids.chunks(MAX_CONCURRENT_WRITES) {
+            try_join_all(batch.iter().map(|id| self.queue_jobs(*id, report, as_of, now))).await?;
+            done += batch.len() as u64;
+            on_progress(done, 2 * accounts);
+        }
+        Ok(())
+    }
+
+    async fn queue_jobs(&self, id: UserId, report: &RestoreReport, as_of: Timestamp, now: Timestamp) -> Result<()> {
+        let key = tables::user(id);
+        let found = InternalError::skip_unreadable(self.backend.records.load(&key, now).await)?;
+        let Some((user, _)) = found.filter(|(user, _)| user.account.is_some() && !user.is_invited()) else {
+            return Ok(());
+        };
+
+        self.editor.repeat_follow_up(id, &user, as_of).await?;
+        if !report.is_move {
+            self.emails.enqueue_restore_notice(key.untyped(), as_of, now).await?;
+        }
+        Ok(())
+    }
+}

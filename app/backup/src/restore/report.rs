@@ -1,0 +1,52 @@
+//! What a restore tells the operator.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use postern_core::model::EmailAddress;
+
+/// The limit of each list in a report.
+const MAX_LISTED: usize = 1_000;
+
+/// Describes where the restored data comes from.
+#[derive(Clone, Debug, Default)]
+pub struct RestoreReport {
+    /// Whether the restore completes a migration, in which case nothing is lost or invalidated.
+    pub is_move: bool,
+    /// Whether the target store was newer than the snapshot, so its values were kept.
+    pub used_newer_store: bool,
+    /// Whether the target store has diverged from the snapshot and holds user data that the restore would destroy.
+    pub has_diverged: bool,
+    pub accounts_from_newer_store: usize,
+    /// The number of accounts whose changes after the snapshot are lost.
+    pub accounts_from_backup: usize,
+    /// The first of those accounts.
+    pub addresses_from_backup: Vec<EmailAddress>,
+    pub vaults_from_newer_store: usize,
+    pub vaults_from_backup: usize,
+    /// The number of other records whose changes after the snapshot are lost, by kind. Excludes vaults.
+    pub records_from_backup: BTreeMap<String, usize>,
+    /// The number of records that are left out because they were deleted or expired after the snapshot.
+    pub deleted_records: usize,
+    /// The number of unreadable entries that are left out of activity logs.
+    pub dropped_log_entries: usize,
+    /// Descriptions of unreadable data, whose loss the operator must accept.
+    pub problems: BTreeSet<String>,
+    pub unlisted_problems: usize,
+}
+
+impl RestoreReport {
+    pub(super) fn add_account_from_backup(&mut self, address: EmailAddress) {
+        self.accounts_from_backup += 1;
+        if self.addresses_from_backup.len() < MAX_LISTED {
+            self.addresses_from_backup.push(address);
+        }
+    }
+
+    pub(super) fn add_problem(&mut self, problem: String) {
+        if self.problems.len() < MAX_LISTED {
+            self.problems.insert(problem);
+        } else {
+            self.unlisted_problems += 1;
+        }
+    }
+}

@@ -1,0 +1,104 @@
+//! The contents of a backup, and how earlier backups supply its vaults or its damaged records.
+
+use std::collections::BTreeSet;
+
+use postern_core::engine::InternalError;
+use postern_core::model::Timestamp;
+use postern_core::port::{Key, StoreError};
+use postern_identity::audit::{self, is_audit_key};
+use postern_identity::people::tables::is_derived;
+
+use super::keys::{is_vault_data, vault_of};
+use crate::backup::BackupSealer;
+use crate::master_keys::has_keys_for;
+use crate::migrations::Migration;
+use crate::scratch::{ValueKind, Values};
+
+/// The contents of a backup, with its journal applied.
+pub struct Snapshot {
+    pub values: Values,
+    /// The point in time that the snapshot represents.
+    pub as_of: Timestamp,
+    /// The last included commit number, if the store has commit numbers.
+    pub position: Option<u64>,
+    /// Whether the source store was frozen for migration, so that no later changes exist.
+    pub is_move: bool,
+    /// Whether the snapshot's vaults override newer versions in the target store.
+    pub rolls_back_vaults: bool,
+}
+
+impl Snapshot {
+    /// Applies the [pending migrations](crate::pending_migrations).
+    ///
+    /// # Errors
+    ///
+    /// Fails if a step of a migration fails.
+    pub fn migrate(&self, pending: &[Migration], sealer: &BackupSealer, now: Timestamp) -> Result<(), InternalError> {
+        pending.iter().try_for_each(|migration| migration.apply(&self.values, &sealer.sealer, &*sealer.entropy, now))
+    }
+
+    /// Replaces the vaults with those of an earlier snapshot. Vaults grant no access, so no revocation is undone.
+    pub fn take_vaults_from(&mut self, earlier: &Self) -> Result<(), StoreError> {
+        self.rolls_back_vaults = true;
+        self.values.replace_from(&earlier.values, is_vault_data)
+    }
+
+    /// Returns the keys of the damaged records. There are none while a master key is missing: its records are intact,
+    /// and must not be replaced with earlier ones.
+    pub fn damaged_keys(&self, sealer: &BackupSealer) -> Result<BTreeSet<Key>, StoreError> {
+        let mut damaged = BTreeSet::new();
+        if has_keys_for(&self.values, &sealer.sealer, self.as_of)? {
+            for page in self.values.pages(|key| !is_derived(key)) {
+                damaged
+                    .extend(page?.into_iter().filter(|value| sealer.is_damaged_record(value)).map(|value| value.key));
+            }
+        }
+        Ok(damaged)
+    }
+
+    /// Takes those of the `damaged` records from `earlier` that are intact there, and returns their keys. A vault is
+    /// taken as a whole.
+    pub fn repair_from(
+        &mut self,
+        earlier: &Self,
+        damaged: &BTreeSet<Key>,
+        sealer: &BackupSealer,
+    ) -> Result<BTreeSet<Key>, StoreError> {
+        let unit_of = |key: &Key| vault_of(key).unwrap_or_else(|| key.clone());
+        let wanted: BTreeSet<_> = damaged.iter().map(unit_of).collect();
+        let copies = self.values.scratch.values();
+        copies.replace_from(&earlier.values, |key| wanted.contains(&unit_of(key)))?;
+        trim_audit_log(&copies, &self.values, sealer)?;
+
+        let mut found = BTreeSet::new();
+        let mut unreadable = BTreeSet::new();
+        for value in copies.select(|_| true) {
+            let value = value?;
+            let units = if sealer.is_damaged_record(&value) { &mut unreadable } else { &mut found };
+            units.insert(unit_of(&value.key));
+        }
+        found.retain(|unit| !unreadable.contains(unit));
+
+        self.values.replace_from(&copies, |key| found.contains(&unit_of(key)))?;
+        // The codes in an earlier copy may have been used since.
+        self.is_move &= found.is_empty();
+        Ok(damaged.iter().filter(|key| found.contains(&unit_of(key))).cloned().collect())
+    }
+}
+
+/// Reduces the audit log in `earlier` to the records that fill gaps in the `newer` one.
+pub(super) fn trim_audit_log(earlier: &Values, newer: &Values, sealer: &BackupSealer) -> Result<(), StoreError> {
+    let BackupSealer { sealer, entropy } = sealer;
+    let head_key = audit::initial_key();
+    let newer_head = newer.get(&head_key, ValueKind::Record)?;
+    earlier
+        .remove_if(is_audit_key, |value| Ok(!audit::is_taken_from_backup(&value.key, newer_head.as_ref(), sealer)))?;
+
+    if let Some(mut head) = earlier.get(&head_key, ValueKind::Record)? {
+        for page in newer.pages(is_audit_key) {
+            audit::update_head(&mut head, &page?, sealer, &**entropy);
+        }
+        earlier.insert(&head_key, &head)?;
+    }
+    Ok(())
+}
