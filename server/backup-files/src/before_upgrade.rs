@@ -1,17 +1,15 @@
 //! The backup before an upgrade, which the previous version can restore.
 
-use std::fs::{self, File};
+use std::fs;
 use std::io;
-use std::os::unix::fs::{MetadataExt as _, lchown};
 use std::path::{Path, PathBuf};
 
 use futures::TryStreamExt as _;
 use postern_backup::Upgrade;
 use postern_core::model::Timestamp;
-use postern_platform::files::create_private_dir;
 
 use super::catalog::highest_number;
-use super::files::{BackupFile, list_partial_files, parent_dir};
+use super::files::{BackupFile, create_dir_for_service, is_root, list_partial_files};
 use super::format::{Encoder, Header};
 
 /// Writes a backup to `dir`, reads it back, and returns its path.
@@ -40,6 +38,7 @@ pub async fn back_up_before(upgrade: &Upgrade<'_>, dir: &Path, now: Timestamp) -
         is_move: false,
         number: highest_number(dir).saturating_add(1),
         settled_at: None,
+        checkpoint: None,
     });
     file.append(&header)?;
 
@@ -50,27 +49,4 @@ pub async fn back_up_before(upgrade: &Upgrade<'_>, dir: &Path, now: Timestamp) -
 
     file.append(&encoder.end(|hash| upgrade.backup_sealer().seal(hash)))?;
     file.finish()
-}
-
-/// Creates a private directory and its parents. Root gives each to the owner of its parent, so that the service can
-/// still write its own backups.
-fn create_dir_for_service(dir: &Path) -> io::Result<()> {
-    if dir.is_dir() {
-        return Ok(());
-    }
-
-    let parent = parent_dir(dir);
-    create_dir_for_service(parent)?;
-    create_private_dir(dir)?;
-    File::open(parent)?.sync_all()?;
-
-    if is_root() {
-        let owner = parent.metadata()?;
-        lchown(dir, Some(owner.uid()), Some(owner.gid()))?;
-    }
-    Ok(())
-}
-
-fn is_root() -> bool {
-    nix::unistd::Uid::effective().is_root()
 }

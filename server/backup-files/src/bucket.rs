@@ -56,7 +56,7 @@ impl Bucket {
         let remote_sizes = self.list_object_sizes().await?;
         let mut upload_count = 0;
         let mut last_error = None;
-        let journals = files::list_journals(dir)?.into_iter().map(|journal| journal.path);
+        let journals = files::list_files(dir, files::JOURNAL_SUFFIX)?;
         for path in files::list_backups(dir)?.into_iter().chain(journals) {
             match self.upload_file(&path, &remote_sizes).await {
                 Ok(is_new) => upload_count += usize::from(is_new),

@@ -1,159 +1,225 @@
-//! The backups in a directory, and their order.
+//! The files in a backup directory, their order, and the histories that they belong to.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
-use std::fs::File;
-use std::io::{self, BufReader};
+use std::io;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
-use postern_backup::BackupSealer;
+use postern_backup::{BackupSealer, History, Point};
 use postern_core::model::Timestamp;
-use postern_core::port::{Clock as _, Key, StoredValue};
+use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
 
+use super::backup::Backup;
 use super::files::{is_same_lineage, list_backups};
-use super::format::{Decoder, FormatError, Header, read_header};
+use super::format::FormatError;
+use super::journal::{JournalFile, JournalReader, list_journals};
 
-/// The tolerated clock skew between machines that share the directory.
-const MAX_CLOCK_SKEW: Duration = Duration::from_mins(5);
-
-/// A backup file and its header, which is not verified until the file is [read](Self::read).
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Backup {
-    pub path: PathBuf,
-    pub header: Header,
-}
-
-impl Backup {
-    /// Returns the time since the backup was made, or `None` if it is dated in the future.
-    pub fn age(&self, now: Timestamp) -> Option<Duration> {
-        let created_at = self.header.created_at;
-        (created_at <= now + MAX_CLOCK_SKEW).then(|| created_at.until(now))
-    }
-
-    /// Passes each page of values to `on_page`. They can be trusted only if this succeeds. `verify_hash` receives the
-    /// computed and the encrypted hash.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the file is unreadable, incomplete or not authentic.
-    pub fn read(
-        &self,
-        verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool,
-        mut on_page: impl FnMut(Vec<StoredValue>),
-    ) -> Result<(), FormatError> {
-        let (mut decoder, header) = Decoder::begin(BufReader::new(File::open(&self.path)?))?;
-        while let Some(page) = decoder.next_values()? {
-            on_page(page);
-        }
-
-        let (hash, encrypted_hash) = decoder.end()?;
-        let is_authentic = header == self.header && verify_hash(&hash, &encrypted_hash);
-        if is_authentic { Ok(()) } else { Err(FormatError::NotAuthentic) }
-    }
-
-    /// Reads the file and decrypts its records. Returns the keys of those that were damaged in the store already.
-    ///
-    /// # Errors
-    ///
-    /// As [`Self::read`].
-    pub fn verify(&self, sealer: &BackupSealer) -> Result<BTreeSet<Key>, FormatError> {
-        let mut damaged = BTreeSet::new();
-        let on_page = |page: Vec<StoredValue>| {
-            damaged.extend(page.into_iter().filter(|value| sealer.is_damaged_record(value)).map(|value| value.key));
-        };
-        self.read(|hash, encrypted_hash| sealer.is_authentic(hash, encrypted_hash), on_page)?;
-        Ok(damaged)
-    }
-}
-
-/// The backups in a directory.
-///
-/// Commit numbers cannot order all backups of a portal: Redis has none, and a restore starts them afresh. So backups are
-/// numbered by a Lamport clock: each number is higher than the store's last one, and than any at the destination.
+/// The files in a backup directory. Nothing in it is verified.
 #[derive(Debug, Default)]
 pub struct Catalog {
-    /// The backups of each portal by its store identity, newest first. No list is empty.
-    pub portals: BTreeMap<String, Vec<Backup>>,
-    /// The files whose header cannot be read, so that neither their portal nor their place is known.
+    /// Newest first.
+    pub(crate) backups: Vec<Backup>,
+    pub(crate) journals: Vec<JournalFile>,
+    /// The backups whose header cannot be read, so that neither their portal nor their place is known.
     pub unreadable: Vec<(PathBuf, FormatError)>,
 }
 
+/// A history that no file continues. Histories that have parted share their earlier backups.
+#[derive(Clone, Debug)]
+pub struct Branch {
+    pub history: History,
+    /// The backup or journal file in which it ends.
+    pub newest_file: PathBuf,
+    pub ends_at: Timestamp,
+    /// Newest first.
+    pub backups: Vec<Backup>,
+}
+
 impl Catalog {
-    /// Reads the headers of the backups in `dir`.
+    /// Reads only the headers of the backups in `dir`.
     ///
     /// # Errors
     ///
     /// Fails if the directory cannot be read.
-    pub fn read(dir: &Path) -> io::Result<Self> {
+    pub fn of_backups(dir: &Path) -> io::Result<Self> {
         let mut catalog = Self::default();
         for path in list_backups(dir)? {
-            match read_header(&path) {
-                Ok(header) => catalog.portals.entry(header.identity.clone()).or_default().push(Backup { path, header }),
+            match Backup::open(&path) {
+                Ok(backup) => catalog.backups.push(backup),
                 Err(error) => catalog.unreadable.push((path, error)),
             }
         }
 
-        for backups in catalog.portals.values_mut() {
-            sort_newest_first(backups, SystemClock.now());
+        sort_newest_first(&mut catalog.backups);
+        Ok(catalog)
+    }
+
+    /// Also lists the journal, and searches backups of `min_store_version` or later for a checkpoint that their header
+    /// lacks, which is slow.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the directory cannot be read.
+    pub fn read(dir: &Path, sealer: &BackupSealer, min_store_version: u32) -> io::Result<Self> {
+        let mut catalog = Self { journals: list_journals(dir, sealer)?, ..Self::of_backups(dir)? };
+        for backup in catalog.backups.iter_mut().filter(|backup| backup.header.store_version >= min_store_version) {
+            backup.end = backup.end.or_else(|| Backup::read_history(&backup.path)?.0.end());
         }
         Ok(catalog)
     }
 
-    /// Returns the backups of one portal, newest first.
-    pub fn into_backups_of(mut self, identity: &str) -> Vec<Backup> {
-        self.portals.remove(identity).unwrap_or_default()
+    /// Returns the newest backup of the store with this identity and history.
+    pub fn newest_of(&self, identity: &str, history: &History) -> Option<&Backup> {
+        self.backups.iter().find(|backup| backup.fits(identity, history))
+    }
+
+    /// Leaves only the ancestors of the store with this identity and history. Returns the other files, sorted by name.
+    pub fn retain_ancestors(&mut self, identity: &str, history: History) -> Vec<PathBuf> {
+        let history = self.complete(history);
+        let backups = self.backups.extract_if(.., |backup| !backup.fits(identity, &history)).map(|file| file.path);
+        let journals = self.journals.extract_if(.., |journal| !journal.fits(&history)).map(|file| file.path);
+
+        let mut others: Vec<_> = backups.chain(journals).collect();
+        others.sort_unstable();
+        others
+    }
+
+    /// Returns an authentic file that shows the store to have been further than `history`.
+    pub fn find_later_file(&self, history: &History, sealer: &BackupSealer) -> Option<&Path> {
+        let end = history.end()?;
+        let verify_hash = |hash: &[u8; 32], sealed: &[u8]| sealer.is_authentic(hash, sealed);
+        let is_later = |found: Option<(History, _)>| found.is_some_and(|(found, _)| found.goes_beyond(end));
+
+        let journal = self.journals.iter().rfind(|file| {
+            end.position.is_some_and(|position| is_same_lineage(position, file.first))
+                && !file.fits(history)
+                && is_later(JournalReader::read_history(&file.path, None, verify_hash))
+        });
+        if let Some(journal) = journal {
+            return Some(&journal.path);
+        }
+
+        let backup = self.backups.iter().find(|file| {
+            file.end.is_some_and(|end| !history.contains(end))
+                && is_later(Backup::read_history(&file.path))
+                && file.read::<FormatError>(verify_hash, |_| Ok(())).is_ok()
+        });
+        Some(&backup?.path)
+    }
+
+    /// Returns the histories that can be restored.
+    pub fn branches(&self) -> Vec<Branch> {
+        let mut branches = self.tips();
+        branches.retain(|branch| !branch.backups.is_empty());
+
+        // A backup that is too damaged to be placed may be the newest of any history of its portal.
+        for backup in &self.backups {
+            if branches.iter().any(|branch| branch.backups.contains(backup)) {
+                continue;
+            }
+            let is_of_portal = |branch: &Branch| branch.backups[0].header.identity == backup.header.identity;
+            for branch in branches.iter_mut().filter(|branch| is_of_portal(branch)) {
+                branch.backups.push(backup.clone());
+                sort_newest_first(&mut branch.backups);
+            }
+            if !branches.iter().any(is_of_portal) {
+                branches.push(Branch::of(backup.clone()));
+            }
+        }
+        branches
+    }
+
+    /// Returns the history that ends in a backup or journal file, unless that is unreadable. It may have no backups.
+    pub fn branch_ending_in(&self, path: &Path) -> Option<Branch> {
+        let (history, ends_at) = self.read_history(path)?;
+        let history = self.complete(history);
+
+        let mut backups = self.backups.clone();
+        backups.retain(|backup| backup.end.is_some_and(|end| history.contains(end)));
+        backups.sort_by_cached_key(|backup| distance(&history, backup.end?));
+        Some(Branch { history, newest_file: path.to_owned(), ends_at, backups })
+    }
+
+    /// Returns the histories in which the journal continues `backup`, or else its own. The backups of each are that one
+    /// and its ancestors.
+    pub fn branches_from(&self, backup: Backup) -> Vec<Branch> {
+        let Some(mut own) = self.branch_ending_in(&backup.path) else { return vec![Branch::of(backup)] };
+        let mut journals = self.journals.clone();
+        journals.retain(|file| backup.header.position.is_some_and(|position| is_same_lineage(position, file.first)));
+        own.backups.retain(|other| other.header != backup.header);
+        own.backups.insert(0, backup);
+
+        let mut branches = Self { journals, ..Self::default() }.tips();
+        branches.retain(|branch| branch.history.descends_from(&own.history));
+        for branch in &mut branches {
+            branch.backups.clone_from(&own.backups);
+        }
+        if branches.is_empty() { vec![own] } else { branches }
+    }
+
+    /// Returns the histories that no file continues, also those without a backup.
+    fn tips(&self) -> Vec<Branch> {
+        let mut branches = Vec::<Branch>::new();
+        for (path, end) in self.ends() {
+            if !branches.iter().any(|known| known.history.contains(end))
+                && let Some(branch) = self.branch_ending_in(path)
+                && !branches.iter().any(|known| known.history.descends_from(&branch.history))
+            {
+                branches.retain(|known| !branch.history.descends_from(&known.history));
+                branches.push(branch);
+            }
+        }
+        branches
+    }
+
+    /// Adds the old checkpoints that only earlier files still have.
+    fn complete(&self, mut history: History) -> History {
+        loop {
+            let ancestors = self.ends().filter_map(|(path, end)| Some((distance(&history, end)?, path)));
+            let oldest = ancestors.max().and_then(|(_, path)| self.read_history(path));
+            if !oldest.is_some_and(|(older, _)| history.extend_back(&older)) {
+                return history;
+            }
+        }
+    }
+
+    fn read_history(&self, path: &Path) -> Option<(History, Timestamp)> {
+        match self.journals.iter().find(|journal| journal.path.file_name() == path.file_name()) {
+            Some(journal) => JournalReader::read_history(path, journal.end?.position, |_, _| true),
+            None => Backup::read_history(path),
+        }
+    }
+
+    /// Returns the files whose last state is known: the backups and then the journal files, each newest first.
+    fn ends(&self) -> impl Iterator<Item = (&Path, Point)> {
+        let backups = self.backups.iter().filter_map(|file| Some((&*file.path, file.end?)));
+        backups.chain(self.journals.iter().rev().filter_map(|file| Some((&*file.path, file.end?))))
     }
 }
 
-/// Returns the newest backup in `dir` of the portal with this store identity.
-pub fn newest_backup(dir: &Path, identity: &str) -> Option<Backup> {
-    Catalog::read(dir).ok()?.into_backups_of(identity).into_iter().next()
+impl Branch {
+    /// Returns a history of which nothing is known but one backup.
+    fn of(backup: Backup) -> Self {
+        let newest_file = backup.path.clone();
+        Self { history: History::default(), newest_file, ends_at: backup.header.created_at, backups: vec![backup] }
+    }
+}
+
+/// Returns the number of checkpoints since `point`.
+fn distance(history: &History, point: Point) -> Option<usize> {
+    history.checkpoints_after(point.checkpoint).map(<[_]>::len)
 }
 
 /// Returns the highest number of a backup in `dir`, or 0 if none can be read.
 pub fn highest_number(dir: &Path) -> u64 {
-    let backups = Catalog::read(dir).unwrap_or_default().portals.into_values().flatten();
-    backups.map(|backup| backup.header.number).max().unwrap_or(0)
+    Catalog::of_backups(dir).unwrap_or_default().backups.first().map_or(0, |backup| backup.header.number)
 }
 
-/// Sorts by number. Backups of Postern 0.2.0 have none, so commit numbers order them within a lineage. Only between
-/// lineages, and for Redis, is nothing left but their dates, of which those in the future count least.
-fn sort_newest_first(backups: &mut [Backup], now: Timestamp) {
-    let date = |backup: &Backup| (backup.age(now).is_some(), backup.header.created_at);
-    let dates: Vec<_> = backups.iter().filter_map(|backup| Some((backup.header.position?, date(backup)))).collect();
-    let date_of_lineage =
-        |position| dates.iter().filter(|(other, _)| is_same_lineage(position, *other)).map(|(_, date)| *date).max();
-
-    backups.sort_by_cached_key(|backup| {
-        let Header { number, position, .. } = backup.header;
-        Reverse((number, position.and_then(date_of_lineage).unwrap_or_else(|| date(backup)), position))
-    });
+/// Sorts by number. Backups of Postern 0.2.0 have none, which leaves their dates. Those in the future count least.
+fn sort_newest_first(backups: &mut [Backup]) {
+    let now = SystemClock.now();
+    backups.sort_by_key(|backup| Reverse((backup.header.number, backup.age(now).is_some(), backup.header.created_at)));
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// Asserts the order of backups, given as (number, commit, day), on day 100.
-    fn assert_newest_first(backups: &[(u64, Option<u64>, i64)]) {
-        let headers = backups.iter().map(|(number, position, day)| Header::sample(*number, *position, *day));
-        let expected: Vec<_> = headers.map(|header| Backup { path: PathBuf::new(), header }).collect();
-
-        let mut sorted: Vec<_> = expected.iter().rev().cloned().collect();
-        sort_newest_first(&mut sorted, Timestamp::from_secs(100 * 86_400));
-        assert_eq!(sorted, expected);
-    }
-
-    #[test]
-    fn numbers_order_backups_across_wrong_clocks_restores_and_stores() {
-        assert_newest_first(&[(3, None, 0), (2, Some(5), 50), (1, Some(1 << 50), 9_999), (0, Some(1 << 60), 99)]);
-    }
-
-    #[test]
-    fn backups_of_0_2_0_are_ordered_by_commit_within_a_lineage() {
-        assert_newest_first(&[(0, Some(9), 0), (0, Some(8), 60), (0, Some(7), 9_999), (0, Some(1 << 50), 50)]);
-        assert_newest_first(&[(0, None, 60), (0, None, 50), (0, None, 9_999)]);
-    }
-}
+mod tests;

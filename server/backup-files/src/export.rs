@@ -10,6 +10,7 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::port::{Clock as _, StoredValue};
 use postern_platform::SystemClock;
 
+use super::directory::BackupDirectory;
 use super::files::BackupFile;
 use super::format::{Encoder, Header};
 
@@ -18,6 +19,8 @@ use super::format::{Encoder, Header};
 pub struct BackupSource {
     pub maintenance: Maintenance,
     pub vaults: Arc<dyn VaultReader>,
+    /// `None` if no backups are scheduled.
+    pub directory: Option<BackupDirectory>,
 }
 
 /// Reads vaults, each of which consists of several records.
@@ -54,27 +57,33 @@ impl Export {
     ///
     /// # Errors
     ///
-    /// Fails if a vault keeps changing while it is read.
+    /// Fails if the store has lost data.
     pub async fn begin(source: &BackupSource, after: u64, is_move: bool) -> Result<Self> {
+        // The checkpoint of this backup would hide that the store went back.
+        if let Some(directory) = &source.directory {
+            directory.detect_loss().await?;
+        }
+
         let now = SystemClock.now();
         let sealer = source.maintenance.backup_sealer();
-        // Must precede the scan, so that all later commits are journaled under this number.
+        // Must precede the scan, so that a restored store counts on from this number.
         let number = source.maintenance.next_backup_number(after).await;
 
-        let (position, pages) = source.maintenance.backup().await?;
+        let (history, pages) = source.maintenance.backup().await?;
         let (encoder, header) = Encoder::begin(&Header {
             version: env!("CARGO_PKG_VERSION").to_owned(),
             store_version: STORE_VERSION,
             created: now.rfc3339(),
             created_at: now,
             identity: source.maintenance.store_identity().to_owned(),
-            position,
+            position: history.position,
+            checkpoint: history.end().map(|end| end.checkpoint),
             is_move,
             number,
             settled_at: source.maintenance.differing_settled_time(now),
         });
 
-        let vaults = position.is_none().then(|| Arc::clone(&source.vaults));
+        let vaults = history.position.is_none().then(|| Arc::clone(&source.vaults));
         let by_master_key = sealer.master_keys().into_iter().map(|id| (id, 0)).collect();
         let contents = Contents { values: 0, by_master_key };
         Ok(Self { pages: pages.boxed(), vaults, sealer, header: Some(header), encoder: Some(encoder), contents })

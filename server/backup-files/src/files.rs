@@ -2,7 +2,7 @@
 
 use std::fs::{File, OpenOptions};
 use std::io::{self, BufReader, Seek as _, Write as _};
-use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _, fchown};
+use std::os::unix::fs::{FileTypeExt as _, MetadataExt as _, OpenOptionsExt as _, fchown, lchown};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use postern_backup::MAX_COMMIT_DISTANCE;
 use postern_core::model::Timestamp;
 use postern_core::port::Entropy as _;
 use postern_platform::SystemEntropy;
-use postern_platform::files::create_private_file;
+use postern_platform::files::{create_private_dir, create_private_file};
 use sha2::{Digest as _, Sha256};
 
 use super::format::{Decoder, FormatError, Header};
@@ -19,7 +19,7 @@ use super::format::{Decoder, FormatError, Header};
 /// File name prefix. The timestamp that follows it is for people, and orders nothing.
 const PREFIX: &str = "postern-";
 const BACKUP_SUFFIX: &str = ".backup";
-const JOURNAL_SUFFIX: &str = ".journal";
+pub(super) const JOURNAL_SUFFIX: &str = ".journal";
 
 /// Age after which an unfinished backup file is deleted.
 const PARTIAL_FILE_TTL: Duration = Duration::from_hours(24);
@@ -42,7 +42,7 @@ impl BackupFile {
     /// Fails if the file exists or cannot be created.
     pub fn create(target: &Path, now: Timestamp) -> io::Result<Self> {
         let is_numbered = target.is_dir();
-        let path = if is_numbered { target.join(backup_file_name(now)) } else { target.to_owned() };
+        let path = if is_numbered { target.join(unique_name(now) + BACKUP_SUFFIX) } else { target.to_owned() };
         if path.exists() {
             return Err(io::Error::new(io::ErrorKind::AlreadyExists, format!("{} exists", path.display())));
         }
@@ -120,11 +120,12 @@ impl Drop for BackupFile {
     }
 }
 
-/// Returns a timestamped name with a random suffix, because instances can share a directory.
-fn backup_file_name(now: Timestamp) -> String {
+/// Returns a timestamped name with a random suffix, because instances and histories can share a directory.
+fn unique_name(now: Timestamp) -> String {
     let mut random = [0; 4];
     SystemEntropy.fill(&mut random);
-    format!("{}-{}{BACKUP_SUFFIX}", timestamp_prefix(now), HEXLOWER.encode(&random))
+    let seconds = now.rfc3339().replace([':', 'Z'], "");
+    format!("{PREFIX}{seconds}.{:03}Z-{}", now.as_millis().rem_euclid(1_000), HEXLOWER.encode(&random))
 }
 
 /// Returns the backup number in the name of a backup or a journal file. Those of Postern 0.2.0 have none.
@@ -132,16 +133,37 @@ pub(super) fn number_in_name(name: &str) -> Option<u64> {
     name.strip_prefix(PREFIX)?.split(['-', '.']).find_map(|part| part.strip_prefix('n')?.parse().ok())
 }
 
-fn timestamp_prefix(now: Timestamp) -> String {
-    let seconds = now.rfc3339().replace([':', 'Z'], "");
-    format!("{PREFIX}{seconds}.{:03}Z", now.as_millis().rem_euclid(1_000))
+/// Creates a journal file that starts at commit `first`. It is locked while it is open.
+pub(super) fn new_journal(dir: &Path, now: Timestamp, first: u64) -> io::Result<(PathBuf, File)> {
+    create_dir_for_service(dir)?;
+    let path = dir.join(format!("{}-{first:016x}{JOURNAL_SUFFIX}", unique_name(now)));
+    let file = OpenOptions::new().append(true).create_new(true).mode(0o600).open(&path)?;
+    // The journal matters more than its lock, which a file system may not support.
+    let _ = file.try_lock();
+    Ok((path, file))
 }
 
-/// Creates a journal file that starts at commit `first`, and follows the backup with the number `backup`.
-pub(super) fn new_journal(dir: &Path, now: Timestamp, backup: u64, first: u64) -> io::Result<(PathBuf, File)> {
-    let path = dir.join(format!("{}-n{backup}-{first:016x}{JOURNAL_SUFFIX}", timestamp_prefix(now)));
-    let file = OpenOptions::new().append(true).create_new(true).mode(0o600).open(&path)?;
-    Ok((path, file))
+/// Creates a private directory and its parents. Root gives each to the owner of its parent, so that the service can
+/// still write its own backups.
+pub(super) fn create_dir_for_service(dir: &Path) -> io::Result<()> {
+    if dir.is_dir() {
+        return Ok(());
+    }
+
+    let parent = parent_dir(dir);
+    create_dir_for_service(parent)?;
+    create_private_dir(dir)?;
+    File::open(parent)?.sync_all()?;
+
+    if is_root() {
+        let owner = parent.metadata()?;
+        lchown(dir, Some(owner.uid()), Some(owner.gid()))?;
+    }
+    Ok(())
+}
+
+pub(super) fn is_root() -> bool {
+    nix::unistd::Uid::effective().is_root()
 }
 
 /// Returns the parent directory, or `.` for a bare file name.
@@ -167,7 +189,7 @@ pub(super) fn list_partial_files(dir: &Path) -> io::Result<Vec<PathBuf>> {
 }
 
 /// Removes the unfinished backups that are too old to be still in progress.
-pub(super) fn remove_abandoned_files(dir: &Path) -> io::Result<()> {
+pub(super) fn remove_old_partial_files(dir: &Path) -> io::Result<()> {
     let paths = list_partial_files(dir)?.into_iter();
     paths.filter(|path| age(path).is_some_and(|age| age > PARTIAL_FILE_TTL)).try_for_each(std::fs::remove_file)
 }
@@ -181,23 +203,9 @@ pub fn list_backups(dir: &Path) -> io::Result<Vec<PathBuf>> {
     list_files(dir, BACKUP_SUFFIX)
 }
 
-/// What the name of a journal file says.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct JournalName {
-    /// The number of its first commit.
-    pub first: u64,
-    /// The number of the latest backup at the time of its commits.
-    pub backup: Option<u64>,
-    pub path: PathBuf,
-}
-
-impl JournalName {
-    fn parse(path: PathBuf) -> Option<Self> {
-        let stem = path.file_stem()?.to_str()?;
-        let first = u64::from_str_radix(stem.rsplit_once('-')?.1, 16).ok()?;
-        let backup = number_in_name(stem);
-        Some(Self { first, backup, path })
-    }
+/// Tells a journal file from a backup, which may have any other name.
+pub fn is_journal(path: &Path) -> bool {
+    path.to_string_lossy().ends_with(JOURNAL_SUFFIX)
 }
 
 /// Returns whether two commits are of the same store file. Each restore makes a new one.
@@ -205,25 +213,7 @@ pub(super) const fn is_same_lineage(commit: u64, other: u64) -> bool {
     commit.abs_diff(other) < MAX_COMMIT_DISTANCE
 }
 
-/// Returns the journal files, sorted by their first commits.
-pub(super) fn list_journals(dir: &Path) -> io::Result<Vec<JournalName>> {
-    let mut journals: Vec<_> = list_files(dir, JOURNAL_SUFFIX)?.into_iter().filter_map(JournalName::parse).collect();
-    journals.sort_unstable();
-    Ok(journals)
-}
-
-/// Selects the files that can have commits after a backup. A store file that was rolled back uses commit numbers
-/// again, so the backup numbers tell which files are from before that.
-pub(super) fn journals_after<'a>(journals: &'a [JournalName], backup: &Header) -> Vec<&'a JournalName> {
-    let Some(position) = backup.position else { return Vec::new() };
-
-    let mut files: Vec<_> = journals.iter().filter(|file| is_same_lineage(file.first, position)).collect();
-    files.retain(|file| file.backup.is_none_or(|number| number >= backup.number));
-    let start = files.iter().rposition(|file| file.first <= position).unwrap_or(0);
-    files.split_off(start)
-}
-
-fn list_files(dir: &Path, suffix: &str) -> io::Result<Vec<PathBuf>> {
+pub(super) fn list_files(dir: &Path, suffix: &str) -> io::Result<Vec<PathBuf>> {
     let mut paths = Vec::new();
     for entry in std::fs::read_dir(dir)? {
         let name = entry?.file_name();
@@ -231,6 +221,8 @@ fn list_files(dir: &Path, suffix: &str) -> io::Result<Vec<PathBuf>> {
             paths.push(dir.join(name));
         }
     }
+    // Opening a FIFO would block the start.
+    paths.retain(|path| !path.metadata().is_ok_and(|metadata| metadata.file_type().is_fifo()));
     paths.sort_unstable();
     Ok(paths)
 }
@@ -288,7 +280,7 @@ mod tests {
         let [abandoned, current] = [b"a", b"b"].map(|bytes| write(dir.path(), bytes));
         abandoned.file.set_modified(std::time::UNIX_EPOCH).expect("a time");
 
-        remove_abandoned_files(dir.path()).expect("a directory");
+        remove_old_partial_files(dir.path()).expect("a directory");
         assert_eq!((abandoned.partial_path.exists(), current.partial_path.exists()), (false, true));
     }
 }

@@ -21,6 +21,9 @@ const MAGIC: &[u8] = b"postern backup 2\n";
 
 const MAX_HEADER_BYTES: u64 = 4_096;
 
+/// Keeps a corrupt length from filling the memory with the rest of the file.
+const MAX_FRAME_BYTES: u64 = 256 << 20;
+
 /// The metadata of a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Header {
@@ -38,12 +41,16 @@ pub struct Header {
     pub position: Option<u64>,
     /// Whether the backup was created by `postern backup --move`.
     pub is_move: bool,
-    /// Orders the backups of a portal; see [`Catalog`](crate::Catalog). It is 0 in those of Postern 0.2.0.
+    /// Orders the backups of a history, also on Redis and across restores: it is higher than the store's last number,
+    /// and than any at the destination. It is 0 in those of Postern 0.2.0.
     #[serde(default)]
     pub number: u64,
     /// The store's settled time, if the clock disagreed with it. Then `created_at` may be wrong.
     #[serde(default)]
     pub settled_at: Option<Timestamp>,
+    /// The id of the backup's last checkpoint. Up to Postern 0.3.0, only its values tell that.
+    #[serde(default)]
+    pub checkpoint: Option<u128>,
 }
 
 impl Header {
@@ -178,12 +185,12 @@ impl<R: BufRead> Decoder<R> {
 }
 
 /// Reads a length-prefixed frame. Does not preallocate, because the length is untrusted.
-fn read_frame(input: &mut impl BufRead) -> Result<Vec<u8>, FormatError> {
+pub(super) fn read_frame(input: &mut impl BufRead) -> Result<Vec<u8>, FormatError> {
     let mut length = [0; 4];
     input.read_exact(&mut length)?;
     let length = u64::from(u32::from_be_bytes(length));
     let mut bytes = Vec::new();
-    input.take(length).read_to_end(&mut bytes)?;
+    input.take(length.min(MAX_FRAME_BYTES)).read_to_end(&mut bytes)?;
     if bytes.len() as u64 == length { Ok(bytes) } else { Err(FormatError::Corrupt) }
 }
 
@@ -208,6 +215,7 @@ mod tests {
                 is_move: false,
                 number,
                 settled_at: None,
+                checkpoint: None,
             }
         }
     }

@@ -7,9 +7,11 @@
 //! May use the configuration, the stores, and `postern-backup`, which decides what a backup contains. It reads vaults
 //! through a [`VaultReader`].
 
+mod backup;
 mod before_upgrade;
 mod bucket;
 mod catalog;
+mod directory;
 mod export;
 mod files;
 mod format;
@@ -19,11 +21,13 @@ mod replay;
 mod retention;
 mod schedule;
 
+pub use backup::Backup;
 pub use before_upgrade::back_up_before;
-pub use catalog::{Backup, Catalog, highest_number, newest_backup};
+pub use catalog::{Branch, Catalog, highest_number};
+pub use directory::{BackupDirectory, RollbackError};
 pub use export::{BackupSource, Contents, Export, VaultReader, write_file};
-pub use files::{BackupFile, list_backups, parent_dir};
+pub use files::{BackupFile, is_journal, list_backups, parent_dir};
 pub use format::{Decoder, Encoder, FormatError, Header, read_header};
 pub use health::{BackupFailures, BackupHealth};
-pub use replay::{Replay, ReplayError};
+pub use replay::{Replay, ReplayError, ReplayOutcome, VerifyHash};
 pub use schedule::BackupSchedule;

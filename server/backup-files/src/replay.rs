@@ -1,37 +1,35 @@
 //! Replays the journal over a backup.
 
-use std::collections::HashMap;
-use std::path::Path;
-
-use postern_backup::is_unique_key;
+use postern_backup::{History, ValueKind, Values, is_unique_key};
 use postern_core::model::Timestamp;
-use postern_core::port::{Content, Key, LoadedRecord, LogEntry, Revision, StoredValue};
+use postern_core::port::{Content, LoadedRecord, LogEntry, Revision, StoreError};
 use postern_store::Change;
 
-use super::files;
+use super::catalog::Catalog;
 use super::format::{FormatError, Header};
-use super::journal::{Entry, JournalReader};
+use super::journal::{Entry, JournalReader, journals_after};
 
-/// The accumulated journal changes to apply on top of a backup.
-pub struct Replay {
+/// Receives the computed and the encrypted hash, and returns whether they match.
+pub type VerifyHash<'a> = &'a dyn Fn(&[u8; 32], &[u8]) -> bool;
+
+/// The journal that continues a backup in one history.
+pub struct Replay<'a> {
+    pub catalog: &'a Catalog,
+    pub history: &'a History,
+    pub backup: &'a Header,
+    pub verify_hash: VerifyHash<'a>,
+}
+
+/// How far a replay has come.
+pub struct ReplayOutcome {
     /// The latest time of the backup and the replayed changes that is not in the future.
     pub as_of: Timestamp,
     /// The number of the last commit. `None` if the store has no journal.
     pub position: Option<u64>,
-    /// Whether the last journal entry is incomplete.
-    pub is_truncated: bool,
-    /// Changed records; `None` marks a deletion.
-    records: HashMap<Key, Option<Content>>,
-    logs: HashMap<Key, Log>,
-}
-
-#[derive(Default)]
-struct Log {
-    newest_first: Vec<Vec<u8>>,
-    capacity: usize,
-    expires_at: Option<Timestamp>,
-    /// Whether the replayed entries supersede all of this log's entries in the backup.
-    supersedes_backup: bool,
+    /// The length of the torn write at the end of the journal, or 0.
+    pub torn_bytes: u64,
+    /// What has kept it from going further.
+    pub error: Option<ReplayError>,
 }
 
 /// Error returned when the journal cannot be replayed to the requested time.
@@ -43,194 +41,152 @@ pub enum ReplayError {
     Fork(Timestamp),
     #[error("{0}: {1}")]
     File(String, FormatError),
+    #[error(transparent)]
+    Scratch(#[from] StoreError),
 }
 
-impl Replay {
-    /// Reads the journal in `dir` that continues `backup`, up to `until` or to its end. `verify_hash` receives the
-    /// computed and the encrypted hash of each entry.
+impl Replay<'_> {
+    /// Applies the journal to the `values` of the backup, up to `until` or to its end.
     ///
-    /// If the journal is unreadable, damaged or incomplete, returns the changes before that place and the error.
-    pub fn read(
-        dir: &Path,
-        backup: &Header,
+    /// # Errors
+    ///
+    /// Fails if the scratch database does. Damage to the journal is part of the outcome.
+    pub fn apply(
+        &self,
+        values: &Values,
         until: Option<Timestamp>,
         now: Timestamp,
-        verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool,
-    ) -> (Self, Option<ReplayError>) {
-        let last = until.and_then(|until| last_commit_at(dir, backup, until, &verify_hash));
+    ) -> Result<ReplayOutcome, StoreError> {
+        let last = until.and_then(|until| self.last_commit_at(until));
         let unless_future = |time: Timestamp| (time <= until.unwrap_or(now)).then_some(time);
 
-        let mut as_of = unless_future(backup.created_at).max(backup.settled_at.and_then(unless_future));
-        let records = HashMap::new();
-        let logs = HashMap::new();
-        let mut replay = Self { as_of: now, position: backup.position, is_truncated: false, records, logs };
-        let outcome = for_each_commit(dir, backup, last, &verify_hash, |entry| {
+        let mut as_of = unless_future(self.backup.created_at).max(self.backup.settled_at.and_then(unless_future));
+        let mut position = self.backup.position;
+        let result = self.for_each_commit(last, |entry| {
             as_of = as_of.max(unless_future(entry.at));
-            replay.position = Some(entry.number);
-            for change in entry.changes {
-                replay.apply(change, as_of.unwrap_or(now));
-            }
+            position = Some(entry.number);
+            entry.changes.into_iter().try_for_each(|change| apply_change(values, change, as_of.unwrap_or(now)))
         });
 
-        replay.as_of = as_of.unwrap_or(now);
-        replay.is_truncated = matches!(outcome, Ok(true));
-        (replay, outcome.err())
+        let as_of = as_of.unwrap_or(now);
+        // The deletion of a short-lived value is not journaled.
+        values.remove_if(|key| !is_unique_key(key), |value| Ok(!value.is_long_lived(as_of)))?;
+        Ok(ReplayOutcome { as_of, position, torn_bytes: *result.as_ref().unwrap_or(&0), error: result.err() })
     }
 
-    /// Returns the values of the backup with the changes applied.
-    pub fn apply_to(mut self, mut values: Vec<StoredValue>) -> Vec<StoredValue> {
-        self.merge_backup_logs(&values);
-        values.retain(|value| self.is_unchanged(value));
-        values.extend(self.values());
-        values
+    /// Returns the commit whose time is closest to `until` without being later. Commits under a wrong clock thus neither
+    /// end a replay early nor extend it. Returns `None` if no commit is known to follow it.
+    fn last_commit_at(&self, until: Timestamp) -> Option<u64> {
+        let mut closest = (self.backup.latest_time(), self.backup.position?);
+        let mut is_followed = false;
+        // If an error comes early enough to matter, the replay meets it too.
+        let _ = self.for_each_commit(None, |entry| {
+            is_followed = !(closest.0..=until).contains(&entry.at);
+            if !is_followed {
+                closest = (entry.at, entry.number);
+            }
+            Ok(())
+        });
+        (is_followed || closest.0 == until).then_some(closest.1)
     }
 
-    fn apply(&mut self, change: Change, at: Timestamp) {
-        match change {
-            Change::Written { key, value, expires_at } => {
-                let record = LoadedRecord { value: value.into_vec(), revision: Revision(0) };
-                self.records.insert(key, Some(Content::Record(record, expires_at)));
-            }
-            Change::Deleted(key) => {
-                self.records.insert(key, None);
-            }
-            Change::Appended(LogEntry { log, value, capacity, expires_at }) => {
-                let log = self.logs.entry(log).or_default();
-                if log.expires_at.is_some_and(|expiry| expiry <= at) {
-                    log.newest_first.clear();
-                    log.supersedes_backup = true;
+    /// Visits the consecutive commits after the backup, up to `last`. Returns the length of a torn write at the end.
+    fn for_each_commit(
+        &self,
+        last: Option<u64>,
+        mut visit: impl FnMut(Entry) -> Result<(), StoreError>,
+    ) -> Result<u64, ReplayError> {
+        let Some(start) = self.backup.position.filter(|start| last != Some(*start)) else { return Ok(0) };
+        let mut position = start;
+        let mut time = self.backup.created_at;
+        let mut torn_bytes = 0;
+
+        for file in journals_after(&self.catalog.journals, self.backup) {
+            let file_error = |error| ReplayError::File(file.path.display().to_string(), error);
+            let mut reader = JournalReader::open(&file.path).map_err(file_error)?;
+            let is_ancestor = file.fits(self.history);
+
+            while let Some(entry) = reader.next(self.verify_hash).map_err(file_error)? {
+                // Histories can part in the middle of a file.
+                if !is_ancestor && !self.history.descends_from(&reader.history) {
+                    break;
+                }
+                match entry.number {
+                    number if number <= start => continue,
+                    number if number <= position => return Err(ReplayError::Fork(entry.at)),
+                    number if number > position + 1 => return Err(ReplayError::Gap(time, entry.at)),
+                    number => position = number,
                 }
 
-                log.newest_first.insert(0, value);
-                log.newest_first.truncate(capacity);
-                log.supersedes_backup |= log.newest_first.len() == capacity;
-                log.capacity = capacity;
-                log.expires_at = expires_at;
+                time = entry.at;
+                visit(entry)?;
+                if last == Some(position) {
+                    return Ok(0);
+                }
+            }
+            if is_ancestor {
+                torn_bytes = reader.torn_bytes;
             }
         }
-    }
-
-    /// Merges the backup's log entries into the replayed logs. Must be called once, with the entire backup.
-    fn merge_backup_logs(&mut self, values: &[StoredValue]) {
-        for value in values {
-            if let Content::Log(older, _) = &value.content
-                && let Some(log) = self.logs.get_mut(&value.key).filter(|log| !log.supersedes_backup)
-            {
-                let missing = log.capacity.saturating_sub(log.newest_first.len());
-                log.newest_first.extend(older.iter().take(missing).cloned());
-            }
-        }
-    }
-
-    /// Returns whether a backed-up value should be restored unmodified.
-    fn is_unchanged(&self, value: &StoredValue) -> bool {
-        let is_replaced = match value.content {
-            Content::Record(..) => self.records.contains_key(&value.key),
-            Content::Log(..) => self.logs.contains_key(&value.key),
-            Content::Attempts(..) | Content::Sum(_) => false,
-        };
-        !is_replaced && self.should_restore(value)
-    }
-
-    /// Skips short-lived values, whose deletion is not journaled.
-    fn should_restore(&self, value: &StoredValue) -> bool {
-        value.is_long_lived(self.as_of) || is_unique_key(&value.key)
-    }
-
-    /// Returns the replayed values, excluding short-lived values.
-    fn values(&self) -> impl Iterator<Item = StoredValue> {
-        let records = self.records.iter().filter_map(|(key, record)| Some((key, record.clone()?)));
-        let logs = self.logs.iter().map(|(key, log)| (key, Content::Log(log.newest_first.clone(), log.expires_at)));
-        let values = records.chain(logs).map(|(key, content)| StoredValue { key: key.clone(), content });
-        values.filter(|value| self.should_restore(value))
+        Ok(torn_bytes)
     }
 }
 
-/// Returns the commit whose time is closest to `until` without being later. Commits under a wrong clock thus neither end
-/// a replay early nor extend it. Returns `None` if no commit is known to follow it, so that all must be replayed.
-fn last_commit_at(
-    dir: &Path,
-    backup: &Header,
-    until: Timestamp,
-    verify_hash: &impl Fn(&[u8; 32], &[u8]) -> bool,
-) -> Option<u64> {
-    let mut closest = (backup.latest_time(), backup.position?);
-    let mut is_followed = false;
-    // If an error comes early enough to matter, the replay meets it too.
-    let _ = for_each_commit(dir, backup, None, verify_hash, |entry| {
-        is_followed = !(closest.0..=until).contains(&entry.at);
-        if !is_followed {
-            closest = (entry.at, entry.number);
+fn apply_change(values: &Values, change: Change, at: Timestamp) -> Result<(), StoreError> {
+    match change {
+        Change::Written { key, value, expires_at } => {
+            let record = LoadedRecord { value: value.into_vec(), revision: Revision(0) };
+            values.insert(&key, &Content::Record(record, expires_at)).map(drop)
         }
-    });
-    (is_followed || closest.0 == until).then_some(closest.1)
-}
-
-/// Visits the consecutive commits after a backup, up to `last`. Returns whether the journal ended inside an entry.
-fn for_each_commit(
-    dir: &Path,
-    backup: &Header,
-    last: Option<u64>,
-    verify_hash: &impl Fn(&[u8; 32], &[u8]) -> bool,
-    mut visit: impl FnMut(Entry),
-) -> Result<bool, ReplayError> {
-    let Some(start) = backup.position.filter(|start| last != Some(*start)) else { return Ok(false) };
-    let file_error = |path: &Path, error| ReplayError::File(path.display().to_string(), error);
-    let journals = files::list_journals(dir).map_err(|error| file_error(dir, FormatError::from(error)))?;
-
-    let mut position = start;
-    let mut time = backup.created_at;
-    let mut is_truncated = false;
-    for file in files::journals_after(&journals, backup) {
-        let reader = JournalReader::open(&file.path).map_err(|error| file_error(&file.path, error))?;
-        is_truncated = reader.is_none();
-        let Some(mut reader) = reader else { continue };
-
-        while let Some(entry) = reader.next(verify_hash).map_err(|error| file_error(&file.path, error))? {
-            match entry.number {
-                number if number <= start => continue,
-                number if number <= position => return Err(ReplayError::Fork(entry.at)),
-                number if number > position + 1 => return Err(ReplayError::Gap(time, entry.at)),
-                number => position = number,
-            }
-            time = entry.at;
-            visit(entry);
-            if last == Some(position) {
-                return Ok(false);
-            }
+        Change::Deleted(key) => values.remove(&key, ValueKind::Record),
+        Change::Appended(LogEntry { log, value, capacity, expires_at }) => {
+            let mut entries = match values.get(&log, ValueKind::Log)? {
+                Some(Content::Log(entries, expiry)) if expiry.is_none_or(|expiry| at < expiry) => entries,
+                _ => Vec::new(),
+            };
+            entries.insert(0, value);
+            entries.truncate(capacity);
+            values.insert(&log, &Content::Log(entries, expires_at)).map(drop)
         }
-        is_truncated = reader.is_truncated;
     }
-
-    Ok(is_truncated)
 }
 
 #[cfg(test)]
 mod tests {
-    use std::io::Write as _;
+    use std::path::Path;
+
+    use postern_backup::Scratch;
+    use postern_core::port::Key;
+    use redb::backends::InMemoryBackend;
 
     use super::*;
     use crate::format::{encode, frame};
+    use crate::journal::tests::sealer;
 
     fn day(number: i64) -> Timestamp {
         Timestamp::from_secs(number * 86_400)
     }
 
-    /// Writes a journal file with a commit on each of `days`.
+    /// Writes a journal file of Postern 0.3.0 with a commit on each of `days`.
     fn write_journal(dir: &Path, backup: u64, first: u64, days: &[i64]) {
         let mut bytes = [&b"postern journal 2\n"[..], &[0; 8]].concat();
         for (number, at) in (first..).zip(days) {
             bytes.extend(frame(&encode(&Entry { at: day(*at), number, changes: Vec::new() })));
             bytes.extend(frame(&[0; 77]));
         }
-        let (_, mut file) = files::new_journal(dir, day(days[0]), backup, first).expect("a file");
-        file.write_all(&bytes).expect("a file");
+        std::fs::write(dir.join(format!("postern-n{backup}-{first:x}.journal")), bytes).expect("a file");
+    }
+
+    fn values() -> Values {
+        Scratch::new(InMemoryBackend::new()).expect("a database").values()
     }
 
     /// Replays on day 100, and returns the last commit and the time.
     fn replay(dir: &Path, backup: &Header, until: Option<i64>) -> Result<(u64, Timestamp), ReplayError> {
-        let (replay, error) = Replay::read(dir, backup, until.map(day), day(100), |_, _| true);
-        error.map_or(Ok((replay.position.expect("a journal"), replay.as_of)), Err)
+        let catalog = &Catalog::read(dir, &sealer(), 0).expect("a directory");
+        let replay = Replay { catalog, history: &History::default(), backup, verify_hash: &|_, _| true };
+        let outcome = replay.apply(&values(), until.map(day), day(100))?;
+        outcome.error.map_or(Ok((outcome.position.expect("a journal"), outcome.as_of)), Err)
     }
 
     #[test]
@@ -262,50 +218,33 @@ mod tests {
 
     /// Replays changes, one a second, over a log of two entries.
     fn replay_log(changes: Vec<Change>) -> Vec<u8> {
-        let mut replay = Replay {
-            as_of: Timestamp::from_secs(50),
-            records: HashMap::new(),
-            logs: HashMap::new(),
-            position: None,
-            is_truncated: false,
-        };
+        let values = values();
+        let key = Key::new("ada", "events");
+        values.insert(&key, &Content::Log(vec![vec![2], vec![1]], None)).expect("a database");
         for (at, change) in (1..).zip(changes) {
-            replay.apply(change, Timestamp::from_secs(at));
+            apply_change(&values, change, Timestamp::from_secs(at)).expect("a database");
         }
-        let base = Content::Log(vec![vec![2], vec![1]], None);
-        let base = StoredValue { key: Key::new("ada", "events"), content: base };
-        replay.merge_backup_logs(std::slice::from_ref(&base));
-        assert!(!replay.is_unchanged(&base));
-        let mut values = replay.values();
-        match values.next().map(|value| value.content) {
-            Some(Content::Log(newest_first, _)) => newest_first.concat(),
+        match values.get(&key, ValueKind::Log) {
+            Ok(Some(Content::Log(newest_first, _))) => newest_first.concat(),
             other => panic!("{other:?}"),
         }
     }
 
     #[test]
-    fn replay_restores_reserved_address_close_to_expiry() {
-        let records = HashMap::new();
-        let logs = HashMap::new();
-        let as_of = Timestamp::from_secs(0);
-        let replay = Replay { as_of, position: None, is_truncated: false, records, logs };
-        let record = LoadedRecord { value: Vec::new(), revision: Revision(0) };
-        let content = Content::Record(record, Some(Timestamp::from_secs(60)));
-        assert!(replay.is_unchanged(&StoredValue { key: Key::new("ada", "account-of-address"), content }));
-    }
+    fn of_the_records_close_to_expiry_only_unique_keys_are_restored() {
+        let values = values();
+        let content = Content::Record(LoadedRecord { value: Vec::new(), revision: Revision(0) }, Some(day(1)));
+        for name in ["account-of-address", "code"] {
+            values.insert(&Key::new("ada", name), &content).expect("a database");
+        }
 
-    #[test]
-    fn replayed_commit_moves_a_record_between_slots() {
-        let as_of = Timestamp::from_secs(0);
-        let mut replay =
-            Replay { as_of, position: None, is_truncated: false, records: HashMap::new(), logs: HashMap::new() };
-        let stored = |owner: &str| StoredValue {
-            key: Key::new(Key::identity_slot(owner), "token"),
-            content: Content::Record(LoadedRecord { value: vec![1], revision: Revision(0) }, None),
-        };
-        replay.apply(Change::Deleted(stored("ada").key), as_of);
-        replay.apply(Change::Written { key: stored("bob").key, value: vec![1].into(), expires_at: None }, as_of);
-        assert_eq!(replay.apply_to(vec![stored("ada"), stored("eve")]), [stored("eve"), stored("bob")]);
+        let backup = &Header::sample(1, None, 0);
+        let replay =
+            Replay { catalog: &Catalog::default(), history: &History::default(), backup, verify_hash: &|_, _| true };
+        replay.apply(&values, None, day(0)).expect("a database");
+
+        let keys: Vec<_> = values.select(|_| true).flatten().map(|value| value.key).collect();
+        assert_eq!(keys, [Key::new("ada", "account-of-address")]);
     }
 
     #[test]

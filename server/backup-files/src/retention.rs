@@ -1,58 +1,68 @@
-//! Decides which backups and journal files to delete. It reads no clock, and leaves the files of other portals alone.
+//! Decides which backups and journal files to delete. It reads no clock.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
-use std::path::Path;
 
-use postern_config::Retention;
+use postern_config::{BackupSettings, Retention};
 use postern_core::model::Timestamp;
 use postern_core::port::Key;
 use postern_platform::files::remove_if_exists;
 
-use super::catalog::Backup;
-use super::files::{is_same_lineage, journals_after, list_journals};
+use super::backup::Backup;
+use super::catalog::Catalog;
+use super::files::is_same_lineage;
 use super::format::Header;
+use super::journal::journals_after;
 
-/// Deletes those of a portal's `backups`, newest first, that neither the retention policy nor a repair needs. `verify`
-/// returns the damaged records of a backup, or `None` if the file cannot be read.
+type TimeOf = fn(&Header) -> Option<Timestamp>;
+
+/// The times by which backups are kept, each on its own. A clock behind the settled time was wrong. Where it was ahead,
+/// either may have been right.
+const TIMES: [TimeOf; 2] = [
+    |header| Some(header.settled_at.unwrap_or(header.created_at)),
+    |header| (header.created_at == header.latest_time()).then_some(header.created_at),
+];
+
+/// Deletes those of a store's `ancestors` that neither the retention policy nor a repair needs. `verify` returns the
+/// damaged records of a backup, or `None` if the file cannot be read.
 pub(super) fn prune(
-    dir: &Path,
-    backups: &[Backup],
-    retention: Retention,
+    ancestors: &Catalog,
+    settings: &BackupSettings,
     verify: impl Fn(&Backup) -> Option<BTreeSet<Key>>,
 ) -> io::Result<()> {
-    let mut kept = recent(backups, retention.newest);
-    kept.extend(last_intact(backups, verify));
+    let Catalog { backups, journals, .. } = ancestors;
+    let mut kept = last_intact(backups, &verify);
+    for period in TIMES.into_iter().flat_map(|time_of| recent_periods(backups, settings, time_of)) {
+        // The first one stays, so that neither a restart nor a copy of the portal replaces it.
+        let first_readable = period[1..].iter().rfind(|backup| verify(backup).is_some());
+        kept.push(first_readable.unwrap_or(&period[0]));
+    }
 
-    let journals = list_journals(dir)?;
-    let needed: BTreeSet<_> = kept.iter().flat_map(|backup| journals_after(&journals, &backup.header)).collect();
-    for journal in journals.iter().filter(|journal| !needed.contains(journal)) {
+    let needed = kept.iter().flat_map(|backup| journals_after(journals, &backup.header));
+    let needed: BTreeSet<_> = needed.map(|journal| &journal.path).collect();
+    for journal in journals.iter().filter(|journal| !needed.contains(&journal.path)) {
+        // A file without checkpoints may be another portal's.
         let mut positions = backups.iter().filter_map(|backup| backup.header.position);
-        if positions.any(|position| is_same_lineage(position, journal.first)) {
+        if journal.end.is_some() || positions.any(|position| is_same_lineage(position, journal.first)) {
             remove_if_exists(&journal.path)?;
         }
     }
 
-    // A clock behind the settled time was wrong. Where it was ahead, either may have been right.
-    let plausible = backups.iter().filter(|backup| backup.header.created_at == backup.header.latest_time());
-    kept.extend(periodic(plausible, retention, |header| header.created_at));
-    kept.extend(periodic(backups.iter(), retention, |header| header.settled_at.unwrap_or(header.created_at)));
+    kept.extend(TIMES.into_iter().flat_map(|time_of| weekly_and_monthly(backups, settings.retention, time_of)));
     backups.iter().filter(|backup| !kept.contains(backup)).try_for_each(|backup| remove_if_exists(&backup.path))
 }
 
-/// Returns the `count` newest backups. Those made under a doubtful clock are counted apart, and push out no others.
-fn recent(backups: &[Backup], count: usize) -> Vec<&Backup> {
-    let mut settled = Vec::new();
-    let mut doubtful = Vec::new();
+/// Groups backups by periods of `backup.every`, and returns the last `backup.keep` groups. Each is newest first.
+fn recent_periods<'a>(backups: &'a [Backup], settings: &BackupSettings, time_of: TimeOf) -> Vec<Vec<&'a Backup>> {
+    let mut periods = BTreeMap::<u64, Vec<_>>::new();
     for backup in backups {
-        if settled.len() == count {
-            break;
+        let Some(time) = time_of(&backup.header) else { continue };
+        let period = time.unix_secs() / settings.interval.as_secs();
+        if periods.len() < settings.retention.newest || periods.contains_key(&period) {
+            periods.entry(period).or_default().push(backup);
         }
-        if backup.header.settled_at.is_none() { settled.push(backup) } else { doubtful.push(backup) }
     }
-
-    doubtful.truncate(count);
-    [settled, doubtful].concat()
+    periods.into_values().collect()
 }
 
 /// Returns the newest readable backup and, for each of its damaged records, the last one from before the damage.
@@ -79,16 +89,12 @@ fn last_intact(backups: &[Backup], verify: impl Fn(&Backup) -> Option<BTreeSet<K
 }
 
 /// Returns the newest backup of each week and month that the policy covers.
-fn periodic<'a>(
-    backups: impl Iterator<Item = &'a Backup>,
-    retention: Retention,
-    time_of: fn(&Header) -> Timestamp,
-) -> Vec<&'a Backup> {
+fn weekly_and_monthly(backups: &[Backup], retention: Retention, time_of: TimeOf) -> Vec<&Backup> {
     let mut weeks = BTreeSet::new();
     let mut months = BTreeSet::new();
     let mut kept = Vec::new();
     for backup in backups {
-        let time = time_of(&backup.header);
+        let Some(time) = time_of(&backup.header) else { continue };
         // Weeks begin on Monday, and 1 January 1970 was a Thursday.
         let is_weekly = weeks.len() < retention.weeks && weeks.insert((time.unix_secs() / 86_400 + 3) / 7);
         let is_monthly = months.len() < retention.months && months.insert(time.rfc3339()[..7].to_owned());
@@ -103,6 +109,8 @@ fn periodic<'a>(
 mod tests {
     use super::*;
     use crate::files::new_journal;
+    use crate::journal::list_journals;
+    use crate::journal::tests::sealer;
 
     /// Returns 100 daily backups, newest first, which end on Wednesday, 23 December 2026.
     fn daily() -> Vec<Header> {
@@ -116,23 +124,28 @@ mod tests {
         damaged_names: fn(u64) -> Option<&'static str>,
     ) -> (Vec<u64>, Vec<u64>) {
         let dir = tempfile::tempdir().expect("a directory");
-        let (foreign, _) = new_journal(dir.path(), Timestamp::from_secs(0), 1, 1 << 50).expect("a file");
+        let (foreign, _) = new_journal(dir.path(), Timestamp::from_secs(0), 1 << 50).expect("a file");
         let mut backups = Vec::new();
         for header in headers {
-            new_journal(dir.path(), header.created_at, header.number, header.number * 10).expect("a file");
+            new_journal(dir.path(), header.created_at, header.number * 10).expect("a file");
             let path = dir.path().join(header.number.to_string());
             std::fs::write(&path, "").expect("a file");
-            backups.push(Backup { path, header });
+            backups.push(Backup { path, header, end: None });
         }
 
         let verify = |backup: &Backup| {
             damaged_names(backup.header.number).map(|names| names.chars().map(|name| Key::new("", name)).collect())
         };
-        prune(dir.path(), &backups, retention, verify).expect("a directory");
+        let journals = list_journals(dir.path(), &sealer()).expect("a directory");
+        let interval = std::time::Duration::from_hours(24);
+        let settings = BackupSettings { dir: dir.path().to_owned(), interval, retention, bucket: None };
+        prune(&Catalog { backups: backups.clone(), journals, unreadable: Vec::new() }, &settings, verify)
+            .expect("a directory");
 
         std::fs::remove_file(foreign).expect("the journal of another portal is left");
         let backups = backups.iter().filter(|backup| backup.path.exists()).map(|backup| backup.header.number);
-        let journals = list_journals(dir.path()).expect("a directory").into_iter().filter_map(|file| file.backup);
+        let journals =
+            list_journals(dir.path(), &sealer()).expect("a directory").into_iter().map(|file| file.first / 10);
         (backups.collect(), journals.collect())
     }
 
@@ -155,6 +168,16 @@ mod tests {
             assert_eq!(backups, [101, 100, 99, 98, 97, 90, 83, 77, 47]);
             assert_eq!(journals, [98, 99, 100, 101]);
         }
+    }
+
+    #[test]
+    fn restarts_and_days_without_a_backup_use_no_places() {
+        let restarts = (101..=116).rev().map(|number| Header::sample(number, Some(number * 10), 20_900));
+        let headers: Vec<_> = restarts.chain(daily()).collect();
+        let retention = Retention { newest: 3, weeks: 0, months: 0 };
+
+        assert_eq!(remaining(headers.clone(), retention, |_| Some("")).0, [116, 101, 100, 99]);
+        assert_eq!(remaining(headers, retention, |number| (number != 101).then_some("")).0, [116, 102, 100, 99]);
     }
 
     #[test]

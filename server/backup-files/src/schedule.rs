@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::BoxFuture;
-use postern_backup::BackupSealer;
+use postern_backup::{BackupSealer, Cause, STORE_VERSION};
 use postern_config::BackupSettings;
 use postern_core::port::{Clock as _, Key};
 use postern_platform::SystemClock;
@@ -17,10 +17,12 @@ use postern_store::OpenStore;
 use tokio::task::spawn_blocking;
 use url::Url;
 
+use super::backup::Backup;
 use super::bucket::Bucket;
-use super::catalog::{Backup, Catalog, highest_number, newest_backup};
+use super::catalog::{Catalog, highest_number};
+use super::directory::BackupDirectory;
 use super::export::{BackupSource, write_file};
-use super::files::{BackupFile, remove_abandoned_files};
+use super::files::{BackupFile, remove_old_partial_files};
 use super::health::BackupHealth;
 use super::journal::{Journal, JournalCoverage};
 use super::retention::prune;
@@ -46,14 +48,13 @@ impl BackupSchedule {
     ///
     /// Fails if the journal cannot be started.
     pub async fn new(settings: Option<BackupSettings>, store: &OpenStore, source: BackupSource) -> io::Result<Self> {
-        let last_backup = source.maintenance.watch_backup_number().await;
-        let coverage = settings.as_ref().zip(store.last_commit()).map(|(settings, last)| {
-            let (journal, coverage) =
-                Journal::start(&settings.dir, source.maintenance.backup_sealer(), last, last_backup)?;
+        let mut coverage = None;
+        if let Some(settings) = settings.as_ref().filter(|_| store.last_commit().is_some()) {
+            let history = source.maintenance.history().await.map_err(io::Error::other)?;
+            let (journal, covered) = Journal::start(&settings.dir, source.maintenance.backup_sealer(), history)?;
             store.record_changes(Box::new(journal));
-            Ok::<_, io::Error>(coverage)
-        });
-        let coverage = coverage.transpose()?;
+            coverage = Some(covered);
+        }
         Ok(Self { settings, source, coverage })
     }
 
@@ -63,7 +64,16 @@ impl BackupSchedule {
             let Some(settings) = &self.settings else { return };
             let mut verified = None;
             loop {
-                let outcome = match self.time_until_due(settings, &mut verified).await {
+                let due = match self.directory(settings).detect_loss().await {
+                    // This is no failed backup, which would stay red after the loss is accepted.
+                    Ok(true) => {
+                        tracing::error!("backups are paused, because the store has lost data: run `postern doctor`");
+                        Ok(POLL_INTERVAL)
+                    }
+                    Ok(false) => self.time_until_due(settings, &mut verified).await,
+                    Err(error) => Err(io::Error::other(error)),
+                };
+                let outcome = match due {
                     Ok(Duration::ZERO) => self.back_up(settings).await.map(|path| {
                         tracing::info!(path = %path.display(), "backup made");
                         verified = Some(path);
@@ -109,7 +119,10 @@ impl BackupSchedule {
     async fn time_until_due(&self, settings: &BackupSettings, verified: &mut Option<PathBuf>) -> io::Result<Duration> {
         create_private_dir(&settings.dir)?;
         let maintenance = &self.source.maintenance;
-        let Some(newest) = newest_backup(&settings.dir, maintenance.store_identity()) else {
+        let history = maintenance.history().await.map_err(io::Error::other)?;
+        let Some(newest) =
+            Catalog::of_backups(&settings.dir)?.newest_of(maintenance.store_identity(), &history).cloned()
+        else {
             return Ok(Duration::ZERO);
         };
         let Some(age) = newest.age(SystemClock.now()) else { return Ok(Duration::ZERO) };
@@ -120,10 +133,16 @@ impl BackupSchedule {
         *verified = Some(newest.path);
         metrics::set(metrics::LAST_BACKUP, newest.header.created_at.unix_secs());
 
-        // After a restore, a rollback or a gap in the journal, the newest backup does not lead to the store's state.
-        let is_continued = newest.header.number <= maintenance.last_backup_number().await
+        // After an upgrade, a restore, a loss or a gap in the journal, the backup does not lead to the store's state.
+        let later = newest.header.checkpoint.and_then(|id| history.checkpoints_after(id)).unwrap_or_default();
+        let is_continued = newest.header.store_version == STORE_VERSION
+            && later.iter().all(|checkpoint| checkpoint.cause == Cause::Routine)
             && self.coverage.as_ref().is_none_or(|coverage| coverage.covers_changes_since(&newest.header));
         Ok(if is_continued { settings.interval.saturating_sub(age) } else { Duration::ZERO })
+    }
+
+    fn directory(&self, settings: &BackupSettings) -> BackupDirectory {
+        BackupDirectory { path: settings.dir.clone(), maintenance: self.source.maintenance.clone() }
     }
 
     async fn is_readable(&self, backup: Backup) -> io::Result<bool> {
@@ -132,6 +151,7 @@ impl BackupSchedule {
     }
 
     async fn back_up(&self, settings: &BackupSettings) -> io::Result<PathBuf> {
+        // Whoever downloads a single file from the bucket goes by its number.
         let after = highest_number(&settings.dir).max(Self::highest_uploaded(settings).await.unwrap_or(0));
         let mut file = BackupFile::create(&settings.dir, SystemClock.now())?;
         let contents = write_file(&self.source, &mut file, after, false).await?;
@@ -142,11 +162,11 @@ impl BackupSchedule {
             ::metrics::gauge!(metrics::SEALED_RECORDS, "master_key" => id).set(metrics::to_f64(count));
         }
 
-        let BackupSettings { dir, retention, .. } = settings.clone();
-        remove_abandoned_files(&dir)?;
-        let backups = Catalog::read(&dir)?.into_backups_of(self.source.maintenance.store_identity());
+        remove_old_partial_files(&settings.dir)?;
+        let (ancestors, _) = self.directory(settings).partition_files().await?;
+        let settings = settings.clone();
         let sealer = self.source.maintenance.backup_sealer();
-        spawn_blocking(move || prune(&dir, &backups, retention, |backup| verify(backup, &sealer))).await??;
+        spawn_blocking(move || prune(&ancestors, &settings, |backup| verify(backup, &sealer))).await??;
         Ok(path)
     }
 

@@ -15,7 +15,7 @@ settings! {
         dir: Option<PathBuf> = optional("backup.dir", parse::directory),
         /// Interval between backups: 1h to 720h.
         interval: Duration = setting("backup.every", "24h", parse::duration(1..=720, "h")),
-        /// Number of backups to keep. `14,8,12` also keeps 8 weekly and 12 monthly ones.
+        /// Number of intervals for which to keep a backup. `14,8,12` also keeps 8 weekly and 12 monthly ones.
         retention: Retention = setting("backup.keep", "14", parse_retention).allow_array(),
         /// `s3://bucket/folder` to upload backups to. Credentials come from `AWS_*` variables or the instance role.
         bucket: Option<Url> = optional("backup.bucket", bucket),
@@ -30,7 +30,7 @@ pub struct BackupSettings {
     pub bucket: Option<Url>,
 }
 
-/// How many of the newest, weekly and monthly backups are kept.
+/// For how many of the newest intervals, weeks and months a backup is kept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Retention {
     pub newest: usize,

@@ -1,0 +1,93 @@
+//! Reads a backup file.
+
+use std::collections::BTreeSet;
+use std::fs::File;
+use std::io::BufReader;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use postern_backup::{BackupSealer, History, Point, checkpoints_key};
+use postern_core::model::Timestamp;
+use postern_core::port::{Content, Key, StoredValue};
+
+use super::format::{Decoder, FormatError, Header, read_header};
+
+/// The tolerated clock skew between machines that share the directory.
+const MAX_CLOCK_SKEW: Duration = Duration::from_mins(5);
+
+/// A backup file and its header, which is not verified until the file is [read](Self::read).
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Backup {
+    pub path: PathBuf,
+    pub header: Header,
+    /// The state that it holds, if that is known.
+    pub(crate) end: Option<Point>,
+}
+
+impl Backup {
+    /// # Errors
+    ///
+    /// As [`read_header`].
+    pub fn open(path: &Path) -> Result<Self, FormatError> {
+        let header = read_header(path)?;
+        let end = header.checkpoint.map(|checkpoint| Point { checkpoint, position: header.position });
+        Ok(Self { path: path.to_owned(), header, end })
+    }
+
+    /// Returns whether the backup is of the portal with this store identity, and not known to lie outside of `history`.
+    pub(crate) fn fits(&self, identity: &str, history: &History) -> bool {
+        self.header.identity == identity && self.end.is_none_or(|end| history.contains(end))
+    }
+
+    /// Returns the unverified history and the date of a backup. Up to Postern 0.3.0, that takes reading most of it.
+    pub(crate) fn read_history(path: &Path) -> Option<(History, Timestamp)> {
+        let (mut decoder, header) = Decoder::begin(BufReader::new(File::open(path).ok()?)).ok()?;
+        let key = checkpoints_key();
+        let log = std::iter::from_fn(|| decoder.next_values().ok()?).flatten().find(|value| value.key == key)?;
+
+        let Content::Log(entries, _) = log.content else { return None };
+        Some((History::from_log(&entries, header.position), header.created_at))
+    }
+
+    /// Returns the time since the backup was made, or `None` if it is dated in the future.
+    pub fn age(&self, now: Timestamp) -> Option<Duration> {
+        let created_at = self.header.created_at;
+        (created_at <= now + MAX_CLOCK_SKEW).then(|| created_at.until(now))
+    }
+
+    /// Passes each page of values to `on_page`. They can be trusted only if this succeeds. `verify_hash` receives the
+    /// computed and the encrypted hash.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the file is unreadable, incomplete or not authentic.
+    pub fn read<E: From<FormatError>>(
+        &self,
+        verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool,
+        mut on_page: impl FnMut(Vec<StoredValue>) -> Result<(), E>,
+    ) -> Result<(), E> {
+        let (mut decoder, header) = Decoder::begin(BufReader::new(File::open(&self.path).map_err(FormatError::Io)?))?;
+        while let Some(page) = decoder.next_values()? {
+            on_page(page)?;
+        }
+
+        let (hash, encrypted_hash) = decoder.end()?;
+        let is_authentic = header == self.header && verify_hash(&hash, &encrypted_hash);
+        if is_authentic { Ok(()) } else { Err(FormatError::NotAuthentic.into()) }
+    }
+
+    /// Reads the file and decrypts its records. Returns the keys of those that were damaged in the store already.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::read`].
+    pub fn verify(&self, sealer: &BackupSealer) -> Result<BTreeSet<Key>, FormatError> {
+        let mut damaged = BTreeSet::new();
+        let on_page = |page: Vec<StoredValue>| {
+            damaged.extend(page.into_iter().filter(|value| sealer.is_damaged_record(value)).map(|value| value.key));
+            Ok::<_, FormatError>(())
+        };
+        self.read(|hash, encrypted_hash| sealer.is_authentic(hash, encrypted_hash), on_page)?;
+        Ok(damaged)
+    }
+}

@@ -1,0 +1,111 @@
+use postern_backup::{Cause, Checkpoint, Scratch, ValueKind};
+use postern_core::port::{Content, Key};
+use redb::backends::InMemoryBackend;
+use tempfile::TempDir;
+
+use super::*;
+use crate::journal::tests::{FakeStore, sealer};
+use crate::replay::Replay;
+
+fn backed_up_store() -> (FakeStore, Backup, TempDir) {
+    let dir = tempfile::tempdir().expect("a directory");
+    let mut store = FakeStore::new(dir.path());
+    let backup = Backup::open(&store.back_up()).expect("a backup");
+    (store, backup, dir)
+}
+
+fn catalog(store: &FakeStore) -> Catalog {
+    Catalog::read(&store.dir, &sealer(), 0).expect("a directory")
+}
+
+/// Returns the commits that each history replays over its oldest backup.
+fn commits(catalog: &Catalog, branches: &[Branch]) -> Vec<String> {
+    let replay = |branch: &Branch| {
+        let values = Scratch::new(InMemoryBackend::new()).expect("a database").values();
+        let backup = &branch.backups.last().expect("a backup").header;
+        let verify_hash = &|hash: &[u8; 32], sealed: &[u8]| sealer().is_authentic(hash, sealed);
+        let replay = Replay { catalog, history: &branch.history, backup, verify_hash };
+        let outcome = replay.apply(&values, None, SystemClock.now()).expect("a database");
+        assert!(outcome.error.is_none(), "{:?}", outcome.error);
+
+        match values.get(&Key::new("ada", "events"), ValueKind::Log).expect("a database") {
+            Some(Content::Log(entries, _)) => entries.concat().into_iter().rev().map(char::from).collect(),
+            _ => String::new(),
+        }
+    };
+    let mut commits: Vec<_> = branches.iter().map(replay).collect();
+    commits.sort();
+    commits
+}
+
+#[test]
+fn histories_that_part_within_a_file_are_replayed_separately() {
+    let (mut old, shared, _dir) = backed_up_store();
+    let mut new = old.run("abcd").swap_remove(1);
+    old.back_up();
+    old.run("efg");
+    new.run("X");
+    let own = Backup::open(&new.back_up()).expect("a backup");
+    new.run("YZ");
+
+    let catalog = catalog(&new);
+    assert_eq!(commits(&catalog, &catalog.branches()), ["abXYZ", "abcdefg"]);
+    assert_eq!(commits(&catalog, &catalog.branches_from(shared)), ["abXYZ", "abcdefg"]);
+    assert_eq!(commits(&catalog, &catalog.branches_from(own)), ["abXYZ"]);
+}
+
+#[test]
+fn moving_a_history_aside_leaves_the_commits_that_it_shares() {
+    let (mut old, _, _dir) = backed_up_store();
+    let mut new = old.run("abcd").swap_remove(1);
+    new.run("X");
+    let [path] = &catalog(&new).retain_ancestors("ab", new.history.clone())[..] else { panic!("one other file") };
+    let aside = new.dir.join("aside");
+
+    crate::journal::move_aside(path, &aside, &new.history).expect("a file");
+    assert_eq!(commits(&catalog(&new), &catalog(&new).branches()), ["abX"]);
+
+    std::fs::rename(aside, path).expect("a file");
+    assert_eq!(commits(&catalog(&new), &catalog(&new).branches()), ["abX", "abcd"]);
+}
+
+#[test]
+fn history_is_followed_beyond_the_checkpoints_of_one_file() {
+    let (mut store, _, _dir) = backed_up_store();
+    for _ in 0..110 {
+        store.run("");
+    }
+    store.run("a");
+
+    let mut catalog = catalog(&store);
+    assert_eq!(commits(&catalog, &catalog.branches()), ["a"]);
+    store.history.checkpoints.truncate(2);
+    assert!(catalog.retain_ancestors("ab", store.history).is_empty());
+}
+
+#[test]
+fn backup_with_an_unreadable_history_is_not_passed_over() {
+    let (mut store, _, _dir) = backed_up_store();
+    let newest = store.back_up();
+    catalog(&store).journals.iter().for_each(|file| std::fs::remove_file(&file.path).expect("a file"));
+    let bytes = std::fs::read(&newest).expect("a file");
+    std::fs::write(&newest, &bytes[..bytes.len() - 100]).expect("a file");
+
+    let [branch] = &catalog(&store).branches()[..] else { panic!("one history") };
+    assert_eq!((&branch.backups[0].path, branch.backups.len()), (&newest, 2));
+}
+
+#[test]
+fn store_is_behind_its_own_later_commits_but_not_behind_a_restored_copy() {
+    let (mut store, _, _dir) = backed_up_store();
+    let earlier = store.run("ab").swap_remove(0);
+    let is_behind = |store: &FakeStore| catalog(store).find_later_file(&store.history, &sealer()).is_some();
+
+    for (id, cause) in [(1, Cause::Copy), (2, Cause::Recovery)] {
+        let mut restored = store.clone();
+        restored.history.checkpoints.insert(0, Checkpoint { id, position: store.history.position, cause });
+        restored.history.position = Some(1 << 50);
+        restored.back_up();
+        assert_eq!((is_behind(&earlier), is_behind(&store)), (true, cause == Cause::Recovery));
+    }
+}

@@ -1,0 +1,43 @@
+//! The parts of a journal file.
+
+use postern_backup::{Checkpoint, Point, checkpoints_key};
+use postern_core::model::Timestamp;
+use postern_store::Change;
+use serde::{Deserialize, Serialize};
+
+pub(super) const MAGIC: &[u8] = b"postern journal 3\n";
+
+/// Begins a sync mark. Nobody can put it into an entry, because keys are UTF-8 and their data is encrypted.
+pub(super) const MARK_PREFIX: &[u8; 8] = b"\xffsynced\n";
+
+pub(super) const MARK_LEN: u32 = 32;
+
+/// The changes of one commit.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Entry {
+    pub at: Timestamp,
+    pub number: u64,
+    pub changes: Vec<Change>,
+}
+
+impl Entry {
+    /// Returns the checkpoints that this commit logs, oldest first.
+    pub(super) fn checkpoints(&self) -> impl Iterator<Item = Checkpoint> {
+        self.changes.iter().filter_map(|change| match change {
+            Change::Appended(entry) if entry.log == checkpoints_key() => Checkpoint::parse(&entry.value),
+            _ => None,
+        })
+    }
+}
+
+/// Returns a sync mark. It names the state that the file has reached, so that the last one saves reading the file.
+pub(super) fn sync_mark(checkpoint: u128, position: u64) -> Vec<u8> {
+    [&MARK_PREFIX[..], &checkpoint.to_be_bytes(), &position.to_be_bytes()].concat()
+}
+
+pub(super) fn parse_sync_mark(bytes: &[u8]) -> Option<Point> {
+    let (checkpoint, position) = bytes.strip_prefix(MARK_PREFIX)?.split_first_chunk()?;
+    // A power cut can leave zeros in place of the end of a mark.
+    let position = Some(u64::from_be_bytes(position.try_into().ok()?)).filter(|_| !bytes.ends_with(&[0]))?;
+    Some(Point { checkpoint: u128::from_be_bytes(*checkpoint), position: Some(position) })
+}

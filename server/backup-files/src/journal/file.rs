@@ -1,0 +1,98 @@
+//! Lists journal files, and selects those that follow a backup.
+
+use std::fs::File;
+use std::io;
+use std::os::unix::fs::FileExt as _;
+use std::path::{Path, PathBuf};
+
+use postern_backup::{BackupSealer, History, Point};
+use postern_platform::files::{create_private_file, remove_if_exists};
+
+use super::entry::{MARK_LEN, parse_sync_mark, sync_mark};
+use super::reader::JournalReader;
+use crate::files::{JOURNAL_SUFFIX, is_same_lineage, list_files, number_in_name};
+use crate::format::Header;
+
+/// What is known of a journal file before it is verified.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct JournalFile {
+    pub path: PathBuf,
+    /// The number of its first commit.
+    pub first: u64,
+    /// The state after its last commit. `None` if the file is unreadable, or of version 2.
+    pub end: Option<Point>,
+    /// Only in the names that Postern 0.3.0 gave: the number of the latest backup at the time of its commits.
+    backup: Option<u64>,
+}
+
+impl JournalFile {
+    fn open(path: PathBuf, sealer: &BackupSealer) -> Option<Self> {
+        let stem = path.file_stem()?.to_str()?;
+        let first = u64::from_str_radix(stem.rsplit_once('-')?.1, 16).ok()?;
+        let backup = number_in_name(stem);
+
+        // A torn entry may still decode, so only its hash shows where an unsynced file ends.
+        let verify_hash = |hash: &[u8; 32], sealed: &[u8]| sealer.is_authentic(hash, sealed);
+        let end = last_sync_mark(&path).or_else(|| JournalReader::read_history(&path, None, verify_hash)?.0.end());
+        Some(Self { path, first, end, backup })
+    }
+
+    /// Returns whether none of its commits is known to lie outside of `history`.
+    pub fn fits(&self, history: &History) -> bool {
+        self.end.is_none_or(|end| history.contains(end))
+    }
+}
+
+fn last_sync_mark(path: &Path) -> Option<Point> {
+    let file = File::open(path).ok()?;
+    let mut mark = [0; MARK_LEN as usize];
+    file.read_exact_at(&mut mark, file.metadata().ok()?.len().checked_sub(MARK_LEN.into())?).ok()?;
+    parse_sync_mark(&mark)
+}
+
+/// Moves a file that ends outside of `history`. If it is a journal file that begins inside, that part also stays.
+pub(crate) fn move_aside(path: &Path, target: &Path, history: &History) -> io::Result<()> {
+    let Some((length, mark)) = shared_part(path, history) else { return std::fs::rename(path, target) };
+    let mut file = File::options().read(true).write(true).open(path)?;
+    remove_if_exists(target)?;
+    let mut copy = create_private_file(target)?;
+    io::copy(&mut file, &mut copy)?;
+    copy.sync_all()?;
+
+    file.set_len(length)?;
+    file.write_all_at(&mark, length)
+}
+
+/// Returns the length of the part of a journal file that lies in `history`, and the sync mark for its end.
+fn shared_part(path: &Path, history: &History) -> Option<(u64, Vec<u8>)> {
+    let mut reader = JournalReader::open(path).ok()?;
+    let mut shared = None;
+    while let Ok(Some(entry)) = reader.next(|_, _| true)
+        && let Some(end) = reader.history.end().filter(|end| history.contains(*end))
+    {
+        shared = Some((reader.offset(), sync_mark(end.checkpoint, entry.number)));
+    }
+    shared
+}
+
+/// Returns the journal files, sorted by their first commits.
+pub(crate) fn list_journals(dir: &Path, sealer: &BackupSealer) -> io::Result<Vec<JournalFile>> {
+    let mut journals: Vec<_> =
+        list_files(dir, JOURNAL_SUFFIX)?.into_iter().filter_map(|path| JournalFile::open(path, sealer)).collect();
+    journals.sort_by_key(|file| file.first);
+    Ok(journals)
+}
+
+/// Selects the files that can have commits after a backup, in any history.
+pub(crate) fn journals_after<'a>(journals: &'a [JournalFile], backup: &Header) -> Vec<&'a JournalFile> {
+    let Some(position) = backup.position else { return Vec::new() };
+
+    let mut files: Vec<_> = journals.iter().filter(|file| is_same_lineage(file.first, position)).collect();
+    // Only backups without a checkpoint in their header are old enough to be followed by numbered files.
+    files.retain(|file| file.backup.is_none_or(|number| backup.checkpoint.is_none() && number >= backup.number));
+
+    // The last file that began before the backup may still be growing.
+    let start = files.iter().map(|file| file.first).rfind(|first| *first <= position).unwrap_or(0);
+    files.retain(|file| file.first >= start || file.end.is_some_and(|end| end.position > backup.position));
+    files
+}

@@ -1,0 +1,169 @@
+//! Reads and verifies a journal file.
+
+use std::fs::File;
+use std::io::{self, BufRead as _, BufReader, Read as _, Take};
+use std::os::unix::fs::FileExt as _;
+use std::path::Path;
+
+use postern_backup::History;
+use postern_core::model::Timestamp;
+use sha2::{Digest as _, Sha256};
+
+use super::entry::{Entry, MAGIC, MARK_LEN, MARK_PREFIX};
+use crate::format::{FormatError, encode, frame, read_frame};
+
+const MAGIC_OF_VERSION_2: &[u8] = b"postern journal 2\n";
+
+/// Length of an encrypted hash: 32 bytes, plus 45 bytes of encryption overhead.
+const ENCRYPTED_HASH_LEN: u32 = 77;
+
+pub(crate) struct JournalReader {
+    /// Ends where the file ended when it was opened, since a portal may still be writing to it.
+    input: Take<BufReader<File>>,
+    length: u64,
+    hash: Sha256,
+    has_marks: bool,
+    pub(super) since: u64,
+    /// The recent history of the store, up to the entry that was read last.
+    pub history: History,
+    /// The length of the torn write with which the file has ended, or 0.
+    pub torn_bytes: u64,
+}
+
+impl JournalReader {
+    pub fn open(path: &Path) -> Result<Self, FormatError> {
+        let file = File::open(path)?;
+        let length = file.metadata()?.len();
+        let mut reader = Self {
+            input: BufReader::new(file).take(length),
+            length,
+            hash: Sha256::new(),
+            has_marks: true,
+            since: 0,
+            history: History::default(),
+            torn_bytes: 0,
+        };
+
+        reader.unless_torn(Self::read_header)?;
+        Ok(reader)
+    }
+
+    /// Returns the history up to the commit `last` or the last readable one, and the time of that. Returns `None` if
+    /// there is no such commit, or the file is of version 2.
+    pub fn read_history(
+        path: &Path,
+        last: Option<u64>,
+        verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool,
+    ) -> Option<(History, Timestamp)> {
+        let mut reader = Self::open(path).ok().filter(|reader| reader.has_marks)?;
+        let mut time = None;
+        while let Ok(Some(entry)) = reader.next(&verify_hash) {
+            time = Some(entry.at);
+            if last == Some(entry.number) {
+                break;
+            }
+        }
+        Some((reader.history, time?))
+    }
+
+    /// Returns the next entry, or `None` at the end or at a torn write. `verify_hash` receives the computed hash and
+    /// the encrypted hash.
+    pub fn next(&mut self, verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool) -> Result<Option<Entry>, FormatError> {
+        if self.has_marks && self.input.fill_buf()?.starts_with(&MARK_PREFIX[..1]) {
+            self.unless_torn(Self::skip_mark)?;
+        }
+        if self.torn_bytes > 0 || self.input.fill_buf()?.is_empty() {
+            return Ok(None);
+        }
+        self.unless_torn(|reader| reader.read_entry(verify_hash))
+    }
+
+    /// Returns the number of bytes that have been read.
+    pub(super) fn offset(&self) -> u64 {
+        self.length - self.input.limit()
+    }
+
+    fn read_header(&mut self) -> Result<(), FormatError> {
+        let mut line = [0; MAGIC.len()];
+        let mut since = [0; 8];
+        self.input.read_exact(&mut line)?;
+        self.input.read_exact(&mut since)?;
+        self.hash.update([&line[..], &since].concat());
+        self.since = u64::from_be_bytes(since);
+
+        match &line[..] {
+            MAGIC => {
+                let bytes = read_frame(&mut self.input)?;
+                self.hash.update(frame(&bytes));
+                self.history.checkpoints = rmp_serde::from_slice(&bytes).map_err(|_| FormatError::Corrupt)?;
+                // A corrupt length could take in the sync marks.
+                if encode(&self.history.checkpoints) != bytes {
+                    return Err(FormatError::Corrupt);
+                }
+            }
+            MAGIC_OF_VERSION_2 => self.has_marks = false,
+            [.., 0] => return Err(FormatError::Corrupt),
+            _ => return Err(FormatError::Unknown),
+        }
+        Ok(())
+    }
+
+    fn skip_mark(&mut self) -> Result<(), FormatError> {
+        let mut mark = [0; MARK_LEN as usize];
+        self.input.read_exact(&mut mark)?;
+        if mark.starts_with(MARK_PREFIX) { Ok(()) } else { Err(FormatError::Corrupt) }
+    }
+
+    fn read_entry(&mut self, verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool) -> Result<Entry, FormatError> {
+        let bytes = read_frame(&mut self.input)?;
+        let encrypted_hash = read_frame(&mut self.input)?;
+        self.hash.update(frame(&bytes));
+        if !verify_hash(&self.hash.clone().finalize().into(), &encrypted_hash) {
+            return Err(FormatError::Corrupt);
+        }
+        self.hash.update(frame(&encrypted_hash));
+
+        let entry: Entry = rmp_serde::from_slice(&bytes).map_err(|_| FormatError::Corrupt)?;
+        for checkpoint in entry.checkpoints() {
+            self.history.checkpoints.insert(0, checkpoint);
+        }
+        self.history.position = Some(entry.number);
+        Ok(entry)
+    }
+
+    /// Reads the next part of the file. Returns `None` if it is damaged, but was never synced.
+    fn unless_torn<T>(
+        &mut self,
+        read: impl FnOnce(&mut Self) -> Result<T, FormatError>,
+    ) -> Result<Option<T>, FormatError> {
+        let offset = self.offset();
+        match read(self) {
+            Err(FormatError::Corrupt) if !self.was_synced(offset)? => {
+                self.torn_bytes = self.length - offset;
+                Ok(None)
+            }
+            result => result.map(Some),
+        }
+    }
+
+    /// Returns whether a sync mark follows the part that begins at `offset`.
+    fn was_synced(&self, offset: u64) -> io::Result<bool> {
+        // In version 2, a complete hash has to stand in for the mark.
+        let hash_prefix = ENCRYPTED_HASH_LEN.to_be_bytes();
+        let (pattern, end) = if self.has_marks {
+            (&MARK_PREFIX[..], self.length)
+        } else {
+            (&hash_prefix[..], self.length.saturating_sub(ENCRYPTED_HASH_LEN.into()))
+        };
+
+        let mut block = [0; 8_192];
+        for start in (offset + 1..end).step_by(block.len() - pattern.len()) {
+            let length = block.len().min(usize::try_from(end - start).unwrap_or(usize::MAX));
+            self.input.get_ref().get_ref().read_exact_at(&mut block[..length], start)?;
+            if block[..length].windows(pattern.len()).any(|window| window == pattern) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+}

@@ -1,0 +1,147 @@
+//! Tests of the format, and a store that only writes backups and journal files.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use postern_backup::{BackupSealer, Cause, Checkpoint, History};
+use postern_core::model::{Secret, Timestamp};
+use postern_core::port::{Content, Key, StoredValue};
+use postern_platform::SystemEntropy;
+use postern_store::{Change, ChangeLog as _};
+use sha2::{Digest as _, Sha256};
+
+use super::entry::{MARK_LEN, sync_mark};
+use super::*;
+use crate::files::BackupFile;
+use crate::format::{Encoder, FormatError, Header, encode, frame};
+
+pub fn sealer() -> BackupSealer {
+    BackupSealer::new(&[Secret::new([1; 32])], Arc::new(SystemEntropy)).expect("a master key")
+}
+
+/// A clone is a copy of the store file.
+#[derive(Clone)]
+pub struct FakeStore {
+    pub dir: PathBuf,
+    pub history: History,
+    backups: u64,
+}
+
+impl FakeStore {
+    pub fn new(dir: &Path) -> Self {
+        Self { dir: dir.to_owned(), history: History { checkpoints: Vec::new(), position: Some(1) }, backups: 0 }
+    }
+
+    /// Starts, and makes a commit for each character, which appends it to a log. Returns the store after each.
+    pub fn run(&mut self, commits: &str) -> Vec<Self> {
+        let (journal, _) = Journal::start(&self.dir, sealer(), self.history.clone()).expect("a thread");
+        let checkpoint = Checkpoint::new(&SystemEntropy, self.history.position, Cause::Routine);
+        self.history.checkpoints.insert(0, checkpoint);
+        journal.record(self.next_commit(), vec![Change::Appended(checkpoint.log_entry())]);
+
+        let commit = |value| {
+            let mut entry = checkpoint.log_entry();
+            (entry.log, entry.value) = (Key::new("ada", "events"), vec![value]);
+            journal.record(self.next_commit(), vec![Change::Appended(entry)]);
+            self.clone()
+        };
+        commits.bytes().map(commit).collect()
+    }
+
+    /// Writes a backup that has nothing but the last 3 checkpoints.
+    pub fn back_up(&mut self) -> PathBuf {
+        self.run("");
+        self.backups += 1;
+        let checkpoint = Some(self.history.checkpoints[0].id);
+        let entries = self.history.checkpoints.iter().take(3).map(|it| it.log_entry().value).collect();
+        let log = StoredValue { key: postern_backup::checkpoints_key(), content: Content::Log(entries, None) };
+
+        let (mut encoder, header) =
+            Encoder::begin(&Header { checkpoint, ..Header::sample(self.backups, self.history.position, 0) });
+        let bytes = [header, encoder.values(&[log]), encoder.end(|hash| sealer().seal(hash))].concat();
+        let mut file = BackupFile::create(&self.dir, Timestamp::from_secs(0)).expect("a file");
+        file.append(&bytes).expect("a file");
+        file.finish().expect("a backup")
+    }
+
+    fn next_commit(&mut self) -> u64 {
+        *self.history.position.insert(self.history.position.expect("a number") + 1)
+    }
+}
+
+fn seal(hash: &[u8]) -> Vec<u8> {
+    [hash, &[1; 45]].concat()
+}
+
+/// Returns a journal of two commits, and the offsets at which they end. From version 3, the first one is synced.
+fn journal(version: u8) -> (Vec<u8>, [usize; 2]) {
+    let mut bytes = [format!("postern journal {version}\n").as_bytes(), &[0; 8]].concat();
+    if version > 2 {
+        bytes.extend(frame(&encode(&[Checkpoint { id: 7, position: Some(0), cause: Cause::Routine }])));
+    }
+
+    let mut hash = Sha256::new_with_prefix(&bytes);
+    let end_offsets = [1, 2].map(|number| {
+        if version > 2 && number == 2 {
+            bytes.extend(sync_mark(7, 1));
+        }
+        let change = Change::Written { key: Key::new("ada", "user"), value: vec![7; 20].into(), expires_at: None };
+        let entry = frame(&encode(&Entry { at: Timestamp::from_secs(1_000), number, changes: vec![change] }));
+        hash.update(&entry);
+        let sealed = frame(&seal(&hash.clone().finalize()));
+        hash.update(&sealed);
+        bytes.extend([entry, sealed].concat());
+        bytes.len()
+    });
+    (bytes, end_offsets)
+}
+
+/// Returns the number of complete entries, and whether the file is torn.
+fn read(bytes: &[u8]) -> Result<(usize, bool), FormatError> {
+    let file = tempfile::NamedTempFile::new()?;
+    std::fs::write(file.path(), bytes)?;
+    let mut reader = JournalReader::open(file.path())?;
+    let mut count = 0;
+    while reader.next(|hash, encrypted_hash| seal(hash) == encrypted_hash)?.is_some() {
+        count += 1;
+    }
+    Ok((count, reader.torn_bytes > 0))
+}
+
+#[test]
+fn flipped_bit_in_a_synced_entry_is_corruption() {
+    for version in [2, 3] {
+        let (bytes, [synced, _]) = journal(version);
+        // A flip in the version is left out, since it can give the other one.
+        for bit in (0..synced * 8).filter(|bit| bit / 8 != 16) {
+            let mut changed = bytes.clone();
+            changed[bit / 8] ^= 1 << (bit % 8);
+            assert!(read(&changed).is_err(), "version {version}, bit {bit}");
+        }
+    }
+}
+
+#[test]
+fn truncated_journal_yields_its_complete_entries() {
+    for version in [2, 3] {
+        let (bytes, end_offsets) = journal(version);
+        for length in 0..=bytes.len() {
+            let complete = end_offsets.iter().filter(|end| **end <= length).count();
+            assert_eq!(read(&bytes[..length]).expect("a journal").0, complete, "version {version}, {length} bytes");
+        }
+    }
+}
+
+#[test]
+fn zeros_or_garbage_after_the_last_sync_are_a_torn_write() {
+    let (bytes, [synced, end]) = journal(3);
+    for (offset, filler) in (synced + MARK_LEN as usize..end).flat_map(|offset| [(offset, 0), (offset, 0xff)]) {
+        let mut torn = bytes.clone();
+        torn[offset..end.min(offset + 40)].fill(filler);
+        assert_eq!(read(&torn).ok(), Some((1, true)), "{filler} at {offset}");
+
+        torn.extend(sync_mark(7, 2));
+        assert!(read(&torn).is_err(), "{filler} at {offset}, synced");
+    }
+    assert_eq!(read(&[0; 500]).ok(), Some((0, true)));
+}

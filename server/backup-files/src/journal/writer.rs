@@ -1,0 +1,219 @@
+//! Writes and syncs the journal on a thread of its own, so that a slow disk does not delay requests. A power cut can
+//! lose the latest changes; the resulting gap in the commit numbers triggers a new backup.
+
+use std::fs::File;
+use std::io::{self, Write as _};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
+use std::time::{Duration, Instant};
+
+use parking_lot::Mutex;
+use postern_backup::{BackupSealer, Checkpoint, History, MAX_COMMIT_DISTANCE};
+use postern_core::model::Timestamp;
+use postern_core::port::Clock as _;
+use postern_platform::SystemClock;
+use postern_store::{Change, ChangeLog, JoinOnDrop};
+use sha2::{Digest as _, Sha256};
+
+use super::entry::{Entry, MAGIC, sync_mark};
+use super::file::list_journals;
+use super::reader::JournalReader;
+use crate::files;
+use crate::format::{Header, encode, frame};
+
+/// How often the journal file is rotated, so that old files can be uploaded and pruned.
+const ROTATION_INTERVAL: Duration = Duration::from_hours(1);
+
+/// Maximum number of queued commits. Excess commits are dropped, leaving a gap in the journal.
+const QUEUE_CAPACITY: usize = 4_096;
+
+/// How long an entry waits for others to share its sync.
+const SYNC_DELAY: Duration = Duration::from_millis(500);
+
+/// The number of checkpoints in the header of a file. Earlier files and backups have the older ones.
+const RECENT_CHECKPOINTS: usize = 100;
+
+/// The checkpoints before a commit, newest first.
+type Ancestry = Arc<Vec<Checkpoint>>;
+
+/// Handle to the journal writer thread. Dropping it writes and syncs the queued changes.
+pub(crate) struct Journal {
+    /// Kept on this side of the queue, which may drop the commit of a checkpoint.
+    ancestry: Mutex<Ancestry>,
+    // Drop order matters: closing this channel stops the thread before it is joined.
+    entries: SyncSender<(Entry, Ancestry)>,
+    _thread: JoinOnDrop,
+}
+
+impl Journal {
+    /// Starts or resumes the journal in `dir`, for an embedded store with this history.
+    pub fn start(dir: &Path, sealer: BackupSealer, mut history: History) -> io::Result<(Self, JournalCoverage)> {
+        let last = history.position.unwrap_or_default();
+        let since = coverage_start(dir, &history, &sealer).unwrap_or(last);
+        let coverage = JournalCoverage(Arc::new(Mutex::new(CommitRange { since, last })));
+
+        let (sender, entries) = sync_channel(QUEUE_CAPACITY);
+        let writer = JournalWriter { dir: dir.to_owned(), sealer, file: None, coverage: coverage.clone() };
+        let thread = JoinOnDrop::spawn("journal", move || writer.run(&entries))?;
+
+        history.checkpoints.truncate(RECENT_CHECKPOINTS);
+        Ok((Self { ancestry: Mutex::new(Arc::new(history.checkpoints)), entries: sender, _thread: thread }, coverage))
+    }
+}
+
+impl ChangeLog for Journal {
+    fn record(&self, number: u64, changes: Vec<Change>) {
+        let entry = Entry { at: SystemClock.now(), number, changes };
+        let mut ancestry = self.ancestry.lock();
+        let before = Arc::clone(&ancestry);
+        for checkpoint in entry.checkpoints() {
+            *ancestry = Arc::new([checkpoint].iter().chain(&**ancestry).take(RECENT_CHECKPOINTS).copied().collect());
+        }
+
+        // If the queue is full, the number of the next entry reveals the gap.
+        let _ = self.entries.try_send((entry, before));
+    }
+}
+
+/// Returns the commit after which the journal has no gap, or `None` if it does not end where `history` does.
+fn coverage_start(dir: &Path, history: &History, sealer: &BackupSealer) -> Option<u64> {
+    let end = history.end()?;
+    let newest = list_journals(dir, sealer).ok()?.into_iter().find(|file| file.end == Some(end))?;
+    Some(JournalReader::open(&newest.path).ok()?.since)
+}
+
+/// The range of journaled commits, shared with the backup scheduler.
+#[derive(Clone)]
+pub(crate) struct JournalCoverage(Arc<Mutex<CommitRange>>);
+
+/// A contiguous range of journaled commits.
+struct CommitRange {
+    /// The exclusive lower bound.
+    since: u64,
+    last: u64,
+}
+
+impl JournalCoverage {
+    /// Returns whether the journal has all changes since a backup.
+    pub fn covers_changes_since(&self, backup: &Header) -> bool {
+        let since = self.0.lock().since;
+        // The last commit of the backup may not be in the journal yet.
+        backup.position.is_some_and(|position| (since..since + MAX_COMMIT_DISTANCE).contains(&position))
+    }
+
+    /// Returns the start of the contiguous range after appending commit `number`.
+    fn since(&self, number: u64) -> u64 {
+        let commits = self.0.lock();
+        if commits.last + 1 == number { commits.since } else { number - 1 }
+    }
+
+    fn add(&self, number: u64) {
+        let since = self.since(number);
+        *self.0.lock() = CommitRange { since, last: number };
+    }
+}
+
+struct JournalWriter {
+    dir: PathBuf,
+    sealer: BackupSealer,
+    file: Option<OpenFile>,
+    coverage: JournalCoverage,
+}
+
+struct OpenFile {
+    file: File,
+    path: PathBuf,
+    created_at: Timestamp,
+    ancestry: Ancestry,
+    hash: Sha256,
+    /// The pending file header, which is written together with the first entry.
+    header: Vec<u8>,
+    /// `None` if all entries are synced.
+    sync_at: Option<Instant>,
+    /// The sync mark for the last entry.
+    mark: Vec<u8>,
+}
+
+impl JournalWriter {
+    fn run(mut self, entries: &Receiver<(Entry, Ancestry)>) {
+        let mut is_failing = false;
+        loop {
+            let sync_at = self.file.as_ref().and_then(|file| file.sync_at);
+            let received = match sync_at.map(|at| at.saturating_duration_since(Instant::now())) {
+                // A queue that is never empty must not delay the sync.
+                Some(Duration::ZERO) => Err(RecvTimeoutError::Timeout),
+                wait => entries.recv_timeout(wait.unwrap_or(Duration::MAX)),
+            };
+            let result = match received {
+                Ok((entry, ancestry)) => self.append(&entry, &ancestry),
+                Err(_) if sync_at.is_some() => self.sync(),
+                Err(_) => return,
+            };
+
+            if let Err(error) = &result {
+                self.abandon_file();
+                if !is_failing {
+                    let dir = self.dir.display();
+                    tracing::error!(%error, "the journal in {dir} (backup.dir) cannot be written: changes are saved, \
+                                             but only the next backup will contain them");
+                }
+            }
+            is_failing = result.is_err();
+        }
+    }
+
+    fn append(&mut self, entry: &Entry, ancestry: &Ancestry) -> io::Result<()> {
+        let is_current = |file: &OpenFile| {
+            Arc::ptr_eq(&file.ancestry, ancestry) && file.created_at.until(entry.at) < ROTATION_INTERVAL
+        };
+        if !self.file.as_ref().is_some_and(is_current) {
+            self.sync()?;
+            self.file = Some(self.create_file(entry, Arc::clone(ancestry))?);
+            File::open(&self.dir)?.sync_all()?;
+        }
+
+        let Some(OpenFile { file, hash, header, sync_at, mark, .. }) = &mut self.file else { return Ok(()) };
+        let bytes = frame(&encode(entry));
+        hash.update(&bytes);
+        let encrypted_hash = frame(&self.sealer.seal(&hash.clone().finalize().into()));
+        hash.update(&encrypted_hash);
+
+        file.write_all(&[&header[..], &bytes, &encrypted_hash].concat())?;
+        header.clear();
+        self.coverage.add(entry.number);
+
+        let checkpoint = entry.checkpoints().last().or(ancestry.first().copied());
+        *mark = sync_mark(checkpoint.map_or(0, |checkpoint| checkpoint.id), entry.number);
+        sync_at.get_or_insert_with(|| Instant::now() + SYNC_DELAY);
+        Ok(())
+    }
+
+    fn create_file(&self, first: &Entry, ancestry: Ancestry) -> io::Result<OpenFile> {
+        let (path, file) = files::new_journal(&self.dir, first.at, first.number)?;
+        let header = [MAGIC, &self.coverage.since(first.number).to_be_bytes(), &frame(&encode(&*ancestry))].concat();
+        let hash = Sha256::new_with_prefix(&header);
+        Ok(OpenFile { file, path, created_at: first.at, ancestry, hash, header, sync_at: None, mark: Vec::new() })
+    }
+
+    fn sync(&mut self) -> io::Result<()> {
+        let Some(open) = self.file.as_mut().filter(|file| file.sync_at.is_some()) else { return Ok(()) };
+        open.file.sync_data()?;
+        open.sync_at = None;
+        open.file.write_all(&open.mark)
+    }
+
+    /// Closes the file after an error. Deletes it if it has no complete entry, so that a full disk does not accumulate a
+    /// file per commit.
+    fn abandon_file(&mut self) {
+        // The last entries may never reach the disk.
+        let mut commits = self.coverage.0.lock();
+        commits.since = commits.last;
+        drop(commits);
+
+        if let Some(file) = self.file.take().filter(|file| !file.header.is_empty()) {
+            // The file may have been removed already.
+            let _ = std::fs::remove_file(file.path);
+        }
+    }
+}
