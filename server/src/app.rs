@@ -15,7 +15,7 @@ use postern_admin::status_api::{AdminState, BackupStatus, Operators, Process};
 use postern_admin::{Admin, AdminAuthenticator, LogFilters};
 use postern_app::Services;
 use postern_backup::{OpenError, StoreState, Timekeeper};
-use postern_backup_files::{BackupHealth, BackupSchedule, BackupSource, VaultReader};
+use postern_backup_files::{BackupDirectory, BackupHealth, BackupSchedule, BackupSource, VaultReader};
 use postern_checks::{Checker, Serving, Sources};
 use postern_cli::{OperatorServices, operator_program};
 use postern_config::{AdminCredentials, CertificateSource, Config, Mail};
@@ -201,7 +201,7 @@ impl App {
         let vaults = Vaults::new(services.backend.clone())
             .with_max_bytes(config.vault_max_bytes)
             .with_unused_ttl(config.vault_delete_unused_after);
-        self.tasks.add_graceful(|shutdown| sweep_vaults(vaults.clone(), shutdown));
+        self.tasks.add(sweep_vaults(vaults.clone()));
 
         let streams = Streams::new(self.listener.caps.per_network);
         let open_streams = streams.clone();
@@ -247,7 +247,7 @@ impl App {
         backup_health: Arc<BackupHealth>,
     ) -> Result<()> {
         let Self { services, store, tasks, .. } = self;
-        let backups = BackupSchedule::new(config.backup.clone(), store, backup_source(services)).await?;
+        let backups = BackupSchedule::new(config.backup.clone(), store, backup_source(config, services)).await?;
         // Must follow the journal's start, so that the checkpoint is journaled.
         if let last_commit @ Some(_) = store.last_commit() {
             services.maintenance.add_checkpoint(last_commit).await;
@@ -415,6 +415,10 @@ async fn open_services(
     keys: &[MasterBytes],
     email_queued: Arc<Notify>,
 ) -> Result<Arc<Services>> {
+    // A failover must not stop a portal on Redis, which only pauses its backups.
+    if !config.store().is_shared() {
+        postern_cli::check_not_behind(config, &*store.store(), keys).await?;
+    }
     store.set_fence(&postern_backup::version_key(), postern_backup::current_stamp());
 
     let adapters = Adapters {
@@ -477,7 +481,7 @@ pub(crate) async fn open_services_on_store(
 }
 
 /// Returns the services that the commands of operators use.
-pub(crate) fn operator_services(services: &Services) -> OperatorServices {
+pub(crate) fn operator_services(config: &Config, services: &Services) -> OperatorServices {
     OperatorServices {
         backend: services.backend.clone(),
         admin: services.admin.clone(),
@@ -487,7 +491,7 @@ pub(crate) fn operator_services(services: &Services) -> OperatorServices {
         maintenance: services.maintenance.clone(),
         setup: services.setup.clone(),
         upkeep: services.upkeep.clone(),
-        backup: backup_source(services),
+        backup: backup_source(config, services),
     }
 }
 
@@ -504,9 +508,14 @@ fn checker(config: &Config, services: &Services, store: &OpenStore, serving: Ser
     })
 }
 
-fn backup_source(services: &Services) -> BackupSource {
+fn backup_source(config: &Config, services: &Services) -> BackupSource {
     let vaults = StoredVaults(Vaults::new(services.backend.clone()));
-    BackupSource { maintenance: services.maintenance.clone(), vaults: Arc::new(vaults) }
+    let maintenance = services.maintenance.clone();
+    let directory = config
+        .backup
+        .as_ref()
+        .map(|backup| BackupDirectory { path: backup.dir.clone(), maintenance: maintenance.clone() });
+    BackupSource { maintenance, vaults: Arc::new(vaults), directory }
 }
 
 /// Lets backups read the vaults.

@@ -25,7 +25,7 @@ impl Portal for Postern {
 
     async fn open(&self, config: &Config) -> Result<OperatorServices> {
         let services = app::open_for_command(config).await?;
-        Ok(app::operator_services(&services))
+        Ok(app::operator_services(config, &services))
     }
 
     async fn open_on_store(
@@ -35,7 +35,7 @@ impl Portal for Postern {
         keys: &[MasterBytes],
     ) -> Result<OperatorServices> {
         let services = app::open_services_on_store(config, store, keys).await?;
-        Ok(app::operator_services(&services))
+        Ok(app::operator_services(config, &services))
     }
 
     fn restorer(&self, config: &Config, keys: &[MasterBytes], now: Timestamp) -> Option<Restorer> {

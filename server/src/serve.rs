@@ -13,7 +13,6 @@ use std::sync::Arc;
 use anyhow::Result;
 use futures::FutureExt as _;
 use postern_app::Services;
-use postern_checks::passkeys;
 use postern_cli::{
     describe_store, explain_bind_error, explain_open_error, listen_for_commands, operator_program, startup_summary,
 };
@@ -104,7 +103,8 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     }
 
     let stop = app.shutdown_token().cancelled_owned();
-    let commands = listen_for_commands(config, operator_services(&app.services), Arc::clone(&app.process), stop);
+    let commands =
+        listen_for_commands(config, operator_services(config, &app.services), Arc::clone(&app.process), stop);
     let store = app.store.store();
     let lease = if config.store().is_shared() { Some(InstanceLease::acquire(store).await) } else { None };
 
@@ -118,24 +118,11 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     if let Err(error) = process::notify_ready() {
         tracing::warn!(%error, "cannot notify systemd");
     }
-    tokio::spawn(warn_of_former_hosts(Arc::clone(&app.services)));
 
     let serving = Box::pin(async { tokio::try_join!(app.run(socket), commands.map(Ok)).map(drop) });
     match lease {
         Some(lease) => lease.hold_during(serving).await,
         None => serving.await,
-    }
-}
-
-/// Reads every account, so the portal does not wait for it.
-async fn warn_of_former_hosts(services: Arc<Services>) {
-    match services.maintenance.key_hosts().await {
-        Ok(hosts) => {
-            for finding in passkeys::judge(&hosts) {
-                tracing::warn!("{}", finding.text);
-            }
-        }
-        Err(error) => tracing::warn!(%error, "cannot check the hosts of people's passkeys"),
     }
 }
 

@@ -1,9 +1,11 @@
 //! Judges the scheduled backups.
 
+use std::path::PathBuf;
+
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, Finding};
 use postern_backup::Maintenance;
-use postern_backup_files::{Backup, BackupFailures, Catalog};
+use postern_backup_files::{Backup, BackupFailures, Catalog, is_journal};
 use postern_config::BackupSettings;
 use postern_core::model::Timestamp;
 
@@ -12,34 +14,27 @@ pub fn unscheduled() -> Finding {
     Check::Backup.finding(Advice, "not scheduled; set backup.dir, or run `postern backup` from cron")
 }
 
-/// Judges the headers of the files in `backup.dir`. `identity` is that of the portal's store.
-pub(crate) fn judge_files(
-    settings: &BackupSettings,
-    mut catalog: Catalog,
-    identity: &str,
-    now: Timestamp,
-) -> Vec<Finding> {
-    let own = catalog.portals.remove(identity).unwrap_or_default();
-    let mut findings = vec![judge_age(settings, own.first(), now)];
+/// Reports the backups whose header cannot be read.
+pub(crate) fn judge_headers(catalog: &Catalog) -> impl Iterator<Item = Finding> {
+    catalog.unreadable.iter().map(|(path, error)| {
+        Check::Backup.finding(Problem, format!("{} cannot be read: {error}; move it away", path.display()))
+    })
+}
 
-    // This is what a new machine looks like if it was started before its restore.
-    for backups in catalog.portals.values() {
-        let newest = backups[0].path.display();
-        let text = format!(
-            "{newest} is the newest backup of another portal; restore it if accounts are missing here, and otherwise \
-             move that portal's files away"
-        );
-        findings.push(Check::Backup.finding(Problem, text));
-    }
-    for (path, error) in catalog.unreadable {
-        let text = format!("{} cannot be read: {error}; move it away", path.display());
-        findings.push(Check::Backup.finding(Problem, text));
-    }
-    findings
+/// Reports the files that are not ancestors of the store. They are sorted by name.
+pub(crate) fn judge_other_histories(files: &[PathBuf], program: &str) -> Option<Finding> {
+    let example = files.iter().rfind(|path| !is_journal(path)).or(files.last())?;
+    let text = format!(
+        "{} is of another history or portal (such files: {}). If data is missing here, restore it. Otherwise stop any \
+         copy that shares backup.dir, and run `{program} accept-loss`, which moves these files aside",
+        example.display(),
+        files.len()
+    );
+    Some(Check::Backup.finding(Problem, text))
 }
 
 /// Reports a newest backup that is more than two intervals old.
-fn judge_age(settings: &BackupSettings, newest: Option<&Backup>, now: Timestamp) -> Finding {
+pub(crate) fn judge_age(settings: &BackupSettings, newest: Option<&Backup>, now: Timestamp) -> Finding {
     let dir = settings.dir.display();
     let Some(backup) = newest else {
         return Check::Backup

@@ -10,19 +10,22 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, anyhow, bail};
 use futures::FutureExt as _;
-use futures::future::{BoxFuture, join_all};
+use futures::future::{BoxFuture, join, join_all};
 use parking_lot::Mutex;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Finding};
 use postern_admin::status_api::BackupStatus;
 use postern_admin::{AdminError, Administration};
 use postern_backup::Maintenance;
-use postern_backup_files::{Backup, BackupHealth, Catalog, newest_backup};
+use postern_backup_files::{Backup, BackupDirectory, BackupHealth, Catalog};
 use postern_config::BackupSettings;
+use postern_core::metrics::best_effort;
+use postern_core::port::Revision;
 use postern_directory::Report;
 use postern_edge::health::Health;
 use postern_identity::audit::AuditLog;
 use postern_identity::backend::Backend;
+use postern_identity::schedule::{self, Fingerprint, Schedule};
 use postern_listener::CertificateResolver;
 use postern_platform::telemetry::format_error_chain;
 use postern_platform::telemetry::metrics::CHECK_STATUS;
@@ -38,6 +41,7 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Leaves the disk to the backup that may be due at startup.
 const FIRST_SCRUB_DELAY: Duration = Duration::from_mins(1);
+const POLL_INTERVAL: Duration = Duration::from_mins(1);
 const SCRUB_INTERVAL: Duration = Duration::from_hours(6);
 /// The interval while there is damage, so that a repair shows soon.
 const DAMAGED_SCRUB_INTERVAL: Duration = Duration::from_mins(10);
@@ -67,29 +71,37 @@ pub struct Serving {
 /// Runs the monitored checks.
 pub struct Checker {
     sources: Sources,
-    last_scrub: Mutex<Vec<Finding>>,
+    store_scrub: Mutex<StoreScrub>,
+    backup_scrub: Mutex<Vec<Finding>>,
+}
+
+#[derive(Default)]
+struct StoreScrub {
+    findings: Vec<Finding>,
+    /// The revision of the shared findings that were read last. `findings` are newer if they could not be stored.
+    revision: Option<Revision>,
 }
 
 impl Checker {
-    pub const fn new(sources: Sources) -> Self {
-        Self { sources, last_scrub: Mutex::new(Vec::new()) }
+    pub fn new(sources: Sources) -> Self {
+        Self { sources, store_scrub: Mutex::default(), backup_scrub: Mutex::default() }
     }
 
     /// Returns the current findings. A check that cannot get its facts in time is a problem.
     pub fn run(&self) -> BoxFuture<'_, CheckReport> {
         Box::pin(async move {
             let sources = &self.sources;
-            let results = join_all([
+            let checks = join_all([
                 with_timeout(Check::Store, sources.check_store().boxed()),
                 with_timeout(Check::DataLoss, sources.check_loss().boxed()),
                 with_timeout(Check::DirectoryRuns, sources.check_directory().boxed()),
                 with_timeout(Check::Applications, sources.check_applications().boxed()),
                 with_timeout(Check::Backup, sources.check_backups().boxed()),
                 with_timeout(Check::AuditLog, sources.check_audit_log().boxed()),
-            ])
-            .await;
+            ]);
+            let (results, mut findings) = join(checks, self.store_findings()).await;
 
-            let mut findings = self.last_scrub.lock().clone();
+            findings.extend_from_slice(&self.backup_scrub.lock());
             findings.push(data::judge_clock(sources.backend.time_bounds()));
             findings.extend(sources.check_mail());
             findings.extend(sources.check_certificate());
@@ -118,40 +130,88 @@ impl Checker {
     /// Reads every record and the newest backup, and keeps the findings for later reports.
     pub fn scrub(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
-            let maintenance = &self.sources.maintenance;
-            let mut findings = match maintenance.damaged_records().await {
-                Ok(damaged) => data::judge_records(&damaged),
-                // An outage says nothing about the records.
-                Err(_) if maintenance.ping_store().await.is_err() => return,
-                Err(error) => vec![failure(Check::Records, &error.into())],
-            };
-
-            match maintenance.key_hosts().await {
-                Ok(hosts) => findings.extend(passkeys::judge(&hosts)),
-                Err(error) => findings.push(failure(Check::Passkeys, &error.into())),
-            }
-
-            let backup = self.sources.verify_backup().await;
-            findings.extend(backup.unwrap_or_else(|error| Some(failure(Check::Backup, &error))));
-            *self.last_scrub.lock() = findings;
+            self.scrub_store().await;
+            self.scrub_backups().await;
         })
     }
 
-    /// Scrubs periodically, until cancelled.
+    /// Scrubs periodically, until cancelled. One instance scrubs the store, and each its own backups.
     pub async fn run_scrubs(self: Arc<Self>) {
+        let store = async {
+            let mut schedule = Schedule::new(Arc::clone(&self.sources.backend), "scrub");
+            loop {
+                let interval = scrub_interval(&self.store_findings().await);
+                schedule.run_if_due(interval, "", self.scrub_store().boxed()).await;
+                sleep(POLL_INTERVAL).await;
+            }
+        };
+        let backups = async {
+            loop {
+                self.scrub_backups().await;
+                let interval = scrub_interval(&self.backup_scrub.lock());
+                sleep(interval).await;
+            }
+        };
+
         sleep(FIRST_SCRUB_DELAY).await;
-        loop {
-            self.scrub().await;
-            let worst = self.last_scrub.lock().iter().map(|finding| finding.severity).max();
-            let is_intact = matches!(worst, Some(Good | Advice));
-            sleep(if is_intact { SCRUB_INTERVAL } else { DAMAGED_SCRUB_INTERVAL }).await;
+        join(store, backups).await;
+    }
+
+    /// Returns `false` during an outage, which says nothing about the records.
+    async fn scrub_store(&self) -> bool {
+        let Sources { backend, maintenance, serving, .. } = &self.sources;
+        let mut findings = match maintenance.damaged_records().await {
+            Ok(damaged) => data::judge_records(&damaged),
+            Err(_) if maintenance.ping_store().await.is_err() => return false,
+            Err(error) => vec![failure(Check::Records, &error.into())],
+        };
+        match maintenance.key_hosts().await {
+            Ok(hosts) => findings.extend(passkeys::judge(&hosts)),
+            Err(error) => findings.push(failure(Check::Passkeys, &error.into())),
         }
+
+        // Notes the revision of the older findings, so that they do not replace these.
+        self.store_findings().await;
+        self.store_scrub.lock().findings.clone_from(&findings);
+
+        if serving.is_some() {
+            for finding in findings.iter().filter(|finding| finding.check == Check::Passkeys) {
+                tracing::warn!("{}", finding.text);
+            }
+            let shared = (Fingerprint::new(backend, ""), findings);
+            best_effort(
+                "scrub",
+                backend.put(&schedule::tables::last_scrub(), &shared, Some(schedule::RETENTION)).await,
+            );
+        }
+        true
+    }
+
+    /// Returns the findings of the last scrub by any instance with this origin and these master keys.
+    async fn store_findings(&self) -> Vec<Finding> {
+        let backend = &self.sources.backend;
+        let key = schedule::tables::last_scrub::<Vec<Finding>>();
+        let loaded = timeout(TIMEOUT, backend.records.load(&key, backend.now())).await;
+
+        let mut known = self.store_scrub.lock();
+        if let Ok(Ok(Some(((fingerprint, findings), revision)))) = loaded
+            && fingerprint == Fingerprint::new(backend, "")
+            && known.revision != Some(revision)
+        {
+            *known = StoreScrub { findings, revision: Some(revision) };
+        }
+        known.findings.clone()
+    }
+
+    async fn scrub_backups(&self) {
+        let findings = self.sources.scrub_backups().await;
+        *self.backup_scrub.lock() = findings.unwrap_or_else(|error| vec![failure(Check::Backup, &error)]);
     }
 
     /// Returns `None` if no backups are scheduled.
     pub async fn backup_status(&self) -> Option<BackupStatus> {
         let settings = self.sources.backups.as_ref()?;
-        let newest = self.sources.newest_backup(settings).await.unwrap_or_default();
+        let (_, newest) = self.sources.read_backups(settings).await.unwrap_or_default();
         let now = self.sources.backend.now();
         Some(BackupStatus { age: newest.map(|backup| backup.age(now).unwrap_or_default()) })
     }
@@ -166,9 +226,9 @@ impl Sources {
     }
 
     async fn check_loss(&self) -> Result<Vec<Finding>> {
-        let was_emptied = self.maintenance.was_store_emptied().await?;
+        let reported = self.maintenance.reported_loss().await?;
         let rollback = self.store.rollback().await?;
-        Ok(vec![data::judge_loss(was_emptied, rollback.as_ref())])
+        Ok(vec![data::judge_loss(reported, rollback.as_ref())])
     }
 
     fn check_mail(&self) -> Option<Finding> {
@@ -206,34 +266,53 @@ impl Sources {
 
     async fn check_backups(&self) -> Result<Vec<Finding>> {
         let Some(settings) = &self.backups else { return Ok(vec![backups::unscheduled()]) };
-        let dir = settings.dir.clone();
-        let catalog = match spawn_blocking(move || Catalog::read(&dir)).await? {
-            Ok(catalog) => catalog,
-            // The schedule creates the directory, and a running one reports why it cannot use it.
-            Err(error) if error.kind() == ErrorKind::NotFound || self.serving.is_some() => Catalog::default(),
-            Err(error) => bail!("{} cannot be read: {error}", settings.dir.display()),
-        };
+        let (catalog, newest) = self.read_backups(settings).await?;
 
-        let mut findings =
-            backups::judge_files(settings, catalog, self.maintenance.store_identity(), self.backend.now());
+        let mut findings = vec![backups::judge_age(settings, newest.as_ref(), self.backend.now())];
+        findings.extend(backups::judge_headers(&catalog));
         if let Some(serving) = &self.serving {
             findings.extend(backups::judge_attempts(settings, serving.backups.failures()));
         }
         Ok(findings)
     }
 
-    async fn verify_backup(&self) -> Result<Option<Finding>> {
-        let Some(settings) = &self.backups else { return Ok(None) };
-        let Some(backup) = self.newest_backup(settings).await? else { return Ok(None) };
+    /// Looks for files of other histories, and reads the whole newest backup.
+    async fn scrub_backups(&self) -> Result<Vec<Finding>> {
+        let Some(settings) = &self.backups else { return Ok(Vec::new()) };
         let maintenance = self.maintenance.clone();
-        Ok(spawn_blocking(move || backups::verify(&backup, &maintenance)).await?)
+        let directory = BackupDirectory { path: settings.dir.clone(), maintenance: maintenance.clone() };
+
+        // Other checks report a loss, an outage and an unreadable directory.
+        let mut findings = Vec::new();
+        if matches!(directory.detect_loss().await, Ok(false))
+            && let Ok((_, others)) = directory.partition_files().await
+        {
+            findings.extend(backups::judge_other_histories(&others, self.program));
+        }
+        if let Ok((_, Some(newest))) = self.read_backups(settings).await {
+            findings.extend(spawn_blocking(move || backups::verify(&newest, &maintenance)).await?);
+        }
+        Ok(findings)
     }
 
-    async fn newest_backup(&self, settings: &BackupSettings) -> Result<Option<Backup>> {
+    /// Returns the backups in the directory, and the newest of this store.
+    async fn read_backups(&self, settings: &BackupSettings) -> Result<(Catalog, Option<Backup>)> {
         let dir = settings.dir.clone();
-        let identity = self.maintenance.store_identity().to_owned();
-        Ok(spawn_blocking(move || newest_backup(&dir, &identity)).await?)
+        let catalog = match spawn_blocking(move || Catalog::of_backups(&dir)).await? {
+            Ok(catalog) => catalog,
+            // The schedule creates the directory, and a running one reports why it cannot use it.
+            Err(error) if error.kind() == ErrorKind::NotFound || self.serving.is_some() => Catalog::default(),
+            Err(error) => bail!("{} cannot be read: {error}", settings.dir.display()),
+        };
+
+        let history = self.maintenance.history().await?;
+        let newest = catalog.newest_of(self.maintenance.store_identity(), &history).cloned();
+        Ok((catalog, newest))
     }
+}
+
+fn scrub_interval(findings: &[Finding]) -> Duration {
+    if findings.iter().any(|finding| finding.severity == Problem) { DAMAGED_SCRUB_INTERVAL } else { SCRUB_INTERVAL }
 }
 
 /// Returns the problem of a check that has ended with an error.

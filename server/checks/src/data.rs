@@ -13,14 +13,9 @@ const MAX_NAMED_RECORDS: usize = 20;
 /// A clock that is ahead looks like downtime, which is rarely longer than this.
 const MAX_PLAUSIBLE_DOWNTIME: Duration = Duration::from_hours(30 * 24);
 
-pub(crate) fn judge_loss(was_emptied: bool, rollback: Option<&Rollback>) -> Finding {
-    if was_emptied {
-        return Check::DataLoss
-            .finding(Problem, "the store was wiped; stop all instances, and restore the last backup");
-    }
-
-    match rollback {
-        Some(rollback) => Check::DataLoss.finding(Problem, rollback.to_string()),
+pub(crate) fn judge_loss(reported: Option<String>, rollback: Option<&Rollback>) -> Finding {
+    match reported.or_else(|| rollback.map(Rollback::to_string)) {
+        Some(description) => Check::DataLoss.finding(Problem, description),
         None => Check::DataLoss.finding(Good, "none was noticed"),
     }
 }

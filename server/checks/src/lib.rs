@@ -9,6 +9,6 @@ pub mod certificate;
 mod checker;
 mod data;
 pub mod directory;
-pub mod passkeys;
+mod passkeys;
 
 pub use checker::{Checker, Serving, Sources, failure};

@@ -6,7 +6,7 @@ use postern_backup::KeyHosts;
 
 /// Returns a finding for each former host. The first key for the new host shows that the move is intended, and makes
 /// advice of the problem.
-pub fn judge(hosts: &KeyHosts) -> Vec<Finding> {
+pub(crate) fn judge(hosts: &KeyHosts) -> Vec<Finding> {
     let (severity, remedy) = match hosts.current {
         0 => (Problem, "set public_origin back, or see"),
         _ => (Advice, "see"),

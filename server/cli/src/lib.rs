@@ -14,6 +14,7 @@ mod doctor;
 mod health;
 mod help;
 mod init;
+mod loss;
 mod operator;
 mod output;
 mod password;
@@ -21,6 +22,7 @@ mod portal;
 mod progress;
 mod quorum;
 mod restore;
+mod scratch;
 mod service;
 mod startup;
 mod upgrade;
@@ -44,6 +46,7 @@ use self::output::outln;
 use dev_cert::DevCertArgs;
 use doctor::DoctorArgs;
 use init::InitArgs;
+pub use loss::check_not_behind;
 pub use operator::listen_for_commands;
 use operator::{
     AccountsCommand, ApiKeysSubcommand, AppsCommand, AuditCommand, DirectoryCommand, GateCommand, GroupsCommand,
@@ -176,6 +179,12 @@ enum Command {
     /// Restores a backup and its journal (stop the portal first)
     #[command(after_help = examples(&["restore --check /var/backups/postern", "restore --replace /var/backups/postern"]))]
     Restore(RestoreArgs),
+    /// Goes on with the store as it is, after it has lost data
+    ///
+    /// Ends the alert, lets backups resume, and moves the files of other histories to the folder `abandoned` in
+    /// backup.dir. Deletes nothing.
+    #[command(after_help = examples(&["accept-loss"]))]
+    AcceptLoss,
     /// Backs up the store of an earlier version, and migrates it
     #[command(after_help = examples(&["upgrade"]))]
     Upgrade {
@@ -325,6 +334,7 @@ async fn run_with_config(
         Command::ApiKeys(args) => operator::api_keys(portal, config, args).await,
         Command::Backup { target, moves } => operator::backup(portal, config, &target, moves).await,
         Command::Restore(args) => restore::restore(portal, config, args).await,
+        Command::AcceptLoss => loss::accept(portal, config).await,
         Command::Upgrade { json } => upgrade::run(portal, config, json).await,
         Command::RotateKeys { drop_old, json } => {
             operator::run(portal, config, Request::RotateKeys { drop_old }, json).await

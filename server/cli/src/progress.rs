@@ -1,18 +1,29 @@
-//! Progress indicators on standard error. They are drawn only on a terminal, and disappear when dropped.
+//! Progress indicators on standard error. On a terminal, they disappear when dropped. Elsewhere, as in the log of a
+//! container, slow work prints a line from time to time.
 
 use std::io::{self, Write};
 use std::sync::LazyLock;
 use std::time::Duration;
 
-use indicatif::{MultiProgress, ProgressBar, ProgressFinish, ProgressStyle};
+use indicatif::{MultiProgress, ProgressBar, ProgressFinish, ProgressStyle, WeakProgressBar};
 
 const REDRAW_INTERVAL: Duration = Duration::from_millis(100);
+const LINE_INTERVAL: Duration = Duration::from_secs(30);
 
 static INDICATORS: LazyLock<MultiProgress> = LazyLock::new(MultiProgress::new);
 
 /// Shows a bar for work of a known size.
 pub(super) fn bar(label: &'static str, total: u64) -> ProgressBar {
     show(ProgressBar::new(total), label, "{prefix} {wide_bar} {percent:>3}% ({eta} left)")
+}
+
+/// Shows a bar for work that tells its size later. Returns a function that takes the steps done and their total.
+pub(super) fn steps(label: &'static str) -> impl Fn(u64, u64) {
+    let bar = bar(label, 1);
+    move |done, total| {
+        bar.set_length(total);
+        bar.set_position(done);
+    }
 }
 
 /// Shows a spinner for work of an unknown size, such as a scan of the store. Its message says how much is done.
@@ -26,7 +37,22 @@ fn show(indicator: ProgressBar, label: &'static str, template: &str) -> Progress
         INDICATORS.add(indicator.with_style(style).with_prefix(label).with_finish(ProgressFinish::AndClear));
     indicator.tick();
     indicator.enable_steady_tick(REDRAW_INTERVAL);
+    if indicator.is_hidden() {
+        let indicator = indicator.downgrade();
+        std::thread::spawn(move || print_lines(&indicator));
+    }
     indicator
+}
+
+#[expect(clippy::disallowed_methods, reason = "it has a thread of its own, because the work blocks the runtime")]
+fn print_lines(indicator: &WeakProgressBar) {
+    loop {
+        std::thread::sleep(LINE_INTERVAL);
+        let Some(indicator) = indicator.upgrade() else { return };
+        let percent = indicator.length().map(|total| format!("{}%", indicator.position() * 100 / total.max(1)));
+        let state = percent.unwrap_or_else(|| indicator.message());
+        eprintln!("{} ({} s) {state}", indicator.prefix(), indicator.elapsed().as_secs());
+    }
 }
 
 /// Standard error for log lines, which are printed above the indicators.

@@ -14,9 +14,10 @@ use postern_platform::{SystemClock, SystemEntropy};
 use postern_store::OpenStore;
 use serde_json::json;
 
+use crate::loss::check_not_behind;
 use crate::output::outln;
 use crate::portal::Portal;
-use crate::progress;
+use crate::{progress, scratch};
 
 /// The subdirectory for the backup, where the retention of scheduled backups does not delete it.
 const BACKUP_DIR: &str = "before-upgrade";
@@ -96,6 +97,8 @@ pub async fn upgrade_store(config: &Config, store: &dyn Store, now: Timestamp) -
     let Some(mut upgrade) = found else { return Ok(None) };
 
     postern_store::check_no_instances(store).await?;
+    check_not_behind(config, store, &keys).await?;
+    let scratch = scratch::create(config, 0)?;
     tracing::info!(from = upgrade.next_migration().from, to = STORE_VERSION, "upgrading the store");
 
     let mut backup = None;
@@ -111,7 +114,7 @@ pub async fn upgrade_store(config: &Config, store: &dyn Store, now: Timestamp) -
     upgrade.begin().await?;
     // An instance may have started during the backup, and one of 0.2.0 would keep writing.
     postern_store::check_no_instances(store).await.context("the upgrade is unfinished")?;
-    upgrade.finish().await.context("the upgrade is unfinished")?;
+    upgrade.finish(&scratch).await.context("the upgrade is unfinished")?;
 
     tracing::warn!(version = STORE_VERSION, advice = advice(config), "the store was upgraded");
     Ok(Some(UpgradeReport { backup }))

@@ -174,6 +174,14 @@ impl OpenStore {
         }
     }
 
+    /// Ends the report of a [rollback](Self::rollback).
+    pub async fn forget_rollback(&self) -> Result<(), StoreError> {
+        match &self.adapter {
+            Adapter::Embedded(_) => Ok(()),
+            Adapter::Redis(redis) => redis.forget_rollback().await,
+        }
+    }
+
     /// Checks periodically that Redis still has all confirmed commits. Returns at once for the embedded store.
     pub async fn watch_for_rollbacks(self) {
         if let Adapter::Redis(redis) = self.adapter {

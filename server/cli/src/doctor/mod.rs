@@ -13,6 +13,7 @@ use clap::Args;
 use postern_admin::ApplicationView;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Finding};
+use postern_backup_files::RollbackError;
 use postern_checks::{applications, backups, certificate, failure};
 use postern_config::{CertificateFiles, Config};
 use postern_core::model::Timestamp;
@@ -116,6 +117,7 @@ async fn check_portal(portal: &dyn Portal, config: &Config) -> Vec<Finding> {
     if report.is_none() && answer.severity != Problem && store.severity == Good {
         match monitored::run_here(portal, config).await {
             Ok(own_report) => report = own_report,
+            Err(error) if error.is::<RollbackError>() => store = failure(Check::DataLoss, &error),
             Err(error) => store = failure(Check::Store, &error),
         }
     }

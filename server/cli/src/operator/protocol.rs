@@ -56,6 +56,8 @@ pub enum Request {
     Backup {
         after: u64,
     },
+    /// Moves the backups and journal files of other histories aside.
+    AcceptLoss,
     /// `drop_old` retires the older master keys without a grace period.
     RotateKeys {
         drop_old: bool,

@@ -4,13 +4,14 @@ mod source;
 
 use std::fs::File;
 use std::io::ErrorKind;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Result, bail, ensure};
 use clap::Args;
 use postern_backup::{
     OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_outdated, is_unconverted, undo_move,
 };
+use postern_backup_files::{is_journal, list_backups, parent_dir};
 use postern_config::Config;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Store};
@@ -20,18 +21,21 @@ use postern_platform::{SystemClock, process};
 use postern_store::{EmbeddedStore, OpenStore};
 
 use self::source::{Source, require_partial_flag};
-use super::progress;
+use super::{progress, scratch};
 use crate::output::outln;
 use crate::portal::Portal;
 
 /// Subdirectory of the data directory in which the restored store is built.
 const STAGING_DIR: &str = "restoring";
 
+/// The room that the temporary file needs for each byte of a backup.
+const SCRATCH_BYTES_PER_BYTE: u64 = 3;
+
 /// The arguments of `postern restore`.
 #[derive(Debug, Args)]
 #[expect(clippy::struct_excessive_bools, reason = "one for each flag")]
 pub struct RestoreArgs {
-    /// A backup file, or a folder from which to take the newest. The journal in the same folder is replayed
+    /// A folder, or a backup or journal file in it. The journal in that folder is replayed
     #[arg(required_unless_present = "undo_move")]
     file: Option<PathBuf>,
     /// Point-in-time recovery of vaults, such as 2027-01-15T08:00:00Z. With --discard-newer, also of accounts and API
@@ -72,21 +76,24 @@ pub async fn restore(portal: &dyn Portal, config: &Config, args: RestoreArgs) ->
     let restorer = portal.restorer(config, &master_keys, now).ok_or_else(|| config.missing_master_key_error())?;
     let command = Restore { portal, config, args: &args, master_keys, restorer, now };
 
-    let source = Source::open(path, &command.restorer, args.partial, now)?;
+    // A check must not fill the disk of a running portal.
+    let needed_bytes = if args.check { SCRATCH_BYTES_PER_BYTE * largest_backup(path) } else { 0 };
+    let source = Source::open(path, &command.restorer, scratch::create(config, needed_bytes)?, args.partial, now)?;
     let mut snapshot = source.read(args.at)?;
     snapshot.is_move &= !args.discard_newer;
     let vaults_as_of = snapshot.as_of;
     if args.at.is_some() && !args.discard_newer {
         let earlier = std::mem::replace(&mut snapshot, source.read(None)?);
-        snapshot.take_vaults_from(earlier);
+        snapshot.take_vaults_from(&earlier)?;
     }
     if args.check {
         let report = command.plan(snapshot, None).await?.report;
-        outln!("Accounts: {}. Vaults: {}.", report.accounts_from_backup.len(), report.vaults_from_backup);
+        outln!("Accounts: {}. Vaults: {}.", report.accounts_from_backup, report.vaults_from_backup);
         return Ok(());
     }
 
     source.check_clock()?;
+    drop(source);
     let as_of = snapshot.as_of;
     config.make_data_dir()?;
     let (report, identity) = if config.store().is_shared() {
@@ -102,6 +109,13 @@ pub async fn restore(portal: &dyn Portal, config: &Config, args: RestoreArgs) ->
         outln!("--at applied to vaults only. To roll back accounts and API keys too, add --discard-newer.");
     }
     Ok(())
+}
+
+/// Returns the size in bytes of the largest backup that `path` may stand for.
+fn largest_backup(path: &Path) -> u64 {
+    let files =
+        list_backups(if is_journal(path) { parent_dir(path) } else { path }).unwrap_or_else(|_| vec![path.to_owned()]);
+    files.iter().filter_map(|file| Some(file.metadata().ok()?.len())).max().unwrap_or(0)
 }
 
 struct Restore<'a> {
@@ -124,11 +138,11 @@ impl Restore<'_> {
         }
 
         let spinner = progress::spinner("Verifying");
-        let plan = self.restorer.plan(snapshot, old_store).await;
+        let plan = self.restorer.plan(snapshot, old_store).await?;
         drop(spinner);
 
         ensure!(
-            self.config.is_demo() || !plan.is_of_demo(),
+            self.config.is_demo() || !plan.is_of_demo()?,
             "the backup, or the store that continues it, has held the demo's sample company, so only the demo may \
              restore it. Nothing was changed"
         );
@@ -148,14 +162,14 @@ impl Restore<'_> {
         }
 
         plan.report.problems.iter().try_for_each(|problem| require_partial_flag(self.args.partial, problem))?;
+        if plan.report.unlisted_problems > 0 {
+            outln!("more records that are left out: {}", plan.report.unlisted_problems);
+        }
         if plan.report.dropped_log_entries > 0 {
             outln!("unreadable entries of activity logs that are left out: {}", plan.report.dropped_log_entries);
         }
         if old_store.is_some() && !plan.report.used_newer_store {
-            outln!(
-                "the existing store does not continue this backup, or has a newer format: only its deletions of \
-                 accounts are kept"
-            );
+            outln!("the backup replaces the existing store, of which only the deletions of accounts are kept");
         }
 
         Ok(plan)
@@ -232,15 +246,7 @@ impl Restore<'_> {
 
     /// Returns the report and the identity of the restored store.
     async fn write(&self, plan: RestorePlan, target: &OpenStore, as_of: Timestamp) -> Result<(RestoreReport, String)> {
-        let bar = progress::bar("Restoring", 1);
-        let on_progress = |written, total| {
-            bar.set_length(total as u64);
-            bar.set_position(written as u64);
-        };
-        let report = plan.write(&*target.store(), on_progress).await?;
-        drop(bar);
-
-        let _spinner = progress::spinner("Updating indexes");
+        let report = plan.write(&*target.store(), progress::steps("Restoring")).await?;
         let services = self.portal.open_on_store(&self.staging_config(), target, &self.master_keys).await?;
 
         let source = match (report.is_move, report.used_newer_store) {
@@ -251,7 +257,7 @@ impl Restore<'_> {
         let event = services.admin.for_command(&process::current_operator()).operator().event(Action::StoreRestored);
         services.audit.record(event.detail(format!("{source}, as of {}", as_of.rfc3339()))).await?;
 
-        services.maintenance.complete_restore(&report, as_of).await?;
+        services.maintenance.complete_restore(&report, as_of, progress::steps("Updating indexes")).await?;
         Ok((report, services.maintenance.store_identity().to_owned()))
     }
 }
@@ -272,13 +278,16 @@ fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestam
 
     if report.used_newer_store {
         outln!("Accounts kept as they are in the newer store: {}", report.accounts_from_newer_store);
-        if report.accounts_from_backup.is_empty() && report.records_from_backup.is_empty() {
+        if report.accounts_from_backup == 0 && report.records_from_backup.is_empty() {
             outln!("API keys and their users were kept too. No revocation in that store was undone.");
             return;
         }
         outln!("Missing or unreadable in the newer store, and taken from the backup:");
-        for address in &report.accounts_from_backup {
+        for address in &report.addresses_from_backup {
             outln!("  account {}", address.normalized());
+        }
+        if let more @ 1.. = report.accounts_from_backup - report.addresses_from_backup.len() {
+            outln!("  more accounts: {more}");
         }
         for (kind, count) in &report.records_from_backup {
             outln!("  {kind} records: {count}");
@@ -299,7 +308,7 @@ fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestam
          again.\n\
          Repeat these changes before you start the portal, so that people who have left get no access and no email.\n\
          `postern accounts list`, `postern api-keys list` and `postern apps list` show the current state.",
-        report.accounts_from_backup.len()
+        report.accounts_from_backup
     );
     if !report.used_newer_store {
         outln!("Accounts that were created later are lost, and their addresses are free for sign-up.");

@@ -1,11 +1,14 @@
 //! Chooses the backup to restore, replays its journal, and makes up for damage with earlier backups.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::Duration;
 
-use anyhow::{Result, anyhow, bail, ensure};
-use postern_backup::{BackupSealer, Restorer, STORE_VERSION_OF_0_1_0, Snapshot, pending_migrations};
-use postern_backup_files::{Backup, Catalog, Header, Replay, ReplayError, parent_dir, read_header};
+use anyhow::{Context as _, Result, bail, ensure};
+use postern_backup::{BackupSealer, History, Restorer, STORE_VERSION_OF_0_1_0, Scratch, Snapshot, pending_migrations};
+use postern_backup_files::{
+    Backup, Branch, Catalog, Header, Replay, ReplayError, ReplayOutcome, VerifyHash, is_journal, parent_dir,
+};
 use postern_core::model::Timestamp;
 
 use crate::output::outln;
@@ -15,37 +18,58 @@ use crate::progress;
 const MAX_CLOCK_DISTANCE: Duration = Duration::from_hours(400 * 24);
 
 /// The backups that a restore may use.
-pub(super) struct Source<'a> {
-    /// Of one portal, newest first.
+pub(super) struct Source {
+    loader: Loader,
+    history: History,
+    /// Of that history, newest first.
     backups: Vec<Backup>,
-    /// Whether the operator has named the first of them, so that the others only supply damaged records.
+    /// Whether the operator has named the first of them, so that no other is taken if it is damaged.
     is_named: bool,
     is_partial: bool,
-    restorer: &'a Restorer,
     sealer: BackupSealer,
-    now: Timestamp,
 }
 
 /// A backup with as much of its journal as can be replayed.
 struct Loaded {
     snapshot: Snapshot,
     journal_error: Option<ReplayError>,
-    is_truncated: bool,
+    torn_bytes: u64,
 }
 
-impl<'a> Source<'a> {
-    /// Lists the backups for `path`, which is a file or a directory.
-    pub fn open(path: &Path, restorer: &'a Restorer, is_partial: bool, now: Timestamp) -> Result<Self> {
-        let is_named = !path.is_dir();
+impl Source {
+    /// Chooses the history and the backups for `path`, which is a file or a directory.
+    pub fn open(path: &Path, restorer: &Restorer, scratch: Scratch, is_partial: bool, now: Timestamp) -> Result<Self> {
         let sealer = restorer.backup_sealer();
-        let mut source = Self { backups: Vec::new(), is_named, is_partial, restorer, sealer, now };
-        source.backups = if is_named { named_and_earlier(path)? } else { source.choose_portal(path)? };
-        Ok(source)
+        let dir = if path.is_dir() { path } else { parent_dir(path) };
+        let catalog = Catalog::read(dir, &sealer, 0).with_context(|| format!("{} cannot be read", dir.display()))?;
+        let mut branches = find_branches(&catalog, path, is_partial)?;
+        let loader = Loader { catalog, scratch, now };
+
+        let newest: Vec<_> =
+            branches.iter().map(|branch| format!("  {}  {}", branch.ends_at, branch.newest_file.display())).collect();
+        // A new machine leaves an empty portal if it is started before the restore.
+        let portals: BTreeSet<_> = branches.iter().map(|branch| branch.backups[0].header.identity.clone()).collect();
+        if portals.len() > 1 {
+            let in_use = branches.iter().filter(|branch| !loader.is_empty(branch, restorer));
+            let in_use: BTreeSet<_> = in_use.map(|branch| branch.backups[0].header.identity.clone()).collect();
+            branches.retain(|branch| in_use.contains(&branch.backups[0].header.identity));
+        }
+
+        let Ok([Branch { history, backups, .. }]) = <[_; 1]>::try_from(branches) else {
+            bail!(
+                "the folder has files of several histories, as after a rollback, or from a copy or another portal. \
+                 Nothing was changed; repeat the command with the newest file of the history that you want. With \
+                 --check, it counts the accounts:\n{}",
+                newest.join("\n")
+            );
+        };
+        let is_named = path == backups[0].path;
+        Ok(Self { loader, history, backups, is_named, is_partial, sealer })
     }
 
     /// Fails without `--partial` if the clock seems wrong, because a restore expires and dates values by it.
     pub fn check_clock(&self) -> Result<()> {
-        let now = self.now;
+        let now = self.loader.now;
         let made_at = |backup: &Backup| backup.header.settled_at.unwrap_or(backup.header.created_at);
         if self.backups.iter().any(|backup| made_at(backup).abs_diff(now) <= MAX_CLOCK_DISTANCE) {
             return Ok(());
@@ -60,68 +84,41 @@ impl<'a> Source<'a> {
     pub fn read(&self, at: Option<Timestamp>) -> Result<Snapshot> {
         let backups = self.backups_before(at)?;
         let (index, loaded) = self.load_first_readable(backups, at)?;
-        let Loaded { mut snapshot, journal_error, is_truncated } = loaded;
+        let Loaded { mut snapshot, journal_error, torn_bytes } = loaded;
         let as_of = snapshot.as_of;
         if let Some(error) = journal_error {
             require_partial_flag(self.is_partial, &format!("{error}. Changes after {as_of} cannot be replayed"))?;
         }
 
-        let Backup { path, header: Header { created, version, position, .. } } = &backups[index];
-        outln!("{}: complete, {} values, made {created} by Postern {version}", path.display(), snapshot.values.len());
+        let Backup { path, header: Header { created, version, position, .. }, .. } = &backups[index];
+        outln!(
+            "{}: complete, {} values, made {created} by Postern {version}",
+            path.display(),
+            snapshot.values.count()?
+        );
         if snapshot.position != *position {
             outln!("the journal continues it until {as_of}");
         }
-        if is_truncated {
-            outln!("the last journal entry is incomplete, as after a crash, and is left out");
+        if torn_bytes > 0 {
+            outln!("the last journal entry is incomplete, as after a power cut: {torn_bytes} bytes are left out");
         }
 
-        self.repair(&mut snapshot, &backups[index + 1..], at);
+        self.repair(&mut snapshot, &backups[index + 1..], at)?;
         Ok(snapshot)
-    }
-
-    /// Returns the backups of the only portal in `dir`. An empty portal beside another does not count: a new machine
-    /// leaves one if it is started before the restore.
-    fn choose_portal(&self, dir: &Path) -> Result<Vec<Backup>> {
-        let Catalog { portals, unreadable } = Catalog::read(dir)?;
-        for (path, error) in unreadable {
-            let problem = format!("{}: {error}. Move it away, unless it is the newest backup", path.display());
-            require_partial_flag(self.is_partial, &problem)?;
-        }
-
-        let mut portals: Vec<_> = portals.into_values().collect();
-        let newest: Vec<_> = portals.iter().map(|backups| backups[0].path.display().to_string()).collect();
-        ensure!(!portals.is_empty(), "{} has no backup", dir.display());
-        if portals.len() > 1 {
-            portals.retain(|backups| !self.is_empty(&backups[0]));
-        }
-
-        ensure!(
-            portals.len() == 1,
-            "{} has backups of several portals, so name a file. The newest of each are {}",
-            dir.display(),
-            newest.join(", ")
-        );
-        Ok(portals.swap_remove(0))
-    }
-
-    /// Returns whether a backup and its journal are known to have no accounts, vaults or API keys. They are not
-    /// authenticated, because the portal may have had a master key of its own.
-    fn is_empty(&self, backup: &Backup) -> bool {
-        self.load_with(backup, None, |_, _| true).is_ok_and(|Loaded { snapshot, journal_error, .. }| {
-            journal_error.is_none() && !snapshot.values.iter().any(|value| self.restorer.is_user_data(value))
-        })
     }
 
     /// Returns the backup from which to reach `at`, and the earlier ones.
     fn backups_before(&self, at: Option<Timestamp>) -> Result<&[Backup]> {
         let Some(at) = at else { return Ok(&self.backups) };
 
-        let choices = if self.is_named { &self.backups[..1] } else { &self.backups[..] };
-        let times = choices.iter().map(|backup| backup.header.latest_time()).enumerate().rev();
+        let times = self.backups.iter().map(|backup| backup.header.latest_time()).enumerate().rev();
         let Some((index, _)) = times.filter(|(_, time)| *time <= at).max_by_key(|(_, time)| *time) else {
             bail!("there is no backup that was made before {at}");
         };
-        ensure!(choices[index].header.position.is_some(), "--at needs a journal, which only the embedded store has");
+        ensure!(
+            self.backups[index].header.position.is_some(),
+            "--at needs a journal, which only the embedded store has"
+        );
         Ok(&self.backups[index..])
     }
 
@@ -150,11 +147,17 @@ impl<'a> Source<'a> {
 
     /// Takes each damaged record from the newest of the `earlier` backups in which it is intact. The plan reports those
     /// that remain.
-    fn repair(&self, snapshot: &mut Snapshot, earlier: &[Backup], at: Option<Timestamp>) {
-        let mut damaged = snapshot.damaged_keys(&self.sealer);
+    fn repair(&self, snapshot: &mut Snapshot, earlier: &[Backup], at: Option<Timestamp>) -> Result<()> {
+        if earlier.is_empty() {
+            return Ok(());
+        }
+        let spinner = progress::spinner("Decrypting");
+        let mut damaged = snapshot.damaged_keys(&self.sealer)?;
+        drop(spinner);
+
         for backup in earlier {
             if damaged.is_empty() {
-                return;
+                break;
             }
             let Ok(Loaded { snapshot: copy, .. }) = self.load(backup, at) else { continue };
 
@@ -163,11 +166,12 @@ impl<'a> Source<'a> {
             } else {
                 format!("its changes after {} are lost, so repeat any revocation", copy.as_of)
             };
-            for key in snapshot.repair_from(copy, &damaged, &self.sealer) {
+            for key in snapshot.repair_from(&copy, &damaged, &self.sealer)? {
                 outln!("the damaged record {key} is taken from {}: {effect}", backup.path.display());
                 damaged.remove(&key);
             }
         }
+        Ok(())
     }
 
     fn load(&self, backup: &Backup, at: Option<Timestamp>) -> Result<Loaded> {
@@ -180,42 +184,73 @@ impl<'a> Source<'a> {
             bail!("it needs Postern {}", header.version)
         };
 
-        let mut loaded = self.load_with(backup, at, |hash, sealed| self.sealer.is_authentic(hash, sealed))?;
-        self.restorer.migrate(&mut loaded.snapshot.values, pending)?;
+        let loaded =
+            self.loader.load(backup, &self.history, at, &|hash, sealed| self.sealer.is_authentic(hash, sealed))?;
+        let _spinner = progress::spinner("Migrating");
+        loaded.snapshot.migrate(pending, &self.sealer, self.loader.now)?;
         Ok(loaded)
-    }
-
-    fn load_with(
-        &self,
-        backup: &Backup,
-        at: Option<Timestamp>,
-        verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool,
-    ) -> Result<Loaded> {
-        let _spinner = progress::spinner("Reading");
-        let mut values = Vec::new();
-        backup.read(&verify_hash, |page| values.extend(page))?;
-
-        let Backup { path, header } = backup;
-        let (replay, journal_error) = Replay::read(parent_dir(path), header, at, self.now, &verify_hash);
-        let Replay { as_of, position, is_truncated, .. } = replay;
-        let is_move = header.is_move && position == header.position;
-        let snapshot = Snapshot { values: replay.apply_to(values), as_of, position, is_move, rolls_back_vaults: false };
-        Ok(Loaded { snapshot, journal_error, is_truncated })
     }
 }
 
-/// Returns the backup at `path`, followed by the earlier ones of its portal in the same directory.
-fn named_and_earlier(path: &Path) -> Result<Vec<Backup>> {
-    let header = read_header(path).map_err(|error| anyhow!("{} cannot be restored: {error}", path.display()))?;
-    let mut backups = Catalog::read(parent_dir(path)).unwrap_or_default().into_backups_of(&header.identity);
+/// Reads backups and their journal into the scratch database.
+struct Loader {
+    catalog: Catalog,
+    scratch: Scratch,
+    now: Timestamp,
+}
 
-    match backups.iter().position(|backup| backup.header == header) {
-        Some(index) => backups = backups.split_off(index + 1),
-        // The catalog lacks files that the operator has named.
-        None => backups.retain(|backup| backup.header.number < header.number),
+impl Loader {
+    fn load(
+        &self,
+        backup: &Backup,
+        history: &History,
+        at: Option<Timestamp>,
+        verify_hash: VerifyHash<'_>,
+    ) -> Result<Loaded> {
+        let spinner = progress::spinner("Reading");
+        let values = self.scratch.values();
+        backup.read(verify_hash, |page| {
+            values.extend(&page)?;
+            spinner.set_message(format!("{} values", values.count()?));
+            anyhow::Ok(())
+        })?;
+
+        let header = &backup.header;
+        let replay = Replay { catalog: &self.catalog, history, backup: header, verify_hash };
+        let ReplayOutcome { as_of, position, torn_bytes, error } = replay.apply(&values, at, self.now)?;
+        let is_move = header.is_move && position == header.position;
+        let snapshot = Snapshot { values, as_of, position, is_move, rolls_back_vaults: false };
+        Ok(Loaded { snapshot, journal_error: error, torn_bytes })
     }
-    backups.insert(0, Backup { path: path.to_owned(), header });
-    Ok(backups)
+
+    /// Returns whether a history is known to end without accounts, vaults or API keys. It is not authenticated, because
+    /// the portal may have had a master key of its own.
+    fn is_empty(&self, branch: &Branch, restorer: &Restorer) -> bool {
+        let Ok(loaded) = self.load(&branch.backups[0], &branch.history, None, &|_, _| true) else { return false };
+        let mut values = loaded.snapshot.values.select(|_| true);
+        loaded.journal_error.is_none() && values.all(|value| value.is_ok_and(|value| !restorer.is_user_data(&value)))
+    }
+}
+
+/// Returns the histories that `path` may mean. There is at least one, and each has a backup.
+fn find_branches(catalog: &Catalog, path: &Path, is_partial: bool) -> Result<Vec<Branch>> {
+    if !path.is_dir() && !is_journal(path) {
+        let backup = Backup::open(path).with_context(|| format!("{} cannot be restored", path.display()))?;
+        return Ok(catalog.branches_from(backup));
+    }
+
+    for (path, error) in &catalog.unreadable {
+        let problem = format!("{}: {error}. Move it away, unless it is the newest backup", path.display());
+        require_partial_flag(is_partial, &problem)?;
+    }
+    let mut branches = catalog.branches();
+    if is_journal(path) {
+        let named = catalog.branch_ending_in(path).with_context(|| format!("{} cannot be read", path.display()))?;
+        branches.retain(|branch| branch.history.descends_from(&named.history));
+    }
+
+    ensure!(!branches.is_empty(), "{} has no backup", path.display());
+    Ok(branches)
 }
 
 /// Fails unless the operator accepts losses with `--partial`.

@@ -8,13 +8,15 @@ use std::fmt;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use fred::interfaces::HashesInterface as _;
 use fred::prelude::Value;
 use postern_core::model::Timestamp;
 use postern_core::port::{Commit, IDENTITY, Operation};
 
+use super::client::Client;
 use super::codec::arg;
 use super::replication::Reads;
-use super::{RedisStore, scripts};
+use super::{Ack, RedisStore, scripts, to_store_error};
 use crate::error::Result;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -57,16 +59,15 @@ impl Bookmark {
 pub struct Rollback {
     /// When it was noticed, by the clock of Redis.
     pub detected_at: Timestamp,
-    counter: String,
 }
 
 impl fmt::Display for Rollback {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { detected_at, counter } = self;
+        let Self { detected_at } = self;
         write!(
             f,
             "Redis went back to older data at {detected_at}, so revoked access may work again; repeat the lost \
-             changes, and then run HDEL {counter} rolled-back-at in redis-cli"
+             changes, and then run `postern accept-loss`"
         )
     }
 }
@@ -85,6 +86,13 @@ impl RedisStore {
     /// Fails if Redis is unavailable.
     pub async fn rollback(&self) -> Result<Option<Rollback>> {
         Ok(self.check_counter(false).await?.1)
+    }
+
+    /// Ends the report of a rollback.
+    pub async fn forget_rollback(&self) -> Result<()> {
+        let counter = &self.names.commit_counter();
+        let delete = |client: Client| async move { client.hdel(counter, "rolled-back-at").await };
+        self.send(counter, Ack::Primary, delete).await.map_err(to_store_error)
     }
 
     /// Logs rollbacks, and follows the commits of other processes, so that their loss is noticed after they have ended.
@@ -112,7 +120,7 @@ impl RedisStore {
         let mut args = self.bookmark.args();
         args.push(arg(u8::from(moves_bookmark)));
 
-        let (count, secs): (u64, Option<i64>) = self.run(&scripts::ROLLBACK, vec![counter.clone()], args).await?;
-        Ok((count, secs.map(|secs| Rollback { detected_at: Timestamp::from_secs(secs), counter })))
+        let (count, secs): (u64, Option<i64>) = self.run(&scripts::ROLLBACK, vec![counter], args).await?;
+        Ok((count, secs.map(|secs| Rollback { detected_at: Timestamp::from_secs(secs) })))
     }
 }

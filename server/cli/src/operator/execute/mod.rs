@@ -73,6 +73,23 @@ pub(super) async fn execute(
     let _ = replies.send(reply).await;
 }
 
+async fn abandon_other_histories(services: &OperatorServices) -> Reply {
+    let mut lines = vec!["The store goes on as it is. Repeat any revocation that it has lost.\n".to_owned()];
+    if let Some(directory) = &services.backup.directory {
+        let target = match directory.abandon_other_histories().await {
+            Ok(target) => target,
+            Err(error) => return failed(&format!("cannot move files in {}: {error}", directory.path.display())),
+        };
+        lines.extend(target.map(|target| {
+            format!(
+                "The files of other histories are now in {}. Remove them from the bucket and other copies too.\n",
+                target.display()
+            )
+        }));
+    }
+    Reply::Done(Output::new(&lines, |lines| lines.concat()))
+}
+
 /// Returns the last reply. Streaming stops early if the caller disconnects.
 async fn dispatch(
     services: &OperatorServices,
@@ -82,8 +99,14 @@ async fn dispatch(
     replies: &Sender<Reply>,
 ) -> Result<Reply, CommandError> {
     let OperatorServices { clients, maintenance, .. } = services;
-    // These requests handle secrets in bulk. The others record their own events.
-    if matches!(request, Request::Import { dry_run: false, .. } | Request::Export { .. } | Request::RotateKeys { .. }) {
+    // The other requests record their own events.
+    if matches!(
+        request,
+        Request::Import { dry_run: false, .. }
+            | Request::Export { .. }
+            | Request::RotateKeys { .. }
+            | Request::AcceptLoss
+    ) {
         services.audit.record(admin.operator().event(Action::CommandRun).detail(request.name())).await?;
     }
 
@@ -155,6 +178,7 @@ async fn dispatch(
             {}
             Output::new(&export.contents.values, usize::to_string)
         }
+        Request::AcceptLoss => return Ok(abandon_other_histories(services).await),
         Request::RotateKeys { drop_old } => {
             match maintenance.rotate_keys(drop_old, |records| _ = replies.try_send(Reply::Progress(records))).await? {
                 Some(counts) => Output::new(&counts, |counts| text::rotation(counts, drop_old)),

@@ -1,0 +1,55 @@
+//! Refuses a store that went back to older data, and lets `postern accept-loss` go on with it.
+
+use std::sync::Arc;
+
+use anyhow::{Result, bail};
+use postern_backup::{BackupSealer, OpenError, StoreState};
+use postern_backup_files::RollbackError;
+use postern_config::Config;
+use postern_core::port::{Clock as _, Store};
+use postern_core::seal::MasterBytes;
+use postern_platform::{SystemClock, SystemEntropy};
+
+use crate::operator::{self, Connection, Request};
+use crate::output::outln;
+use crate::portal::Portal;
+
+/// Must precede every write, after which the files would no longer continue the store.
+///
+/// # Errors
+///
+/// Fails with [`RollbackError`] if the store is behind the files in `backup.dir`.
+pub async fn check_not_behind(config: &Config, store: &dyn Store, keys: &[MasterBytes]) -> Result<()> {
+    if let Some(backup) = &config.backup
+        && let Some(sealer) = BackupSealer::new(keys, Arc::new(SystemEntropy))
+        && let Some(error) = RollbackError::find(&backup.dir, store, sealer, SystemClock.now()).await?
+    {
+        bail!(error);
+    }
+    Ok(())
+}
+
+/// Runs `postern accept-loss`.
+pub(crate) async fn accept(portal: &dyn Portal, config: &Config) -> Result<()> {
+    // An embedded store that a portal has open did not go back. Only files may be left to move.
+    if config.store().is_shared() || (config.store().exists() && Connection::open(&config.data_dir).await?.is_none()) {
+        let open_store = config.store().open().await?;
+        let store = &*open_store.store();
+        let keys = config.existing_master_keys()?.unwrap_or_default();
+        let now = SystemClock.now();
+        let needs_upgrade = match postern_backup::check(store, &keys, None, now).await {
+            Ok(StoreState::Empty) => bail!("the store is empty: restore a backup, or start the portal"),
+            Ok(StoreState::Initialized { .. }) => false,
+            Err(OpenError::NeedsUpgrade) => true,
+            Err(error) => bail!(error),
+        };
+
+        postern_backup::accept_loss(store, &SystemEntropy, now).await?;
+        open_store.forget_rollback().await?;
+        if needs_upgrade {
+            outln!("Run `postern upgrade`, and then this command again.");
+            return Ok(());
+        }
+    }
+    operator::run(portal, config, Request::AcceptLoss, false).await
+}

@@ -1,0 +1,35 @@
+//! The temporary file of `restore` and `upgrade`. It has no name, so not even `kill -9` leaves it behind.
+
+use std::env;
+use std::fs::File;
+
+use anyhow::{Context as _, Result, ensure};
+use indicatif::HumanBytes;
+use postern_backup::Scratch;
+use postern_config::Config;
+use redb::backends::FileBackend;
+
+/// Creates the file, if its disk has `needed_bytes` free.
+pub(crate) fn create(config: &Config, needed_bytes: u64) -> Result<Scratch> {
+    let file = create_file(config).context("cannot create a temporary file; set TMPDIR to a writable folder")?;
+
+    let disk = nix::sys::statvfs::fstatvfs(&file)?;
+    ensure!(
+        disk.blocks_available().saturating_mul(disk.fragment_size()) >= needed_bytes,
+        "the temporary file needs {}; set TMPDIR to a folder with that much free space",
+        HumanBytes(needed_bytes)
+    );
+    Scratch::new(FileBackend::new(file)?)
+        .context("cannot write a temporary file; set TMPDIR to a folder with free space")
+}
+
+/// Prefers the disk of `data_dir` to `/tmp`, which is often in memory.
+fn create_file(config: &Config) -> std::io::Result<File> {
+    if env::var_os("TMPDIR").is_none()
+        && let Some(dir) = std::path::absolute(&config.data_dir)?.ancestors().find(|dir| dir.exists())
+        && let Ok(file) = tempfile::tempfile_in(dir)
+    {
+        return Ok(file);
+    }
+    tempfile::tempfile()
+}
