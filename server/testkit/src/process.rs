@@ -7,6 +7,7 @@ use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, channel};
 
+use postern_admin::checks::CheckReport;
 use postern_config::{Config, ConfigSources};
 use postern_core::port::Store;
 use postern_store::{EmbeddedStore, RedisStore};
@@ -147,6 +148,12 @@ impl Process {
         command.args(args).env_clear().envs(self.settings.iter().cloned()).current_dir(self.data_dir());
         command.env("TEST_CLOCK_OFFSET_FILE", self.clock.path().join("now")).stdin(Stdio::null());
         command
+    }
+
+    /// Runs `postern doctor`, and returns its findings.
+    pub fn doctor(&self) -> CheckReport {
+        let output = self.command(&["doctor", "--json"]).output().expect("the binary is built");
+        serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{output:?}"))
     }
 
     /// Freezes the server's and the CLI's clock at `unix_secs`. Has no effect on a release build.

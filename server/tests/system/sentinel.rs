@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use futures::future::join_all;
+use postern_admin::checks::Check;
 use postern_core::port::Store as _;
 use postern_store::RedisStore;
 use reqwest::Method;
@@ -118,6 +119,7 @@ impl Portal {
             ("POSTERN_MASTER_KEY", MASTER_KEY),
             ("POSTERN_REDIS_URL", &url),
             ("POSTERN_REDIS_WAIT_REPLICAS", wait_replicas),
+            ("POSTERN_BACKUP_DIR", "backups"),
         ];
         let processes = [Process::start_behind_proxy(&settings), Process::start_behind_proxy(&settings)];
         let browsers = processes.each_ref().map(|process| Browser::new(process.address, ORIGIN));
@@ -206,10 +208,19 @@ async fn send_users(browser: Browser, process: usize, observations: Arc<Mutex<Ob
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn killed_primary_causes_no_damage() {
+async fn killed_primary_causes_no_damage_and_no_report_of_a_loss() {
     let mut portal = Portal::start("1").await;
+    for process in &mut portal.processes {
+        process.wait_for_line("backup made");
+    }
     portal.use_codes().await;
     portal.redis.kill_machine(0);
+
+    portal.await_service().await;
+    for process in &portal.processes {
+        let report = process.doctor();
+        assert!(!report.has_problem(Check::DataLoss) && !report.has_problem(Check::Backup), "{report:#?}");
+    }
     assert_eq!(portal.assess().await, Damage::default());
 }
 

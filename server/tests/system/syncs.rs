@@ -1,5 +1,7 @@
 //! Counts the fsyncs of the embedded store with `strace`, for the table in `docs/reference/performance.md`.
 
+use std::collections::BTreeSet;
+
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::json;
@@ -86,7 +88,7 @@ impl Portal {
         let size = std::fs::metadata(self.process.data_dir().join("postern.redb")).expect("a store").len();
         self.process.start_traced("fsync,fdatasync,ftruncate,write", file.path());
         let read_trace = || std::fs::read_to_string(file.path()).expect("a trace");
-        let has_started = async || count_calls(&read_trace(), "write(", "journal") >= STARTUP_COMMITS;
+        let has_started = async || count_journal_entries(&read_trace()) >= STARTUP_COMMITS;
         until("the commits of the start are done", has_started).await;
 
         requests(self).await;
@@ -95,15 +97,33 @@ impl Portal {
         let trace = read_trace();
         Usage {
             syncs: count_calls(&trace, "sync(", "postern.redb") - count_growths(&trace, size),
-            journal_writes: count_calls(&trace, "write(", "journal"),
+            journal_writes: count_journal_entries(&trace),
         }
     }
 }
 
-/// Counts the calls of `name` on a file whose path contains `path`.
+/// Returns whether a line of the trace is a call of `name` on a file whose path contains `path`.
+fn is_call(line: &str, name: &str, path: &str) -> bool {
+    line.split_once('>').is_some_and(|(call, _)| call.contains(name) && call.contains(path))
+}
+
 fn count_calls(trace: &str, name: &str, path: &str) -> usize {
-    let calls = trace.lines().filter_map(|line| line.split_once('>'));
-    calls.filter(|(call, _)| call.contains(name) && call.contains(path)).count()
+    trace.lines().filter(|line| is_call(line, name, path)).count()
+}
+
+/// Returns whether a line of the trace is a write to the journal, other than a sync mark of 32 bytes.
+fn is_journal_entry(line: &str) -> bool {
+    is_call(line, "write(", ".journal") && !line.contains(", 32)") && !line.contains(", 32 <unfinished")
+}
+
+fn count_journal_entries(trace: &str) -> usize {
+    trace.lines().filter(|line| is_journal_entry(line)).count()
+}
+
+/// Returns the IDs of the threads that sync a file whose path contains `path`.
+fn syncing_threads<'a>(trace: &'a str, path: &str) -> BTreeSet<&'a str> {
+    let syncs = trace.lines().filter(|line| is_call(line, "sync(", path));
+    syncs.filter_map(|line| line.split_whitespace().next()).collect()
 }
 
 /// Counts how often the file has grown from its `initial` size in bytes. That takes a sync, but is rare unless the store
@@ -195,6 +215,28 @@ async fn last_use_behind_the_gate_is_only_flushed_and_survives_a_shutdown() {
     portal.process.set_clock(START + 69 * 60);
     portal.process.start_again();
     assert_eq!(ask_gate(&portal, &browser).await.status, 200, "the idle hour counts from the last request");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn journal_is_synced_while_the_portal_runs_and_not_by_the_writer_of_the_store() {
+    let (mut portal, _) = Portal::start().await;
+    portal.process.stop();
+    let file = NamedTempFile::new().expect("a file");
+    let read_trace = || std::fs::read_to_string(file.path()).expect("a trace");
+    portal.process.start_traced("fsync,fdatasync,write", file.path());
+
+    let output = portal.process.command(&["accounts", "disable", ADA]).output().expect("the binary is built");
+    assert!(output.status.success(), "{output:?}");
+    let is_synced = async || {
+        let trace = read_trace();
+        let mut after_last_entry = trace.lines().rev().take_while(|line| !is_journal_entry(line));
+        count_journal_entries(&trace) > STARTUP_COMMITS
+            && after_last_entry.any(|line| is_call(line, "sync(", ".journal"))
+    };
+    until("the last entry is synced", is_synced).await;
+
+    let trace = read_trace();
+    assert!(syncing_threads(&trace, ".journal").is_disjoint(&syncing_threads(&trace, "postern.redb")), "{trace}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

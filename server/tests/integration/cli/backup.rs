@@ -133,31 +133,6 @@ async fn restore_from_a_backup_alone_warns_of_undone_revocations_and_is_audited(
 }
 
 #[tokio::test]
-async fn restore_killed_while_writing_leaves_the_existing_store_in_place() {
-    let postern = Postern::embedded().await.with_account().await;
-    let file = back_up(&postern);
-    let dir = postern.process.data_dir();
-    postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
-    // The kernel kills the process with SIGXFSZ at its first write to a store. Opening a valid store writes to
-    // it, so a placeholder stands in for the existing one.
-    let store = dir.join("postern.redb");
-    let copy = dir.join("copy");
-    std::fs::rename(&store, &copy).expect("a file");
-    std::fs::write(&store, "existing").expect("a file");
-    let command = postern.process.command(&["restore", file.to_str().expect("a path"), "--replace"]);
-    let mut limited = std::process::Command::new("sh");
-    limited.args(["-c", "ulimit -f 1; exec \"$@\"", "sh"]).arg(command.get_program()).args(command.get_args());
-    limited.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?)))).current_dir(dir);
-    assert!(!limited.output().expect("a shell").status.success());
-    assert_eq!(std::fs::read(&store).expect("a file"), b"existing");
-
-    std::fs::rename(&copy, &store).expect("a file");
-    let (status, output) = restore(&postern, &file, &["--replace"]);
-    assert_eq!((status, postern.json(&["list"])), (0, json!([])), "{output}");
-    assert!(!dir.join("restoring").exists());
-}
-
-#[tokio::test]
 async fn restore_over_existing_store_requires_replace_flag() {
     let postern = Postern::embedded().await.with_account().await.running();
     let file = back_up(&postern);
@@ -229,15 +204,16 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
         .expect("a journal");
     let original = std::fs::read(&journal).expect("a file");
     let mut corrupted = original.clone();
-    // The highest byte of the first entry's length.
-    corrupted[26] ^= 1;
+    // The last byte of the last entry, which a sync mark of 32 bytes follows.
+    let last = original.len() - 33;
+    corrupted[last] ^= 1;
     std::fs::write(&journal, corrupted).expect("a file");
     let (status, output) = restore(&Postern::without_store(), &dir, &["--partial"]);
     assert!(status == 0 && output.contains("cannot be replayed"), "{output}");
     let restore = || Postern::without_store().run(&["restore", &path, "--check"], &[], &[]);
     let (status, output) = restore();
     assert!(status == 1 && output.contains("corrupt"), "{output}");
-    std::fs::write(&journal, &original[..original.len() - 1]).expect("a file");
+    std::fs::write(&journal, &original[..last]).expect("a file");
     let (status, output) = restore();
     assert!(status == 0 && output.contains("the last journal entry is incomplete"), "{output}");
     std::fs::write(&journal, original).expect("a file");

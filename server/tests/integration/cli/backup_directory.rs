@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use postern_backup_files::{Catalog, list_backups};
+use postern_backup_files::list_backups;
 use postern_core::port::{Clock as _, Key};
 use postern_platform::SystemClock;
 use serde_json::json;
@@ -14,20 +14,20 @@ use crate::cli::backup::restore;
 const YEAR_SECS: u64 = 365 * 86_400;
 
 /// Returns a portal with an account and a backup directory.
-async fn with_directory(postern: Postern) -> (Postern, TempDir) {
+pub async fn with_directory(postern: Postern) -> (Postern, TempDir) {
     let mut postern = postern.with_account().await;
     let dir = tempfile::tempdir().expect("a directory");
     postern.process.set("POSTERN_BACKUP_DIR", dir.path().to_str().expect("a path"));
     (postern, dir)
 }
 
-fn start_and_await_backup(postern: &mut Postern) {
+pub fn start_and_await_backup(postern: &mut Postern) {
     postern.process.start_again();
     postern.process.wait_for_line("backup made");
 }
 
 /// Runs `postern backup`, and returns the new file.
-fn back_up(postern: &Postern, dir: &Path) -> PathBuf {
+pub fn back_up(postern: &Postern, dir: &Path) -> PathBuf {
     back_up_with_status(postern, dir, 0)
 }
 
@@ -147,21 +147,23 @@ mod slow {
     #[tokio::test]
     async fn machine_that_was_started_before_the_restore_gets_the_real_portal_and_backs_it_up() {
         let (old, dir) = with_directory(Postern::embedded().await).await;
-        back_up(&old, dir.path());
+        let real = back_up(&old, dir.path());
         let mut new = Postern::without_store();
         new.process.set("POSTERN_BACKUP_DIR", dir.path().to_str().expect("a path"));
         new.process.set("POSTERN_BACKUP_KEEP", "1");
         start_and_await_backup(&mut new);
         new.process.stop();
+        let backups = list_backups(dir.path()).expect("a directory");
+        let empty = backups.iter().find(|path| **path != real).expect("a backup");
 
         let (status, output) = restore(&new, dir.path(), &["--replace"]);
         assert_eq!((status, &new.json(&["list"])[0]["address"]), (0, &json!(ADA)), "{output}");
         start_and_await_backup(&mut new);
-        assert_eq!(Catalog::read(dir.path()).expect("a directory").portals.len(), 2);
+        assert!(empty.exists(), "a portal prunes only its own backups");
 
         back_up(&Postern::embedded().await.with_account().await, dir.path());
         let (status, output) = restore(&new, dir.path(), &["--check"]);
-        assert!(status == 1 && output.contains("several portals"), "{output}");
+        assert!(status == 1 && output.contains("several histories"), "{output}");
     }
 
     #[tokio::test]
@@ -174,6 +176,7 @@ mod slow {
         assert_eq!(restore(&postern, &earlier, &["--replace", "--discard-newer"]).0, 0);
 
         start_and_await_backup(&mut postern);
+        assert_eq!(postern.run(&["accept-loss"], &[], &[]).0, 0);
         let (status, output) = restore(&postern, dir.path(), &["--check"]);
         assert!(status == 0 && output.contains("-n4.backup") && output.contains("Accounts: 1."), "{output}");
     }

@@ -19,6 +19,10 @@ use testkit::prometheus::Scrape;
 use testkit::redis::RedisServer;
 use testkit::smtp::SmtpServer;
 
+use crate::cli::backup::restore;
+use crate::cli::backup_directory::{back_up, with_directory};
+use crate::cli::backup_histories::with_older_store;
+
 const DAY_SECS: u64 = 86_400;
 
 /// Makes a test of each fault. It does not compile unless every check has one.
@@ -41,7 +45,7 @@ macro_rules! faults {
 faults! {
     Portal: portal_stops_answering;
     Store: redis_stops, redis_loses_its_replica, store_has_another_version;
-    DataLoss: redis_is_wiped, redis_restarts_from_older_files;
+    DataLoss: redis_is_wiped, redis_restarts_from_older_files, redis_is_behind_its_backups, store_file_is_older;
     Records: bit_flips_in_an_account;
     Clock: clock_is_wrong_at_boot;
     Mail: mail_server_stops;
@@ -50,7 +54,8 @@ faults! {
     Directory: directory_is_unreachable;
     DirectoryRuns: directory_runs_keep_failing;
     Applications: radius_is_turned_off;
-    Backup: backup_is_overdue, bit_flips_in_the_backup, backup_cannot_be_written, backups_are_of_another_portal;
+    Backup: backup_is_overdue, bit_flips_in_the_backup, backup_cannot_be_written, backups_are_of_another_portal,
+        copy_shares_the_backup_dir;
     BackupUpload: bucket_is_unreachable;
     AuditLog: audit_log_fills_up;
     Proxy: proxy_hides_the_client;
@@ -111,6 +116,11 @@ fn restart_with(postern: &mut Postern, setting: &str, value: &str) {
 fn succeed(postern: &Postern, line: &str) {
     let (status, output) = postern.run(&line.split(' ').collect::<Vec<_>>(), &[], &[]);
     assert_eq!(status, 0, "{output}");
+}
+
+async fn accept_loss(postern: &Postern, check: Check) {
+    succeed(postern, "accept-loss");
+    expect(postern, check, Good).await;
 }
 
 fn redis(postern: &mut Postern) -> &mut RedisServer {
@@ -201,6 +211,8 @@ async fn redis_is_wiped(check: Check) {
     postern.process.stop();
     start(&mut postern);
     expect(&postern, check, Problem).await;
+
+    accept_loss(&postern, check).await;
 }
 
 async fn redis_restarts_from_older_files(check: Check) {
@@ -216,6 +228,29 @@ async fn redis_restarts_from_older_files(check: Check) {
 
     postern.process.stop();
     expect(&postern, check, Problem).await;
+
+    accept_loss(&postern, check).await;
+}
+
+async fn redis_is_behind_its_backups(check: Check) {
+    let (mut postern, dir) = with_older_store(Postern::redis(), 1).await;
+    start(&mut postern);
+    assert!(expect(&postern, check, Problem).await.contains("went back to older data"));
+
+    // An instance that does not see the backups reports it too.
+    restart_with(&mut postern, "POSTERN_BACKUP_DIR", "backups");
+    expect(&postern, check, Problem).await;
+
+    restart_with(&mut postern, "POSTERN_BACKUP_DIR", &dir.path().to_string_lossy());
+    accept_loss(&postern, check).await;
+    succeed(&postern, "backup .");
+}
+
+async fn store_file_is_older(check: Check) {
+    let (postern, _dir) = with_older_store(Postern::embedded().await, 0).await;
+    assert!(expect(&postern, check, Problem).await.contains("went back to older data"));
+
+    accept_loss(&postern, check).await;
 }
 
 async fn bit_flips_in_an_account(check: Check) {
@@ -281,8 +316,15 @@ async fn portal_moves_to_another_host(check: Check) {
     restart_with(&mut postern, "POSTERN_PUBLIC_ORIGIN", "https://id.example.org");
 
     let warning = "the passkeys of 1 person work only at localhost";
-    postern.process.wait_for_line(warning);
     assert!(expect(&postern, check, Problem).await.contains(warning));
+    postern.process.wait_for_line(warning);
+
+    // Without another scrub, the verdict outlasts a restart, but not a change of the origin.
+    for (origin, severity) in [("https://id.example.org", Problem), ("https://localhost", Good)] {
+        restart_with(&mut postern, "POSTERN_PUBLIC_ORIGIN", origin);
+        let scrape = Scrape::fetch(postern.process.metrics()).await;
+        assert_eq!(scrape.sum("postern_check_status", &[("check", &check.to_string())]), severity as u64);
+    }
 }
 
 async fn directory_is_unreachable(check: Check) {
@@ -360,7 +402,25 @@ async fn backups_are_of_another_portal(check: Check) {
     let dir = other.process.data_dir().join("backups");
 
     let postern = installation(&[("POSTERN_BACKUP_DIR", &dir.to_string_lossy())]).await;
-    assert!(expect(&postern, check, Problem).await.contains("another portal"));
+    assert!(expect(&postern, check, Problem).await.contains("of another history"));
+}
+
+async fn copy_shares_the_backup_dir(check: Check) {
+    let (postern, dir) = with_directory(Postern::embedded().await).await;
+    back_up(&postern, dir.path());
+    let postern = start_healthy(postern, check).await;
+
+    let copy = Postern::without_store();
+    let (status, output) = restore(&copy, dir.path(), &[]);
+    assert_eq!(status, 0, "{output}");
+    let file = back_up(&copy, dir.path());
+
+    let text = expect(&postern, check, Problem).await;
+    for part in ["of another history", "accept-loss", &*file.file_name().expect("a name").to_string_lossy()] {
+        assert!(text.contains(part), "{text}");
+    }
+
+    accept_loss(&postern, check).await;
 }
 
 async fn bucket_is_unreachable(check: Check) {

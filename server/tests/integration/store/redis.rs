@@ -154,9 +154,8 @@ async fn restart_from_older_files_is_reported_to_every_process_until_it_is_clear
     let other = RedisStore::connect(&server.url()).await.expect("a connection");
     let rollback = other.rollback().await.expect("the store responds").expect("a commit was lost");
 
-    let remedy = ["HDEL", COMMIT_COUNTER, "rolled-back-at"];
-    assert!(rollback.to_string().contains(&remedy.join(" ")), "{rollback}");
-    assert_eq!(server.cli(&remedy), "1");
+    assert!(rollback.to_string().contains("accept-loss"), "{rollback}");
+    other.forget_rollback().await.expect("the store responds");
     assert_eq!(store.rollback().await.expect("the store responds"), None);
 }
 

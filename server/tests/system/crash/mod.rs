@@ -8,6 +8,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
 use fastrand::Rng;
+use postern_admin::checks::Check;
 use testkit::browser::Browser;
 use testkit::process::Process;
 use testkit::redis::RedisServer;
@@ -33,7 +34,9 @@ struct Deployment {
 impl Deployment {
     fn open(redis: Option<RedisServer>) -> Self {
         let url = redis.as_ref().map(RedisServer::url).unwrap_or_default();
-        let postern = Process::start_behind_proxy(&[("POSTERN_REDIS_URL", &url)]);
+        let mut postern =
+            Process::start_behind_proxy(&[("POSTERN_REDIS_URL", &url), ("POSTERN_BACKUP_DIR", "backups")]);
+        postern.wait_for_line("backup made");
         Self { postern, redis, visitors: Arc::default(), steps: Arc::default() }
     }
 
@@ -132,6 +135,9 @@ async fn kill_and_verify(redis: Option<RedisServer>) -> Totals {
         visitor.add_to(&mut totals);
     }
     println!("{totals:?}");
+
+    let report = app.postern.doctor();
+    assert!(!report.has_problem(Check::DataLoss) && !report.has_problem(Check::Backup), "{report:#?}");
     totals
 }
 

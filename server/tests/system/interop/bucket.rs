@@ -6,7 +6,7 @@ use std::process::Command;
 use axum::Router;
 use axum::routing::get;
 use http::StatusCode;
-use tempfile::NamedTempFile;
+use tempfile::{NamedTempFile, TempDir};
 use testkit::process::{MASTER_KEY, Process};
 use testkit::redis::free_port;
 use tokio::net::TcpListener;
@@ -23,11 +23,44 @@ fn objects(list: &str) -> BTreeMap<String, u64> {
     objects.map(|object| (member(object, "Key"), member(object, "Size").parse().expect("a number"))).collect()
 }
 
-/// Starts a portal that uploads backups to `server`. Also returns the AWS secret key file.
-fn start_with_bucket(server: &str) -> (Process, NamedTempFile) {
+/// Starts an S3 server with the bucket `company`, and returns its URL.
+fn start_s3() -> (String, ChildGuard) {
+    let port = free_port().to_string();
+    let moto = ChildGuard::start(Command::new(tool("moto/bin/python")).args(["-m", "moto.server", "--port", &port]));
+
+    let server = format!("http://127.0.0.1:{port}");
+    curl(&["--request", "PUT", &format!("{server}/company")]);
+    (server, moto)
+}
+
+fn download_bucket(server: &str) -> TempDir {
+    let dir = tempfile::tempdir().expect("a directory");
+    let path = dir.path().to_str().expect("a path");
+    let credentials = ["--aws-sigv4", "aws:amz:eu-central-1:s3", "--user", "key:secret"];
+
+    for name in objects(&curl(&[&format!("{server}/company?list-type=2")])).keys() {
+        let url = format!("{server}/company/{name}");
+        curl(&[credentials, ["--output-dir", path, "--remote-name", url.as_str()]].concat());
+    }
+    dir
+}
+
+fn succeed(process: &Process, args: &[&str]) {
+    let output = process.command(args).output().expect("the binary is built");
+    assert!(output.status.success(), "{output:?}");
+}
+
+fn serve_until_uploaded(process: &mut Process) {
+    process.start_again();
+    process.wait_for_line("backups copied");
+    process.stop();
+}
+
+/// Configures a portal that uploads backups to `server`. Also returns the AWS secret key file.
+fn with_bucket(server: &str) -> (Process, NamedTempFile) {
     let key = NamedTempFile::new().expect("a file");
     std::fs::write(key.path(), "secret\n").expect("written");
-    let portal = Process::start(&[
+    let portal = Process::new(&[
         ("POSTERN_MASTER_KEY", MASTER_KEY),
         ("POSTERN_BACKUP_DIR", "backups"),
         ("POSTERN_BACKUP_BUCKET", "s3://company/mfa"),
@@ -48,21 +81,19 @@ async fn rejected_s3_upload_is_logged() {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let server = format!("http://{}", listener.local_addr().expect("bound"));
     tokio::spawn(async move { axum::serve(listener, router).await });
-    let (mut portal, _key) = start_with_bucket(&server);
+    let (mut portal, _key) = with_bucket(&server);
+    portal.start_again();
     portal.wait_for_line("cannot upload backups");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn backups_and_journal_are_copied_to_a_bucket() {
-    let python = tool("moto/bin/python");
-    let server = format!("http://127.0.0.1:{}", free_port());
-    let port = server.rsplit_once(':').expect("a port").1;
-    let _moto = ChildGuard::start(Command::new(python).args(["-m", "moto.server", "--port", port]));
+    let (server, _moto) = start_s3();
     let bucket = format!("{server}/company");
-    curl(&["--request", "PUT", &bucket]);
     // Left by a machine that was lost.
     curl(&["--request", "PUT", &format!("{bucket}/mfa/postern-2036-01-01T000000.000Z-0a1b2c3d-n41.backup")]);
-    let (mut process, _key) = start_with_bucket(&server);
+    let (mut process, _key) = with_bucket(&server);
+    process.start_again();
     process.wait_for_line("backups copied");
     let files =
         std::fs::read_dir(process.data_dir().join("backups")).expect("a directory").map(|entry| entry.expect("a file"));
@@ -76,4 +107,25 @@ async fn backups_and_journal_are_copied_to_a_bucket() {
         let is_complete = if name.ends_with(".backup") { copied_size == Some(size) } else { copied_size <= Some(size) };
         assert!(is_complete, "{name} of {size} bytes: {copied_size:?}");
     }
+}
+
+#[test]
+fn restore_does_not_choose_between_the_histories_in_a_bucket() {
+    let (server, _moto) = start_s3();
+    let (mut old, _old_key) = with_bucket(&server);
+    serve_until_uploaded(&mut old);
+    let earlier = download_bucket(&server);
+    succeed(&old, &["accounts", "invite", "leaver@example.org"]);
+    serve_until_uploaded(&mut old);
+
+    let (mut new, _new_key) = with_bucket(&server);
+    succeed(&new, &["restore", earlier.path().to_str().expect("a path")]);
+    succeed(&new, &["accounts", "invite", "joiner@example.org"]);
+    serve_until_uploaded(&mut new);
+
+    let both = download_bucket(&server);
+    let empty = Process::new(&[("POSTERN_MASTER_KEY", MASTER_KEY)]);
+    let output = empty.command(&["restore"]).arg(both.path()).output().expect("the binary is built");
+    let error = String::from_utf8_lossy(&output.stderr);
+    assert!(!output.status.success() && error.contains("several histories"), "{output:?}");
 }

@@ -1,0 +1,319 @@
+//! Stores that went back or were copied, and the backups of the histories that part there.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use postern_admin::checks::Check;
+use postern_admin::checks::Severity::Good;
+use postern_backup::version_key;
+use postern_core::port::Clock as _;
+use postern_platform::SystemClock;
+use tempfile::TempDir;
+use testkit::operator::{ADA, Postern};
+
+use crate::cli::backup::restore;
+use crate::cli::backup_directory::{back_up, start_and_await_backup, with_directory};
+
+/// The state of a stopped portal's store. Redis keeps its own, in its dump.
+struct Snapshot(TempDir);
+
+impl Snapshot {
+    fn take(postern: &Postern) -> Self {
+        if let Some(redis) = &postern.redis {
+            assert_eq!(redis.cli(&["save"]), "OK");
+        }
+        Self(copy_of(postern.process.data_dir()))
+    }
+
+    fn roll_back(&self, postern: &mut Postern) {
+        if let Some(redis) = &mut postern.redis {
+            redis.stop();
+            redis.start_again();
+        }
+        copy_files(self.0.path(), postern.process.data_dir());
+    }
+}
+
+/// Returns the regular files in `dir`, sorted by name.
+fn list_files(dir: &Path) -> Vec<PathBuf> {
+    let paths = fs::read_dir(dir).expect("a directory").map(|entry| entry.expect("an entry").path());
+    let mut files: Vec<_> = paths.filter(|path| path.is_file()).collect();
+    files.sort();
+    files
+}
+
+fn file_name(path: &Path) -> &str {
+    path.file_name().and_then(|name| name.to_str()).expect("a name")
+}
+
+fn copy_files(from: &Path, to: &Path) {
+    for file in list_files(from) {
+        fs::copy(&file, to.join(file_name(&file))).expect("a copy");
+    }
+}
+
+fn copy_of(dir: &Path) -> TempDir {
+    let copy = tempfile::tempdir().expect("a directory");
+    copy_files(dir, copy.path());
+    copy
+}
+
+fn set_backup_dir(postern: &mut Postern, dir: &Path) {
+    postern.process.set("POSTERN_BACKUP_DIR", dir.to_str().expect("a path"));
+}
+
+#[track_caller]
+fn succeed(postern: &Postern, args: &[&str]) {
+    let (status, output) = postern.run(args, &[], &[]);
+    assert_eq!(status, 0, "{output}");
+}
+
+fn is_ada_disabled(postern: &Postern) -> bool {
+    postern.json(&["list"])[0]["status"] == "disabled"
+}
+
+#[track_caller]
+fn assert_green(postern: &Postern) {
+    let report = postern.process.doctor();
+    assert!(report.severity(Check::DataLoss) == Good && !report.has_problem(Check::Backup), "{report:#?}");
+}
+
+#[track_caller]
+fn assert_red(postern: &Postern, check: Check) {
+    let report = postern.process.doctor();
+    assert!(report.has_problem(check), "{report:#?}");
+}
+
+/// Asserts that `restore` refuses `dir` and names two files, of which one restores Ada as disabled and one does not.
+fn assert_two_histories(dir: &Path) {
+    let (status, refusal) = restore(&Postern::without_store(), dir, &[]);
+    assert!(status == 1 && refusal.contains("several histories"), "{refusal}");
+
+    let mut outcomes = Vec::new();
+    for file in list_files(dir).iter().filter(|file| refusal.contains(file_name(file))) {
+        let new = Postern::without_store();
+        let (status, output) = restore(&new, file, &[]);
+        assert_eq!(status, 0, "{output}");
+        outcomes.push(is_ada_disabled(&new));
+    }
+
+    outcomes.sort_unstable();
+    assert_eq!(outcomes, [false, true], "{refusal}");
+}
+
+/// Starts the portal, runs a command on Ada's account, makes `backups` backups in `dir`, and stops the portal.
+fn serve_change(postern: &mut Postern, command: &[&str], dir: &Path, backups: usize) {
+    postern.process.start_again();
+    succeed(postern, &[&["accounts"], command, &[ADA]].concat());
+    for _ in 0..backups {
+        back_up(postern, dir);
+    }
+    postern.process.stop();
+}
+
+/// Returns a stopped portal that has made its first backup, and its `backup.dir`.
+async fn with_first_backup(postern: Postern) -> (Postern, TempDir) {
+    let (mut postern, dir) = with_directory(postern).await;
+    start_and_await_backup(&mut postern);
+    postern.process.stop();
+    (postern, dir)
+}
+
+/// Returns a stopped portal whose store has lost that Ada was disabled. The journal and `backups` backups have it.
+pub async fn with_older_store(postern: Postern, backups: usize) -> (Postern, TempDir) {
+    let (mut postern, dir) = with_first_backup(postern).await;
+    let snapshot = Snapshot::take(&postern);
+    serve_change(&mut postern, &["disable"], dir.path(), backups);
+    snapshot.roll_back(&mut postern);
+    (postern, dir)
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn restore_does_not_choose_between_histories_that_parted_at_a_snapshot_of_the_machine() {
+        // Without further backups, only the journals differ.
+        for (postern, backups) in
+            [(Postern::embedded().await, 0), (Postern::embedded().await, 1), (Postern::redis(), 1)]
+        {
+            let (mut postern, off_site) = with_first_backup(postern).await;
+            let snapshot = Snapshot::take(&postern);
+            let local = copy_of(off_site.path());
+            serve_change(&mut postern, &["reset-factors", "--yes"], off_site.path(), 2 * backups);
+
+            snapshot.roll_back(&mut postern);
+            set_backup_dir(&mut postern, local.path());
+            serve_change(&mut postern, &["disable"], local.path(), backups);
+
+            copy_files(local.path(), off_site.path());
+            assert_two_histories(off_site.path());
+        }
+    }
+
+    #[tokio::test]
+    async fn restore_does_not_choose_between_histories_that_parted_at_an_earlier_backup() {
+        for (old, new) in [(Postern::embedded().await, Postern::without_store()), (Postern::redis(), Postern::redis())]
+        {
+            let (mut old, off_site) = with_first_backup(old).await;
+            let local = copy_of(off_site.path());
+            serve_change(&mut old, &["reset-factors", "--yes"], off_site.path(), 2);
+
+            let (status, output) = restore(&new, local.path(), &[]);
+            assert_eq!(status, 0, "{output}");
+            succeed(&new, &["accounts", "disable", ADA]);
+            back_up(&new, local.path());
+
+            copy_files(local.path(), off_site.path());
+            assert_two_histories(off_site.path());
+        }
+    }
+
+    #[tokio::test]
+    async fn served_copy_neither_prunes_nor_stops_the_original_and_is_reported() {
+        // A copy of the only backup continues the original's last checkpoint.
+        for count in [1, 3] {
+            let (mut original, dir) = with_directory(Postern::embedded().await).await;
+            let backups: Vec<_> = (0..count).map(|_| back_up(&original, dir.path())).collect();
+
+            let mut copy = Postern::without_store();
+            set_backup_dir(&mut copy, dir.path());
+            copy.process.set("POSTERN_BACKUP_KEEP", "2");
+            let (status, output) = restore(&copy, &backups[0], &["--discard-newer"]);
+            assert_eq!(status, 0, "{output}");
+            start_and_await_backup(&mut copy);
+            copy.process.stop();
+
+            let (kept, of_copy): (Vec<_>, Vec<_>) =
+                list_files(dir.path()).into_iter().partition(|file| backups.contains(file));
+            assert_eq!(kept, backups);
+
+            let (status, output) = restore(&original, dir.path(), &["--replace"]);
+            assert!(status == 1 && output.contains("Nothing was changed"), "{output}");
+
+            original.process.start_again();
+            assert_red(&original, Check::Backup);
+            let (status, output) = copy.run(&["accept-loss"], &[], &[]);
+            assert!(status == 1 && output.contains("another portal is writing"), "{output}");
+
+            succeed(&original, &["accept-loss"]);
+            assert_green(&original);
+            let abandoned = list_files(&dir.path().join("abandoned"));
+            assert!(abandoned.len() == of_copy.len() && !of_copy.iter().any(|file| file.exists()), "{abandoned:?}");
+        }
+    }
+
+    #[tokio::test]
+    async fn older_embedded_store_is_refused_until_it_is_restored() {
+        for backups in [0, 1] {
+            let (mut postern, dir) = with_older_store(Postern::embedded().await, backups).await;
+            let files = list_files(dir.path());
+
+            // A refused start must not write anything that lets the next one pass.
+            for args in [&["accounts", "invite", "grace@example.org"][..], &["serve"], &["serve"]] {
+                let (status, output) = postern.run(args, &[], &[]);
+                assert!(status == 1 && output.contains("went back to older data"), "{args:?}: {output}");
+                assert!(output.contains("--replace") && output.contains("accept-loss"), "{output}");
+            }
+            assert_eq!(list_files(dir.path()), files);
+
+            let (status, output) = restore(&postern, dir.path(), &["--replace"]);
+            assert_eq!(status, 0, "{output}");
+            start_and_await_backup(&mut postern);
+            assert!(is_ada_disabled(&postern));
+            assert_green(&postern);
+        }
+    }
+
+    #[tokio::test]
+    async fn store_from_before_an_upgrade_is_not_upgraded_again_until_the_loss_is_accepted() {
+        let (mut postern, _dir) = with_first_backup(Postern::embedded().await).await;
+        postern.process.store().await.put(version_key(), "8".into(), None, SystemClock.now()).await.expect("a store");
+        let snapshot = Snapshot::take(&postern);
+        start_and_await_backup(&mut postern);
+        postern.process.stop();
+        snapshot.roll_back(&mut postern);
+
+        let (status, output) = postern.run(&["upgrade"], &[], &[]);
+        assert!(status == 1 && output.contains("went back to older data"), "{output}");
+
+        for command in ["accept-loss", "upgrade", "accept-loss"] {
+            succeed(&postern, &[command]);
+        }
+        assert_green(&postern);
+    }
+
+    #[tokio::test]
+    async fn accepted_loss_is_audited_and_leaves_one_history() {
+        for postern in [Postern::embedded().await, Postern::redis()] {
+            let (mut postern, dir) = with_older_store(postern, 1).await;
+
+            succeed(&postern, &["accept-loss"]);
+            start_and_await_backup(&mut postern);
+            assert_green(&postern);
+            let (_, events) = postern.run(&["audit", "export"], &[], &[]);
+            assert!(events.contains("accept-loss"), "{events}");
+
+            let new = Postern::without_store();
+            let (status, output) = restore(&new, dir.path(), &[]);
+            assert!(status == 0 && !is_ada_disabled(&new), "{output}");
+        }
+    }
+
+    #[tokio::test]
+    async fn older_redis_is_served_without_backups_until_it_is_restored() {
+        let (mut postern, dir) = with_older_store(Postern::redis(), 1).await;
+        let files = list_files(dir.path());
+
+        postern.process.start_again();
+        postern.process.wait_for_line("backups are paused");
+        let (status, output) = postern.run(&["backup", dir.path().to_str().expect("a path")], &[], &[]);
+        assert!(status == 1 && output.contains("backups are paused"), "{output}");
+        postern.process.stop();
+        assert_eq!(list_files(dir.path()), files);
+
+        let (status, output) = restore(&postern, dir.path(), &["--replace", "--discard-newer"]);
+        assert_eq!(status, 0, "{output}");
+        start_and_await_backup(&mut postern);
+        assert!(is_ada_disabled(&postern));
+        assert_green(&postern);
+    }
+
+    #[tokio::test]
+    async fn newer_backup_that_is_not_authentic_does_not_stop_the_start() {
+        let (mut postern, dir) = with_first_backup(Postern::embedded().await).await;
+        let snapshot = Snapshot::take(&postern);
+        succeed(&postern, &["accounts", "disable", ADA]);
+        let newer = back_up(&postern, dir.path());
+        snapshot.roll_back(&mut postern);
+        assert_red(&postern, Check::DataLoss);
+
+        let mut bytes = fs::read(&newer).expect("a file");
+        *bytes.last_mut().expect("a byte") ^= 1;
+        fs::write(&newer, bytes).expect("a file");
+
+        postern.process.start_again();
+        assert_eq!(postern.process.doctor().severity(Check::DataLoss), Good);
+    }
+
+    #[tokio::test]
+    async fn power_cut_that_tears_the_journal_is_neither_corruption_nor_a_loss() {
+        let (mut postern, dir) = with_first_backup(Postern::embedded().await).await;
+        serve_change(&mut postern, &["disable"], dir.path(), 0);
+
+        // The file has its new length, but its last block did not reach the disk.
+        let is_journal = |file: &PathBuf| file.extension().is_some_and(|extension| extension == "journal");
+        let journal = list_files(dir.path()).into_iter().rfind(is_journal).expect("a journal");
+        let mut bytes = fs::read(&journal).expect("a file");
+        bytes.last_chunk_mut::<64>().expect("an entry and its sync mark").fill(0);
+        fs::write(&journal, bytes).expect("a file");
+
+        let (status, output) = restore(&postern, dir.path(), &["--check"]);
+        assert!(status == 0 && output.contains("the last journal entry is incomplete"), "{output}");
+        assert_green(&postern);
+
+        start_and_await_backup(&mut postern);
+        assert!(is_ada_disabled(&postern));
+        assert_green(&postern);
+    }
+}
