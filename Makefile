@@ -159,6 +159,9 @@ ACCOUNTS := 1000 10000 100000 1000000
 
 bench-scale: ## Measures stores with many accounts, and directory runs; ACCOUNTS='1000 10000' sets the sizes
 	$(call step,bench-scale,cargo bench --locked --package postern --bench requests -- scale $(ACCOUNTS))
+	$(call step,recovery on Redis,cargo bench --locked --package postern --bench requests -- recovery redis $(ACCOUNTS))
+	$(call step,recovery on the embedded store,cargo bench --locked --package postern --bench requests -- recovery embedded $(ACCOUNTS))
+	$(call step,reads from Redis,cargo bench --locked --package postern --bench requests -- reads $(ACCOUNTS))
 	$(call step,lists and audit log,cargo bench --locked --package postern --bench requests -- lists)
 	$(call step,directory runs,cargo bench --locked --package postern --bench requests -- directory)
 

@@ -16,7 +16,7 @@ use serde_json::json;
 use testkit::operator::{ADA, Postern};
 
 use crate::console;
-use crate::scale::{account_values, copy_account, dataset_bytes};
+use crate::scale::{account_values, copy_account, store_size};
 
 /// The command-line argument that selects these benchmarks.
 pub const MODE: &str = "lists";
@@ -48,7 +48,7 @@ pub async fn measure() {
         for (run, (accounts, events)) in (1..).zip(SIZES) {
             let (services, store) = postern.services().await;
             let admin = &services.admin;
-            copy_account(&*store, &template, accounts - present.0).await;
+            copy_account(&*store, &template, present.0..accounts).await;
             services.maintenance.rebuild().await.expect("a store");
             add_events(&services, person, events - present.1).await;
             present = (accounts, events);
@@ -80,15 +80,7 @@ pub async fn measure() {
             let export = measure_export(export).await;
             let review = async { admin.access_review().export(None, ReviewFormat::Csv).await.expect("a review") };
             let review = measure_export(review).await;
-            let (kind, bytes) = postern.redis.as_ref().map_or_else(
-                || {
-                    (
-                        "embedded",
-                        std::fs::metadata(postern.process.data_dir().join("postern.redb")).expect("a file").len(),
-                    )
-                },
-                |redis| ("Redis", dataset_bytes(redis)),
-            );
+            let (kind, bytes) = store_size(&postern);
             let times = times.map(|time| format!("{time:.2} ms")).join(" | ");
             println!("| {kind} | {accounts} | {events} | {} MiB | {times} | {export} | {review} |", bytes >> 20);
 

@@ -15,7 +15,10 @@ mod load;
 mod oidc;
 mod portal;
 mod radius;
+mod reads;
+mod recovery;
 mod scale;
+mod seed;
 mod sign_in;
 mod vault;
 
@@ -37,6 +40,8 @@ fn main() {
     match &args[..] {
         [role, address, redis] if role == floor::ROLE => tokio.block_on(floor::serve(address, redis)),
         [mode, sizes @ ..] if mode == scale::MODE => tokio.block_on(scale::measure(sizes)),
+        [mode, store, sizes @ ..] if mode == recovery::MODE => tokio.block_on(recovery::measure(store, sizes)),
+        [mode, sizes @ ..] if mode == reads::MODE => tokio.block_on(reads::measure(sizes)),
         [mode] if mode == lists::MODE => tokio.block_on(lists::measure()),
         [mode] if mode == directory::MODE => tokio.block_on(directory::measure()),
         names => tokio.block_on(measure(|title| names.is_empty() || names.iter().any(|name| title.contains(name)))),

@@ -1,7 +1,7 @@
 //! Scalability benchmarks: store size, startup time, listing time and verification cost by account count.
 
+use std::ops::Range;
 use std::process::Stdio;
-use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use data_encoding::BASE64;
@@ -37,7 +37,7 @@ pub async fn measure(sizes: &[String]) {
         let template = account_values(&*postern.process.store().await).await;
         let mut accounts = 1;
         for size in sizes.iter().map(|size| size.parse::<usize>().expect("a number of accounts")) {
-            copy_account(&*postern.process.store().await, &template, size - accounts).await;
+            copy_account(&*postern.process.store().await, &template, accounts..size).await;
             postern.services().await.0.maintenance.rebuild().await.expect("a store");
             accounts = size;
             measure_row(&postern, accounts).await;
@@ -45,10 +45,10 @@ pub async fn measure(sizes: &[String]) {
         populated.push((postern, accounts));
     }
     println!(
-        "\n| Store | Accounts | `backup` | File | `restore` | `rotate-keys` | Meanwhile, wrong TOTP code: p99 | longest |\n|---|---|---|---|---|---|---|---|"
+        "\n| Store | Accounts | `rotate-keys` | Meanwhile, wrong TOTP code: p99 | longest |\n|---|---|---|---|---|"
     );
     for (mut postern, accounts) in populated {
-        measure_maintenance(&mut postern, accounts).await;
+        measure_rotation(&mut postern, accounts).await;
     }
     println!("\n| Expired sessions | First visits: CPU | p99 | longest | File |\n|---|---|---|---|---|");
     measure_expiry(sizes.iter().filter_map(|size| size.parse().ok()).max().unwrap_or(0)).await;
@@ -92,21 +92,11 @@ async fn measure_expiry(sessions: usize) {
     }
 }
 
-/// Times backup, restore and master key rotation.
-async fn measure_maintenance(postern: &mut Postern, accounts: usize) {
+/// Times master key rotation.
+async fn measure_rotation(postern: &mut Postern, accounts: usize) {
     let keys = format!("{},{}", BASE64.encode(&[8; 32]), BASE64.encode(&MASTER));
     postern.process.set("POSTERN_MASTER_KEY", &keys);
     let server = Server::start(&mut postern.process.command(&[]), postern.process.address).await;
-    let file = postern.process.data_dir().join("all.backup");
-    let path = file.to_str().expect("a path");
-    let run = |postern: &Postern, args: &[&str]| {
-        let started_at = Instant::now();
-        let (status, output) = postern.run(args, &[("POSTERN_MASTER_KEY", &keys)], &[]);
-        assert_eq!(status, 0, "{output}");
-        started_at.elapsed().as_secs_f64()
-    };
-    let backup = run(postern, &["backup", path]);
-    let restore = run(&Postern::without_store(), &["restore", path]);
     let started_at = Instant::now();
     let mail = SmtpServer::start().await;
     let mut rounds = Vec::new();
@@ -122,10 +112,7 @@ async fn measure_maintenance(postern: &mut Postern, accounts: usize) {
     let max_latency = rounds.iter().map(|round| round.max_latency).fold(0.0, f64::max);
     let p99 = Measurement::median(&rounds).p99;
     let kind = if postern.redis.is_some() { "Redis" } else { "embedded" };
-    let size = std::fs::metadata(&file).expect("a file").len() >> 20;
-    println!(
-        "| {kind} | {accounts} | {backup:.1} s | {size} MiB | {restore:.1} s | {rotation:.1} s | {p99:.1} ms | {max_latency:.0} ms |"
-    );
+    println!("| {kind} | {accounts} | {rotation:.1} s | {p99:.1} ms | {max_latency:.0} ms |");
     drop(server);
 }
 
@@ -143,10 +130,7 @@ async fn measure_row(postern: &Postern, accounts: usize) {
     let listed = postern.accounts(&["list"]).expect("a list").lines().count();
     assert_eq!(listed, accounts + 1, "a heading and a line for each");
     let list = started_at.elapsed();
-    let (kind, bytes) = match &postern.redis {
-        Some(redis) => ("Redis", dataset_bytes(redis)),
-        None => ("embedded", std::fs::metadata(postern.process.data_dir().join("postern.redb")).expect("a file").len()),
-    };
+    let (kind, bytes) = store_size(postern);
     let Measurement { cpu, p99, max_latency, .. } = Measurement::median(&rounds);
     println!(
         "| {kind} | {accounts} | {} MiB | {} ms | {:.1} s | {cpu:.0} µs | {p99:.1} ms | {max_latency:.0} ms |",
@@ -159,8 +143,15 @@ async fn measure_row(postern: &Postern, accounts: usize) {
     tokio::time::sleep(Duration::from_millis(100)).await;
 }
 
-/// Returns the Redis dataset size in bytes.
-pub fn dataset_bytes(redis: &RedisServer) -> u64 {
+/// Returns the name of the store, and its size in bytes.
+pub fn store_size(postern: &Postern) -> (&'static str, u64) {
+    match &postern.redis {
+        Some(redis) => ("Redis", dataset_bytes(redis)),
+        None => ("embedded", std::fs::metadata(postern.process.data_dir().join("postern.redb")).expect("a file").len()),
+    }
+}
+
+fn dataset_bytes(redis: &RedisServer) -> u64 {
     let used = redis.cli(&["info", "memory"]);
     let used = used.lines().find_map(|line| line.strip_prefix("used_memory_dataset:"));
     used.expect("a line").trim().parse().expect("a number")
@@ -178,23 +169,31 @@ pub async fn account_values(store: &dyn Store) -> Vec<StoredValue> {
     found
 }
 
-/// Writes `count` copies of an account with unique ids, user names and email addresses. A rebuild then indexes them.
-pub async fn copy_account(store: &dyn Store, template: &[StoredValue], count: usize) {
-    let now = SystemClock.now();
-    let entropy = Arc::new(SystemEntropy) as Arc<dyn Entropy>;
-    let sealer = Sealer::new(&[Secret::new(MASTER)]).expect("a key");
-    for offset in (0..count).step_by(BATCH_SIZE) {
-        let copies = (offset..count.min(offset + BATCH_SIZE)).flat_map(|_| {
-            let slot = entropy.id::<UserId>();
-            // Must have the same length as the email address it overwrites.
-            let address = format!("{}@a.test", &slot.to_string()[..8]);
-            template.iter().map(move |value| (slot, address.clone(), value))
-        });
-        let copies = copies.map(|(slot, address, value)| {
-            copy(value, (&Key::new(tables::slot(slot), value.key.name()), &address), &sealer, &*entropy)
-        });
-        store.import(copies.collect(), now).await.expect("the import succeeds");
+/// Writes [`account_copies`] to a store. A rebuild then indexes them.
+pub async fn copy_account(store: &dyn Store, template: &[StoredValue], numbers: Range<usize>) {
+    for batch in account_copies(template, numbers) {
+        store.import(batch, SystemClock.now()).await.expect("the import succeeds");
     }
+}
+
+/// Returns a copy of an account for each number, in batches. Each has its own id, user name and email address.
+pub fn account_copies(template: &[StoredValue], numbers: Range<usize>) -> impl Iterator<Item = Vec<StoredValue>> {
+    let sealer = Sealer::new(&[Secret::new(MASTER)]).expect("a key");
+    let end = numbers.end;
+
+    numbers.step_by(BATCH_SIZE).map(move |first| {
+        let entropy = &SystemEntropy as &dyn Entropy;
+        let mut batch = Vec::new();
+        for number in first..end.min(first + BATCH_SIZE) {
+            let slot = tables::slot(entropy.id::<UserId>());
+            // Must have the same length as the email address it overwrites.
+            let address = format!("{number:08}@a.test");
+            for value in template {
+                batch.push(copy(value, (&Key::new(&slot, value.key.name()), &address), &sealer, entropy));
+            }
+        }
+        batch
+    })
 }
 
 /// Copies a value to a new store key, replacing the email address and the user name, and re-encrypting it.
