@@ -28,6 +28,7 @@ resource "aws_ecs_task_definition" "restore" {
       ]
     }),
   ])
+  # Both volumes share Fargate's 20 GiB of disk, enough for a million accounts. The restore's temporary file is in "data".
   volume {
     name = "backup"
   }
