@@ -209,7 +209,7 @@ pub fn is_journal(path: &Path) -> bool {
 }
 
 /// Returns whether two commits are of the same store file. Each restore makes a new one.
-pub(super) const fn is_same_lineage(commit: u64, other: u64) -> bool {
+pub const fn is_same_lineage(commit: u64, other: u64) -> bool {
     commit.abs_diff(other) < MAX_COMMIT_DISTANCE
 }
 

@@ -7,7 +7,8 @@ use std::time::Duration;
 use anyhow::{Context as _, Result, bail, ensure};
 use postern_backup::{BackupSealer, History, Restorer, STORE_VERSION_OF_0_1_0, Scratch, Snapshot, pending_migrations};
 use postern_backup_files::{
-    Backup, Branch, Catalog, Header, Replay, ReplayError, ReplayOutcome, VerifyHash, is_journal, parent_dir,
+    Backup, Branch, Catalog, Header, Replay, ReplayError, ReplayOutcome, VerifyHash, is_journal, is_same_lineage,
+    parent_dir,
 };
 use postern_core::model::Timestamp;
 
@@ -88,6 +89,9 @@ impl Source {
         let as_of = snapshot.as_of;
         if let Some(error) = journal_error {
             require_partial_flag(self.is_partial, &format!("{error}. Changes after {as_of} cannot be replayed"))?;
+        } else if at.is_none() && index == 0 && !self.reaches_end(&snapshot) {
+            let problem = format!("the journal goes on after {as_of}, but the backup that it continues is missing");
+            require_partial_flag(self.is_partial, &problem)?;
         }
 
         let Backup { path, header: Header { created, version, position, .. }, .. } = &backups[index];
@@ -105,6 +109,11 @@ impl Source {
 
         self.repair(&mut snapshot, &backups[index + 1..], at)?;
         Ok(snapshot)
+    }
+
+    /// A replay cannot cross a restore, after which commit numbers start afresh.
+    fn reaches_end(&self, snapshot: &Snapshot) -> bool {
+        self.history.position.is_none_or(|end| snapshot.position.is_some_and(|position| is_same_lineage(position, end)))
     }
 
     /// Returns the backup from which to reach `at`, and the earlier ones.

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use postern_admin::checks::Check;
 use postern_admin::checks::Severity::Good;
 use postern_backup::version_key;
+use postern_backup_files::list_backups;
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
 use tempfile::TempDir;
@@ -167,6 +168,20 @@ mod slow {
             copy_files(local.path(), off_site.path());
             assert_two_histories(off_site.path());
         }
+    }
+
+    #[tokio::test]
+    async fn journal_of_a_restored_store_is_not_left_out_silently_if_its_backup_is_missing() {
+        let (mut postern, dir) = with_first_backup(Postern::embedded().await).await;
+        assert_eq!(restore(&postern, dir.path(), &["--replace"]).0, 0);
+        let missing = back_up(&postern, dir.path());
+        serve_change(&mut postern, &["disable"], dir.path(), 0);
+        for path in list_backups(dir.path()).expect("a directory").iter().filter(|path| **path >= missing) {
+            fs::remove_file(path).expect("a file");
+        }
+
+        let (status, output) = restore(&Postern::without_store(), dir.path(), &[]);
+        assert!(status == 1 && output.contains("is missing"), "{output}");
     }
 
     #[tokio::test]
