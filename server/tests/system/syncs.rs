@@ -15,8 +15,8 @@ use testkit::wait::until;
 
 const ORIGIN: &str = "https://mfa.example.org";
 const START: u64 = 1_900_000_000;
-/// A start writes a checkpoint and, in the background, when it has counted the vaults.
-const STARTUP_COMMITS: usize = 2;
+/// A restart writes only its checkpoint.
+const STARTUP_COMMITS: usize = 1;
 
 /// A portal with backups and a gate. Its clock stands still.
 struct Portal {
@@ -88,8 +88,9 @@ impl Portal {
         let size = std::fs::metadata(self.process.data_dir().join("postern.redb")).expect("a store").len();
         self.process.start_traced("fsync,fdatasync,ftruncate,write", file.path());
         let read_trace = || std::fs::read_to_string(file.path()).expect("a trace");
-        let has_started = async || count_journal_entries(&read_trace()) >= STARTUP_COMMITS;
-        until("the commits of the start are done", has_started).await;
+        // Requests that overtake the first sweep and flush of the store would give those something to write.
+        let has_started = async || count_calls(&read_trace(), "sync(", ".journal") > 0;
+        until("the checkpoint of the start is synced", has_started).await;
 
         requests(self).await;
         self.process.stop();
