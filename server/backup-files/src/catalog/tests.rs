@@ -70,6 +70,22 @@ fn moving_a_history_aside_leaves_the_commits_that_it_shares() {
 }
 
 #[test]
+fn moving_a_file_aside_again_keeps_its_complete_copy() {
+    let (mut store, _, _dir) = backed_up_store();
+    let first = store.clone();
+    let states = store.run("abc");
+    let path = catalog(&store).journals.pop().expect("a journal").path;
+    let complete = std::fs::read(&path).expect("a file");
+    let aside = store.dir.join("aside");
+
+    for earlier in [&states[1], &states[0], &first] {
+        crate::journal::move_aside(&path, &aside, &earlier.history).expect("a file");
+        assert_eq!(std::fs::read(&aside).expect("a file"), complete);
+    }
+    assert!(!path.exists());
+}
+
+#[test]
 fn history_is_followed_beyond_the_checkpoints_of_one_file() {
     let (mut store, _, _dir) = backed_up_store();
     for _ in 0..110 {

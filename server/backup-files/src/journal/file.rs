@@ -52,12 +52,19 @@ fn last_sync_mark(path: &Path) -> Option<Point> {
 
 /// Moves a file that ends outside of `history`. If it is a journal file that begins inside, that part also stays.
 pub(crate) fn move_aside(path: &Path, target: &Path, history: &History) -> io::Result<()> {
-    let Some((length, mark)) = shared_part(path, history) else { return std::fs::rename(path, target) };
+    // An earlier call may have shortened this file, and its complete copy must stay.
+    let has_copy = target.metadata().map_or(0, |copy| copy.len()) > path.metadata()?.len();
+    let Some((length, mark)) = shared_part(path, history) else {
+        return if has_copy { std::fs::remove_file(path) } else { std::fs::rename(path, target) };
+    };
+
     let mut file = File::options().read(true).write(true).open(path)?;
-    remove_if_exists(target)?;
-    let mut copy = create_private_file(target)?;
-    io::copy(&mut file, &mut copy)?;
-    copy.sync_all()?;
+    if !has_copy {
+        remove_if_exists(target)?;
+        let mut copy = create_private_file(target)?;
+        io::copy(&mut file, &mut copy)?;
+        copy.sync_all()?;
+    }
 
     file.set_len(length)?;
     file.write_all_at(&mark, length)
