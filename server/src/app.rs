@@ -84,6 +84,7 @@ pub struct App {
     pub(crate) health: Health,
     pub(crate) mail: Arc<ReloadableTransport>,
     pub(crate) process: Arc<dyn Process>,
+    backup_health: Arc<BackupHealth>,
     listener: Listener,
     tasks: Tasks,
 }
@@ -93,8 +94,7 @@ impl App {
     ///
     /// # Errors
     ///
-    /// Fails if the store, the master key, the certificate, the backup directory or an auxiliary listener's address
-    /// cannot be used.
+    /// Fails if the store, the master key, the certificate or an auxiliary listener's address cannot be used.
     pub async fn open(config: &Config, platform: Platform) -> Result<Self> {
         if config.needs_data_dir() {
             config.make_data_dir()?;
@@ -178,12 +178,13 @@ impl App {
             health,
             mail,
             process,
+            backup_health,
             listener,
             tasks,
         };
 
         app.set_up_routes(config, &platform);
-        app.set_up_store_tasks(config, &platform, backup_health, due_lanes).await?;
+        app.set_up_store_tasks(&platform, due_lanes);
         if let Some(address) = config.metrics_address {
             app.set_up_metrics(address, checker, platform.logger).await?;
         }
@@ -234,21 +235,25 @@ impl App {
         }))
     }
 
-    async fn set_up_store_tasks(
-        &mut self,
-        config: &Config,
-        platform: &Platform,
-        backup_health: Arc<BackupHealth>,
-        due_lanes: Arc<DueLanes>,
-    ) -> Result<()> {
+    /// Starts the journal, and schedules backups. It comes after everything else that can fail, so that a crash loop
+    /// leaves no files.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the journal cannot be started.
+    pub async fn start_backups(&mut self, config: &Config) -> Result<()> {
         let Self { services, store, tasks, .. } = self;
         let backups = BackupSchedule::new(config.backup.clone(), store, backup_source(config, services)).await?;
         // Must follow the journal's start, so that the checkpoint is journaled.
         if let last_commit @ Some(_) = store.last_commit() {
             services.maintenance.add_checkpoint(last_commit).await;
         }
-        tasks.add(backups.run(backup_health));
+        tasks.add(backups.run(Arc::clone(&self.backup_health)));
+        Ok(())
+    }
 
+    fn set_up_store_tasks(&mut self, platform: &Platform, due_lanes: Arc<DueLanes>) {
+        let Self { services, store, tasks, .. } = self;
         audit::schedule(tasks, services.audit.clone(), store.clone());
         upkeep::schedule(tasks, services.upkeep.clone(), services.maintenance.clone());
         applications::schedule(tasks, services.monitor.clone());
@@ -269,7 +274,6 @@ impl App {
             directory::schedule(tasks, services.admin.directory());
         }
         tasks.add(store.clone().run_garbage_collector(Arc::clone(&platform.clock)));
-        Ok(())
     }
 
     async fn set_up_metrics(

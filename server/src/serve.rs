@@ -63,6 +63,7 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     }
 
     let socket = bind("address", config.address).await.map_err(|error| explain_bind_error(config, error))?;
+    app.start_backups(config).await?;
     // Other people can now create an account for any address, which no real portal may inherit.
     if config.shared_demo.is_some() {
         app.services.maintenance.mark_store().await?;

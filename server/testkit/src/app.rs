@@ -214,7 +214,8 @@ impl TestApp {
         config.public_origin.as_str().clone_into(&mut self.origin);
         let platform =
             Platform { clock: self.clock.clone(), extra_factors: self.extra_factors.clone(), ..Platform::default() };
-        let app = App::open(&config, platform).await.expect("the portal opens");
+        let mut app = App::open(&config, platform).await.expect("the portal opens");
+        app.start_backups(&config).await.expect("the journal starts");
         self.metrics = app.metrics_address;
         self.radius = app.radius_address;
         let listener = TcpListener::bind(config.address).await.expect("a free port");

@@ -86,6 +86,19 @@ async fn offline_command_that_writes_says_that_no_backup_has_the_change() {
     assert!(!warns(&["backup", dir.path().to_str().expect("a path")]));
 }
 
+#[test]
+fn start_on_a_taken_port_leaves_no_journal_file() {
+    let taken = std::net::TcpListener::bind("127.0.0.1:0").expect("a free port");
+    let address = taken.local_addr().expect("an address").to_string();
+
+    for setting in ["POSTERN_ADDRESS", "POSTERN_METRICS_ADDRESS"] {
+        let postern = Postern::without_store();
+        let (status, output) = postern.run(&["serve"], &[(setting, &address), ("POSTERN_BACKUP_DIR", "backups")], &[]);
+        assert!(status == 1 && output.contains("uses this port"), "{output}");
+        assert!(!postern.process.data_dir().join("backups").exists());
+    }
+}
+
 mod slow {
     use super::*;
 
