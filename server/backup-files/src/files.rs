@@ -31,6 +31,7 @@ pub struct BackupFile {
     partial_path: PathBuf,
     /// Whether the name is ours, and so gets the number of the backup.
     is_numbered: bool,
+    is_scheduled: bool,
     written: Sha256,
 }
 
@@ -60,7 +61,14 @@ impl BackupFile {
         let file = create_private_file(&partial_path);
         let file =
             file.map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", partial_path.display())))?;
-        Ok(Self { file, path, partial_path, is_numbered, written: Sha256::new() })
+        Ok(Self { file, path, partial_path, is_numbered, is_scheduled: false, written: Sha256::new() })
+    }
+
+    /// Creates a file in `dir`, with a name that lets retention delete it.
+    pub(super) fn create_scheduled(dir: &Path, now: Timestamp) -> io::Result<Self> {
+        let mut file = Self::create(dir, now)?;
+        file.is_scheduled = true;
+        Ok(file)
     }
 
     /// # Errors
@@ -98,7 +106,8 @@ impl BackupFile {
 
         if self.is_numbered {
             let stem = self.path.file_stem().unwrap_or_default().display();
-            self.path = self.path.with_file_name(format!("{stem}-n{}{BACKUP_SUFFIX}", header.number));
+            let label = if self.is_scheduled { "" } else { "-keep" };
+            self.path = self.path.with_file_name(format!("{stem}{label}-n{}{BACKUP_SUFFIX}", header.number));
         }
         std::fs::rename(&self.partial_path, &self.path)?;
         File::open(parent_dir(&self.path))?.sync_all()?;
@@ -139,6 +148,16 @@ fn unique_name(now: Timestamp) -> String {
 /// Returns the backup number in the name of a backup or a journal file. Those of Postern 0.2.0 have none.
 pub(super) fn number_in_name(name: &str) -> Option<u64> {
     name.strip_prefix(PREFIX)?.split(['-', '.']).find_map(|part| part.strip_prefix('n')?.parse().ok())
+}
+
+/// Returns whether a backup still has the name that the schedule gave it. Postern 0.2.0 left out the number.
+pub(super) fn is_scheduled(path: &Path) -> bool {
+    let stem = path.file_stem().unwrap_or_default().to_string_lossy();
+    let Some((time, rest)) = stem.trim_start_matches(PREFIX).split_once("Z-") else { return false };
+    let (tag, number) = rest.split_once("-n").unwrap_or((rest, "0"));
+
+    let is_time = time.len() == "2027-01-15T080000.000".len();
+    is_time && tag.len() == 8 && u32::from_str_radix(tag, 16).is_ok() && number.parse::<u64>().is_ok()
 }
 
 /// Creates a journal file that starts at commit `first`. It is locked while it is open.

@@ -10,7 +10,7 @@ use postern_platform::files::remove_if_exists;
 
 use super::backup::Backup;
 use super::catalog::Catalog;
-use super::files::is_same_lineage;
+use super::files::{is_same_lineage, is_scheduled};
 use super::format::Header;
 use super::journal::{JournalFile, journals_after, last_gap};
 
@@ -26,8 +26,8 @@ const TIMES: [TimeOf; 2] = [
     |header| (header.created_at == header.latest_time()).then_some(header.created_at),
 ];
 
-/// Deletes those of a store's `ancestors` that neither the retention policy nor a repair needs. `verify` returns the
-/// damaged records of a backup, or `None` if the file cannot be read.
+/// Deletes those of a store's `ancestors` that neither the retention policy nor a repair needs, except for backups that
+/// a person made or renamed. `verify` returns the damaged records of a backup, or `None` if the file cannot be read.
 pub(super) fn prune(
     ancestors: &Catalog,
     settings: &BackupSettings,
@@ -56,6 +56,7 @@ pub(super) fn prune(
     }
 
     kept.extend(TIMES.into_iter().flat_map(|time_of| weekly_and_monthly(backups, settings.retention, time_of)));
+    kept.extend(backups.iter().filter(|backup| !is_scheduled(&backup.path)));
     backups.iter().filter(|backup| !kept.contains(backup)).try_for_each(|backup| remove_if_exists(&backup.path))
 }
 
@@ -147,7 +148,7 @@ mod tests {
         let mut backups = Vec::new();
         for header in headers {
             new_journal(dir.path(), header.created_at, header.number * 10).expect("a file");
-            let path = dir.path().join(header.number.to_string());
+            let path = dir.path().join(format!("postern-2027-01-15T080000.000Z-0a1b2c3d-n{}.backup", header.number));
             std::fs::write(&path, "").expect("a file");
             backups.push(Backup { path, header, end: None });
         }

@@ -149,7 +149,7 @@ impl BackupSchedule {
     async fn back_up(&self, settings: &BackupSettings, directory: &BackupDirectory) -> io::Result<PathBuf> {
         // Whoever downloads a single file from the bucket goes by its number.
         let after = highest_number(&settings.dir).max(Self::highest_uploaded(settings).await.unwrap_or(0));
-        let mut file = BackupFile::create(&settings.dir, SystemClock.now())?;
+        let mut file = BackupFile::create_scheduled(&settings.dir, SystemClock.now())?;
         let contents = write_file(&self.source, &mut file, after, false).await?;
         let path = spawn_blocking(|| file.finish()).await??;
 

@@ -59,7 +59,7 @@ impl FakeStore {
         let (mut encoder, header) =
             Encoder::begin(&Header { checkpoint, ..Header::sample(self.backups, self.history.position, 0) });
         let bytes = [header, encoder.values(&[log]), encoder.end(|hash| sealer().seal(hash))].concat();
-        let mut file = BackupFile::create(&self.dir, Timestamp::from_secs(0)).expect("a file");
+        let mut file = BackupFile::create_scheduled(&self.dir, Timestamp::from_secs(0)).expect("a file");
         file.append(&bytes).expect("a file");
         file.finish().expect("a backup")
     }

@@ -103,6 +103,24 @@ mod slow {
     use super::*;
 
     #[tokio::test]
+    async fn retention_deletes_only_scheduled_backups() {
+        let (mut postern, dir) = with_directory(Postern::embedded().await).await;
+        postern.process.set("POSTERN_BACKUP_KEEP", "1");
+        let manual = back_up(&postern, dir.path());
+        let named = dir.path().join("postern-before-import.backup");
+        assert_eq!(postern.run(&["backup", named.to_str().expect("a path")], &[], &[]).0, 0);
+
+        for day in [2, 4, 6] {
+            postern.process.set_clock(SystemClock.now().unix_secs() + day * 86_400);
+            start_and_await_backup(&mut postern);
+            postern.process.stop();
+        }
+
+        assert!(manual.exists() && named.exists());
+        assert_eq!(list_backups(dir.path()).expect("a directory").len(), 3);
+    }
+
+    #[tokio::test]
     async fn backup_under_a_clock_that_was_ahead_does_not_hide_a_later_revocation() {
         for (postern, ahead) in [(Postern::embedded().await, 10 * YEAR_SECS), (Postern::redis(), 7_200)] {
             let (postern, dir) = with_directory(postern).await;
