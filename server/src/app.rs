@@ -243,12 +243,14 @@ impl App {
     /// Fails if the journal cannot be started.
     pub async fn start_backups(&mut self, config: &Config) -> Result<()> {
         let Self { services, store, tasks, .. } = self;
-        let backups = BackupSchedule::new(config.backup.clone(), store, backup_source(config, services)).await?;
+        let health = Arc::clone(&self.backup_health);
+        let backups =
+            BackupSchedule::new(config.backup.clone(), store, backup_source(config, services), health).await?;
         // Must follow the journal's start, so that the checkpoint is journaled.
         if let last_commit @ Some(_) = store.last_commit() {
             services.maintenance.add_checkpoint(last_commit).await;
         }
-        tasks.add(backups.run(Arc::clone(&self.backup_health)));
+        tasks.add(backups.run());
         Ok(())
     }
 

@@ -15,7 +15,9 @@ use tokio::task::spawn_blocking;
 
 use super::catalog::Catalog;
 use super::files::create_dir_for_service;
-use super::journal::move_aside;
+use super::health::BackupHealth;
+use super::journal::{JournalCoverage, move_aside};
+use super::replay::{Replay, ReplayError};
 
 /// The subdirectory for the files of histories that an operator has given up.
 const ABANDONED_DIR: &str = "abandoned";
@@ -99,6 +101,35 @@ impl BackupDirectory {
             (catalog, others)
         });
         Ok(parts.await?)
+    }
+
+    /// Reads the journal since the newest backup, and returns what would stop a restore. In a serving process, which has
+    /// a `health`, damage also starts a backup. Other checks report an outage and an unreadable directory.
+    pub async fn find_journal_damage(&self, health: Option<&BackupHealth>) -> Option<ReplayError> {
+        let coverage = health.and_then(|health| health.coverage.get());
+        let written = coverage.map(JournalCoverage::last);
+        let sealer = self.maintenance.backup_sealer();
+        let catalog = read_catalog(&self.path, sealer.clone(), STORE_VERSION).await.ok()?;
+        let history = self.maintenance.history().await.ok()?;
+
+        let backup = catalog.newest_of(self.maintenance.store_identity(), &history)?.header.clone();
+        // A backup is already due after a known gap, such as that of an offline command.
+        if coverage.is_some_and(|coverage| !coverage.covers_changes_since(&backup)) {
+            return None;
+        }
+
+        let verdict = spawn_blocking(move || {
+            let verify_hash = &|hash: &[u8; 32], sealed: &[u8]| sealer.is_authentic(hash, sealed);
+            Replay { catalog: &catalog, history: &history, backup: &backup, verify_hash }.verify(written)
+        });
+        let error = verdict.await.ok()?.err()?;
+
+        if let Some((health, coverage)) = health.zip(coverage) {
+            tracing::error!(%error, "the journal is damaged; starting a backup");
+            coverage.invalidate();
+            health.backup_due.notify_one();
+        }
+        Some(error)
     }
 
     /// Moves the files of other histories into a subdirectory. Returns that, if there were any.

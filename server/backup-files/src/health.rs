@@ -1,11 +1,20 @@
-//! How the last scheduled backup and the last upload have ended.
+//! What the schedule and the checks tell each other.
+
+use std::sync::OnceLock;
 
 use parking_lot::Mutex;
+use tokio::sync::Notify;
 
-/// The health of scheduled backups, updated by the schedule.
-#[derive(Debug, Default)]
+use super::journal::JournalCoverage;
+
+/// The health of scheduled backups.
+#[derive(Default)]
 pub struct BackupHealth {
     pub(crate) failures: Mutex<BackupFailures>,
+    /// Unset with Redis, which has no journal.
+    pub(crate) coverage: OnceLock<JournalCoverage>,
+    /// Wakes the schedule.
+    pub(crate) backup_due: Notify,
 }
 
 /// The errors of the last attempts, if they failed.

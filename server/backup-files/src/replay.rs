@@ -39,6 +39,8 @@ pub enum ReplayError {
     Gap(Timestamp, Timestamp),
     #[error("the journal has two histories, because the store file was replaced with an earlier copy at {0}")]
     Fork(Timestamp),
+    #[error("the end of the journal is missing")]
+    MissingEnd,
     #[error("{0}: {1}")]
     File(String, FormatError),
     #[error(transparent)]
@@ -72,6 +74,16 @@ impl Replay<'_> {
         // The deletion of a short-lived value is not journaled.
         values.remove_if(|key| !is_unique_key(key), |value| Ok(!value.is_long_lived(as_of)))?;
         Ok(ReplayOutcome { as_of, position, torn_bytes: *result.as_ref().unwrap_or(&0), error: result.err() })
+    }
+
+    /// Reads the journal as a restore would. It must reach the commit `written`, if that is known.
+    pub(super) fn verify(&self, written: Option<u64>) -> Result<(), ReplayError> {
+        let mut position = self.backup.position;
+        self.for_each_commit(None, |entry| {
+            position = Some(entry.number);
+            Ok(())
+        })?;
+        if position < written { Err(ReplayError::MissingEnd) } else { Ok(()) }
     }
 
     /// Returns the commit whose time is closest to `until` without being later. Commits under a wrong clock thus neither

@@ -24,7 +24,7 @@ use super::directory::BackupDirectory;
 use super::export::{BackupSource, write_file};
 use super::files::{BackupFile, remove_old_partial_files};
 use super::health::BackupHealth;
-use super::journal::{Journal, JournalCoverage};
+use super::journal::Journal;
 use super::retention::prune;
 
 /// How often to check whether a backup is due, and to retry a failed one.
@@ -37,8 +37,7 @@ const LIST_TIMEOUT: Duration = Duration::from_secs(30);
 pub struct BackupSchedule {
     settings: Option<BackupSettings>,
     source: BackupSource,
-    /// The range of journaled commits; `None` with Redis, which has no journal.
-    coverage: Option<JournalCoverage>,
+    health: Arc<BackupHealth>,
 }
 
 impl BackupSchedule {
@@ -47,21 +46,28 @@ impl BackupSchedule {
     /// # Errors
     ///
     /// Fails if the journal cannot be started.
-    pub async fn new(settings: Option<BackupSettings>, store: &OpenStore, source: BackupSource) -> io::Result<Self> {
-        let mut coverage = None;
+    pub async fn new(
+        settings: Option<BackupSettings>,
+        store: &OpenStore,
+        source: BackupSource,
+        health: Arc<BackupHealth>,
+    ) -> io::Result<Self> {
         if let Some(settings) = settings.as_ref().filter(|_| store.last_commit().is_some()) {
             let history = source.maintenance.history().await.map_err(io::Error::other)?;
-            let (journal, covered) = Journal::start(&settings.dir, source.maintenance.backup_sealer(), history)?;
+            let (journal, coverage) = Journal::start(&settings.dir, source.maintenance.backup_sealer(), history)?;
             store.record_changes(Box::new(journal));
-            coverage = Some(covered);
+            health.coverage.get_or_init(|| coverage);
         }
-        Ok(Self { settings, source, coverage })
+        Ok(Self { settings, source, health })
     }
 
-    /// Runs the backup loop until cancelled, and records in `health` how each attempt ends.
-    pub fn run(self, health: Arc<BackupHealth>) -> BoxFuture<'static, ()> {
+    /// Runs the backup loop until cancelled, and records how each attempt ends.
+    pub fn run(self) -> BoxFuture<'static, ()> {
         Box::pin(async move {
             let (Some(settings), Some(directory)) = (&self.settings, &self.source.directory) else { return };
+            let health = &*self.health;
+            directory.find_journal_damage(Some(health)).await;
+
             let mut verified = None;
             loop {
                 let due = match directory.detect_loss().await {
@@ -88,9 +94,9 @@ impl BackupSchedule {
                     POLL_INTERVAL
                 });
                 if let Some(bucket) = &settings.bucket {
-                    Self::upload(bucket, &settings.dir, &health).await;
+                    Self::upload(bucket, &settings.dir, health).await;
                 }
-                tokio::time::sleep(wait.min(POLL_INTERVAL)).await;
+                _ = tokio::time::timeout(wait.min(POLL_INTERVAL), health.backup_due.notified()).await;
             }
         })
     }
@@ -137,7 +143,7 @@ impl BackupSchedule {
         let later = newest.header.checkpoint.and_then(|id| history.checkpoints_after(id)).unwrap_or_default();
         let is_continued = newest.header.store_version == STORE_VERSION
             && later.iter().all(|checkpoint| checkpoint.cause == Cause::Routine)
-            && self.coverage.as_ref().is_none_or(|coverage| coverage.covers_changes_since(&newest.header));
+            && self.health.coverage.get().is_none_or(|coverage| coverage.covers_changes_since(&newest.header));
         Ok(if is_continued { settings.interval.saturating_sub(age) } else { Duration::ZERO })
     }
 

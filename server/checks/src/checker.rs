@@ -276,7 +276,7 @@ impl Sources {
         Ok(findings)
     }
 
-    /// Looks for files of other histories, and reads the whole newest backup.
+    /// Looks for files of other histories, and reads the whole newest backup and its journal.
     async fn scrub_backups(&self) -> Result<Vec<Finding>> {
         let Some(settings) = &self.backups else { return Ok(Vec::new()) };
         let maintenance = self.maintenance.clone();
@@ -291,6 +291,13 @@ impl Sources {
         }
         if let Ok((_, Some(newest))) = self.read_backups(settings).await {
             findings.extend(spawn_blocking(move || backups::verify(&newest, &maintenance)).await?);
+        }
+
+        let health = self.serving.as_ref().map(|serving| &*serving.backups);
+        if let Some(error) = directory.find_journal_damage(health).await {
+            let cure = if health.is_some() { "The portal is making" } else { "Start the portal, which makes" };
+            let text = format!("a restore would lose changes: {error}. {cure} a new backup. Also check the disk");
+            findings.push(Check::Backup.finding(Problem, text));
         }
         Ok(findings)
     }

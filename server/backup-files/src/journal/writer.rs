@@ -94,6 +94,13 @@ struct CommitRange {
     last: u64,
 }
 
+impl CommitRange {
+    /// Returns the start of the range after appending commit `number`.
+    const fn since_after(&self, number: u64) -> u64 {
+        if self.last + 1 == number { self.since } else { number - 1 }
+    }
+}
+
 impl JournalCoverage {
     /// Returns whether the journal has all changes since a backup.
     pub fn covers_changes_since(&self, backup: &Header) -> bool {
@@ -102,15 +109,21 @@ impl JournalCoverage {
         backup.position.is_some_and(|position| (since..since + MAX_COMMIT_DISTANCE).contains(&position))
     }
 
-    /// Returns the start of the contiguous range after appending commit `number`.
-    fn since(&self, number: u64) -> u64 {
-        let commits = self.0.lock();
-        if commits.last + 1 == number { commits.since } else { number - 1 }
+    /// Returns the number of the last commit that was written.
+    pub fn last(&self) -> u64 {
+        self.0.lock().last
+    }
+
+    /// Records a gap after all existing backups. The journal goes on in a new file.
+    pub fn invalidate(&self) {
+        let mut commits = self.0.lock();
+        // The next commit may be on its way into the current file.
+        commits.since = commits.last + 2;
     }
 
     fn add(&self, number: u64) {
-        let since = self.since(number);
-        *self.0.lock() = CommitRange { since, last: number };
+        let mut commits = self.0.lock();
+        *commits = CommitRange { since: commits.since_after(number), last: number };
     }
 }
 
@@ -164,8 +177,11 @@ impl JournalWriter {
     }
 
     fn append(&mut self, entry: &Entry, ancestry: &Ancestry) -> io::Result<()> {
+        let is_invalidated = self.coverage.0.lock().since == entry.number;
         let is_current = |file: &OpenFile| {
-            Arc::ptr_eq(&file.ancestry, ancestry) && file.created_at.until(entry.at) < ROTATION_INTERVAL
+            !is_invalidated
+                && Arc::ptr_eq(&file.ancestry, ancestry)
+                && file.created_at.until(entry.at) < ROTATION_INTERVAL
         };
         if !self.file.as_ref().is_some_and(is_current) {
             self.sync()?;
@@ -191,7 +207,8 @@ impl JournalWriter {
 
     fn create_file(&self, first: &Entry, ancestry: Ancestry) -> io::Result<OpenFile> {
         let (path, file) = files::new_journal(&self.dir, first.at, first.number)?;
-        let header = [MAGIC, &self.coverage.since(first.number).to_be_bytes(), &frame(&encode(&*ancestry))].concat();
+        let since = self.coverage.0.lock().since_after(first.number);
+        let header = [MAGIC, &since.to_be_bytes(), &frame(&encode(&*ancestry))].concat();
         let hash = Sha256::new_with_prefix(&header);
         Ok(OpenFile { file, path, created_at: first.at, ancestry, hash, header, sync_at: None, mark: Vec::new() })
     }

@@ -3,10 +3,12 @@
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
 use std::os::unix::net::UnixListener;
+use std::path::Path;
 
 use data_encoding::BASE64;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Severity};
+use postern_backup_files::{is_journal, list_backups};
 use postern_core::port::Clock as _;
 use postern_identity::accounts::tables;
 use postern_identity::audit::Action;
@@ -18,6 +20,7 @@ use testkit::process::Process;
 use testkit::prometheus::Scrape;
 use testkit::redis::RedisServer;
 use testkit::smtp::SmtpServer;
+use testkit::wait::block_until;
 
 use crate::cli::backup::restore;
 use crate::cli::backup_directory::{back_up, with_directory};
@@ -55,7 +58,7 @@ faults! {
     DirectoryRuns: directory_runs_keep_failing;
     Applications: radius_is_turned_off;
     Backup: backup_is_overdue, bit_flips_in_the_backup, backup_cannot_be_written, backups_are_of_another_portal,
-        copy_shares_the_backup_dir;
+        copy_shares_the_backup_dir, journal_is_damaged;
     BackupUpload: bucket_is_unreachable;
     AuditLog: audit_log_fills_up;
     Proxy: proxy_hides_the_client;
@@ -383,6 +386,33 @@ async fn bit_flips_in_the_backup(check: Check) {
 
     fs::write(path, "no header").expect("a file");
     expect(&postern, check, Problem).await;
+}
+
+async fn journal_is_damaged(check: Check) {
+    let faults: [fn(&Path) -> std::io::Result<()>; 3] = [
+        |path| fs::remove_file(path),
+        |path| fs::write(path, "another program has replaced this file"),
+        |path| {
+            let mut bytes = fs::read(path)?;
+            bytes[20] ^= 1;
+            fs::write(path, bytes)
+        },
+    ];
+    for fault in faults {
+        let mut postern = start_with_backup(check).await;
+        succeed(&postern, "groups create staff");
+        postern.process.wait_for_line("group.created");
+
+        let dir = postern.process.data_dir().join("backups");
+        let paths = fs::read_dir(&dir).expect("a directory").map(|file| file.expect("a file").path());
+        fault(&paths.filter(|path| is_journal(path)).max().expect("a journal")).expect("a file");
+        assert!(expect(&postern, check, Problem).await.contains("a restore would lose changes"));
+
+        block_until(|| list_backups(&dir).expect("a directory").len() == 2);
+        postern.process.stop();
+        expect(&postern, check, Good).await;
+        succeed(&postern, "restore --check backups");
+    }
 }
 
 async fn backup_cannot_be_written(check: Check) {
