@@ -427,7 +427,7 @@ async fn open_services(
     keys: &[MasterBytes],
     due_lanes: Arc<DueLanes>,
 ) -> Result<Arc<Services>> {
-    // A failover must not stop a portal on Redis, which only pauses its backups.
+    // A failover must not stop a portal on Redis, which only reports the loss.
     if !config.store().is_shared() {
         postern_cli::check_not_behind(config, &*store.store(), keys).await?;
     }

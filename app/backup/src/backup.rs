@@ -68,16 +68,12 @@ impl Maintenance {
     ///
     /// # Errors
     ///
-    /// Fails if the store has lost data, or was replaced.
+    /// Fails if the store was replaced, or has just been emptied.
     pub async fn backup(&self) -> Result<(History, impl Stream<Item = Result<Vec<StoredValue>>> + use<>)> {
-        // Backing up a wiped store would rotate good backups out of retention.
         self.check_identity().await.map_err(|error| match error {
             NotReady::Store(reason) => StoreError::Unavailable(reason),
             error => StoreError::WrongState(error.to_string()),
         })?;
-        if let Some(loss) = self.reported_loss().await? {
-            return Err(StoreError::WrongState(format!("backups are paused, because {loss}")).into());
-        }
 
         let _turn = self.backup_start.lock().await;
         self.add_checkpoint(self.last_commit().await?).await;

@@ -4,6 +4,8 @@
 //! *checkpoint* for each backup and restore, and the embedded store also for each start. Two histories have parted if
 //! neither [contains](History::contains) the end of the other.
 
+use std::collections::HashSet;
+
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Entropy, Key, LogEntry, Scope, Store, StoreError, StoredValue};
 use postern_identity::portal_key;
@@ -71,6 +73,17 @@ pub struct Point {
     pub position: Option<u64>,
 }
 
+/// How a file with states that a store has not gone through relates to that store.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Divergence {
+    /// The file goes on from the store's latest state.
+    Ahead,
+    /// Each has gone on from a shared state.
+    Parted,
+    /// They share no checkpoint.
+    Unrelated,
+}
+
 /// The states that a store has gone through.
 #[derive(Clone, Debug, Default)]
 pub struct History {
@@ -134,6 +147,23 @@ impl History {
             None => self.position > point.position,
         };
         has_more && self.contains(point)
+    }
+
+    /// Returns `None` if `file` is an ancestor, or if a restore or an accepted loss explains why it is not.
+    pub fn divergence_of(&self, file: &Self) -> Option<Divergence> {
+        let ids: HashSet<_> = file.checkpoints.iter().map(|checkpoint| checkpoint.id).collect();
+        let own_count = self.checkpoints.iter().take_while(|checkpoint| !ids.contains(&checkpoint.id)).count();
+        let (own, shared) = self.checkpoints.split_at(own_count);
+        if own.iter().any(|checkpoint| checkpoint.cause != Cause::Routine) {
+            return None;
+        }
+
+        let Some(last_shared) = shared.first() else { return Some(Divergence::Unrelated) };
+        let (position, divergence) = match own.last() {
+            Some(next) => (next.position, Divergence::Parted),
+            None => (self.position, Divergence::Ahead),
+        };
+        file.goes_beyond(Point { checkpoint: last_shared.id, position }).then_some(divergence)
     }
 
     /// Adds the older checkpoints that only an ancestor still has. Returns whether there were any.

@@ -6,6 +6,7 @@
 
 mod backup;
 mod certificates;
+mod changes;
 mod clock;
 mod damage;
 mod demo;
@@ -26,10 +27,11 @@ mod version;
 
 pub use backup::{BackupSealer, is_unique_key, undo_move};
 pub use certificates::Certificates;
+pub use changes::{Comparison, is_change};
 pub use clock::Timekeeper;
 pub use damage::{DamagedRecord, REPAIR_ADVICE};
 pub use demo::{check_not_demo, check_not_portal, stage_demo_marker};
-pub use history::{Cause, Checkpoint, History, MAX_COMMIT_DISTANCE, Point, checkpoints_key};
+pub use history::{Cause, Checkpoint, Divergence, History, MAX_COMMIT_DISTANCE, Point, checkpoints_key};
 pub use key_hosts::KeyHosts;
 pub use loss::accept_loss;
 pub use master_keys::{OLD_KEY_GRACE_PERIOD, check_key_ids, required_key_ids};

@@ -1,8 +1,8 @@
-//! Marks a store that has lost data. Every process sees the marker, and makes no backup until a restore or an operator
-//! removes it.
+//! Marks a store that has lost data. Every process sees the marker, until a restore or an operator removes it.
 
 use postern_core::model::Timestamp;
 use postern_core::port::{Entropy, Key, Store, StoreError};
+use postern_identity::accounts::tables::emptied_marker;
 use postern_identity::portal_key;
 
 use super::history::{Cause, Checkpoint, last_commit};
@@ -18,6 +18,22 @@ impl Maintenance {
         self.backend.store.put(loss_key(), description.into(), None, self.backend.now()).await
     }
 
+    /// Marks the store as having lost everything, which also stops sign-ups and scheduled backups.
+    pub async fn report_emptied(&self, description: &str) -> Result<(), StoreError> {
+        self.backend.store.put(emptied_marker(), Vec::new(), None, self.backend.now()).await?;
+        self.report_loss(description).await
+    }
+
+    pub async fn is_emptied(&self) -> Result<bool, StoreError> {
+        Ok(self.backend.store.load(&emptied_marker(), self.backend.now()).await?.is_some())
+    }
+
+    /// Runs [`accept_loss`] on the open store.
+    pub async fn accept_loss(&self) -> Result<(), StoreError> {
+        let _turn = self.backup_start.lock().await;
+        accept_loss(self.store(), &*self.backend.entropy, self.backend.now()).await
+    }
+
     /// Returns the description of the loss, if the store is marked.
     pub async fn reported_loss(&self) -> Result<Option<String>, StoreError> {
         let marker = self.backend.store.load(&loss_key(), self.backend.now()).await?;
@@ -25,9 +41,10 @@ impl Maintenance {
     }
 }
 
-/// Removes the marker, and begins a history that no existing file continues.
+/// Removes the markers, and begins a history that no existing file continues.
 pub async fn accept_loss(store: &dyn Store, entropy: &dyn Entropy, now: Timestamp) -> Result<(), StoreError> {
     let checkpoint = Checkpoint::new(entropy, last_commit(store, now).await?, Cause::Recovery);
     store.append(checkpoint.log_entry(), now).await?;
+    store.remove(&emptied_marker(), now).await?;
     store.remove(&loss_key(), now).await.map(drop)
 }

@@ -5,6 +5,7 @@ use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::model::{
     Account, EmailAddress, GroupName, Language, PendingInvitation, Refusal, Timestamp, User, UserId, UserName,
 };
+use postern_core::port::StoreError;
 
 use crate::accounts::records::InvitationTicket;
 use crate::accounts::{UserEdit, UserRepository, address_of, is_invitation_upheld, is_withdrawn, tables, user_names};
@@ -57,7 +58,7 @@ impl Invitee {
 ///
 /// # Errors
 /// Fails with [`Refusal::SignUpClosed`] unless `sign_up` admits the address, and with [`Refusal::AccountDisabled`] if
-/// it reaches the mailbox of a disabled account.
+/// it reaches the mailbox of a disabled account. Also fails in an emptied store, which has forgotten such accounts.
 pub async fn admit(
     backend: &Backend,
     repository: &UserRepository,
@@ -68,6 +69,9 @@ pub async fn admit(
 ) -> Result<Account> {
     if !backend.settings.sign_up.allows(address) {
         return Err(Refusal::SignUpClosed.into());
+    }
+    if backend.exists(&tables::emptied_marker()).await? {
+        return Err(StoreError::WrongState("it was emptied, so nobody can sign up".to_owned()).into());
     }
     if repository.is_subaddress_of_disabled_account(address).await? {
         return Err(Refusal::AccountDisabled.into());

@@ -56,17 +56,17 @@ resource "aws_iam_role" "portal" {
   assume_role_policy = data.aws_iam_policy_document.tasks.json
 }
 
-# No read or delete access. The bucket is versioned, so a compromised task cannot destroy backups.
+# No delete access. The bucket is versioned, so a compromised task cannot destroy backups.
 data "aws_iam_policy_document" "portal" {
   statement {
     actions   = ["s3:ListBucket"]
     resources = [local.core.backups_arn]
   }
   statement {
-    actions   = ["s3:PutObject", "s3:AbortMultipartUpload"]
+    actions   = ["s3:GetObject", "s3:PutObject", "s3:AbortMultipartUpload"]
     resources = ["${local.core.backups_arn}/*"]
   }
-  # S3 needs to decrypt the parts to complete a multipart upload.
+  # S3 decrypts to serve a download, and to complete a multipart upload.
   statement {
     actions   = ["kms:GenerateDataKey", "kms:Decrypt"]
     resources = [local.core.key_arn]

@@ -1,6 +1,6 @@
 //! Uploads backups and journal files to an S3-compatible bucket. Retention is left to the bucket's lifecycle rules.
 
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -9,7 +9,8 @@ use futures::TryStreamExt as _;
 use object_store::aws::{AmazonS3, AmazonS3Builder, AmazonS3ConfigKey};
 use object_store::buffered::BufWriter;
 use object_store::path::Path as ObjectPath;
-use object_store::{ClientConfigKey, ObjectMeta, ObjectStore as _};
+use object_store::{ClientConfigKey, ObjectStore as _, ObjectStoreExt as _};
+use tempfile::NamedTempFile;
 use tokio::io::AsyncWriteExt as _;
 use url::Url;
 
@@ -21,8 +22,12 @@ const TIMEOUT: &str = "10 minutes";
 /// Environment variable naming a file that contains the AWS secret access key.
 const SECRET_KEY_FILE: &str = "AWS_SECRET_ACCESS_KEY_FILE";
 
+/// The size in bytes of each of Postern's files in a bucket, by name.
+pub type Listing = BTreeMap<String, u64>;
+
 /// An S3 bucket and key prefix.
 pub struct Bucket {
+    pub url: Url,
     store: Arc<AmazonS3>,
     dir: ObjectPath,
 }
@@ -31,6 +36,8 @@ pub struct Bucket {
 pub enum BucketError {
     #[error(transparent)]
     Store(#[from] object_store::Error),
+    #[error("{0} must first be compared with the store, which needs the permission s3:GetObject")]
+    Download(String, #[source] object_store::Error),
     #[error(transparent)]
     File(#[from] io::Error),
 }
@@ -47,13 +54,13 @@ impl Bucket {
         }
         let store = store.with_config(AmazonS3ConfigKey::Client(ClientConfigKey::Timeout), TIMEOUT).build()?;
         let dir = ObjectPath::from_url_path(url.path()).map_err(object_store::Error::from)?;
-        Ok(Self { store: Arc::new(store), dir })
+        Ok(Self { url: url.clone(), store: Arc::new(store), dir })
     }
 
     /// Uploads backup and journal files that are missing remotely or have grown, and returns the upload count.
     /// Continues after a failure and returns the last error.
     pub async fn copy(&self, dir: &Path) -> Result<usize, BucketError> {
-        let remote_sizes = self.list_object_sizes().await?;
+        let remote_sizes = self.list().await?;
         let mut upload_count = 0;
         let mut last_error = None;
         let journals = files::list_files(dir, files::JOURNAL_SUFFIX)?;
@@ -66,14 +73,21 @@ impl Bucket {
         last_error.map_or(Ok(upload_count), Err)
     }
 
-    /// Returns the highest backup number in the bucket, or 0.
-    pub async fn highest_number(&self) -> Result<u64, BucketError> {
-        let objects = self.list_object_sizes().await?;
-        Ok(objects.keys().filter_map(|path| files::number_in_name(path.filename()?)).max().unwrap_or(0))
+    /// Downloads a file to `dir`. If the process is killed, it is cleaned up as an unfinished backup.
+    pub async fn download(&self, name: &str, dir: &Path) -> Result<NamedTempFile, BucketError> {
+        let object = self.store.get(&self.dir.clone().join(name)).await;
+        let mut chunks = object.map_err(|error| BucketError::Download(name.to_owned(), error))?.into_stream();
+
+        files::create_dir_for_service(dir)?;
+        let mut file = NamedTempFile::with_suffix_in(files::PARTIAL_SUFFIX, dir)?;
+        while let Some(chunk) = chunks.try_next().await? {
+            io::Write::write_all(&mut file, &chunk)?;
+        }
+        Ok(file)
     }
 
     /// Uploads a file. Returns `false` if it was already up to date.
-    async fn upload_file(&self, path: &Path, remote_sizes: &HashMap<ObjectPath, u64>) -> Result<bool, BucketError> {
+    async fn upload_file(&self, path: &Path, remote_sizes: &Listing) -> Result<bool, BucketError> {
         let add_file_name = |error| with_file_name(&path.display().to_string(), &error);
         let mut file = tokio::fs::File::open(path).await.map_err(add_file_name)?;
         let name = path.file_name().unwrap_or_default().to_string_lossy();
@@ -81,7 +95,7 @@ impl Bucket {
 
         let size = file.metadata().await?.len();
         // A file that has shrunk is damaged, and must not replace its copy.
-        if remote_sizes.get(&target).is_some_and(|remote_size| *remote_size >= size) {
+        if remote_sizes.get(&*name).is_some_and(|remote_size| *remote_size >= size) {
             return Ok(false);
         }
 
@@ -96,9 +110,11 @@ impl Bucket {
         Ok(true)
     }
 
-    async fn list_object_sizes(&self) -> Result<HashMap<ObjectPath, u64>, BucketError> {
-        let list = self.store.list(Some(&self.dir));
-        Ok(list.map_ok(|ObjectMeta { location, size, .. }| (location, size)).try_collect().await?)
+    /// Leaves out the files in subfolders.
+    pub async fn list(&self) -> Result<Listing, BucketError> {
+        let objects = self.store.list_with_delimiter(Some(&self.dir)).await?.objects;
+        let sizes = objects.iter().filter_map(|object| Some((object.location.filename()?.to_owned(), object.size)));
+        Ok(sizes.filter(|(name, _)| name.starts_with(files::PREFIX)).collect())
     }
 }
 

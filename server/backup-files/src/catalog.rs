@@ -10,7 +10,7 @@ use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
 
 use super::backup::Backup;
-use super::files::{is_same_lineage, list_backups};
+use super::files::{is_journal, is_same_lineage, list_backups};
 use super::format::FormatError;
 use super::journal::{JournalFile, JournalReader, list_journals};
 
@@ -90,27 +90,11 @@ impl Catalog {
         others
     }
 
-    /// Returns an authentic file that shows the store to have been further than `history`.
-    pub fn find_later_file(&self, history: &History, sealer: &BackupSealer) -> Option<&Path> {
-        let end = history.end()?;
-        let verify_hash = |hash: &[u8; 32], sealed: &[u8]| sealer.is_authentic(hash, sealed);
-        let is_later = |found: Option<(History, _)>| found.is_some_and(|(found, _)| found.goes_beyond(end));
-
-        let journal = self.journals.iter().rfind(|file| {
-            end.position.is_some_and(|position| is_same_lineage(position, file.first))
-                && !file.fits(history)
-                && is_later(JournalReader::read_history(&file.path, None, verify_hash))
-        });
-        if let Some(journal) = journal {
-            return Some(&journal.path);
-        }
-
-        let backup = self.backups.iter().find(|file| {
-            file.end.is_some_and(|end| !history.contains(end))
-                && is_later(Backup::read_history(&file.path))
-                && file.read::<FormatError>(verify_hash, |_| Ok(())).is_ok()
-        });
-        Some(&backup?.path)
+    /// Returns the files that end outside of `history`: the journal files and then the backups, each newest first.
+    pub(crate) fn files_outside(&self, history: &History) -> Vec<&Path> {
+        let mut files: Vec<_> = self.ends().filter(|(_, end)| !history.contains(*end)).map(|(path, _)| path).collect();
+        files.sort_by_key(|path| !is_journal(path));
+        files
     }
 
     /// Returns the histories that can be restored.

@@ -1,4 +1,4 @@
-//! Compares a store with the files in its backup directory.
+//! Compares a store with the files in its backup directory and its bucket.
 //!
 //! The files are always listed before the history of the store is read. Otherwise a backup that another instance
 //! finishes in between would seem to be ahead of the store.
@@ -7,54 +7,38 @@ use std::fs::{File, TryLockError};
 use std::io;
 use std::path::{Path, PathBuf};
 
+use postern_backup::Divergence::{Ahead, Parted, Unrelated};
 use postern_backup::{BackupSealer, History, Maintenance, STORE_VERSION, is_outdated};
-use postern_core::model::Timestamp;
-use postern_core::port::{Clock as _, Store, StoreError};
+use postern_core::port::{Clock as _, Store};
 use postern_platform::SystemClock;
 use tokio::task::spawn_blocking;
 
+use super::bucket::{Bucket, BucketError, Listing};
 use super::catalog::Catalog;
-use super::files::create_dir_for_service;
+use super::files::{
+    create_dir_for_service, first_commit_in_name, is_journal, is_named_after, is_same_lineage, number_in_name,
+};
 use super::health::BackupHealth;
 use super::journal::{JournalCoverage, move_aside};
+use super::loss::{DataLoss, LossDetector};
 use super::replay::{Replay, ReplayError};
 
 /// The subdirectory for the files of histories that an operator has given up.
 const ABANDONED_DIR: &str = "abandoned";
 
-/// The store is behind its own backups or journal. The message says what to do.
-#[derive(Debug, thiserror::Error)]
-#[error(
-    "the store went back to older data, so revoked access may work again: {} has later changes. To get them back, stop \
-     the portal and run `postern restore {} {restore_flags}`. To go on without them, run `postern accept-loss`",
-    later_file.display(),
-    dir.display()
-)]
-pub struct RollbackError {
-    dir: PathBuf,
-    later_file: PathBuf,
-    restore_flags: &'static str,
-}
+/// Looks for files in `dir` that continue a store with changes. Writes nothing, and works on every store version. An
+/// unreadable directory counts as empty, and the schedule reports it.
+pub async fn find_later_changes(dir: &Path, store: &dyn Store, sealer: BackupSealer) -> io::Result<Option<DataLoss>> {
+    let now = SystemClock.now();
+    // A backup of an earlier version cannot be ahead of a store that has been upgraded.
+    let min_store_version = if is_outdated(store, now).await.map_err(io::Error::other)? { 0 } else { STORE_VERSION };
+    let catalog = read_catalog(dir, sealer.clone(), min_store_version).await.unwrap_or_default();
+    let history = History::load(store, now).await.map_err(io::Error::other)?;
 
-impl RollbackError {
-    /// Looks for later files in `dir`. Writes nothing, and works on every store version. An unreadable directory counts
-    /// as empty, and the schedule reports it.
-    pub async fn find(
-        dir: &Path,
-        store: &dyn Store,
-        sealer: BackupSealer,
-        now: Timestamp,
-    ) -> Result<Option<Self>, StoreError> {
-        // A backup of an earlier version cannot be ahead of a store that has been upgraded.
-        let min_store_version = if is_outdated(store, now).await? { 0 } else { STORE_VERSION };
-        let catalog = read_catalog(dir, sealer.clone(), min_store_version).await.unwrap_or_default();
-        let history = History::load(store, now).await?;
-
-        // Redis goes on serving, and so has changes of its own.
-        let restore_flags = if history.position.is_some() { "--replace" } else { "--replace --discard-newer" };
-        let later_file = spawn_blocking(move || catalog.find_later_file(&history, &sealer).map(Path::to_owned)).await;
-        Ok(later_file.unwrap_or_default().map(|later_file| Self { dir: dir.to_owned(), later_file, restore_flags }))
-    }
+    let files = catalog.files_outside(&history);
+    LossDetector { store, identity: None, history, sealer, divergences: &[Ahead], unchanged: Vec::new() }
+        .find(files)
+        .await
 }
 
 /// The backup directory of an open portal.
@@ -65,25 +49,100 @@ pub struct BackupDirectory {
 }
 
 impl BackupDirectory {
-    /// Marks a Redis that is behind the files, and returns whether the store is marked for any loss. The embedded store
-    /// cannot go back while it is open.
-    pub async fn detect_loss(&self) -> Result<bool, StoreError> {
-        let maintenance = &self.maintenance;
-        if maintenance.reported_loss().await?.is_some() {
+    /// Marks the store if the files have changes that it lacks. Returns whether it is marked for any loss.
+    pub async fn detect_loss(&self) -> io::Result<bool> {
+        if self.is_loss_reported().await? {
             return Ok(true);
         }
-        if maintenance.last_commit().await?.is_some() {
-            return Ok(false);
+
+        let catalog = self.catalog().await;
+        let history = self.history().await?;
+        let files = catalog.files_outside(&history);
+        let has_own_backup = catalog.newest_of(self.maintenance.store_identity(), &history).is_some();
+
+        let mut detector = self.detector(history, has_own_backup);
+        let loss = detector.find(files).await?;
+        self.record_verdict(loss, &detector).await
+    }
+
+    /// Like [`Self::detect_loss`], for the files in a bucket that this directory lacks. The names tell which of them may
+    /// not be ancestors, so that usually nothing is downloaded.
+    pub(super) async fn detect_loss_in(&self, bucket: &Bucket, remote: &Listing) -> Result<bool, BucketError> {
+        if self.is_loss_reported().await? {
+            return Ok(true);
         }
 
-        let found =
-            RollbackError::find(&self.path, maintenance.store(), maintenance.backup_sealer(), SystemClock.now())
-                .await?;
-        if let Some(reason) = &found {
-            tracing::error!(%reason, "the store lost confirmed changes");
-            maintenance.report_loss(&reason.to_string()).await?;
+        let history = self.history().await?;
+        let is_own = |name: &str| is_named_after(name, &history);
+        let backups = remote.keys().filter(|name| !is_journal(Path::new(name)));
+        let has_own_backup = backups.clone().any(|name| is_own(name));
+        let newest = backups.max_by_key(|name| number_in_name(name)).filter(|name| !is_own(name));
+
+        // Journal files before the oldest local one were pruned.
+        let is_of_store = |commit: &u64| history.position.is_some_and(|position| is_same_lineage(position, *commit));
+        let oldest = self.catalog().await.journals.iter().map(|file| file.first).find(is_of_store).or(history.position);
+        let is_recent = |first: u64| is_of_store(&first) && Some(first) >= oldest;
+        let journals = remote.keys().rev().filter(|name| first_commit_in_name(name).is_some_and(is_recent));
+
+        let mut names: Vec<_> = journals.chain(newest).collect();
+        names.retain(|name| self.path.join(name).metadata().map_or(0, |file| file.len()) < remote[*name]);
+
+        let mut detector = self.detector(history, has_own_backup);
+        let mut loss = None;
+        for name in names {
+            let copy = bucket.download(name, &self.path).await?;
+            if let Some(mut found) = detector.compare(Path::new(name), copy.path()).await? {
+                found.bucket = Some(bucket.url.clone());
+                loss = Some(found);
+                break;
+            }
         }
-        Ok(found.is_some())
+        Ok(self.record_verdict(loss, &detector).await?)
+    }
+
+    fn detector(&self, history: History, has_own_backup: bool) -> LossDetector<'_> {
+        // Beside the store's own backups, unrelated files are another portal's.
+        let divergences: &[_] = if has_own_backup { &[Ahead, Parted] } else { &[Ahead, Parted, Unrelated] };
+        LossDetector {
+            store: self.maintenance.store(),
+            identity: Some(self.maintenance.store_identity()),
+            history,
+            sealer: self.maintenance.backup_sealer(),
+            divergences,
+            unchanged: Vec::new(),
+        }
+    }
+
+    async fn record_verdict(&self, loss: Option<DataLoss>, detector: &LossDetector<'_>) -> io::Result<bool> {
+        let Some(loss) = loss else {
+            // Without a checkpoint, the store's next change would seem to be one that it has lost.
+            if detector.unchanged.iter().any(|file| detector.history.divergence_of(file) == Some(Ahead)) {
+                self.maintenance.add_checkpoint(self.history().await?.position).await;
+            }
+            return Ok(false);
+        };
+
+        let reason = loss.to_string();
+        let marked = if loss.is_emptied {
+            self.maintenance.report_emptied(&reason).await
+        } else {
+            self.maintenance.report_loss(&reason).await
+        };
+        tracing::error!(reason, "the store lost confirmed changes");
+        marked.map(|()| true).map_err(io::Error::other)
+    }
+
+    async fn is_loss_reported(&self) -> io::Result<bool> {
+        Ok(self.maintenance.reported_loss().await.map_err(io::Error::other)?.is_some())
+    }
+
+    async fn history(&self) -> io::Result<History> {
+        self.maintenance.history().await.map_err(io::Error::other)
+    }
+
+    /// An unreadable directory counts as empty, and the schedule reports it.
+    async fn catalog(&self) -> Catalog {
+        read_catalog(&self.path, self.maintenance.backup_sealer(), STORE_VERSION).await.unwrap_or_default()
     }
 
     /// Returns the ancestors of the store, and the files of other histories and portals.
@@ -93,7 +152,7 @@ impl BackupDirectory {
     /// Fails if the directory cannot be read.
     pub async fn partition_files(&self) -> io::Result<(Catalog, Vec<PathBuf>)> {
         let mut catalog = read_catalog(&self.path, self.maintenance.backup_sealer(), 0).await?;
-        let history = self.maintenance.history().await.map_err(io::Error::other)?;
+        let history = self.history().await?;
 
         let identity = self.maintenance.store_identity().to_owned();
         let parts = spawn_blocking(move || {
@@ -104,13 +163,13 @@ impl BackupDirectory {
     }
 
     /// Reads the journal since the newest backup, and returns what would stop a restore. In a serving process, which has
-    /// a `health`, damage also starts a backup. Other checks report an outage and an unreadable directory.
+    /// a `health`, damage also starts a backup.
     pub async fn find_journal_damage(&self, health: Option<&BackupHealth>) -> Option<ReplayError> {
         let coverage = health.and_then(|health| health.coverage.get());
         let written = coverage.map(JournalCoverage::last);
         let sealer = self.maintenance.backup_sealer();
-        let catalog = read_catalog(&self.path, sealer.clone(), STORE_VERSION).await.ok()?;
-        let history = self.maintenance.history().await.ok()?;
+        let catalog = self.catalog().await;
+        let history = self.history().await.ok()?;
 
         let backup = catalog.newest_of(self.maintenance.store_identity(), &history)?.header.clone();
         // A backup is already due after a known gap, such as that of an offline command.
@@ -148,7 +207,7 @@ impl BackupDirectory {
             return Err(io::Error::other(problem));
         }
 
-        let history = self.maintenance.history().await.map_err(io::Error::other)?;
+        let history = self.history().await?;
         let target = self.path.join(ABANDONED_DIR);
         create_dir_for_service(&target)?;
         for path in others {

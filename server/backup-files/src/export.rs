@@ -57,13 +57,8 @@ impl Export {
     ///
     /// # Errors
     ///
-    /// Fails if the store has lost data.
+    /// As [`Maintenance::backup`].
     pub async fn begin(source: &BackupSource, after: u64, is_move: bool) -> Result<Self> {
-        // The checkpoint of this backup would hide that the store went back.
-        if let Some(directory) = &source.directory {
-            directory.detect_loss().await?;
-        }
-
         let now = SystemClock.now();
         let sealer = source.maintenance.backup_sealer();
         // Must precede the scan, so that a restored store counts on from this number.

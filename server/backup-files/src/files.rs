@@ -6,8 +6,7 @@ use std::os::unix::fs::{FileTypeExt as _, MetadataExt as _, OpenOptionsExt as _,
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use data_encoding::HEXLOWER;
-use postern_backup::MAX_COMMIT_DISTANCE;
+use postern_backup::{History, MAX_COMMIT_DISTANCE};
 use postern_core::model::Timestamp;
 use postern_core::port::Entropy as _;
 use postern_platform::SystemEntropy;
@@ -17,8 +16,9 @@ use sha2::{Digest as _, Sha256};
 use super::format::{Decoder, FormatError, Header};
 
 /// File name prefix. The timestamp that follows it is for people, and orders nothing.
-const PREFIX: &str = "postern-";
+pub(super) const PREFIX: &str = "postern-";
 const BACKUP_SUFFIX: &str = ".backup";
+pub(super) const PARTIAL_SUFFIX: &str = ".backup.part";
 pub(super) const JOURNAL_SUFFIX: &str = ".journal";
 
 /// Age after which an unfinished backup file is deleted.
@@ -105,7 +105,8 @@ impl BackupFile {
         let header = header.map_err(|error| io::Error::other(format!("the backup cannot be read back: {error}")))?;
 
         if self.is_numbered {
-            let stem = self.path.file_stem().unwrap_or_default().display();
+            let now = header.created_at;
+            let stem = header.checkpoint.map_or_else(|| unique_name(now), |checkpoint| tagged_name(now, checkpoint));
             let label = if self.is_scheduled { "" } else { "-keep" };
             self.path = self.path.with_file_name(format!("{stem}{label}-n{}{BACKUP_SUFFIX}", header.number));
         }
@@ -139,10 +140,27 @@ impl Drop for BackupFile {
 
 /// Returns a timestamped name with a random suffix, because instances and histories can share a directory.
 fn unique_name(now: Timestamp) -> String {
-    let mut random = [0; 4];
+    let mut random = [0; 16];
     SystemEntropy.fill(&mut random);
+    tagged_name(now, u128::from_be_bytes(random))
+}
+
+/// Returns a timestamped name that ends in a *tag*: the first 32 bits of `id`.
+fn tagged_name(now: Timestamp, id: u128) -> String {
     let seconds = now.rfc3339().replace([':', 'Z'], "");
-    format!("{PREFIX}{seconds}.{:03}Z-{}", now.as_millis().rem_euclid(1_000), HEXLOWER.encode(&random))
+    format!("{PREFIX}{seconds}.{:03}Z-{:08x}", now.as_millis().rem_euclid(1_000), id >> 96)
+}
+
+/// Returns whether the tag in the name of a backup is that of a checkpoint in `history`. Up to Postern 0.4.0, it was
+/// random.
+pub(super) fn is_named_after(name: &str, history: &History) -> bool {
+    let tag = name.split_once("Z-").and_then(|(_, rest)| u128::from_str_radix(rest.get(..8)?, 16).ok());
+    history.checkpoints.iter().any(|checkpoint| tag == Some(checkpoint.id >> 96))
+}
+
+/// Returns the number of the first commit, if this is the name of a journal file.
+pub(super) fn first_commit_in_name(name: &str) -> Option<u64> {
+    u64::from_str_radix(name.strip_suffix(JOURNAL_SUFFIX)?.rsplit_once('-')?.1, 16).ok()
 }
 
 /// Returns the backup number in the name of a backup or a journal file. Those of Postern 0.2.0 have none.
@@ -208,7 +226,7 @@ pub(super) fn list_partial_files(dir: &Path) -> io::Result<Vec<PathBuf>> {
     let mut paths = Vec::new();
     for entry in std::fs::read_dir(dir)? {
         let path = entry?.path();
-        if path.to_string_lossy().ends_with(".backup.part") {
+        if path.to_string_lossy().ends_with(PARTIAL_SUFFIX) {
             paths.push(path);
         }
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::io;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -15,14 +15,15 @@ use postern_platform::files::create_private_dir;
 use postern_platform::telemetry::{format_error_chain, metrics};
 use postern_store::OpenStore;
 use tokio::task::spawn_blocking;
+use tokio::time::timeout;
 use url::Url;
 
 use super::backup::Backup;
-use super::bucket::Bucket;
+use super::bucket::{Bucket, BucketError};
 use super::catalog::{Catalog, highest_number};
 use super::directory::BackupDirectory;
 use super::export::{BackupSource, write_file};
-use super::files::{BackupFile, remove_old_partial_files};
+use super::files::{BackupFile, number_in_name, remove_old_partial_files};
 use super::health::BackupHealth;
 use super::journal::Journal;
 use super::retention::prune;
@@ -65,47 +66,77 @@ impl BackupSchedule {
     pub fn run(self) -> BoxFuture<'static, ()> {
         Box::pin(async move {
             let (Some(settings), Some(directory)) = (&self.settings, &self.source.directory) else { return };
-            let health = &*self.health;
-            directory.find_journal_damage(Some(health)).await;
+            directory.find_journal_damage(Some(&self.health)).await;
 
             let mut verified = None;
+            let mut is_bucket_compared = false;
             loop {
-                let due = match directory.detect_loss().await {
-                    // This is no failed backup, which would stay red after the loss is accepted.
-                    Ok(true) => {
-                        tracing::error!("backups are paused, because the store has lost data: run `postern doctor`");
-                        Ok(POLL_INTERVAL)
-                    }
-                    Ok(false) => self.time_until_due(settings, &mut verified).await,
-                    Err(error) => Err(io::Error::other(error)),
-                };
-                let outcome = match due {
-                    Ok(Duration::ZERO) => self.back_up(settings, directory).await.map(|path| {
-                        tracing::info!(path = %path.display(), "backup made");
-                        verified = Some(path);
-                        POLL_INTERVAL
-                    }),
-                    next => next,
-                };
-                health.failures.lock().backup = outcome.as_ref().err().map(ToString::to_string);
+                // A failure holds up the upload, which would hide a loss, but not the backup.
+                let uploaded = Self::read_bucket(settings, directory, is_bucket_compared).await;
+                is_bucket_compared |= uploaded.is_ok();
 
+                let after = *uploaded.as_ref().unwrap_or(&0);
+                let outcome = self.back_up_if_due(settings, directory, after, &mut verified).await;
+                self.health.failures.lock().backup = outcome.as_ref().err().map(ToString::to_string);
                 let wait = outcome.unwrap_or_else(|error| {
                     tracing::error!(%error, retry_minutes = POLL_INTERVAL.as_secs() / 60, "backup failed (backup.dir)");
                     POLL_INTERVAL
                 });
+
                 if let Some(bucket) = &settings.bucket {
-                    Self::upload(bucket, &settings.dir, health).await;
+                    let copied = async { uploaded.and_then(|_| Bucket::open(bucket))?.copy(&settings.dir).await };
+                    self.report_upload(bucket, copied.await);
                 }
-                _ = tokio::time::timeout(wait.min(POLL_INTERVAL), health.backup_due.notified()).await;
+                _ = timeout(wait.min(POLL_INTERVAL), self.health.backup_due.notified()).await;
             }
         })
     }
 
-    async fn upload(bucket: &Url, dir: &Path, health: &BackupHealth) {
-        let copied = async { Bucket::open(bucket)?.copy(dir).await };
-        match copied.await {
+    /// Compares the bucket with the store, unless it `is_compared`. Returns its highest backup number, or 0.
+    async fn read_bucket(
+        settings: &BackupSettings,
+        directory: &BackupDirectory,
+        is_compared: bool,
+    ) -> Result<u64, BucketError> {
+        let Some(url) = &settings.bucket else { return Ok(0) };
+        let bucket = Bucket::open(url)?;
+        let listing = timeout(LIST_TIMEOUT, bucket.list()).await.map_err(io::Error::from)??;
+        if !is_compared {
+            directory.detect_loss_in(&bucket, &listing).await?;
+        }
+        Ok(listing.keys().filter_map(|name| number_in_name(name)).max().unwrap_or(0))
+    }
+
+    /// Returns the time until the next backup. `after` is the highest number in the bucket.
+    async fn back_up_if_due(
+        &self,
+        settings: &BackupSettings,
+        directory: &BackupDirectory,
+        after: u64,
+        verified: &mut Option<PathBuf>,
+    ) -> io::Result<Duration> {
+        create_private_dir(&settings.dir)?;
+        if directory.detect_loss().await? && self.source.maintenance.is_emptied().await.map_err(io::Error::other)? {
+            // This is no failed backup, which would stay red after the loss is accepted.
+            tracing::error!("an emptied store is not backed up: run `postern doctor`");
+            return Ok(POLL_INTERVAL);
+        }
+
+        let wait = self.time_until_due(settings, verified).await?;
+        if !wait.is_zero() {
+            return Ok(wait);
+        }
+
+        let path = self.back_up(settings, directory, after).await?;
+        tracing::info!(path = %path.display(), "backup made");
+        *verified = Some(path);
+        Ok(POLL_INTERVAL)
+    }
+
+    fn report_upload(&self, bucket: &Url, copied: Result<usize, BucketError>) {
+        match copied {
             Ok(files) => {
-                health.failures.lock().upload = None;
+                self.health.failures.lock().upload = None;
                 if files > 0 {
                     tracing::info!(files, "backups copied");
                 }
@@ -114,7 +145,7 @@ impl BackupSchedule {
             }
             Err(error) => {
                 let error = format_error_chain(&error);
-                health.failures.lock().upload = Some(error.clone());
+                self.health.failures.lock().upload = Some(error.clone());
                 tracing::error!(error, "cannot upload backups to {bucket} (backup.bucket)");
             }
         }
@@ -123,7 +154,6 @@ impl BackupSchedule {
     /// Returns the time until the next backup is due, and updates the last-backup metric. `verified` is the last backup
     /// that this process has read back.
     async fn time_until_due(&self, settings: &BackupSettings, verified: &mut Option<PathBuf>) -> io::Result<Duration> {
-        create_private_dir(&settings.dir)?;
         let maintenance = &self.source.maintenance;
         let history = maintenance.history().await.map_err(io::Error::other)?;
         let Some(newest) =
@@ -152,9 +182,9 @@ impl BackupSchedule {
         Ok(spawn_blocking(move || verify(&backup, &sealer).is_some()).await?)
     }
 
-    async fn back_up(&self, settings: &BackupSettings, directory: &BackupDirectory) -> io::Result<PathBuf> {
+    async fn back_up(&self, settings: &BackupSettings, directory: &BackupDirectory, after: u64) -> io::Result<PathBuf> {
         // Whoever downloads a single file from the bucket goes by its number.
-        let after = highest_number(&settings.dir).max(Self::highest_uploaded(settings).await.unwrap_or(0));
+        let after = highest_number(&settings.dir).max(after);
         let mut file = BackupFile::create_scheduled(&settings.dir, SystemClock.now())?;
         let contents = write_file(&self.source, &mut file, after, false).await?;
         let path = spawn_blocking(|| file.finish()).await??;
@@ -170,12 +200,6 @@ impl BackupSchedule {
         let sealer = self.source.maintenance.backup_sealer();
         spawn_blocking(move || prune(&ancestors, &settings, |backup| verify(backup, &sealer))).await??;
         Ok(path)
-    }
-
-    /// Returns the highest backup number in the bucket. A failure must not hold up the backup, and the upload logs it.
-    async fn highest_uploaded(settings: &BackupSettings) -> Option<u64> {
-        let bucket = Bucket::open(settings.bucket.as_ref()?).ok()?;
-        tokio::time::timeout(LIST_TIMEOUT, bucket.highest_number()).await.ok()?.ok()
     }
 }
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use anyhow::{Result, bail};
 use postern_backup::{BackupSealer, OpenError, StoreState};
-use postern_backup_files::RollbackError;
+use postern_backup_files::find_later_changes;
 use postern_config::Config;
 use postern_core::port::{Clock as _, Store};
 use postern_core::seal::MasterBytes;
@@ -18,11 +18,11 @@ use crate::portal::Portal;
 ///
 /// # Errors
 ///
-/// Fails with [`RollbackError`] if the store is behind the files in `backup.dir`.
+/// Fails with [`DataLoss`](postern_backup_files::DataLoss) if the store is behind the files in `backup.dir`.
 pub async fn check_not_behind(config: &Config, store: &dyn Store, keys: &[MasterBytes]) -> Result<()> {
     if let Some(backup) = &config.backup
         && let Some(sealer) = BackupSealer::new(keys, Arc::new(SystemEntropy))
-        && let Some(error) = RollbackError::find(&backup.dir, store, sealer, SystemClock.now()).await?
+        && let Some(error) = find_later_changes(&backup.dir, store, sealer).await?
     {
         bail!(error);
     }
@@ -31,7 +31,7 @@ pub async fn check_not_behind(config: &Config, store: &dyn Store, keys: &[Master
 
 /// Runs `postern accept-loss`.
 pub(crate) async fn accept(portal: &dyn Portal, config: &Config) -> Result<()> {
-    // An embedded store that a portal has open did not go back. Only files may be left to move.
+    // A store that is behind its files cannot be opened for the request until the loss is accepted.
     if config.store().is_shared() || (config.store().exists() && Connection::open(&config.data_dir).await?.is_none()) {
         let open_store = config.store().open().await?;
         let store = &*open_store.store();

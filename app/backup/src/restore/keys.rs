@@ -15,7 +15,7 @@ pub(super) fn record_kind(key: &Key) -> &str {
 }
 
 /// Returns the key of the root record, if `key` is that of a vault or of one of its pages.
-pub(super) fn vault_of(key: &Key) -> Option<Key> {
+pub(crate) fn vault_of(key: &Key) -> Option<Key> {
     (record_kind(key) == VAULT).then(|| Key::new(key.slot(), VAULT))
 }
 

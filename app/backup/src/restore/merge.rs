@@ -42,8 +42,13 @@ impl Restorer {
         };
 
         // These describe the old store. The vault inactivity period restarts at the restore.
-        let obsolete =
-            [version_key(), master_keys::list_key(), loss_key(), Key::new(SHARED_VAULT_SLOT, "unused-began")];
+        let obsolete = [
+            version_key(),
+            master_keys::list_key(),
+            loss_key(),
+            tables::emptied_marker(),
+            Key::new(SHARED_VAULT_SLOT, "unused-began"),
+        ];
         backup.remove_if(|key| obsolete.contains(key) || is_derived(key), |_| Ok(true))?;
 
         let mut merge = Merge {

@@ -11,6 +11,7 @@ mod report;
 mod restorer;
 mod snapshot;
 
+pub(crate) use keys::vault_of;
 pub use plan::RestorePlan;
 pub use report::RestoreReport;
 pub use restorer::Restorer;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{self, KIB, RecordKey};
 use postern_core::model::{ActivityCategory, Event, FactorKind, Network, Timestamp, User, UserId, UserName};
-use postern_core::port::Key;
+use postern_core::port::{Key, PORTAL_SLOT};
 use postern_core::seal::LookupKey;
 
 use super::records::{
@@ -107,6 +107,11 @@ pub fn login_name(lookup: &LookupKey, name: &str) -> RecordKey<UserId> {
 /// The log of the ids of deleted accounts, which stops a restore from reviving them.
 pub fn deletions() -> Key {
     Key::new(Key::identity_slot("accounts"), "deletions")
+}
+
+/// Exists while the store is known to have lost all accounts.
+pub fn emptied_marker() -> Key {
+    Key::new(PORTAL_SLOT, "data-loss/emptied")
 }
 
 /// When the newest invitation expires.

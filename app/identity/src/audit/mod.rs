@@ -10,13 +10,14 @@
 //! | `log`, `failures` | recording events, and summarising failures |
 //! | `append`, `quota`, `retention` | the background steps: chaining new events, and dropping old ones |
 //! | `filter`, `query`, `verify` | selecting, reading and checking |
-//! | `backup` | keeping the chains whole in backups and restores |
+//! | `backup`, `difference` | keeping the chains whole in backups and restores, and comparing two copies |
 //! | `sample` | the history of the demo's sample company |
 
 mod append;
 mod backup;
 mod chain;
 pub mod detail;
+mod difference;
 mod event;
 mod failures;
 mod filter;
@@ -32,6 +33,7 @@ mod verify;
 
 pub use backup::{AuditSnapshot, is_taken_from_backup, last_event_in, update_head};
 pub use chain::{DailyCounts, epoch_day};
+pub use difference::AuditDifference;
 pub use event::{
     Action, Actor, ActorKind, ActorToken, AuditEvent, AuditRecord, AuditedApplication, Subject, time_of_id,
     with_request_id,

@@ -271,8 +271,8 @@ async fn restore_is_rejected_if_store_is_older_than_backup() {
 async fn restore_is_rejected_if_wiped_store_has_new_account() {
     let (app, backup) = Box::pin(changed_after_backup()).await;
     app.store.restore_snapshot(&MemoryStore::default().snapshot());
-    app.portal.maintenance.check_identity().await.expect_err("the store was emptied");
     app.account(ADA).await;
+    app.portal.maintenance.check_identity().await.expect_err("the store was emptied");
     let rejected = restore_over(&*app.store, &backup, app.now()).await;
     assert_eq!(rejected.expect_err("a refusal").into_reason(), "the store has diverged");
 }
@@ -394,15 +394,23 @@ async fn restore_keeps_newer_vaults_and_replaces_corrupt_vault_from_backup() {
 }
 
 #[tokio::test]
-async fn backup_of_wiped_store_fails_until_restore() {
-    let (app, backup) = Box::pin(changed_after_backup()).await;
-    app.store.restore_snapshot(&MemoryStore::default().snapshot());
-    assert!(app.portal.maintenance.backup().await.is_err());
-    app.advance(Duration::from_hours(31 * 24));
-    let command = app.over(app.store.clone()).await;
-    assert!(command.portal.maintenance.backup().await.is_err());
-    let (restored, _) = restore(&app, &backup, app.store.clone()).await;
-    assert!(restored.portal.maintenance.backup().await.is_ok());
+async fn emptied_store_admits_no_sign_up_until_a_restore_or_an_accepted_loss() {
+    for is_restored in [false, true] {
+        let (app, backup) = Box::pin(changed_after_backup()).await;
+        app.store.restore_snapshot(&MemoryStore::default().snapshot());
+        app.portal.maintenance.check_identity().await.expect_err("the store is empty");
+        app.advance(Duration::from_hours(31 * 24));
+        let mut app = app.over(app.store.clone()).await;
+        assert!(app.visitor().await.try_sign_in("leaver@example.org").await.is_err());
+
+        if is_restored {
+            (app, _) = restore(&app, &backup, app.store.clone()).await;
+            app.take_emails().await;
+        } else {
+            app.portal.maintenance.accept_loss().await.expect("a store");
+        }
+        app.account("joiner@example.org").await;
+    }
 }
 
 #[tokio::test]

@@ -133,13 +133,16 @@ fn backup_with_an_unreadable_history_is_not_passed_over() {
 fn store_is_behind_its_own_later_commits_but_not_behind_a_restored_copy() {
     let (mut store, _, _dir) = backed_up_store();
     let earlier = store.run("ab").swap_remove(0);
-    let is_behind = |store: &FakeStore| catalog(store).find_later_file(&store.history, &sealer()).is_some();
+    let is_behind = |store: &FakeStore| {
+        let (file, _) = Backup::read_history(&store.dir.join("latest")).expect("a backup");
+        store.history.divergence_of(&file).is_some()
+    };
 
     for (id, cause) in [(1, Cause::Copy), (2, Cause::Recovery)] {
         let mut restored = store.clone();
         restored.history.checkpoints.insert(0, Checkpoint { id, position: store.history.position, cause });
         restored.history.position = Some(1 << 50);
-        restored.back_up();
+        std::fs::rename(restored.back_up(), store.dir.join("latest")).expect("a file");
         assert_eq!((is_behind(&earlier), is_behind(&store)), (true, cause == Cause::Recovery));
     }
 }

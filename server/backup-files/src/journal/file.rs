@@ -10,7 +10,7 @@ use postern_platform::files::{create_private_file, remove_if_exists};
 
 use super::entry::{MARK_LEN, parse_sync_mark, sync_mark};
 use super::reader::JournalReader;
-use crate::files::{JOURNAL_SUFFIX, is_same_lineage, list_files, number_in_name};
+use crate::files::{JOURNAL_SUFFIX, first_commit_in_name, is_same_lineage, list_files, number_in_name};
 use crate::format::Header;
 
 /// What is known of a journal file before it is verified.
@@ -27,9 +27,9 @@ pub(crate) struct JournalFile {
 
 impl JournalFile {
     fn open(path: PathBuf, sealer: &BackupSealer) -> Option<Self> {
-        let stem = path.file_stem()?.to_str()?;
-        let first = u64::from_str_radix(stem.rsplit_once('-')?.1, 16).ok()?;
-        let backup = number_in_name(stem);
+        let name = path.file_name()?.to_str()?;
+        let first = first_commit_in_name(name)?;
+        let backup = number_in_name(name);
 
         // A torn entry may still decode, so only its hash shows where an unsynced file ends.
         let verify_hash = |hash: &[u8; 32], sealed: &[u8]| sealer.is_authentic(hash, sealed);

@@ -13,7 +13,7 @@ use clap::Args;
 use postern_admin::ApplicationView;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Finding};
-use postern_backup_files::RollbackError;
+use postern_backup_files::DataLoss;
 use postern_checks::{applications, backups, certificate, failure};
 use postern_config::{CertificateFiles, Config};
 use postern_core::model::Timestamp;
@@ -111,7 +111,7 @@ fn judge_probe(check: Check, result: Result<String>) -> Finding {
 /// Checks that the configuration opens the store, and adds the findings of the monitored checks.
 async fn check_portal(portal: &dyn Portal, config: &Config) -> Vec<Finding> {
     let mut store = match check::probe_store(config).await {
-        Err(error) if error.is::<RollbackError>() => failure(Check::DataLoss, &error),
+        Err(error) if error.is::<DataLoss>() => failure(Check::DataLoss, &error),
         result => judge_probe(Check::Store, result),
     };
     let (answer, mut report) = monitored::ask_portal(config).await;

@@ -22,7 +22,7 @@ const BUDGET: [(&str, u64); 12] = [
     ("POST /api/v1/totp/verify, wrong", 2),
     ("POST /api/v1/totp/verify, right", 3),
     ("PUT /api/v1/security-keys/authentication", 4),
-    ("first account by a code by mail", 15),
+    ("first account by a code by mail", 16),
     ("GET /account", 2),
     ("GET /totp of an account", 3),
     ("sign-in by TOTP", 8),

@@ -83,7 +83,7 @@ async fn abandon_other_histories(services: &OperatorServices) -> Reply {
         };
         lines.extend(target.map(|target| {
             format!(
-                "The files of other histories are now in {}. Remove them from the bucket and other copies too.\n",
+                "The files of other histories are now in {}. Move them aside in the bucket and other copies too.\n",
                 target.display()
             )
         }));
@@ -181,7 +181,10 @@ async fn dispatch(
             {}
             Output::new(&export.contents.values, usize::to_string)
         }
-        Request::AcceptLoss => return Ok(abandon_other_histories(services).await),
+        Request::AcceptLoss => {
+            maintenance.accept_loss().await.map_err(InternalError::from)?;
+            return Ok(abandon_other_histories(services).await);
+        }
         Request::RotateKeys { drop_old } => {
             match maintenance.rotate_keys(drop_old, |records| _ = replies.try_send(Reply::Progress(records))).await? {
                 Some(counts) => Output::new(&counts, |counts| text::rotation(counts, drop_old)),

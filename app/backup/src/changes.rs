@@ -1,0 +1,75 @@
+//! Tells changes to people's data from what a start or a backup writes by itself.
+//!
+//! The audit log has most changes. Vaults and the users of the MFA API are not in it, so their records are compared.
+
+use std::collections::BTreeSet;
+use std::hash::{BuildHasher as _, RandomState};
+
+use postern_core::model::Timestamp;
+use postern_core::port::{Content, Key, Scope, Store, StoreError, StoredValue};
+use postern_identity::audit::{AuditDifference, AuditEvent};
+
+use super::backup::BackupSealer;
+use super::history::Divergence;
+use super::master_keys::is_sealed_by_client;
+use super::restore::vault_of;
+
+/// Returns whether a write in the journal is a change. A deletion has an empty `ciphertext`.
+pub fn is_change(key: &Key, ciphertext: &[u8], sealer: &BackupSealer) -> bool {
+    is_unaudited(key)
+        || AuditEvent::from_pending(key, ciphertext, &sealer.sealer).is_some_and(|event| event.is_change())
+}
+
+fn is_unaudited(key: &Key) -> bool {
+    vault_of(key).is_some() || is_sealed_by_client(key.name())
+}
+
+/// Compares a backup with a store.
+pub struct Comparison {
+    sealer: BackupSealer,
+    now: Timestamp,
+    events: AuditDifference,
+    hasher: RandomState,
+    /// The hashes of the backup's unaudited records.
+    records: BTreeSet<u64>,
+}
+
+impl Comparison {
+    pub fn new(sealer: BackupSealer, now: Timestamp) -> Self {
+        Self { sealer, now, events: AuditDifference::default(), hasher: RandomState::new(), records: BTreeSet::new() }
+    }
+
+    /// Adds a page of the backup.
+    pub fn add(&mut self, values: &[StoredValue]) {
+        for value in values {
+            self.events.add(value, &self.sealer.sealer, AuditEvent::is_change);
+            self.records.extend(self.hash(value));
+        }
+    }
+
+    /// Returns whether the backup has changes that `store` lacks.
+    pub async fn finish(mut self, store: &dyn Store, divergence: Divergence) -> Result<bool, StoreError> {
+        // A scan of Redis can miss an event that is chained meanwhile. The next one finds it.
+        for _ in 0..2 {
+            let mut records = BTreeSet::new();
+            let mut scan = store.scan(Scope::Everything, self.now).await?;
+            while let Some(values) = scan.next().await? {
+                for value in &values {
+                    self.events.subtract(value, &self.sealer.sealer);
+                    records.extend(self.hash(value));
+                }
+            }
+
+            if self.events.events().next().is_none() {
+                // Once the histories have parted, either side may have changed a record.
+                return Ok(divergence != Divergence::Parted && records != self.records);
+            }
+        }
+        Ok(true)
+    }
+
+    fn hash(&self, value: &StoredValue) -> Option<u64> {
+        let Content::Record(record, _) = &value.content else { return None };
+        (is_unaudited(&value.key) && value.is_long_lived(self.now)).then(|| self.hasher.hash_one(&record.value))
+    }
+}

@@ -1,0 +1,87 @@
+//! Finds the changes that one copy of a store has and another lacks, by the stored values of their logs.
+
+use std::collections::BTreeMap;
+
+use postern_core::engine::records;
+use postern_core::port::{Content, Key, StoredValue};
+use postern_core::seal::Sealer;
+
+use super::chain::{Class, Head, Segment};
+use super::event::{Action, AuditEvent};
+use super::packed::PackedEvent;
+use super::tables;
+
+/// The events of one log, less those of another. Unreadable values have no events.
+#[derive(Default)]
+pub struct AuditDifference(BTreeMap<String, AuditEvent>);
+
+impl AuditDifference {
+    /// The number of events that are compared. The newest stay.
+    pub const CAPACITY: usize = 10_000;
+
+    /// Adds the events that `filter` accepts from a value of the first copy.
+    pub fn add(&mut self, value: &StoredValue, sealer: &Sealer, filter: fn(&AuditEvent) -> bool) {
+        let Content::Record(record, _) = &value.content else { return };
+        for event in events_in(&value.key, &record.value, sealer).into_iter().filter(filter) {
+            self.0.insert(event.id.clone(), event);
+            if self.0.len() > Self::CAPACITY {
+                self.0.pop_first();
+            }
+        }
+    }
+
+    /// Removes the events that a value of the second copy has, or shows to be dropped by retention.
+    pub fn subtract(&mut self, value: &StoredValue, sealer: &Sealer) {
+        let Content::Record(record, _) = &value.content else { return };
+        for event in events_in(&value.key, &record.value, sealer) {
+            self.0.remove(&event.id);
+        }
+
+        if value.key == *tables::head()
+            && let Ok(head) = records::open::<Head>(sealer, &value.key, &record.value)
+        {
+            for chain in head.chains.iter().filter(|chain| chain.start.sequence > 0) {
+                self.0.retain(|id, event| Class::of(event) != chain.class || *id > chain.start.last_id);
+            }
+        }
+    }
+
+    /// Returns the remaining events, oldest first.
+    pub fn events(&self) -> impl ExactSizeIterator<Item = &AuditEvent> {
+        self.0.values()
+    }
+}
+
+impl AuditEvent {
+    /// Decrypts the record with which a commit logs its change. Returns `None` for any other record.
+    pub fn from_pending(key: &Key, ciphertext: &[u8], sealer: &Sealer) -> Option<Self> {
+        let (_, id) = key.index_position()?;
+        if *key != *tables::pending(id) {
+            return None;
+        }
+        records::open::<PackedEvent>(sealer, key, ciphertext).ok()?.unpack()
+    }
+
+    /// Returns whether a store without this event has lost something. A sign-in counts, because it uses up a code.
+    pub fn is_change(&self) -> bool {
+        match self.action {
+            Action::CommandRun => !matches!(self.detail.as_deref(), Some("backup" | "accept-loss")),
+            action => action != Action::SignInFailed && action.category() != "audit",
+        }
+    }
+
+    /// Returns whether this is a change that somebody would have to repeat if it were lost, such as a revocation.
+    pub fn is_lasting_change(&self) -> bool {
+        let is_lasting = matches!(Class::of(self), Class::Changes | Class::SelfService);
+        self.is_change() && (is_lasting || self.action.category() == "api_key")
+    }
+}
+
+fn events_in(key: &Key, ciphertext: &[u8], sealer: &Sealer) -> Vec<AuditEvent> {
+    if tables::parse_segment(key).is_some()
+        && let Ok(segment) = records::open::<Segment>(sealer, key, ciphertext)
+    {
+        return segment.events.iter().filter_map(PackedEvent::unpack).collect();
+    }
+    Vec::from_iter(AuditEvent::from_pending(key, ciphertext, sealer))
+}

@@ -1,0 +1,153 @@
+//! Decides whether a backup or a journal file has changes that its store has lost.
+
+use std::fmt;
+use std::io;
+use std::path::Path;
+
+use postern_backup::{BackupSealer, Comparison, Divergence, History, is_change};
+use postern_core::model::Timestamp;
+use postern_core::port::{Clock as _, Store};
+use postern_platform::SystemClock;
+use postern_store::Change;
+use tokio::task::spawn_blocking;
+use url::Url;
+
+use super::backup::Backup;
+use super::files::{is_journal, is_same_lineage};
+use super::format::FormatError;
+use super::journal::JournalReader;
+
+/// A file has changes that the store lacks. The message says what to do, and stays safe to follow.
+#[derive(Debug, thiserror::Error)]
+pub struct DataLoss {
+    /// A path, or the name of a file in `bucket`.
+    pub(super) file: String,
+    pub(super) bucket: Option<Url>,
+    /// Whether the store has begun anew as another portal.
+    pub(super) is_emptied: bool,
+    ends_at: Timestamp,
+}
+
+impl fmt::Display for DataLoss {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { file, bucket, is_emptied, ends_at } = self;
+        let verdict = if *is_emptied {
+            "the store was emptied, so sign-ups and scheduled backups have stopped"
+        } else {
+            "the store went back to older data, so revoked access may work again"
+        };
+        let download = bucket.as_ref().map(|bucket| format!("download {bucket}, ")).unwrap_or_default();
+        write!(
+            f,
+            "{verdict}: it lacks changes that were saved up to {ends_at}. A copy of the portal that shares the backups \
+             can also cause this. To get them back, {download}stop the portal and run `postern restore {file} \
+             --replace`. If that would lose later changes, it only lists them. To go on without the saved changes, run \
+             `postern accept-loss` and repeat the revocations among them. A bucket expires its files, so decide soon"
+        )
+    }
+}
+
+/// Compares files with one state of a store. Unreadable and unauthentic files show no loss.
+pub(super) struct LossDetector<'a> {
+    pub store: &'a dyn Store,
+    /// The public store ID, once the store is open.
+    pub identity: Option<&'a str>,
+    pub history: History,
+    pub sealer: BackupSealer,
+    /// The files to compare.
+    pub divergences: &'static [Divergence],
+    /// The histories of the backups that had no changes. Their ancestors need no comparison.
+    pub unchanged: Vec<History>,
+}
+
+impl LossDetector<'_> {
+    /// Returns the loss that the first of these files shows.
+    pub async fn find(&mut self, paths: Vec<&Path>) -> io::Result<Option<DataLoss>> {
+        for path in paths {
+            if let Some(loss) = self.compare(path, path).await? {
+                return Ok(Some(loss));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Compares the file at `path`, which is `name` or a copy of it.
+    pub async fn compare(&mut self, name: &Path, path: &Path) -> io::Result<Option<DataLoss>> {
+        let found =
+            if is_journal(name) { self.compare_journal(path).await? } else { self.compare_backup(path).await? };
+        Ok(found.map(|(divergence, ends_at)| DataLoss {
+            file: name.display().to_string(),
+            bucket: None,
+            is_emptied: divergence == Divergence::Unrelated,
+            ends_at,
+        }))
+    }
+
+    async fn compare_journal(&self, path: &Path) -> io::Result<Option<(Divergence, Timestamp)>> {
+        let path = path.to_owned();
+        let history = self.history.clone();
+        let sealer = self.sealer.clone();
+        let found = spawn_blocking(move || last_change_outside(&path, &history, &sealer)).await?;
+        let Some((file, at)) = found else { return Ok(None) };
+
+        // A store whose checkpoints are damaged still has the commit numbers of its journal.
+        let is_own =
+            file.position.zip(self.history.position).is_some_and(|(theirs, ours)| is_same_lineage(theirs, ours));
+        let divergence = self.divergence_of(&file).filter(|divergence| *divergence != Divergence::Unrelated || !is_own);
+        Ok(divergence.map(|divergence| (divergence, at)))
+    }
+
+    async fn compare_backup(&mut self, path: &Path) -> io::Result<Option<(Divergence, Timestamp)>> {
+        let Ok(backup) = Backup::open(path) else { return Ok(None) };
+        let path = path.to_owned();
+        let Some((history, at)) = spawn_blocking(move || Backup::read_history(&path)).await? else { return Ok(None) };
+        let Some(mut divergence) = self.divergence_of(&history) else { return Ok(None) };
+        // The store may be older than its first checkpoint.
+        if divergence == Divergence::Unrelated && self.identity == Some(&backup.header.identity) {
+            divergence = Divergence::Parted;
+        }
+
+        let sealer = self.sealer.clone();
+        let Ok(comparison) = spawn_blocking(move || read_backup(&backup, &sealer)).await? else { return Ok(None) };
+        if comparison.finish(self.store, divergence).await.map_err(io::Error::other)? {
+            return Ok(Some((divergence, at)));
+        }
+        self.unchanged.push(history);
+        Ok(None)
+    }
+
+    fn divergence_of(&self, file: &History) -> Option<Divergence> {
+        if self.unchanged.iter().any(|later| later.descends_from(file)) {
+            return None;
+        }
+        self.history.divergence_of(file).filter(|divergence| self.divergences.contains(divergence))
+    }
+}
+
+fn read_backup(backup: &Backup, sealer: &BackupSealer) -> Result<Comparison, FormatError> {
+    let mut comparison = Comparison::new(sealer.clone(), SystemClock.now());
+    let on_page = |page: Vec<_>| {
+        comparison.add(&page);
+        Ok::<_, FormatError>(())
+    };
+    backup.read(|hash, encrypted_hash| sealer.is_authentic(hash, encrypted_hash), on_page)?;
+    Ok(comparison)
+}
+
+/// Returns the history of a journal file, and the time of its last change outside of `history`.
+fn last_change_outside(path: &Path, history: &History, sealer: &BackupSealer) -> Option<(History, Timestamp)> {
+    let counts = |change: &Change| match change {
+        Change::Written { key, value, .. } => is_change(key, value, sealer),
+        Change::Deleted(key) => is_change(key, &[], sealer),
+        Change::Appended(_) => false,
+    };
+
+    let mut reader = JournalReader::open(path).ok()?;
+    let mut changed_at = None;
+    while let Ok(Some(entry)) = reader.next(|hash, encrypted_hash| sealer.is_authentic(hash, encrypted_hash)) {
+        if !history.descends_from(&reader.history) && entry.changes.iter().any(counts) {
+            changed_at = Some(entry.at);
+        }
+    }
+    Some((reader.history, changed_at?))
+}
