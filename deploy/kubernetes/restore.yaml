@@ -49,6 +49,7 @@ spec:
           envFrom:
             - configMapRef: { name: postern }
             - secretRef: { name: postern }
+            - secretRef: { name: postern-bucket }
           resources:
             requests: { cpu: 250m, memory: 256Mi }
             limits: { memory: 1Gi }

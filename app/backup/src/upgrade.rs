@@ -7,25 +7,23 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::stream::{self, Stream, TryStreamExt as _};
-use postern_core::engine::{InternalError, records};
-use postern_core::model::{TimeBounds, Timestamp};
+use futures::stream::{self, StreamExt as _, TryStreamExt as _};
+use postern_core::engine::InternalError;
+use postern_core::model::Timestamp;
 use postern_core::port::{
     Commit, Content, Entropy, Expect, Key, LoadedRecord, Operation, RecordChange, Revision, Scope, Store, StoreError,
     StoredValue, Write, WriteOutcome,
 };
-use postern_core::rules::settling::Settling;
 use postern_core::seal::{MasterBytes, Sealer};
 use postern_identity::MAX_CONCURRENT_WRITES;
 use postern_identity::people::tables::rebuild_marker;
 
-use super::backup::{BackupSealer, is_backed_up};
-use super::damage::placeholders;
+use super::backup::BackupSealer;
 use super::history::{Cause, Checkpoint, last_commit};
 use super::migrations::Migration;
-use super::open::{StoreState, check_identity};
+use super::offline_backup::OfflineBackup;
+use super::open::check_identity;
 use super::scratch::{Scratch, ValueKind, Values};
-use super::tables::clock;
 use super::version::{OpenError, Stamp, State, check_layout, version_key};
 
 /// The upgrade that a store needs.
@@ -38,7 +36,6 @@ pub struct Upgrade<'a> {
     pending: &'a [Migration],
     stamp: Stamp,
     stamp_revision: Revision,
-    identity: String,
 }
 
 impl<'a> Upgrade<'a> {
@@ -67,11 +64,8 @@ impl<'a> Upgrade<'a> {
         let pending = &migrations[first.ok_or_else(changed_meanwhile)?..];
 
         let sealer = Arc::new(Sealer::new(masters).ok_or(OpenError::NoMasterKey)?);
-        let identity = match check_identity(store, Some(&*sealer), expected, now).await? {
-            StoreState::Initialized { identity } => identity,
-            StoreState::Empty => String::new(),
-        };
-        Ok(Some(Self { store, sealer, entropy, now, pending, stamp, stamp_revision: record.revision, identity }))
+        check_identity(store, Some(&*sealer), expected, now).await?;
+        Ok(Some(Self { store, sealer, entropy, now, pending, stamp, stamp_revision: record.revision }))
     }
 
     /// Returns the next migration, which tells the version of the store.
@@ -79,47 +73,24 @@ impl<'a> Upgrade<'a> {
         &self.pending[0]
     }
 
-    /// Returns the public store ID.
-    pub fn store_identity(&self) -> &str {
-        &self.identity
-    }
-
     /// Returns whether the store is already closed for this upgrade. It is then too late for a backup.
     pub fn has_begun(&self) -> bool {
         self.stamp.state == State::Upgrading
     }
 
-    pub fn backup_sealer(&self) -> BackupSealer {
-        BackupSealer { sealer: Arc::clone(&self.sealer), entropy: Arc::clone(&self.entropy) }
-    }
-
-    /// Like [`Maintenance::backup`](super::Maintenance::backup), but decodes nothing, so it works on every layout. Nobody
-    /// else may write meanwhile.
+    /// Logs a checkpoint, and begins a backup that the previous version can restore.
     ///
     /// # Errors
     ///
-    /// The stream ends with an error if another upgrade has begun.
-    pub async fn backup(
-        &self,
-    ) -> Result<(Option<u64>, impl Stream<Item = Result<Vec<StoredValue>, StoreError>>), StoreError> {
+    /// The pages end with an error if another upgrade has begun.
+    pub async fn backup(&self) -> Result<OfflineBackup<'_>, StoreError> {
         let checkpoint = Checkpoint::new(&*self.entropy, last_commit(self.store, self.now).await?, Cause::Routine);
         self.store.append(checkpoint.log_entry(), self.now).await?;
 
-        let bounds = self.time_bounds().await;
-        let scan = self.store.scan(Scope::Everything, bounds.earliest).await?;
-        let position = scan.position();
-        let pages = stream::try_unfold(Some(scan), move |scan| async move {
-            let Some(mut scan) = scan else { return self.check_stamp().await.map(|()| None) };
-
-            let page = scan.next().await?;
-            let (mut values, scan) = match page {
-                Some(values) => (values, Some(scan)),
-                None => (placeholders(&*scan), None),
-            };
-            values.retain(|value| is_backed_up(value, bounds));
-            Ok(Some((values, scan)))
-        });
-        Ok((position, pages))
+        let sealer = BackupSealer { sealer: Arc::clone(&self.sealer), entropy: Arc::clone(&self.entropy) };
+        let backup = OfflineBackup::begin(self.store, sealer, self.now).await?;
+        let check = stream::once(self.check_stamp()).map_ok(|()| Vec::new());
+        Ok(OfflineBackup { pages: backup.pages.chain(check).boxed(), ..backup })
     }
 
     /// Closes the store, so that no version can open it until the upgrade is finished.
@@ -151,16 +122,6 @@ impl<'a> Upgrade<'a> {
             self.write_stamp(migration.from + 1, state).await?;
         }
         Ok(())
-    }
-
-    /// Compares the clock with the settled time, if the store has a readable one. A store of 0.2.0 has none.
-    async fn time_bounds(&self) -> TimeBounds {
-        if let Ok(Some(record)) = self.store.load(&clock(), self.now).await
-            && let Ok(settling) = records::open::<Settling>(&self.sealer, &clock(), &record.value)
-        {
-            self.store.settled_time().set(settling.time());
-        }
-        self.store.time_bounds(self.now)
     }
 
     /// Copies the records that a migration uses to `records`, and their revisions to `originals`. Includes expired ones,

@@ -1,7 +1,7 @@
 # A one-off task that restores a backup from the bucket. See README.md.
 
 resource "aws_ecs_task_definition" "restore" {
-  #checkov:skip=CKV_AWS_336:The download writes temporary files, runs for a moment and may only read backups
+  #checkov:skip=CKV_AWS_336:The download writes temporary files, runs for a moment and cannot change the scheduled backups
   family                   = "postern-restore"
   requires_compatibilities = ["FARGATE"]
   network_mode             = "awsvpc"
@@ -52,7 +52,11 @@ data "aws_iam_policy_document" "restore" {
     resources = ["${local.core.backups_arn}/*"]
   }
   statement {
-    actions   = ["kms:Decrypt"]
+    actions   = ["s3:PutObject", "s3:AbortMultipartUpload"]
+    resources = ["${local.core.backups_arn}/before-restore/*"]
+  }
+  statement {
+    actions   = ["kms:GenerateDataKey", "kms:Decrypt"]
     resources = [local.core.key_arn]
   }
 }

@@ -23,11 +23,11 @@ const TIMEOUT: &str = "10 minutes";
 const SECRET_KEY_FILE: &str = "AWS_SECRET_ACCESS_KEY_FILE";
 
 /// The size in bytes of each of Postern's files in a bucket, by name.
-pub type Listing = BTreeMap<String, u64>;
+pub(super) type Listing = BTreeMap<String, u64>;
 
 /// An S3 bucket and key prefix.
 pub struct Bucket {
-    pub url: Url,
+    pub(super) url: Url,
     store: Arc<AmazonS3>,
     dir: ObjectPath,
 }
@@ -57,6 +57,11 @@ impl Bucket {
         Ok(Self { url: url.clone(), store: Arc::new(store), dir })
     }
 
+    #[must_use]
+    pub fn subfolder(self, name: &str) -> Self {
+        Self { dir: self.dir.join(name), ..self }
+    }
+
     /// Uploads backup and journal files that are missing remotely or have grown, and returns the upload count.
     /// Continues after a failure and returns the last error.
     pub async fn copy(&self, dir: &Path) -> Result<usize, BucketError> {
@@ -74,7 +79,7 @@ impl Bucket {
     }
 
     /// Downloads a file to `dir`. If the process is killed, it is cleaned up as an unfinished backup.
-    pub async fn download(&self, name: &str, dir: &Path) -> Result<NamedTempFile, BucketError> {
+    pub(super) async fn download(&self, name: &str, dir: &Path) -> Result<NamedTempFile, BucketError> {
         let object = self.store.get(&self.dir.clone().join(name)).await;
         let mut chunks = object.map_err(|error| BucketError::Download(name.to_owned(), error))?.into_stream();
 
@@ -111,7 +116,7 @@ impl Bucket {
     }
 
     /// Leaves out the files in subfolders.
-    pub async fn list(&self) -> Result<Listing, BucketError> {
+    pub(super) async fn list(&self) -> Result<Listing, BucketError> {
         let objects = self.store.list_with_delimiter(Some(&self.dir)).await?.objects;
         let sizes = objects.iter().filter_map(|object| Some((object.location.filename()?.to_owned(), object.size)));
         Ok(sizes.filter(|(name, _)| name.starts_with(files::PREFIX)).collect())

@@ -8,7 +8,6 @@
 //! through a [`VaultReader`].
 
 mod backup;
-mod before_upgrade;
 mod bucket;
 mod catalog;
 mod directory;
@@ -18,12 +17,13 @@ mod format;
 mod health;
 mod journal;
 mod loss;
+mod offline;
 mod replay;
 mod retention;
 mod schedule;
 
 pub use backup::Backup;
-pub use before_upgrade::back_up_before;
+pub use bucket::{Bucket, BucketError};
 pub use catalog::{Branch, Catalog, highest_number};
 pub use directory::{BackupDirectory, find_later_changes};
 pub use export::{BackupSource, Contents, Export, VaultReader, write_file};
@@ -31,5 +31,6 @@ pub use files::{BackupFile, is_journal, is_same_lineage, list_backups, parent_di
 pub use format::{Decoder, Encoder, FormatError, Header};
 pub use health::{BackupFailures, BackupHealth};
 pub use loss::DataLoss;
+pub use offline::write_offline_backup;
 pub use replay::{Replay, ReplayError, ReplayOutcome, VerifyHash};
 pub use schedule::BackupSchedule;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use anyhow::{Context as _, Result, ensure};
 use postern_backup::{MIGRATIONS, OpenError, STORE_VERSION, Upgrade};
-use postern_backup_files::back_up_before;
+use postern_backup_files::write_offline_backup;
 use postern_config::Config;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Store};
@@ -106,7 +106,7 @@ pub async fn upgrade_store(config: &Config, store: &dyn Store, now: Timestamp) -
     let mut backup = None;
     if !upgrade.has_begun() {
         let dir = backup_dir(config);
-        let path = back_up_before(&upgrade, &dir, now).await.with_context(|| {
+        let path = write_offline_backup(upgrade.backup(), &dir, now).await.with_context(|| {
             format!("the store was not upgraded, because it cannot be backed up to {}", dir.display())
         })?;
         tracing::info!(path = %path.display(), "the store was backed up for its upgrade");

@@ -7,10 +7,12 @@ use postern_core::port::{
     Commit, Content, Expect, Key, LogEntry, Operation, RecordChange, Scope, Store, StoreError, StoredValue, Tally,
 };
 use postern_identity::accounts::tables::{self, USER};
+use postern_identity::audit::{AuditDifference, AuditEvent, is_audit_key};
 use postern_identity::people::tables::rebuild_marker;
 use postern_identity::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES};
 
 use super::report::RestoreReport;
+use crate::backup::BackupSealer;
 use crate::history::checkpoints_key;
 use crate::open::restored_key;
 use crate::scratch::{ValueKind, Values};
@@ -30,6 +32,26 @@ impl RestorePlan {
     /// Returns whether only a demo could open the restored store.
     pub fn is_of_demo(&self) -> Result<bool, StoreError> {
         Ok(self.get(&demo_marker(), ValueKind::Record)?.is_some())
+    }
+
+    /// Returns the revocations and other lasting changes in the audit log of `store` that the restore would undo.
+    pub async fn undone_changes(
+        &self,
+        store: &dyn Store,
+        sealer: &BackupSealer,
+    ) -> Result<AuditDifference, StoreError> {
+        let mut changes = AuditDifference::default();
+        let mut scan = store.scan(Scope::Everything, self.now).await?;
+        while let Some(values) = scan.next().await? {
+            for value in &values {
+                changes.add(value, &sealer.sealer, AuditEvent::is_lasting_change);
+            }
+        }
+
+        for value in self.parts.iter().flat_map(|part| part.select(is_audit_key)) {
+            changes.subtract(&value?, &sealer.sealer);
+        }
+        Ok(changes)
     }
 
     /// Makes a store contain exactly the planned values. Call [`Maintenance::complete_restore`] afterwards.

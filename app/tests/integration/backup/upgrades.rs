@@ -214,7 +214,7 @@ async fn backup_before_an_upgrade_goes_by_the_settled_time() {
     app.portal.backend.records.put(&clock, &Settling::at(app.now()), None, app.now()).await.expect("a store");
 
     let upgrade = find(&app.store, Timestamp::from_secs(5_000_000_000)).await.expect("a store");
-    let values = upgrade.backup().await.expect("a store").1.try_concat().await.expect("a backup");
+    let values = upgrade.backup().await.expect("a store").pages.try_concat().await.expect("a backup");
 
     assert!(values.iter().any(|value| value.key.slot() == "expiring"));
 }
@@ -228,7 +228,7 @@ async fn overtaken_upgrade_neither_backs_up_nor_migrates() {
     app.portal.backend.records.put(&rule("old"), &ADA.to_owned(), None, app.now()).await.expect("a store");
     let before = rules(&app.store);
 
-    assert!(slower.backup().await.expect("a store").1.try_concat().await.is_err());
+    assert!(slower.backup().await.expect("a store").pages.try_concat().await.is_err());
     assert!(slower.begin().await.is_err());
     assert!(slower.finish(&scratch()).await.is_err());
     assert_eq!(rules(&app.store), before);
@@ -246,7 +246,7 @@ fn migrate_backup(backup: &[StoredValue], migration: &Migration, now: Timestamp)
 async fn backup_is_migrated_like_a_store() {
     let (app, expected) = Box::pin(outdated()).await;
     let upgrade = find(&app.store, app.now()).await.expect("a store");
-    let values = upgrade.backup().await.expect("a store").1.try_concat().await.expect("a backup");
+    let values = upgrade.backup().await.expect("a store").pages.try_concat().await.expect("a backup");
     let count = values.len();
 
     let values = migrate_backup(&values, &EXAMPLE[0], app.now());
@@ -267,7 +267,7 @@ async fn assert_migrations_are_dated_from(app: &TestApp, reached: Timestamp) {
         app.store.restore_snapshot(&snapshot);
         let found = Upgrade::find(&*app.store, DATING, &keys, None, Arc::new(SeededEntropy::new(9)), clock).await;
         let mut upgrade = found.expect("a store").expect("an outdated store");
-        let values = upgrade.backup().await.expect("a store").1.try_concat().await.expect("a backup");
+        let values = upgrade.backup().await.expect("a store").pages.try_concat().await.expect("a backup");
 
         upgrade.begin().await.expect("a store");
         upgrade.finish(&scratch()).await.expect("an upgrade");

@@ -6,17 +6,18 @@ use std::fs::File;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Result, bail, ensure};
+use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
+use itertools::Itertools as _;
 use postern_backup::{
-    OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_outdated, is_unconverted, undo_move,
+    OfflineBackup, OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_outdated, is_unconverted, undo_move,
 };
-use postern_backup_files::{is_journal, list_backups, parent_dir};
+use postern_backup_files::{Bucket, is_journal, list_backups, parent_dir, write_offline_backup};
 use postern_config::Config;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Store};
 use postern_core::seal::MasterBytes;
-use postern_identity::audit::Action;
+use postern_identity::audit::{Action, AuditDifference, AuditRecord};
 use postern_platform::{SystemClock, process};
 use postern_store::{EmbeddedStore, OpenStore};
 
@@ -27,6 +28,12 @@ use crate::portal::Portal;
 
 /// Subdirectory of the data directory in which the restored store is built.
 const STAGING_DIR: &str = "restoring";
+
+/// Subdirectory of `backup.dir` and of the bucket, for the data that a restore discards from Redis.
+const DISCARDED_DIR: &str = "before-restore";
+
+const NOT_SAVED: &str =
+    "Nothing was changed, because the existing store cannot be saved; add --no-save to go on without a copy";
 
 /// The room that the temporary file needs for each byte of a backup.
 const SCRATCH_BYTES_PER_BYTE: u64 = 3;
@@ -42,9 +49,13 @@ pub struct RestoreArgs {
     /// keys
     #[arg(long, value_name = "TIME")]
     at: Option<Timestamp>,
-    /// Ignores the replaced store and changes after --at. Deleted accounts and removed methods come back
+    /// Discards the replaced store, after saving a copy, and changes after --at. New accounts are lost, and revoked
+    /// access comes back
     #[arg(long)]
     discard_newer: bool,
+    /// Keeps no copy of the replaced store
+    #[arg(long, requires = "replace")]
+    no_save: bool,
     /// Reverts `postern backup --move`. Only safe if the backup was not restored elsewhere
     #[arg(long, exclusive = true)]
     undo_move: bool,
@@ -127,8 +138,8 @@ struct Restore<'a> {
 }
 
 impl Restore<'_> {
-    async fn plan(&self, snapshot: Snapshot, old_store: Option<&dyn Store>) -> Result<RestorePlan> {
-        let old_store = old_store.filter(|_| !self.args.discard_newer);
+    async fn plan(&self, snapshot: Snapshot, existing: Option<&dyn Store>) -> Result<RestorePlan> {
+        let old_store = existing.filter(|_| !self.args.discard_newer);
         // The revocations in such a store cannot be read, and would be lost. The plan deals with a damaged store.
         if let Some(store) = old_store
             && matches!(is_unconverted(store, self.now).await, Ok(true))
@@ -145,10 +156,17 @@ impl Restore<'_> {
             "the backup, or the store that continues it, has held the demo's sample company, so only the demo may \
              restore it. Nothing was changed"
         );
+        if let Some(store) = existing.filter(|_| !plan.report.used_newer_store) {
+            match plan.undone_changes(store, &self.restorer.backup_sealer()).await {
+                Ok(changes) => print_undone_changes(&changes),
+                Err(error) => eprintln!("postern: the changes that this restore undoes cannot be listed: {error}"),
+            }
+        }
         if plan.report.has_diverged {
             bail!(
                 "the existing store has accounts, vaults or API keys, but does not continue this backup: it belongs to \
-                 another portal, or was rolled back or emptied. Nothing was changed; add --discard-newer to discard it",
+                 another portal, or was rolled back or emptied. Nothing was changed. With --discard-newer, the restore \
+                 saves a copy of that store, and then discards its changes, also to vaults and the MFA API's users",
             );
         }
 
@@ -185,7 +203,28 @@ impl Restore<'_> {
             bail!("the store is not empty: use --replace, which keeps its newer data");
         }
         let plan = self.plan(snapshot, exists.then_some(&*target)).await?;
-        self.write(plan, &open_store, as_of).await
+
+        let is_discarding = self.args.discard_newer || self.args.at.is_some() || plan.report.replaces_newer_version;
+        if exists && is_discarding && !self.args.no_save {
+            self.save(&*target).await.context(NOT_SAVED)?;
+        }
+        let outcome = self.write(plan, &open_store, as_of).await?;
+        open_store.forget_rollback().await?;
+        Ok(outcome)
+    }
+
+    async fn save(&self, store: &dyn Store) -> Result<()> {
+        let dir = self.config.backup.as_ref().map_or(&self.config.data_dir, |backup| &backup.dir).join(DISCARDED_DIR);
+        let backup = OfflineBackup::begin(store, self.restorer.backup_sealer(), self.now);
+        let path = write_offline_backup(backup, &dir, self.now).await.with_context(|| dir.display().to_string())?;
+        outln!("the previous store is kept as {}", path.display());
+
+        // The files of a container may end with this command.
+        if let Some(url) = self.config.backup.as_ref().and_then(|backup| backup.bucket.as_ref()) {
+            Bucket::open(url)?.subfolder(DISCARDED_DIR).copy(&dir).await?;
+            outln!("it is also in the folder {DISCARDED_DIR} of {url}");
+        }
+        Ok(())
     }
 
     /// Builds a new embedded store and renames it into place, so that an interruption leaves the old store intact.
@@ -220,10 +259,16 @@ impl Restore<'_> {
         let result = async {
             let outcome = self.write(plan, &staging.store().open().await?, as_of).await?;
 
-            if lock.is_some() {
-                outln!("the previous store is kept as {}", EmbeddedStore::preserve(dir, self.now)?.display());
-            } else if self.config.store().exists() {
-                bail!("a portal was started during the restore: stop it, and use --replace");
+            if lock.is_none() {
+                ensure!(
+                    !self.config.store().exists(),
+                    "a portal was started during the restore: stop it, and use --replace"
+                );
+            } else if !self.args.no_save {
+                outln!(
+                    "the previous store is kept as {}",
+                    EmbeddedStore::preserve(dir, self.now).context(NOT_SAVED)?.display()
+                );
             }
             std::fs::rename(EmbeddedStore::path_in(&staging.data_dir), EmbeddedStore::path_in(dir))?;
             File::open(dir)?.sync_all()?;
@@ -258,6 +303,19 @@ impl Restore<'_> {
 
         services.maintenance.complete_restore(&report, as_of, progress::steps("Updating indexes")).await?;
         Ok((report, services.maintenance.store_identity().to_owned()))
+    }
+}
+
+fn print_undone_changes(changes: &AuditDifference) {
+    match changes.events().len() {
+        0 => outln!("The audit log of the existing store shows no change that this restore undoes."),
+        AuditDifference::CAPACITY => outln!("This restore undoes the following changes, and earlier ones:"),
+        _ => outln!("This restore undoes the following changes:"),
+    }
+    for event in changes.events() {
+        let AuditRecord { time, action, subject, address, application, detail, .. } = event.clone().into();
+        let about = [subject, address, application, detail].into_iter().flatten().join("  ");
+        outln!("  {time}  {action}  {}", about.replace(char::is_control, " "));
     }
 }
 

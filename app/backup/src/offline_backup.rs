@@ -1,0 +1,67 @@
+//! The backup that precedes an upgrade or a restore. It decodes nothing, so it works on every layout.
+
+use futures::stream::{self, BoxStream, StreamExt as _};
+use postern_core::engine::records;
+use postern_core::model::Timestamp;
+use postern_core::port::{Scope, Store, StoreError, StoredValue};
+use postern_core::rules::settling::Settling;
+
+use super::backup::{BackupSealer, is_backed_up};
+use super::damage::placeholders;
+use super::migrations::{STORE_VERSION, pending_migrations};
+use super::open::{StoreState, check_identity};
+use super::tables::clock;
+use super::version::Stamp;
+
+/// A backup of a store to which nobody writes meanwhile.
+pub struct OfflineBackup<'a> {
+    pub store_version: u32,
+    /// The public store ID. It is empty if the master keys do not open the store.
+    pub identity: String,
+    /// The number of the last commit.
+    pub position: Option<u64>,
+    pub sealer: BackupSealer,
+    pub pages: BoxStream<'a, Result<Vec<StoredValue>, StoreError>>,
+}
+
+impl OfflineBackup<'_> {
+    pub async fn begin(store: &dyn Store, sealer: BackupSealer, now: Timestamp) -> Result<Self, StoreError> {
+        let store_version = Stamp::load(store, now).await?.map_or(STORE_VERSION, |stamp| stamp.version);
+        let identity = match check_identity(store, Some(&sealer.sealer), None, now).await {
+            Ok(StoreState::Initialized { identity }) => identity,
+            _ => String::new(),
+        };
+
+        // A store of 0.2.0 has no settled time.
+        if let Ok(Some(record)) = store.load(&clock(), now).await
+            && let Ok(settling) = records::open::<Settling>(&sealer.sealer, &clock(), &record.value)
+        {
+            store.settled_time().set(settling.time());
+        }
+        let bounds = store.time_bounds(now);
+
+        let scan = store.scan(Scope::Everything, bounds.earliest).await?;
+        let position = scan.position();
+        let pages = stream::try_unfold(Some(scan), move |scan| async move {
+            let Some(mut scan) = scan else { return Ok(None) };
+
+            let page = scan.next().await?;
+            let (mut values, scan) = match page {
+                Some(values) => (values, Some(scan)),
+                None => (placeholders(&*scan), None),
+            };
+            values.retain(|value| is_backed_up(value, bounds));
+            Ok(Some((values, scan)))
+        });
+        Ok(Self { store_version, identity, position, sealer, pages: pages.boxed() })
+    }
+
+    /// Names the version of Postern that wrote the store.
+    pub fn release(&self) -> &'static str {
+        match pending_migrations(self.store_version) {
+            Some([]) => env!("CARGO_PKG_VERSION"),
+            Some([next, ..]) => next.release,
+            None => "of another version",
+        }
+    }
+}
