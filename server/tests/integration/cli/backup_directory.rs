@@ -32,6 +32,13 @@ pub fn back_up(postern: &Postern, dir: &Path) -> PathBuf {
     back_up_with_status(postern, dir, 0)
 }
 
+/// Renames a manual backup, so that retention may delete it.
+pub fn as_scheduled(path: &Path) -> PathBuf {
+    let renamed = path.to_string_lossy().replace("-keep-", "-");
+    std::fs::rename(path, &renamed).expect("a file");
+    renamed.into()
+}
+
 fn back_up_with_status(postern: &Postern, dir: &Path, expected: i32) -> PathBuf {
     let before = list_backups(dir).expect("a directory");
     let (status, output) = postern.run(&["backup", dir.to_str().expect("a path")], &[], &[]);
@@ -106,18 +113,14 @@ mod slow {
     async fn retention_deletes_only_scheduled_backups() {
         let (mut postern, dir) = with_directory(Postern::embedded().await).await;
         postern.process.set("POSTERN_BACKUP_KEEP", "1");
+        let [_first_of_day, superseded] = [(); 2].map(|()| as_scheduled(&back_up(&postern, dir.path())));
         let manual = back_up(&postern, dir.path());
         let named = dir.path().join("postern-before-import.backup");
         assert_eq!(postern.run(&["backup", named.to_str().expect("a path")], &[], &[]).0, 0);
 
-        for day in [2, 4, 6] {
-            postern.process.set_clock(SystemClock.now().unix_secs() + day * 86_400);
-            start_and_await_backup(&mut postern);
-            postern.process.stop();
-        }
-
-        assert!(manual.exists() && named.exists());
-        assert_eq!(list_backups(dir.path()).expect("a directory").len(), 3);
+        postern.process.set_clock(SystemClock.now().unix_secs() + 2 * 86_400);
+        start_and_await_backup(&mut postern);
+        assert_eq!([manual, named, superseded].map(|path| path.exists()), [true, true, false]);
     }
 
     #[tokio::test]
@@ -143,10 +146,10 @@ mod slow {
         for postern in [Postern::embedded().await, Postern::redis()] {
             let (mut postern, dir) = with_directory(postern).await;
             postern.process.set("POSTERN_BACKUP_KEEP", "1");
-            let intact = back_up(&postern, dir.path());
+            let intact = as_scheduled(&back_up(&postern, dir.path()));
             let key = damage_account(&postern).await;
             assert_eq!(damaged_keys(&postern).await, std::slice::from_ref(&key));
-            let superseded = back_up_with_status(&postern, dir.path(), 1);
+            let superseded = as_scheduled(&back_up_with_status(&postern, dir.path(), 1));
             // A damaged file makes the next backup due.
             let bytes = std::fs::read(&superseded).expect("a file");
             std::fs::write(&superseded, &bytes[..bytes.len() - 1]).expect("a file");
@@ -205,10 +208,11 @@ mod slow {
         let mut new = Postern::without_store();
         new.process.set("POSTERN_BACKUP_DIR", dir.path().to_str().expect("a path"));
         new.process.set("POSTERN_BACKUP_KEEP", "1");
-        start_and_await_backup(&mut new);
+        new.process.start_again();
+        new.process.wait_for_line("an emptied store is not backed up");
+        assert_eq!(list_backups(dir.path()).expect("a directory"), [real]);
+        let empty = as_scheduled(&back_up(&new, dir.path()));
         new.process.stop();
-        let backups = list_backups(dir.path()).expect("a directory");
-        let empty = backups.iter().find(|path| **path != real).expect("a backup");
 
         let (status, output) = restore(&new, dir.path(), &["--replace"]);
         assert_eq!((status, &new.json(&["list"])[0]["address"]), (0, &json!(ADA)), "{output}");

@@ -13,7 +13,7 @@ use tempfile::TempDir;
 use testkit::operator::{ADA, Postern};
 
 use crate::cli::backup::restore;
-use crate::cli::backup_directory::{back_up, start_and_await_backup, with_directory};
+use crate::cli::backup_directory::{as_scheduled, back_up, start_and_await_backup, with_directory};
 
 /// The state of a stopped portal's store. Redis keeps its own, in its dump.
 struct Snapshot(TempDir);
@@ -189,7 +189,7 @@ mod slow {
         // A copy of the only backup continues the original's last checkpoint.
         for count in [1, 3] {
             let (mut original, dir) = with_directory(Postern::embedded().await).await;
-            let backups: Vec<_> = (0..count).map(|_| back_up(&original, dir.path())).collect();
+            let backups: Vec<_> = (0..count).map(|_| as_scheduled(&back_up(&original, dir.path()))).collect();
 
             let mut copy = Postern::without_store();
             set_backup_dir(&mut copy, dir.path());
@@ -246,6 +246,7 @@ mod slow {
         postern.process.store().await.put(version_key(), "8".into(), None, SystemClock.now()).await.expect("a store");
         let snapshot = Snapshot::take(&postern);
         start_and_await_backup(&mut postern);
+        succeed(&postern, &["accounts", "disable", ADA]);
         postern.process.stop();
         snapshot.roll_back(&mut postern);
 
@@ -276,22 +277,59 @@ mod slow {
     }
 
     #[tokio::test]
-    async fn older_redis_is_served_without_backups_until_it_is_restored() {
+    async fn advice_for_an_older_redis_loses_nothing_when_it_is_followed_two_days_later() {
         let (mut postern, dir) = with_older_store(Postern::redis(), 1).await;
-        let files = list_files(dir.path());
+        let lost = list_backups(dir.path()).expect("a directory").pop().expect("a backup");
+        succeed(&postern, &["accounts", "invite", "joiner@example.org"]);
+        succeed(&postern, &["accounts", "reset-factors", ADA, "--yes"]);
+        succeed(&postern, &["backup", "manual.backup"]);
 
-        postern.process.start_again();
-        postern.process.wait_for_line("backups are paused");
-        let (status, output) = postern.run(&["backup", dir.path().to_str().expect("a path")], &[], &[]);
-        assert!(status == 1 && output.contains("backups are paused"), "{output}");
+        postern.process.set_clock(SystemClock.now().unix_secs() + 2 * 86_400);
+        start_and_await_backup(&mut postern);
         postern.process.stop();
-        assert_eq!(list_files(dir.path()), files);
+        let (_, advice) = postern.run(&["doctor"], &[], &[]);
+        assert!(advice.contains(&format!("`postern restore {} --replace`", lost.display())), "{advice}");
+
+        for (flags, expected) in [(&["--replace"][..], 1), (&["--replace", "--discard-newer"], 0)] {
+            let (status, output) = restore(&postern, &lost, flags);
+            assert!(
+                status == expected && output.contains("factor.reset  ada") && output.contains("joiner"),
+                "{output}"
+            );
+        }
+        assert!(is_ada_disabled(&postern));
+        assert_eq!(postern.process.doctor().severity(Check::DataLoss), Good);
+
+        let (status, output) = restore(&postern, &dir.path().join("before-restore"), &["--replace", "--discard-newer"]);
+        assert_eq!(status, 0, "{output}");
+        succeed(&postern, &["accounts", "show", "joiner@example.org"]);
+    }
+
+    #[tokio::test]
+    async fn restore_discards_nothing_that_it_cannot_save_unless_told_to() {
+        let (postern, dir) = with_first_backup(Postern::redis()).await;
+        succeed(&postern, &["accounts", "disable", ADA]);
+        fs::write(dir.path().join("before-restore"), "not a directory").expect("a file");
 
         let (status, output) = restore(&postern, dir.path(), &["--replace", "--discard-newer"]);
-        assert_eq!(status, 0, "{output}");
-        start_and_await_backup(&mut postern);
-        assert!(is_ada_disabled(&postern));
-        assert_green(&postern);
+        assert!(status == 1 && output.contains("--no-save") && is_ada_disabled(&postern), "{output}");
+
+        let (status, output) = restore(&postern, dir.path(), &["--replace", "--discard-newer", "--no-save"]);
+        assert!(status == 0 && !is_ada_disabled(&postern), "{output}");
+    }
+
+    #[tokio::test]
+    async fn start_and_backup_of_a_copy_are_no_loss() {
+        for postern in [Postern::embedded().await, Postern::redis()] {
+            let (mut postern, dir) = with_first_backup(postern).await;
+            succeed(&postern, &["accounts", "disable", ADA]);
+            let snapshot = Snapshot::take(&postern);
+            serve_change(&mut postern, &["show"], dir.path(), 1);
+            snapshot.roll_back(&mut postern);
+
+            serve_change(&mut postern, &["enable"], dir.path(), 0);
+            assert_eq!(postern.process.doctor().severity(Check::DataLoss), Good);
+        }
     }
 
     #[tokio::test]

@@ -6,9 +6,10 @@ use std::process::Command;
 use axum::Router;
 use axum::routing::get;
 use http::StatusCode;
+use postern_admin::checks::Check;
 use tempfile::{NamedTempFile, TempDir};
 use testkit::process::{MASTER_KEY, Process};
-use testkit::redis::free_port;
+use testkit::redis::{RedisServer, free_port};
 use tokio::net::TcpListener;
 
 use crate::interop::{ChildGuard, curl, tool};
@@ -128,4 +129,59 @@ fn restore_does_not_choose_between_the_histories_in_a_bucket() {
     let output = empty.command(&["restore"]).arg(both.path()).output().expect("the binary is built");
     let error = String::from_utf8_lossy(&output.stderr);
     assert!(!output.status.success() && error.contains("several histories"), "{output:?}");
+}
+
+#[test]
+fn instance_without_files_notices_an_older_or_emptied_redis() {
+    let (server, _moto) = start_s3();
+    let mut redis = RedisServer::start();
+    let url = redis.url();
+    let start_instance = |line: &str| {
+        let (mut process, key) = with_bucket(&server);
+        process.set("POSTERN_REDIS_URL", &url);
+        process.start_again();
+        process.wait_for_line(line);
+        process.stop();
+        (process, key)
+    };
+    let has_lost_data = |line: &str| start_instance(line).0.doctor().has_problem(Check::DataLoss);
+
+    let (first, _key) = start_instance("backups copied");
+    assert_eq!(redis.cli(&["save"]), "OK");
+    succeed(&first, &["accounts", "invite", "joiner@example.org"]);
+    assert!(!has_lost_data("backups copied"));
+
+    redis.stop();
+    redis.start_again();
+    assert!(has_lost_data("backups copied"));
+    assert!(has_lost_data("backups copied"), "the verdict outlasts newer uploads");
+
+    succeed(&first, &["restore", "backups", "--replace", "--discard-newer"]);
+    assert!(curl(&[&format!("{server}/company?list-type=2")]).contains("mfa/before-restore/postern-"));
+    assert!(!has_lost_data("backups copied"));
+
+    redis.cli(&["flushall"]);
+    assert!(has_lost_data("an emptied store is not backed up"));
+}
+
+#[test]
+fn snapshot_of_a_machine_is_behind_the_journal_in_the_bucket() {
+    let (server, _moto) = start_s3();
+    let (mut old, _old_key) = with_bucket(&server);
+    serve_until_uploaded(&mut old);
+    let (mut new, _new_key) = with_bucket(&server);
+    let copied = Command::new("cp").arg("-R").arg(old.data_dir().join(".")).arg(new.data_dir()).status();
+    assert!(copied.expect("cp is installed").success());
+
+    old.start_again();
+    succeed(&old, &["accounts", "invite", "joiner@example.org"]);
+    old.stop();
+    serve_until_uploaded(&mut old);
+
+    new.start_again();
+    assert!(new.wait_for_line("went back to older data").contains(".journal --replace"));
+    succeed(&new, &["accept-loss"]);
+    new.stop();
+    serve_until_uploaded(&mut new);
+    assert!(!new.doctor().has_problem(Check::DataLoss));
 }
