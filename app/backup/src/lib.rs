@@ -42,7 +42,7 @@ pub use open::{StoreIdentity, StoreState, check, open_store, seal_canary};
 pub use restore::{RestorePlan, RestoreReport, Restorer, Snapshot};
 pub use rotation::RotationCounts;
 pub use scratch::{Scratch, ValueKind, Values};
-pub use service::{Maintenance, NotReady};
+pub use service::{EMPTIED_ADVICE, Maintenance, NotReady};
 pub use tables::{AcmeAccount, IssuedCertificate};
 pub use upgrade::Upgrade;
 pub use version::{OpenError, STORE_VERSION_OF_0_1_0, current_stamp, is_outdated, is_unconverted, version_key};

@@ -31,7 +31,8 @@ const LOSS_REPORT_PERIOD: Duration = Duration::from_mins(1);
 /// TTL of a readiness probe record, in case deleting it fails.
 const PROBE_TTL: Duration = Duration::from_mins(1);
 
-const WIPED: &str = "the store was emptied, so sign-ups and scheduled backups have stopped. Stop all instances and \
+/// Describes an emptied store until a file is known that has its data.
+pub const EMPTIED_ADVICE: &str = "the store was emptied, so sign-ups and scheduled backups have stopped. Stop all instances and \
     restore the last backup, before a bucket expires it. To go on without its data, run `postern accept-loss`";
 
 /// A readiness check failure. Messages contain no hostnames or personal data.
@@ -170,7 +171,7 @@ impl Maintenance {
         for ((key, expected), record) in self.identity.records.iter().zip(records) {
             match record {
                 None => {
-                    self.report_emptied(WIPED).await?;
+                    self.report_emptied(EMPTIED_ADVICE).await?;
                     // After a conflict, another instance has written it again.
                     store
                         .write(Write::new(key.clone(), Expect::Absent, expected.clone(), None), now)

@@ -36,7 +36,7 @@ pub struct Bucket {
 pub enum BucketError {
     #[error(transparent)]
     Store(#[from] object_store::Error),
-    #[error("{0} must first be compared with the store, which needs the permission s3:GetObject")]
+    #[error("{0} must first be compared with the store, but its download (s3:GetObject) failed")]
     Download(String, #[source] object_store::Error),
     #[error(transparent)]
     File(#[from] io::Error),

@@ -3,16 +3,18 @@
 //! The files are always listed before the history of the store is read. Otherwise a backup that another instance
 //! finishes in between would seem to be ahead of the store.
 
+use std::cmp::Reverse;
 use std::fs::{File, TryLockError};
 use std::io;
 use std::path::{Path, PathBuf};
 
 use postern_backup::Divergence::{Ahead, Parted, Unrelated};
-use postern_backup::{BackupSealer, History, Maintenance, STORE_VERSION, is_outdated};
+use postern_backup::{BackupSealer, EMPTIED_ADVICE, History, Maintenance, STORE_VERSION, is_outdated};
 use postern_core::port::{Clock as _, Store};
 use postern_platform::SystemClock;
 use tokio::task::spawn_blocking;
 
+use super::backup::Backup;
 use super::bucket::{Bucket, BucketError, Listing};
 use super::catalog::Catalog;
 use super::files::{
@@ -25,6 +27,9 @@ use super::replay::{Replay, ReplayError};
 
 /// The subdirectory for the files of histories that an operator has given up.
 const ABANDONED_DIR: &str = "abandoned";
+
+/// How many backups, and how many journal files, one comparison downloads at most. Hourly files then cover a day.
+const MAX_DOWNLOADS: usize = 30;
 
 /// Looks for files in `dir` that continue a store with changes. Writes nothing, and works on every store version. An
 /// unreadable directory counts as empty, and the schedule reports it.
@@ -50,8 +55,9 @@ pub struct BackupDirectory {
 
 impl BackupDirectory {
     /// Marks the store if the files have changes that it lacks. Returns whether it is marked for any loss.
-    pub async fn detect_loss(&self) -> io::Result<bool> {
-        if self.is_loss_reported().await? {
+    pub async fn mark_loss(&self) -> io::Result<bool> {
+        let reported = self.maintenance.reported_loss().await.map_err(io::Error::other)?;
+        if reported.as_ref().is_some_and(|text| text != EMPTIED_ADVICE) {
             return Ok(true);
         }
 
@@ -62,42 +68,66 @@ impl BackupDirectory {
 
         let mut detector = self.detector(history, has_own_backup);
         let loss = detector.find(files).await?;
-        self.record_verdict(loss, &detector).await
+        let is_marked = reported.is_some() || loss.is_some();
+        self.record_verdict(loss, &detector).await?;
+        Ok(is_marked)
     }
 
-    /// Like [`Self::detect_loss`], for the files in a bucket that this directory lacks. The names tell which of them may
-    /// not be ancestors, so that usually nothing is downloaded.
-    pub(super) async fn detect_loss_in(&self, bucket: &Bucket, remote: &Listing) -> Result<bool, BucketError> {
-        if self.is_loss_reported().await? {
-            return Ok(true);
-        }
-
+    /// Like [`Self::mark_loss`], for the files in a bucket that are not yet in `compared`. A loss replaces an
+    /// earlier verdict, because the bucket has the files of all instances. The names tell which files are ancestors, so
+    /// that usually nothing is downloaded.
+    pub(super) async fn mark_loss_in(
+        &self,
+        bucket: &Bucket,
+        remote: &Listing,
+        compared: &mut Listing,
+    ) -> Result<(), BucketError> {
+        let catalog = Catalog::of_backups(&self.path).unwrap_or_default();
         let history = self.history().await?;
-        let is_own = |name: &str| is_named_after(name, &history);
-        let backups = remote.keys().filter(|name| !is_journal(Path::new(name)));
-        let has_own_backup = backups.clone().any(|name| is_own(name));
-        let newest = backups.max_by_key(|name| number_in_name(name)).filter(|name| !is_own(name));
+        let is_ancestor = |backup: &Backup| backup.fits(self.maintenance.store_identity(), &history);
+        let is_own = |name: &String| {
+            is_named_after(name, &history)
+                || catalog.backups.iter().any(|it| it.path.ends_with(name) && is_ancestor(it))
+        };
+        let is_new = |name: &String| remote.get(name) != compared.get(name);
 
-        // Journal files before the oldest local one were pruned.
-        let is_of_store = |commit: &u64| history.position.is_some_and(|position| is_same_lineage(position, *commit));
-        let oldest = self.catalog().await.journals.iter().map(|file| file.first).find(is_of_store).or(history.position);
-        let is_recent = |first: u64| is_of_store(&first) && Some(first) >= oldest;
-        let journals = remote.keys().rev().filter(|name| first_commit_in_name(name).is_some_and(is_recent));
+        let (mut journals, mut backups): (Vec<_>, Vec<_>) =
+            remote.keys().rev().partition(|name| is_journal(Path::new(name)));
+        backups.sort_by_key(|name| Reverse(number_in_name(name)));
+        let has_own_backup = backups.iter().copied().any(is_own);
+        backups.truncate(backups.iter().take(MAX_DOWNLOADS).take_while(|name| is_new(name) && !is_own(name)).count());
 
-        let mut names: Vec<_> = journals.chain(newest).collect();
-        names.retain(|name| self.path.join(name).metadata().map_or(0, |file| file.len()) < remote[*name]);
+        if has_own_backup {
+            // Files before the oldest local one were pruned.
+            let is_of_store =
+                |commit: &u64| history.position.is_some_and(|position| is_same_lineage(position, *commit));
+            let oldest =
+                self.catalog().await.journals.iter().map(|file| file.first).find(is_of_store).or(history.position);
+            journals.retain(|name| {
+                first_commit_in_name(name).is_some_and(|first| is_of_store(&first) && Some(first) >= oldest)
+            });
+        }
+        journals.retain(|name| {
+            is_new(name) && self.path.join(name).metadata().map_or(0, |file| file.len()) < remote[*name]
+        });
+        journals.truncate(MAX_DOWNLOADS);
 
-        let mut detector = self.detector(history, has_own_backup);
+        let names = [journals, backups].concat();
+        let mut detector = self.detector(history.clone(), has_own_backup);
         let mut loss = None;
-        for name in names {
+        for name in &names {
             let copy = bucket.download(name, &self.path).await?;
-            if let Some(mut found) = detector.compare(Path::new(name), copy.path()).await? {
-                found.bucket = Some(bucket.url.clone());
-                loss = Some(found);
+            loss = detector.compare(Path::new(name), copy.path()).await?;
+            if loss.is_some() || Backup::open(copy.path()).is_ok_and(|backup| is_ancestor(&backup)) {
                 break;
             }
         }
-        Ok(self.record_verdict(loss, &detector).await?)
+
+        let loss = loss.map(|loss| DataLoss { bucket: Some(bucket.url.clone()), ..loss });
+        self.record_verdict(loss, &detector).await?;
+        compared.retain(|name, _| remote.contains_key(name));
+        compared.extend(names.into_iter().map(|name| (name.clone(), remote[name])));
+        Ok(())
     }
 
     fn detector(&self, history: History, has_own_backup: bool) -> LossDetector<'_> {
@@ -113,15 +143,16 @@ impl BackupDirectory {
         }
     }
 
-    async fn record_verdict(&self, loss: Option<DataLoss>, detector: &LossDetector<'_>) -> io::Result<bool> {
-        let Some(loss) = loss else {
+    async fn record_verdict(&self, loss: Option<DataLoss>, detector: &LossDetector<'_>) -> io::Result<()> {
+        let Some(mut loss) = loss else {
             // Without a checkpoint, the store's next change would seem to be one that it has lost.
             if detector.unchanged.iter().any(|file| detector.history.divergence_of(file) == Some(Ahead)) {
                 self.maintenance.add_checkpoint(self.history().await?.position).await;
             }
-            return Ok(false);
+            return Ok(());
         };
 
+        loss.is_emptied |= self.maintenance.is_emptied().await.map_err(io::Error::other)?;
         let reason = loss.to_string();
         let marked = if loss.is_emptied {
             self.maintenance.report_emptied(&reason).await
@@ -129,11 +160,7 @@ impl BackupDirectory {
             self.maintenance.report_loss(&reason).await
         };
         tracing::error!(reason, "the store lost confirmed changes");
-        marked.map(|()| true).map_err(io::Error::other)
-    }
-
-    async fn is_loss_reported(&self) -> io::Result<bool> {
-        Ok(self.maintenance.reported_loss().await.map_err(io::Error::other)?.is_some())
+        marked.map_err(io::Error::other)
     }
 
     async fn history(&self) -> io::Result<History> {
@@ -164,7 +191,7 @@ impl BackupDirectory {
 
     /// Reads the journal since the newest backup, and returns what would stop a restore. In a serving process, which has
     /// a `health`, damage also starts a backup.
-    pub async fn find_journal_damage(&self, health: Option<&BackupHealth>) -> Option<ReplayError> {
+    pub async fn scrub_journal(&self, health: Option<&BackupHealth>) -> Option<ReplayError> {
         let coverage = health.and_then(|health| health.coverage.get());
         let written = coverage.map(JournalCoverage::last);
         let sealer = self.maintenance.backup_sealer();

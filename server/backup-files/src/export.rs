@@ -7,6 +7,7 @@ use async_trait::async_trait;
 use futures::stream::{BoxStream, StreamExt as _, TryStreamExt as _};
 use postern_backup::{BackupSealer, Maintenance, STORE_VERSION};
 use postern_core::engine::{InternalError, Result};
+use postern_core::metrics::best_effort;
 use postern_core::port::{Clock as _, StoredValue};
 use postern_platform::SystemClock;
 
@@ -59,6 +60,11 @@ impl Export {
     ///
     /// As [`Maintenance::backup`].
     pub async fn begin(source: &BackupSource, after: u64, is_move: bool) -> Result<Self> {
+        // The checkpoint of this backup would hide lost changes to vaults.
+        if let Some(directory) = &source.directory {
+            best_effort("comparison with backups", directory.mark_loss().await);
+        }
+
         let now = SystemClock.now();
         let sealer = source.maintenance.backup_sealer();
         // Must precede the scan, so that a restored store counts on from this number.

@@ -25,7 +25,7 @@ pub struct DataLoss {
     pub(super) bucket: Option<Url>,
     /// Whether the store has begun anew as another portal.
     pub(super) is_emptied: bool,
-    ends_at: Timestamp,
+    pub(super) ends_at: Timestamp,
 }
 
 impl fmt::Display for DataLoss {
@@ -40,9 +40,10 @@ impl fmt::Display for DataLoss {
         write!(
             f,
             "{verdict}: it lacks changes that were saved up to {ends_at}. A copy of the portal that shares the backups \
-             can also cause this. To get them back, {download}stop the portal and run `postern restore {file} \
-             --replace`. If that would lose later changes, it only lists them. To go on without the saved changes, run \
-             `postern accept-loss` and repeat the revocations among them. A bucket expires its files, so decide soon"
+             can also cause this. To get the changes back, {download}stop the portal and run \
+             `postern restore {file} --replace`. If that would lose later changes, it only lists them. To go on \
+             without the saved changes, run `postern accept-loss` and repeat the revocations among them. \
+             A bucket expires its files, so decide soon"
         )
     }
 }

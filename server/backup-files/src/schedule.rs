@@ -19,7 +19,7 @@ use tokio::time::timeout;
 use url::Url;
 
 use super::backup::Backup;
-use super::bucket::{Bucket, BucketError};
+use super::bucket::{Bucket, BucketError, Listing};
 use super::catalog::{Catalog, highest_number};
 use super::directory::BackupDirectory;
 use super::export::{BackupSource, write_file};
@@ -30,6 +30,9 @@ use super::retention::prune;
 
 /// How often to check whether a backup is due, and to retry a failed one.
 const POLL_INTERVAL: Duration = Duration::from_mins(10);
+
+/// The interval while the bucket cannot be compared, or the store is emptied.
+const RETRY_INTERVAL: Duration = Duration::from_mins(1);
 
 /// How long a backup waits for the list of the bucket.
 const LIST_TIMEOUT: Duration = Duration::from_secs(30);
@@ -66,45 +69,48 @@ impl BackupSchedule {
     pub fn run(self) -> BoxFuture<'static, ()> {
         Box::pin(async move {
             let (Some(settings), Some(directory)) = (&self.settings, &self.source.directory) else { return };
-            directory.find_journal_damage(Some(&self.health)).await;
+            directory.scrub_journal(Some(&self.health)).await;
 
             let mut verified = None;
-            let mut is_bucket_compared = false;
+            let mut compared = Listing::new();
             loop {
-                // A failure holds up the upload, which would hide a loss, but not the backup.
-                let uploaded = Self::read_bucket(settings, directory, is_bucket_compared).await;
-                is_bucket_compared |= uploaded.is_ok();
+                let bucket = Self::compare_bucket(settings, directory, &mut compared).await;
+                let max_wait = if bucket.is_ok() { POLL_INTERVAL } else { RETRY_INTERVAL };
 
-                let after = *uploaded.as_ref().unwrap_or(&0);
-                let outcome = self.back_up_if_due(settings, directory, after, &mut verified).await;
+                // Only the bucket can tell an instance without files of a loss, which a new backup could hide.
+                let outcome = if bucket.is_err() && highest_number(&settings.dir) == 0 {
+                    Ok(RETRY_INTERVAL)
+                } else {
+                    let names = bucket.iter().flatten().flat_map(|(_, listing)| listing.keys());
+                    let after = names.filter_map(|name| number_in_name(name)).max().unwrap_or(0);
+                    self.back_up_if_due(settings, directory, after, &mut verified).await
+                };
                 self.health.failures.lock().backup = outcome.as_ref().err().map(ToString::to_string);
                 let wait = outcome.unwrap_or_else(|error| {
                     tracing::error!(%error, retry_minutes = POLL_INTERVAL.as_secs() / 60, "backup failed (backup.dir)");
                     POLL_INTERVAL
                 });
 
-                if let Some(bucket) = &settings.bucket {
-                    let copied = async { uploaded.and_then(|_| Bucket::open(bucket))?.copy(&settings.dir).await };
-                    self.report_upload(bucket, copied.await);
+                if let Some((url, bucket)) = settings.bucket.as_ref().zip(bucket.transpose()) {
+                    self.report_upload(url, async { bucket?.0.copy(&settings.dir).await }.await);
                 }
-                _ = timeout(wait.min(POLL_INTERVAL), self.health.backup_due.notified()).await;
+                _ = timeout(wait.min(max_wait), self.health.backup_due.notified()).await;
             }
         })
     }
 
-    /// Compares the bucket with the store, unless it `is_compared`. Returns its highest backup number, or 0.
-    async fn read_bucket(
+    /// Lists the bucket, if there is one, and compares the store with the files that are not yet in `compared`.
+    async fn compare_bucket(
         settings: &BackupSettings,
         directory: &BackupDirectory,
-        is_compared: bool,
-    ) -> Result<u64, BucketError> {
-        let Some(url) = &settings.bucket else { return Ok(0) };
+        compared: &mut Listing,
+    ) -> Result<Option<(Bucket, Listing)>, BucketError> {
+        let Some(url) = &settings.bucket else { return Ok(None) };
         let bucket = Bucket::open(url)?;
         let listing = timeout(LIST_TIMEOUT, bucket.list()).await.map_err(io::Error::from)??;
-        if !is_compared {
-            directory.detect_loss_in(&bucket, &listing).await?;
-        }
-        Ok(listing.keys().filter_map(|name| number_in_name(name)).max().unwrap_or(0))
+
+        directory.mark_loss_in(&bucket, &listing, compared).await?;
+        Ok(Some((bucket, listing)))
     }
 
     /// Returns the time until the next backup. `after` is the highest number in the bucket.
@@ -116,10 +122,10 @@ impl BackupSchedule {
         verified: &mut Option<PathBuf>,
     ) -> io::Result<Duration> {
         create_private_dir(&settings.dir)?;
-        if directory.detect_loss().await? && self.source.maintenance.is_emptied().await.map_err(io::Error::other)? {
+        if directory.mark_loss().await? && self.source.maintenance.is_emptied().await.map_err(io::Error::other)? {
             // This is no failed backup, which would stay red after the loss is accepted.
             tracing::error!("an emptied store is not backed up: run `postern doctor`");
-            return Ok(POLL_INTERVAL);
+            return Ok(RETRY_INTERVAL);
         }
 
         let wait = self.time_until_due(settings, verified).await?;

@@ -284,7 +284,7 @@ impl Sources {
 
         // Other checks report a loss, an outage and an unreadable directory.
         let mut findings = Vec::new();
-        if matches!(directory.detect_loss().await, Ok(false))
+        if matches!(directory.mark_loss().await, Ok(false))
             && let Ok((_, others)) = directory.partition_files().await
         {
             findings.extend(backups::judge_other_histories(&others, self.program));
@@ -294,7 +294,7 @@ impl Sources {
         }
 
         let health = self.serving.as_ref().map(|serving| &*serving.backups);
-        if let Some(error) = directory.find_journal_damage(health).await {
+        if let Some(error) = directory.scrub_journal(health).await {
             let cure = if health.is_some() { "The portal is making" } else { "Start the portal, which makes" };
             let text = format!("a restore would lose changes: {error}. {cure} a new backup. Also check the disk");
             findings.push(Check::Backup.finding(Problem, text));

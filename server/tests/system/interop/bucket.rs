@@ -151,9 +151,12 @@ fn instance_without_files_notices_an_older_or_emptied_redis() {
     succeed(&first, &["accounts", "invite", "joiner@example.org"]);
     assert!(!has_lost_data("backups copied"));
 
-    redis.stop();
-    redis.start_again();
-    assert!(has_lost_data("backups copied"));
+    // The second time, the newest file is a backup without changes.
+    for _ in 0..2 {
+        redis.stop();
+        redis.start_again();
+        assert!(has_lost_data("backups copied"));
+    }
     assert!(has_lost_data("backups copied"), "the verdict outlasts newer uploads");
 
     succeed(&first, &["restore", "backups", "--replace", "--discard-newer"]);
@@ -165,7 +168,7 @@ fn instance_without_files_notices_an_older_or_emptied_redis() {
 }
 
 #[test]
-fn snapshot_of_a_machine_is_behind_the_journal_in_the_bucket() {
+fn new_machine_and_snapshot_are_behind_the_journal_in_the_bucket() {
     let (server, _moto) = start_s3();
     let (mut old, _old_key) = with_bucket(&server);
     serve_until_uploaded(&mut old);
@@ -177,6 +180,11 @@ fn snapshot_of_a_machine_is_behind_the_journal_in_the_bucket() {
     succeed(&old, &["accounts", "invite", "joiner@example.org"]);
     old.stop();
     serve_until_uploaded(&mut old);
+
+    let (mut empty, _empty_key) = with_bucket(&server);
+    empty.start_again();
+    empty.wait_for_line("the store was emptied");
+    empty.stop();
 
     new.start_again();
     assert!(new.wait_for_line("went back to older data").contains(".journal --replace"));
