@@ -115,7 +115,6 @@ impl Merge<'_> {
             return self.check_divergence(store, &history, is_closed).await;
         }
         if stamp.is_some_and(Stamp::is_newer) {
-            self.report.replaces_newer_version = true;
             return Ok(());
         }
 

@@ -19,8 +19,6 @@ pub struct RestoreReport {
     pub repeats_restore: bool,
     /// Whether the target store has diverged from the snapshot and holds user data that the restore would destroy.
     pub has_diverged: bool,
-    /// Whether the target store is of a later version of Postern, so that its values cannot be kept.
-    pub replaces_newer_version: bool,
     /// The time to which the vaults were rolled back, if they were.
     pub vaults_as_of: Option<Timestamp>,
     pub accounts_from_newer_store: usize,

@@ -17,7 +17,7 @@ use postern_config::Config;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Store};
 use postern_core::seal::MasterBytes;
-use postern_identity::audit::{Action, AuditDifference, AuditRecord};
+use postern_identity::audit::{Action, ActorKind, AuditDifference, AuditRecord};
 use postern_platform::{SystemClock, process};
 use postern_store::{EmbeddedStore, OpenStore};
 
@@ -156,15 +156,19 @@ impl Restore<'_> {
             "the backup, or the store that continues it, has held the demo's sample company, so only the demo may \
              restore it. Nothing was changed"
         );
+        let mut has_own_changes = plan.report.has_diverged;
         if let Some(store) = existing.filter(|_| !plan.report.used_newer_store) {
             match plan.undone_changes(store, &self.restorer.backup_sealer()).await {
-                Ok(changes) => print_undone_changes(&changes),
+                Ok(changes) => {
+                    print_undone_changes(&changes);
+                    has_own_changes |= changes.events().any(|event| event.actor.kind != ActorKind::System);
+                }
                 Err(error) => eprintln!("postern: the changes that this restore undoes cannot be listed: {error}"),
             }
         }
-        if plan.report.has_diverged {
+        if has_own_changes && !self.args.discard_newer {
             bail!(
-                "the existing store has accounts, vaults or API keys, but does not continue this backup: it belongs to \
+                "the existing store has data, but does not continue this backup: it belongs to \
                  another portal, or was rolled back or emptied. Nothing was changed. With --discard-newer, the restore \
                  saves a copy of that store, and then discards its changes, also to vaults and the MFA API's users",
             );
@@ -204,7 +208,7 @@ impl Restore<'_> {
         }
         let plan = self.plan(snapshot, exists.then_some(&*target)).await?;
 
-        let is_discarding = self.args.discard_newer || self.args.at.is_some() || plan.report.replaces_newer_version;
+        let is_discarding = !plan.report.used_newer_store || self.args.at.is_some();
         if exists && is_discarding && !self.args.no_save {
             self.save(&*target).await.context(NOT_SAVED)?;
         }
@@ -221,7 +225,7 @@ impl Restore<'_> {
 
         // The files of a container may end with this command.
         if let Some(url) = self.config.backup.as_ref().and_then(|backup| backup.bucket.as_ref()) {
-            Bucket::open(url)?.subfolder(DISCARDED_DIR).copy(&dir).await?;
+            Bucket::open(url)?.subfolder(DISCARDED_DIR).copy(&dir).await.context("that file was not uploaded")?;
             outln!("it is also in the folder {DISCARDED_DIR} of {url}");
         }
         Ok(())

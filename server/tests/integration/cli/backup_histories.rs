@@ -306,6 +306,16 @@ mod slow {
     }
 
     #[tokio::test]
+    async fn restore_does_not_discard_the_groups_of_a_store_without_accounts() {
+        let (_old, dir) = with_first_backup(Postern::redis()).await;
+        let new = Postern::embedded().await;
+        succeed(&new, &["groups", "create", "staff"]);
+
+        let (status, output) = restore(&new, dir.path(), &["--replace"]);
+        assert!(status == 1 && output.contains("group.created"), "{output}");
+    }
+
+    #[tokio::test]
     async fn restore_discards_nothing_that_it_cannot_save_unless_told_to() {
         let (postern, dir) = with_first_backup(Postern::redis()).await;
         succeed(&postern, &["accounts", "disable", ADA]);
