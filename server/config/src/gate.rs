@@ -1,9 +1,10 @@
 //! Forward auth settings and the access rules file.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use postern_core::rules::gate::{
-    Access, HostPattern, InvalidPrefix, Member, Method, PathPrefix, Requirement, Rule, Rules,
+    Access, HostPattern, InvalidPrefix, Member, Method, OpenedPath, PathPrefix, Requirement, Rule, Rules,
 };
 use postern_identity::applications::{GateSettings, InvalidField, RemoteUser, SentGroups};
 use postern_identity::settings;
@@ -93,14 +94,25 @@ impl RulesParser<'_> {
         }
 
         let rules = Rules::new(rules.into_iter().collect::<Option<_>>()?);
-        for (index, earlier) in rules.unreachable() {
-            let message = format!(
-                "shadowed: rule {} before it covers all of it or makes part of it public; put specific rules first",
-                origins[earlier].0
-            );
-            self.values.error(&format!("rule {}", origins[index].0), origins[index].1, message);
-        }
+        self.check_order(&rules, &origins);
         (self.values.errors.0.len() == earlier_errors).then_some(rules)
+    }
+
+    /// Reports each rule that an earlier one defeats, once.
+    fn check_order(&mut self, rules: &Rules, origins: &[(usize, usize)]) {
+        let mut defeated = BTreeMap::new();
+        for OpenedPath { rule, earlier, path } in rules.opened_paths() {
+            defeated.insert(rule, (earlier, format!("opens {path} to people whom this rule refuses")));
+        }
+        for (rule, earlier) in rules.unreachable() {
+            defeated.insert(rule, (earlier, "covers all of it or makes part of it public".to_owned()));
+        }
+
+        for (rule, (earlier, effect)) in defeated {
+            let (number, offset) = origins[rule];
+            let message = format!("shadowed: rule {} before it {effect}; put specific rules first", origins[earlier].0);
+            self.values.error(&format!("rule {number}"), offset, message);
+        }
     }
 
     fn rule(&mut self, table: &DeTable<'_>, offset: usize) -> Option<Rule> {

@@ -244,14 +244,12 @@ impl Application {
     /// Returns the [paths that a wider rule opens](Rules::opened_paths), now or once the upcoming level has started.
     pub(super) fn opened_paths(&self) -> BTreeSet<String> {
         let Some(proxy) = self.proxy() else { return BTreeSet::new() };
-        // All hosts have the same rules.
-        let Some(host) = proxy.hosts.first() else { return BTreeSet::new() };
 
-        let mut opened = proxy.rules(&self.requirement).opened_paths(host);
+        let mut opened = proxy.rules(&self.requirement).opened_paths();
         if let Some(UpcomingLevel { level, .. }) = self.upcoming_level {
-            opened.extend(proxy.rules(&Requirement { level, ..self.requirement.clone() }).opened_paths(host));
+            opened.extend(proxy.rules(&Requirement { level, ..self.requirement.clone() }).opened_paths());
         }
-        opened
+        opened.into_iter().map(|it| it.path).collect()
     }
 
     /// Returns what the path rules require, followed by what the application requires otherwise.

@@ -1,7 +1,5 @@
 //! Settings of an application that are valid, but may not do what the operator means.
 
-use std::collections::BTreeSet;
-
 use postern_core::model::GroupName;
 use postern_core::rules::SignUp;
 use postern_core::rules::gate::{Member, Requirement};
@@ -102,23 +100,16 @@ impl Catalog {
             warnings.extend(unknown.map(|group| Warning::UnknownGroup { group }));
             warnings.extend(application.unsent_groups().into_iter().map(|group| Warning::UnsentGroup { group }));
         }
-        warnings.extend(self.opened_paths(application).into_iter().map(|path| Warning::OpenedPath { path }));
+        // A rules file with such an order does not load.
+        if application.source != Source::RulesFile {
+            warnings.extend(application.opened_paths().into_iter().map(|path| Warning::OpenedPath { path }));
+        }
 
         let hosts = self.host_problems(application).into_iter();
         warnings.extend(hosts.map(|(host, problem)| Warning::Host { host, problem }));
         warnings.extend(lacks_proxy.then_some(Warning::NoTrustedProxy));
         warnings.extend(self.radius_warnings(application, settings));
         warnings
-    }
-
-    fn opened_paths(&self, application: &Application) -> BTreeSet<String> {
-        if application.source != Source::RulesFile {
-            return application.opened_paths();
-        }
-
-        // The application only summarises the file, and does not say which rules came by a wildcard.
-        let hosts = application.proxy().into_iter().flat_map(|proxy| &proxy.hosts);
-        hosts.flat_map(|host| self.gate().rules.opened_paths(host)).collect()
     }
 
     fn radius_warnings(&self, application: &Application, settings: &Settings) -> Vec<Warning> {

@@ -231,7 +231,7 @@ const WIKI: &[&str] = &["wiki.example.org"];
 
 fn opens_a_path(rules: &[&Rule]) -> bool {
     let rules = Rules::new(rules.iter().copied().cloned().collect());
-    !rules.opened_paths(&HostPattern::parse(WIKI[0]).expect("a host")).is_empty()
+    !rules.opened_paths().is_empty()
 }
 
 #[test]

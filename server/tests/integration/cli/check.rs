@@ -35,7 +35,7 @@ async fn check_config_passes_on_fresh_install_and_creates_no_files() {
 }
 
 #[tokio::test]
-async fn rules_that_open_a_path_fail_check_config_and_doctor_before_they_are_loaded() {
+async fn rules_that_open_a_path_fail_the_checks_and_the_start() {
     let wide = "[[rule]]\nhosts = 'wiki.example.org'\nmethods = 'GET'\nallow = 'public'\n";
     let narrow = "[[rule]]\nhosts = 'wiki.example.org'\npaths = '/admin'\nlevel = 3\nwho = 'group:admins'\n";
     let file = tempfile::NamedTempFile::new().expect("a file");
@@ -48,9 +48,9 @@ async fn rules_that_open_a_path_fail_check_config_and_doctor_before_they_are_loa
     assert!(status == 0 && !output.contains("applications: "), "unknown groups need the store: {output}");
 
     fs::write(&file, [wide, narrow].concat()).expect("written");
-    for command in ["check-config", "doctor"] {
+    for command in ["check-config", "doctor", "serve"] {
         let (status, output) = postern.run(&[command], &[], &[]);
-        assert!(status == 1 && output.contains("PROBLEM  applications: wiki.example.org: An earlier rule"), "{output}");
+        assert!(status != 0 && output.contains("rule 1 before it opens /admin"), "{output}");
     }
 }
 

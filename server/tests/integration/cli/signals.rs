@@ -87,7 +87,13 @@ async fn sighup_reloads_gate_rules_only_if_valid() {
         request.header("x-original-url", "https://a.example.org/").send().await.expect("a response").status()
     };
     assert_eq!(status().await, 200);
-    for (rule, logged) in [("level = 2", "reloaded"), ("allow = 'public'\npaths = '/*'", "looks like a pattern")] {
+    let opens_admin =
+        "methods = 'GET'\nallow = 'public'\n[[rule]]\nhosts = 'a.example.org'\npaths = '/admin'\nlevel = 2";
+    for (rule, logged) in [
+        ("level = 2", "reloaded"),
+        ("allow = 'public'\npaths = '/*'", "looks like a pattern"),
+        (opens_admin, "opens /admin"),
+    ] {
         write(rule);
         send("-HUP", process.pid());
         process.wait_for_line(logged);

@@ -116,6 +116,19 @@ fn unreachable_rule_is_rejected() {
 }
 
 #[test]
+fn order_that_opens_a_path_is_rejected_with_both_rules() {
+    let dir = TestDir::new();
+    let other = "[[rule]]\nhosts = 'example.net'\nlevel = 1\n";
+    let reading = "[[rule]]\nhosts = '*.example.org'\nmethods = 'GET'\nallow = 'public'\n";
+    let admin = "[[rule]]\nhosts = ['a.example.org', 'b.example.org']\npaths = '/admin'\nlevel = 2\n";
+    let file = |rules: [&str; 3]| dir.file("gate.toml", &rules.concat()).to_string_lossy().into_owned();
+
+    let errors = load_errors(&variables(&settings(&file([other, reading, admin]))));
+    assert_errors_match(&errors, &[&["rule 3 (", "line 8)", "rule 2 before it opens /admin"]]);
+    assert!(load(&settings(&file([other, admin, reading]))).is_ok());
+}
+
+#[test]
 fn invalid_gate_settings_are_rejected() {
     let dir = TestDir::new();
     let rules = "[[rule]]\nhosts = [\"a.example.net\", \"b.example.org\"]\nlevel = 1\n\

@@ -9,6 +9,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+pub use order::OpenedPath;
 pub use path::{InvalidPrefix, PathPrefix};
 pub use requirement::{Candidate, InvalidMember, MAX_MAILBOX_PROOF_AGE, Member, Requirement, SessionProofs, Shortfall};
 pub use target::{InvalidTarget, Target};

@@ -7,24 +7,41 @@ use std::slice;
 use super::{HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules};
 use crate::rules::level::PASSKEY;
 
+/// A restricted path that an earlier rule opens.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct OpenedPath {
+    /// The index of the rule that restricts the path.
+    pub rule: usize,
+    /// The index of the rule that opens it.
+    pub earlier: usize,
+    /// The path prefix, such as `/admin`.
+    pub path: String,
+}
+
 impl Rules {
-    /// Returns the restricted paths of a host for which an earlier, wider rule admits somebody whom their own rule
+    /// Returns the restricted paths for which an earlier, wider rule admits somebody whom their own rule
     /// refuses. `OPTIONS` is exempt, because a CORS preflight never has cookies.
-    pub fn opened_paths(&self, host: &HostPattern) -> BTreeSet<String> {
-        let rules: Vec<&Rule> = self.iter().filter(|rule| rule.covers_host(host)).collect();
-        let named_methods = rules.iter().flat_map(|rule| &rule.methods).filter(|method| method.0 != "OPTIONS");
+    pub fn opened_paths(&self) -> BTreeSet<OpenedPath> {
+        let hosts: BTreeSet<&HostPattern> = self.iter().flat_map(|rule| &rule.hosts).collect();
+        hosts.into_iter().flat_map(|host| self.opened_paths_of(host)).collect()
+    }
+
+    fn opened_paths_of(&self, host: &HostPattern) -> Vec<OpenedPath> {
+        let rules: Vec<(usize, &Rule)> = self.iter().enumerate().filter(|(_, rule)| rule.covers_host(host)).collect();
+        let named_methods = rules.iter().flat_map(|(_, rule)| &rule.methods).filter(|method| method.0 != "OPTIONS");
         let methods: Vec<Option<&Method>> = named_methods.map(Some).chain([None]).collect();
         let root = PathPrefix::ROOT;
 
-        let mut opened = BTreeSet::new();
-        for (index, later) in rules.iter().enumerate() {
+        let mut opened = Vec::new();
+        for (position, &(rule, later)) in rules.iter().enumerate() {
             let paths = if later.paths.is_empty() { slice::from_ref(&root) } else { &later.paths };
             for path in paths {
                 let mut winners = methods.iter().filter(|method| later.covers_method(**method)).filter_map(|method| {
-                    rules[..index].iter().find(|earlier| earlier.covers_path(path) && earlier.covers_method(*method))
+                    rules[..position].iter().find(|(_, it)| it.covers_path(path) && it.covers_method(*method))
                 });
-                if winners.any(|earlier| earlier.is_wider(later, host, path) && earlier.admits_more(later)) {
-                    opened.insert(path.to_string());
+                let opener = winners.find(|(_, it)| it.is_wider(later, host, path) && it.admits_more(later));
+                if let Some(&(earlier, _)) = opener {
+                    opened.push(OpenedPath { rule, earlier, path: path.to_string() });
                 }
             }
         }

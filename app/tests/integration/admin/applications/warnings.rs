@@ -1,9 +1,8 @@
 //! Warnings about settings that are valid, but may not be meant.
 
 use postern_core::rules::SignUp;
-use postern_core::rules::gate::{Access, HostPattern, Method, PathPrefix, Requirement, Rule, Rules};
 use postern_identity::Settings;
-use postern_identity::applications::{GateSettings, Warning};
+use postern_identity::applications::Warning;
 use serde_json::json;
 
 use super::setup::{ADMITTED, CAROL, NOT_LISTED, WIKI, add, group, member, named, open, with_file};
@@ -55,16 +54,4 @@ async fn unknown_group_in_a_file_is_a_warning_until_it_is_created() {
     app.portal.admin.groups().add_member(&CAROL, &group("Staff")).await.done();
     assert!(warnings(&app, "wiki.example.org").await.is_empty());
     assert_eq!(open(&carol, WIKI).await, ADMITTED);
-}
-
-#[tokio::test]
-async fn restricted_path_that_a_rules_file_makes_public_for_get_is_a_warning() {
-    let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
-    let hosts = vec![HostPattern::parse("wiki.example.org").expect("a host")];
-    let reading =
-        Rule { hosts: hosts.clone(), paths: Vec::new(), methods: vec![Method::get()], access: Access::Public };
-    let paths = vec![PathPrefix::parse("/admin").expect("a path")];
-    let admin = Rule { hosts, paths, methods: Vec::new(), access: Access::Restricted(Requirement::level(2)) };
-    app.declare_rules(GateSettings { rules: Rules::new(vec![reading, admin]), ..GateSettings::default() });
-    assert_eq!(warnings(&app, "wiki.example.org").await, [Warning::OpenedPath { path: "/admin".to_owned() }]);
 }
