@@ -9,6 +9,7 @@
 
 mod backup;
 mod bucket;
+mod bucket_connector;
 mod catalog;
 mod directory;
 mod export;

@@ -4,10 +4,11 @@ use std::io::ErrorKind;
 use std::sync::Arc;
 
 use ldap3::adapters::PagedResults;
-use ldap3::{Ldap, LdapConnAsync, LdapConnSettings, LdapError, LdapResult, Scope, SearchResult};
+use ldap3::{Ldap, LdapConnAsync, LdapConnSettings, LdapError, LdapResult, Scope, SearchResult, StdStream};
 use postern_config::LdapSettings;
 use postern_directory::{ReadError, ReadErrorKind};
-use postern_platform::tls_error;
+use postern_platform::{happy_eyeballs, tls_error};
+use tokio::time::timeout;
 
 use super::ReadLimits;
 use super::attributes::Attributes;
@@ -35,12 +36,7 @@ pub(super) struct Connection {
 impl Connection {
     /// Connects. Requests are answered only while the returned driver is polled.
     pub async fn open(settings: &LdapSettings, limits: ReadLimits) -> Result<(LdapConnAsync, Self), ReadError> {
-        let mut options = LdapConnSettings::new().set_conn_timeout(limits.silence);
-        if let Some(tls) = &settings.tls {
-            options = options.set_config(Arc::clone(tls));
-        }
-
-        let opened = LdapConnAsync::from_url_with_settings(options, &settings.url).await;
+        let opened = timeout(limits.silence, connect(settings)).await.map_err(LdapError::from).flatten();
         let (driver, ldap) = opened.map_err(|error| connection_failure(&error))?;
         Ok((driver, Self { ldap, limits }))
     }
@@ -111,6 +107,18 @@ impl Connection {
         ldap.with_timeout(self.limits.silence);
         ldap
     }
+}
+
+async fn connect(LdapSettings { url, tls, .. }: &LdapSettings) -> Result<(LdapConnAsync, Ldap), LdapError> {
+    let host = url.host_str().unwrap_or_default();
+    let port = url.port().unwrap_or(if url.scheme() == "ldaps" { 636 } else { 389 });
+    let stream = happy_eyeballs::connect(format!("{host}:{port}")).await?;
+
+    let mut options = LdapConnSettings::new().set_std_stream(StdStream::Tcp(stream.into_std()?));
+    if let Some(tls) = tls {
+        options = options.set_config(Arc::clone(tls));
+    }
+    LdapConnAsync::from_url_with_settings(options, url).await
 }
 
 /// Explains why no connection was made. A server that misses a client certificate may hang up without an alert.

@@ -22,6 +22,7 @@ use postern_backup::{AcmeAccount, Certificates, IssuedCertificate};
 use postern_config::{AcmeSettings, PublicOrigin};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Clock as _, Entropy as _};
+use postern_platform::happy_eyeballs::Resolver;
 use postern_platform::telemetry::RateLimit;
 use postern_platform::tls_client::Trust;
 use postern_platform::{SystemClock, SystemEntropy};
@@ -186,7 +187,7 @@ impl AcmeClient {
     /// Returns the ACME account. Registers one if none is stored or `force_new` is set.
     async fn account(&self, force_new: bool) -> Result<Account> {
         let AcmeSettings { directory, contact, ca_file, .. } = &self.settings;
-        let builder = Account::builder_with_http(Box::new(AcmeHttp::new(ca_file.as_deref())?));
+        let builder = Account::builder_with_http(Box::new(AcmeHttp::new(directory.as_str(), ca_file.as_deref())?));
         let stored = self.store.authority_account().await?.filter(|stored| stored.directory == *directory);
         if let Some(stored) = stored.filter(|_| !force_new) {
             return Ok(builder.from_credentials(serde_json::from_str(stored.credentials.expose())?).await?);
@@ -280,14 +281,14 @@ struct AcmeHttp(reqwest::Client);
 
 impl AcmeHttp {
     /// Trusts only the certificates in `ca_file` if there is one, and otherwise those of the system.
-    fn new(ca_file: Option<&std::path::Path>) -> Result<Self> {
+    fn new(directory: &str, ca_file: Option<&std::path::Path>) -> Result<Self> {
         let mut builder =
             reqwest::Client::builder().no_proxy().https_only(true).redirect(reqwest::redirect::Policy::none());
         if let Some(path) = ca_file {
             let tls = Trust::from_file("tls.acme", path).and_then(|trust| trust.client_config("tls.acme", None));
             builder = builder.tls_backend_preconfigured(tls.map_err(Error::msg)?);
         }
-        Ok(Self(builder.build()?))
+        Ok(Self(builder.dns_resolver(Resolver::for_url(directory)).build()?))
     }
 }
 

@@ -1,6 +1,7 @@
 //! The pool of SMTP connections. It sends commands one by one instead of using lettre's transport, so that an error
 //! names the step that failed.
 
+use std::io;
 use std::time::Duration;
 
 use lettre::Address;
@@ -9,7 +10,8 @@ use lettre::transport::smtp::client::AsyncSmtpConnection;
 use lettre::transport::smtp::commands::{self, Data, Rcpt, Rset};
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
 use parking_lot::Mutex;
-use postern_config::{SmtpEncryption, SmtpServer, SmtpSettings};
+use postern_config::{SmtpServer, SmtpSettings};
+use postern_platform::{happy_eyeballs, tls_error};
 use tokio::time::{Instant, timeout};
 
 use super::auth::authenticate;
@@ -20,7 +22,7 @@ use super::tls::Tls;
 
 /// How long an unused connection stays open.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
-/// How long to try each address of the server before the next.
+/// How long to wait for any address of the server to accept a connection.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
 /// How long to wait for the reply to `QUIT` or `RSET`.
 const CLEANUP_TIMEOUT: Duration = Duration::from_secs(1);
@@ -43,15 +45,14 @@ impl Connection {
 pub(super) struct Pool {
     pub settings: SmtpSettings,
     pub idle_timeout: Duration,
-    tls: Option<Tls>,
+    tls: Tls,
     /// Unused connections with the time of their last use, oldest first.
     idle: Mutex<Vec<(Box<Connection>, Instant)>>,
 }
 
 impl Pool {
-    pub fn new(settings: &SmtpSettings) -> Result<Self, Error> {
-        let tls = || Tls::new(&settings.server.host, settings.trusted_pem.as_deref());
-        let tls = (settings.server.encryption != SmtpEncryption::None).then(tls).transpose()?;
+    pub fn new(settings: &SmtpSettings) -> anyhow::Result<Self> {
+        let tls = Tls::new(settings)?;
         Ok(Self { settings: settings.clone(), tls, idle_timeout: IDLE_TIMEOUT, idle: Mutex::default() })
     }
 
@@ -158,19 +159,16 @@ impl Pool {
 
     /// Opens a connection, sets up TLS and logs in.
     async fn connect(&self, limit: Duration) -> Result<AsyncSmtpConnection, Failure> {
-        let SmtpServer { host, port, encryption, credentials } = &self.settings.server;
-        let tls = self.tls.as_ref().map(|tls| tls.parameters.clone());
-        let (implicit_tls, starttls) = if *encryption == SmtpEncryption::StartTls { (None, tls) } else { (tls, None) };
+        let SmtpServer { host, port, credentials, .. } = &self.settings.server;
+        let stream = run_handshake(CONNECT_TIMEOUT, happy_eyeballs::connect((host.as_str(), *port))).await?;
+        let stream = run_handshake(limit, self.tls.wrap(stream)).await?;
 
-        let server = (host.as_str(), *port);
         let ehlo = ClientId::Domain(self.settings.ehlo_name.clone());
-        let connection = AsyncSmtpConnection::connect_tokio1(server, Some(CONNECT_TIMEOUT), &ehlo, implicit_tls, None);
-        let mut connection = run(Step::Greeting, limit, connection).await?;
+        let mut connection =
+            run(Step::Greeting, limit, AsyncSmtpConnection::connect_with_transport(stream, &ehlo)).await?;
 
-        if let Some(parameters) = starttls {
-            run(Step::Greeting, limit, connection.starttls(parameters, &ehlo)).await?;
-        }
-        if let Some(tls) = &self.tls {
+        if let Tls::Explicit(tls) = &self.tls {
+            run(Step::Greeting, limit, connection.starttls(tls.parameters.clone(), &ehlo)).await?;
             tls.check_pin(&connection)?;
         }
         if let Some(credentials) = credentials {
@@ -181,7 +179,13 @@ impl Pool {
     }
 }
 
-/// Runs a step within `limit`. lettre's timeout only covers connecting.
+/// Runs the handshake of TCP or TLS within `limit`.
+async fn run_handshake<T>(limit: Duration, handshake: impl Future<Output = io::Result<T>>) -> Result<T, Failure> {
+    let result = timeout(limit, handshake).await.map_err(|_| Failure::Timeout(Step::Greeting, limit))?;
+    result.map_err(|error| Failure::Setup(tls_error::describe(&error, "smtp").unwrap_or_else(|| error.to_string())))
+}
+
+/// Runs a step within `limit`.
 async fn run<T>(step: Step, limit: Duration, commands: impl Future<Output = Result<T, Error>>) -> Result<T, Failure> {
     let result = timeout(limit, commands).await.map_err(|_| Failure::Timeout(step, limit))?;
     result.map_err(|error| Failure::Smtp(step, error))

@@ -30,7 +30,7 @@ pub(super) enum Failure {
     Smtp(Step, Error),
     /// The step that got no reply within this time.
     Timeout(Step, Duration),
-    /// The server does not match the settings. The text says what to change.
+    /// The server is unreachable, or does not match the settings. The text says why.
     Setup(String),
 }
 

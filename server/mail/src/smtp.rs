@@ -10,7 +10,6 @@ use anyhow::bail;
 use async_trait::async_trait;
 use data_encoding::HEXLOWER;
 use lettre::Address;
-use lettre::transport::smtp::Error;
 use parking_lot::Mutex;
 use postern_config::{Config, Mail, SmtpServer, SmtpSettings};
 use postern_core::model::{Email, EmailAddress, EmailKind, Language, Timestamp};
@@ -42,7 +41,7 @@ impl Smtp {
     /// # Errors
     ///
     /// Fails if TLS cannot be set up for the host name or with the certificates of `smtp.ca_file`.
-    pub fn new(settings: &SmtpSettings) -> Result<Self, Error> {
+    pub fn new(settings: &SmtpSettings) -> anyhow::Result<Self> {
         Ok(Self {
             pool: Pool::new(settings)?,
             timeouts: Timeouts::for_email,
@@ -54,7 +53,7 @@ impl Smtp {
     fn from_config(config: &Config) -> anyhow::Result<Self> {
         match &config.mail {
             Mail::Demo => bail!("smtp.url is not set; the demo shows its emails at /outbox"),
-            Mail::Smtp(settings) => Ok(Self::new(settings)?),
+            Mail::Smtp(settings) => Self::new(settings),
         }
     }
 

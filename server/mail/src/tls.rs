@@ -1,23 +1,63 @@
-//! Decides which certificates of the SMTP server are trusted.
+//! Encrypts connections to the SMTP server, and decides which of its certificates are trusted.
+
+use std::io;
+use std::net::SocketAddr;
+use std::pin::Pin;
+use std::sync::Arc;
+use std::task::{Context, Poll};
 
 use lettre::transport::smtp::Error;
-use lettre::transport::smtp::client::{AsyncSmtpConnection, Certificate, CertificateStore, TlsParameters};
+use lettre::transport::smtp::client::{
+    AsyncSmtpConnection, AsyncTokioStream, Certificate, CertificateStore, TlsParameters,
+};
+use postern_config::{SmtpEncryption, SmtpSettings};
 use postern_platform::tls_client::Trust;
 use postern_platform::tls_error;
 use rustls::pki_types::{CertificateDer, ServerName};
+use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
+use tokio::net::TcpStream;
+use tokio_rustls::TlsConnector;
+use tokio_rustls::client::TlsStream;
 
 use super::reply::Failure;
 
 /// The TLS settings for one server.
-pub(super) struct Tls {
+pub(super) enum Tls {
+    None,
+    /// lettre has implicit TLS only for sockets that it opens itself.
+    Implicit(TlsConnector, ServerName<'static>),
+    Explicit(StartTls),
+}
+
+impl Tls {
+    pub fn new(SmtpSettings { server, trusted_pem, .. }: &SmtpSettings) -> anyhow::Result<Self> {
+        Ok(match server.encryption {
+            SmtpEncryption::None => Self::None,
+            SmtpEncryption::StartTls => Self::Explicit(StartTls::new(&server.host, trusted_pem.as_deref())?),
+            SmtpEncryption::Tls => {
+                let trust = trusted_pem.as_deref().map_or_else(Trust::system, Trust::from_pem);
+                let config = trust.client_config("smtp", None).map_err(anyhow::Error::msg)?;
+                Self::Implicit(Arc::new(config).into(), server.host.clone().try_into()?)
+            }
+        })
+    }
+
+    /// Returns the stream on which the server greets.
+    pub async fn wrap(&self, stream: TcpStream) -> io::Result<Box<dyn AsyncTokioStream>> {
+        let Self::Implicit(connector, host) = self else { return Ok(Box::new(stream)) };
+        Ok(Box::new(EncryptedStream(connector.connect(host.clone(), stream).await?)))
+    }
+}
+
+pub(super) struct StartTls {
     pub parameters: TlsParameters,
     /// The server's own self-signed certificates. If there are any, no other certificate is accepted.
     pinned: Vec<CertificateDer<'static>>,
 }
 
-impl Tls {
+impl StartTls {
     /// `ca_file` is the contents of `smtp.ca_file`.
-    pub fn new(host: &str, ca_file: Option<&[u8]>) -> Result<Self, Error> {
+    fn new(host: &str, ca_file: Option<&[u8]>) -> Result<Self, Error> {
         let trust = Trust::from_pem(ca_file.unwrap_or_default());
         let pinned = ServerName::try_from(host).map(|host| trust.pinned(&host)).unwrap_or_default();
 
@@ -41,5 +81,34 @@ impl Tls {
             return Ok(());
         }
         Err(Failure::Setup(tls_error::not_pinned("smtp")))
+    }
+}
+
+#[derive(Debug)]
+struct EncryptedStream(TlsStream<TcpStream>);
+
+impl AsyncTokioStream for EncryptedStream {
+    fn peer_addr(&self) -> io::Result<SocketAddr> {
+        self.0.get_ref().0.peer_addr()
+    }
+}
+
+impl AsyncRead for EncryptedStream {
+    fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
+        Pin::new(&mut self.0).poll_read(cx, buf)
+    }
+}
+
+impl AsyncWrite for EncryptedStream {
+    fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &[u8]) -> Poll<io::Result<usize>> {
+        Pin::new(&mut self.0).poll_write(cx, buf)
+    }
+
+    fn poll_flush(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+        Pin::new(&mut self.0).poll_flush(cx)
+    }
+
+    fn poll_shutdown(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+        Pin::new(&mut self.0).poll_shutdown(cx)
     }
 }

@@ -1,9 +1,10 @@
 //! What the process takes from the machine and reports to it: the clock, randomness, worker threads, resource limits,
-//! private files, trusted certificates, logs and metrics.
+//! private files, outgoing connections, trusted certificates, logs and metrics.
 //!
 //! May use only `postern-core`. Every crate in `server/` may use this one.
 
 pub mod files;
+pub mod happy_eyeballs;
 pub mod process;
 mod system;
 pub mod telemetry;

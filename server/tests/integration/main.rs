@@ -3,6 +3,7 @@
 mod cli;
 mod config;
 mod docs;
+mod happy_eyeballs;
 mod ldap;
 mod listener;
 mod mail;

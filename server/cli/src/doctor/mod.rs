@@ -20,7 +20,7 @@ use postern_core::model::Timestamp;
 use postern_core::port::Clock as _;
 use postern_identity::applications::{Catalog, Source, Warning};
 use postern_listener::Certificate;
-use postern_platform::SystemClock;
+use postern_platform::{SystemClock, happy_eyeballs};
 use rsntp::AsyncSntpClient;
 use serde_json::json;
 
@@ -170,7 +170,10 @@ fn warnings(application: ApplicationView, declared: &Catalog) -> Vec<Warning> {
 }
 
 async fn check_clock(server: &str) -> Finding {
-    match AsyncSntpClient::new().synchronize(server).await {
+    let authority = if server.contains(':') { server.to_owned() } else { format!("{server}:123") };
+
+    let client = AsyncSntpClient::new();
+    match happy_eyeballs::race(authority, |address| client.synchronize(address)).await {
         Ok(time) => {
             let skew = time.clock_offset().as_secs_f64().abs();
             let text = format!("differs from {server} by {skew:.1} s");

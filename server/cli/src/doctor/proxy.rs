@@ -13,6 +13,7 @@ use postern_core::model::Network;
 use postern_edge::proxy_report::{PATH, PROOF_HEADER, ProxyReport};
 use postern_listener::parse_hop;
 use postern_platform::SystemEntropy;
+use postern_platform::happy_eyeballs::Resolver;
 use reqwest::redirect::Policy;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
@@ -21,7 +22,9 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 pub(super) async fn check(config: &Config) -> Result<Finding> {
     let origin = &config.public_origin;
     let proof = seal_canary(&config.existing_master_keys()?, &SystemEntropy).unwrap_or_default();
-    let client = reqwest::Client::builder().redirect(Policy::none()).timeout(REQUEST_TIMEOUT).build()?;
+    let resolver = Resolver::for_url(origin.as_str());
+    let client =
+        reqwest::Client::builder().dns_resolver(resolver).redirect(Policy::none()).timeout(REQUEST_TIMEOUT).build()?;
     let response =
         client.get(format!("{origin}{PATH}")).header(PROOF_HEADER, BASE64URL_NOPAD.encode(&proof)).send().await?;
     let status = response.status();

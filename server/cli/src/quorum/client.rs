@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use postern_config::PublicOrigin;
+use postern_platform::happy_eyeballs::Resolver;
 use postern_quorum::{DrillId, SessionId};
 use reqwest::redirect::Policy;
 use reqwest::{Client, Method, RequestBuilder};
@@ -33,8 +34,9 @@ pub(super) struct Problem {
 impl PortalClient {
     pub fn new(origin: PublicOrigin) -> Result<Self> {
         postern_platform::prepare_tls();
+        let resolver = Resolver::for_url(origin.as_str());
         // A redirect could send a share to another server.
-        let builder = Client::builder().timeout(TIMEOUT).redirect(Policy::none());
+        let builder = Client::builder().timeout(TIMEOUT).redirect(Policy::none()).dns_resolver(resolver);
         // The system's certificates are slow to load.
         let http = if origin.is_https() { builder.build()? } else { builder.tls_certs_only([]).build()? };
 

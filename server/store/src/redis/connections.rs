@@ -1,14 +1,16 @@
 //! Connections to a single Redis server. They never reconnect or repeat a command, because a lost reply does not mean
 //! that the command did not run, and because `WAIT` covers only the writes of its own connection.
 
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use fred::prelude::{Builder, ClientLike as _, Config, Error, FredResult, Server, ServerConfig, TcpConfig};
 use fred::types::ConnectHandle;
 use futures::future::{select_all, try_join_all};
+use postern_platform::happy_eyeballs;
 
 use super::client::{Client, Pool};
-use super::errors::{failure, is_hang_up, is_permanent};
+use super::errors::{TIMED_OUT, failure, is_hang_up, is_permanent};
 
 /// Redis command timeout, chosen so that requests fail with 503 within two seconds.
 pub(super) const COMMAND_TIMEOUT: Duration = Duration::from_millis(1_500);
@@ -29,7 +31,8 @@ pub(super) struct Connections {
 impl Connections {
     /// Opens `count` connections to `server`, with the credentials and TLS settings of `config`.
     pub async fn open(config: &Config, server: &Server, count: usize) -> FredResult<Self> {
-        let direct = Config { server: ServerConfig::Centralized { server: server.clone() }, ..config.clone() };
+        let address = choose_address(server).await?;
+        let direct = Config { server: ServerConfig::Centralized { server: address }, ..config.clone() };
         let (tasks, pool) = Builder::from_config(direct)
             .with_performance_config(|performance| performance.default_command_timeout = COMMAND_TIMEOUT)
             .with_connection_config(|connection| {
@@ -73,6 +76,19 @@ impl Drop for Connections {
             task.abort();
         }
     }
+}
+
+/// Replaces the host of `server` with one of its addresses. TLS still verifies the name.
+async fn choose_address(server: &Server) -> FredResult<Server> {
+    let choice = happy_eyeballs::choose_address(format!("{}:{}", server.host, server.port));
+    let address = tokio::time::timeout(HANDSHAKE_TIMEOUT, choice).await.map_err(|_| failure(TIMED_OUT))??;
+    let host = match address {
+        SocketAddr::V4(address) => address.ip().to_string(),
+        SocketAddr::V6(address) => format!("[{}%{}]", address.ip(), address.scope_id()),
+    };
+
+    let name = server.tls_server_name.as_ref().unwrap_or(&server.host);
+    Ok(Server::new_with_tls(host, server.port, Some(name.to_string())))
 }
 
 /// Waits until the client is connected. Polls, because fred's `wait_for_connect` has a race condition that can miss the

@@ -12,6 +12,7 @@ mod gate_traffic;
 mod open2fa;
 mod redis_servers;
 mod serverless_mfa;
+mod silent_addresses;
 
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
