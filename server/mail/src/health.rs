@@ -7,6 +7,8 @@ use parking_lot::Mutex;
 use postern_core::model::{Timestamp, UserId};
 use postern_core::port::{DeliveryError, Lane};
 
+const STALLED: &str = "the mail server (smtp.url) has made no progress for a minute or more";
+
 /// Mail server health, updated by the queue worker.
 #[derive(Debug, Default)]
 pub struct MailHealth(Mutex<MailState>);
@@ -18,6 +20,8 @@ pub struct MailState {
     /// The time and message of the last failure.
     pub last_failure: Option<(Timestamp, String)>,
     outage: Option<Outage>,
+    /// Whether the server hangs. This is reported, but pauses no email.
+    is_stalled: bool,
     /// The first account with an unattributed refusal since the last delivery.
     refused_account: Option<UserId>,
 }
@@ -88,18 +92,18 @@ impl Outage {
 impl MailState {
     /// Returns whether mail works. It counts as working until the first failure.
     pub const fn is_up(&self) -> bool {
-        self.outage.is_none()
+        self.outage.is_none() && !self.is_stalled
     }
 
     fn record_success(&mut self, now: Timestamp) {
         self.last_success = Some(now);
-        if self.outage.take().is_some() {
+        if self.outage.take().is_some() && self.is_up() {
             tracing::info!(target: "postern::mail", "mail delivery works again");
         }
     }
 
     fn record_failure(&mut self, cause: Cause, error: &str, needs_delivery: bool, now: Timestamp) {
-        if self.is_up() {
+        if self.outage.is_none() {
             tracing::warn!(target: "postern::mail", %error, "mail delivery fails; emails are retried until they expire");
         }
         self.last_failure = Some((now, error.to_owned()));
@@ -127,7 +131,27 @@ impl MailHealth {
     /// Returns why mail does not work, or `None` if it does.
     pub fn failure(&self) -> Option<String> {
         let state = self.state();
-        if state.is_up() { None } else { state.last_failure.map(|(_, reason)| reason) }
+        match state.outage {
+            Some(_) => state.last_failure.map(|(_, reason)| reason),
+            None => state.is_stalled.then(|| STALLED.to_owned()),
+        }
+    }
+
+    /// Returns whether failures have opened the circuit breaker.
+    pub(super) fn is_pacing(&self) -> bool {
+        self.0.lock().outage.is_some()
+    }
+
+    pub(super) fn set_stalled(&self, is_stalled: bool) {
+        let mut state = self.0.lock();
+        let was_up = state.is_up();
+        state.is_stalled = is_stalled;
+
+        match (was_up, state.is_up()) {
+            (true, false) => tracing::warn!(target: "postern::mail", error = STALLED, "mail delivery hangs"),
+            (false, true) => tracing::info!(target: "postern::mail", "mail delivery no longer hangs"),
+            _ => {}
+        }
     }
 
     /// Allows the next attempt at once. Call it when the mail settings have been reloaded.

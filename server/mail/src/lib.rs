@@ -19,6 +19,7 @@ mod source;
 mod timeouts;
 mod tls;
 mod transport;
+mod watchdog;
 
 pub use due_lanes::DueLanes;
 pub use health::{MailHealth, MailState};

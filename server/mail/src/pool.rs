@@ -1,6 +1,7 @@
 //! The pool of SMTP connections. It sends commands one by one instead of using lettre's transport, so that an error
 //! names the step that failed.
 
+use std::future::pending;
 use std::io;
 use std::time::Duration;
 
@@ -12,13 +13,14 @@ use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter,
 use parking_lot::Mutex;
 use postern_config::{SmtpServer, SmtpSettings};
 use postern_platform::{happy_eyeballs, tls_error};
-use tokio::time::{Instant, timeout};
+use tokio::time::{Instant, sleep, timeout};
 
 use super::auth::authenticate;
 use super::message::OutgoingMessage;
 use super::reply::{Failure, Step};
 use super::timeouts::Timeouts;
 use super::tls::Tls;
+use super::watchdog::Watchdog;
 
 /// How long an unused connection stays open.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
@@ -45,6 +47,7 @@ impl Connection {
 pub(super) struct Pool {
     pub settings: SmtpSettings,
     pub idle_timeout: Duration,
+    pub watchdog: Watchdog,
     tls: Tls,
     /// Unused connections with the time of their last use, oldest first.
     idle: Mutex<Vec<(Box<Connection>, Instant)>>,
@@ -53,7 +56,13 @@ pub(super) struct Pool {
 impl Pool {
     pub fn new(settings: &SmtpSettings) -> anyhow::Result<Self> {
         let tls = Tls::new(settings)?;
-        Ok(Self { settings: settings.clone(), tls, idle_timeout: IDLE_TIMEOUT, idle: Mutex::default() })
+        Ok(Self {
+            settings: settings.clone(),
+            tls,
+            idle_timeout: IDLE_TIMEOUT,
+            watchdog: Watchdog::default(),
+            idle: Mutex::default(),
+        })
     }
 
     pub async fn send(
@@ -61,7 +70,19 @@ impl Pool {
         OutgoingMessage { to, data }: &OutgoingMessage,
         timeouts: Timeouts,
     ) -> Result<(), Failure> {
-        let mut connection = self.begin_transaction_to(to, !data.is_ascii(), timeouts.command).await?;
+        let connection = self.begin_transaction(!data.is_ascii(), timeouts).await?;
+
+        // Whoever owns the recipient's domain can slow down its lookup. A reply about another recipient shows the
+        // watchdog that the server works.
+        let cross_check = async {
+            sleep(timeouts.stall / 2).await;
+            let _ = Box::pin(self.check_recipient(&self.settings.from.email)).await;
+            pending().await
+        };
+        let mut connection = tokio::select! {
+            result = self.add_recipient(connection, to, timeouts) => result?,
+            never = cross_check => never,
+        };
 
         let content = async {
             run(Step::Content, timeouts.data, connection.smtp.command(Data)).await?;
@@ -69,7 +90,7 @@ impl Pool {
             // has acknowledged the rest, which a delayed ACK postpones by 40 ms.
             run(Step::Content, timeouts.confirmation, connection.smtp.command(data)).await
         };
-        if let Err(failure) = content.await {
+        if let Err(failure) = self.watchdog.watch(Step::Content, timeouts.stall, content).await {
             return Err(self.abort(connection, failure).await);
         }
 
@@ -79,14 +100,15 @@ impl Pool {
 
     /// Asks whether the server accepts a recipient. Nothing is sent to it.
     pub async fn check_recipient(&self, to: &Address) -> Result<(), Failure> {
-        let connection = self.begin_transaction_to(to, false, Timeouts::URGENT.command).await?;
+        let connection = self.begin_transaction(false, Timeouts::URGENT).await?;
+        let connection = self.add_recipient(connection, to, Timeouts::URGENT).await?;
         self.reset(connection).await;
         Ok(())
     }
 
     /// Asks whether the server accepts the login and the sender.
     pub async fn check_sender(&self) -> Result<(), Failure> {
-        self.begin_transaction(false, Timeouts::URGENT.command).await?.quit().await;
+        self.begin_transaction(false, Timeouts::URGENT).await?.quit().await;
         Ok(())
     }
 
@@ -115,15 +137,15 @@ impl Pool {
         }
     }
 
-    /// Returns a connection on which `RCPT TO` was accepted.
-    async fn begin_transaction_to(
+    /// Returns the connection if `RCPT TO` was accepted.
+    async fn add_recipient(
         &self,
+        mut connection: Box<Connection>,
         to: &Address,
-        is_8bit: bool,
-        limit: Duration,
+        timeouts: Timeouts,
     ) -> Result<Box<Connection>, Failure> {
-        let mut connection = self.begin_transaction(is_8bit, limit).await?;
-        let reply = run(Step::Recipient, limit, connection.smtp.command(Rcpt::new(to.clone(), vec![]))).await;
+        let command = run(Step::Recipient, timeouts.command, connection.smtp.command(Rcpt::new(to.clone(), vec![])));
+        let reply = self.watchdog.watch(Step::Recipient, timeouts.stall, command).await;
         match reply {
             Ok(_) => Ok(connection),
             Err(failure) => Err(self.abort(connection, failure).await),
@@ -131,18 +153,23 @@ impl Pool {
     }
 
     /// Returns a connection on which `MAIL FROM` was accepted.
-    async fn begin_transaction(&self, is_8bit: bool, limit: Duration) -> Result<Box<Connection>, Failure> {
+    async fn begin_transaction(&self, is_8bit: bool, timeouts: Timeouts) -> Result<Box<Connection>, Failure> {
+        self.watchdog.watch(Step::Sender, timeouts.stall, Box::pin(self.reuse_or_connect(is_8bit, timeouts))).await
+    }
+
+    async fn reuse_or_connect(&self, is_8bit: bool, timeouts: Timeouts) -> Result<Box<Connection>, Failure> {
         self.close_idle_connections();
         let idle = self.idle.lock().pop();
         // The server may have closed the connection, or may limit the emails on each. Trying it saves the round trip of
         // a `NOOP`, and is safe because no part of the email has been sent yet.
         if let Some((mut connection, _)) = idle {
-            if run(Step::Sender, limit, self.send_mail_from(&mut connection.smtp, is_8bit)).await.is_ok() {
+            if run(Step::Sender, timeouts.reuse, self.send_mail_from(&mut connection.smtp, is_8bit)).await.is_ok() {
                 return Ok(connection);
             }
             connection.quit().await;
         }
 
+        let limit = timeouts.command;
         let mut connection = Box::new(Connection { smtp: Box::pin(self.connect(limit)).await?, resets: 0 });
         if let Err(failure) = run(Step::Sender, limit, self.send_mail_from(&mut connection.smtp, is_8bit)).await {
             connection.quit().await;

@@ -270,6 +270,7 @@ impl Queue {
                 if !deliveries.is_empty() {
                     last_attempt = Some(Instant::now());
                 }
+                self.health.set_stalled(self.transport.is_stalled());
                 self.transport.close_idle_connections();
 
                 let now = self.clock.now();
@@ -433,6 +434,7 @@ impl Queue {
     }
 
     async fn update_health(&self, email: &Email, result: &Result<(), DeliveryError>, now: Timestamp) {
+        self.health.set_stalled(self.transport.is_stalled());
         match result {
             Ok(()) => self.health.record_delivery(now),
             Err(error @ DeliveryError::Unattributed(_)) => {
@@ -488,10 +490,10 @@ impl Queue {
 
     /// `last_attempt` is when a delivery or a probe was last in progress.
     fn is_probe_due(&self, last_attempt: Option<Instant>) -> bool {
-        let interval = if self.health.is_up() {
-            self.options.idle_probe_interval
-        } else {
+        let interval = if self.health.is_pacing() {
             self.health.pause_before_probe().map(|pause| pause.max(self.options.probe_interval))
+        } else {
+            self.options.idle_probe_interval
         };
         interval.is_some_and(|interval| last_attempt.is_none_or(|at| at.elapsed() >= interval))
     }

@@ -10,7 +10,7 @@ use postern_core::port::DeliveryError;
 use postern_platform::tls_error;
 
 /// A step of an SMTP session (RFC 5321 §3.3).
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Step {
     /// Connection, greeting and TLS.
     Greeting,

@@ -162,6 +162,10 @@ impl Transport for Smtp {
         self.pool.check_sender().await.map_err(|failure| self.outage(&failure))
     }
 
+    fn is_stalled(&self) -> bool {
+        self.pool.watchdog.is_stalled()
+    }
+
     fn close_idle_connections(&self) {
         self.pool.close_idle_connections();
     }

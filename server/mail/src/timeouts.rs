@@ -13,12 +13,21 @@ pub struct Timeouts {
     pub data: Duration,
     /// For the content and the reply to its final dot. Giving up here may deliver the email twice.
     pub confirmation: Duration,
+    /// For the first reply on a reused connection, which a firewall may have dropped silently.
+    pub reuse: Duration,
+    /// Until a step without progress is reported as an outage. The client keeps waiting.
+    pub stall: Duration,
 }
 
 impl Timeouts {
-    /// RFC 5321 §4.5.3.2.
-    const STANDARD: Self =
-        Self { command: Duration::from_mins(5), data: Duration::from_mins(2), confirmation: Duration::from_mins(10) };
+    /// The first three are from RFC 5321 §4.5.3.2.
+    const STANDARD: Self = Self {
+        command: Duration::from_mins(5),
+        data: Duration::from_mins(2),
+        confirmation: Duration::from_mins(10),
+        reuse: Duration::from_secs(4),
+        stall: Duration::from_mins(1),
+    };
 
     /// For codes and checks. A code lives 5 minutes, so a new connection serves it better than a long wait.
     pub const URGENT: Self = Self { command: Duration::from_mins(1), data: Duration::from_mins(1), ..Self::STANDARD };

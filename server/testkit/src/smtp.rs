@@ -60,8 +60,10 @@ pub enum SmtpBehavior {
     RejectsSender(u16, &'static str),
     /// Accepts connections and sends nothing.
     Silent,
-    /// Keeps each email, but does not reply to its final dot.
-    NeverConfirms,
+    /// Processes the lines that begin with this text, but does not reply to them.
+    HangsAt(&'static str),
+    /// Does not reply until there is a second connection, as if a firewall had dropped the first.
+    LosesFirstConnection,
 }
 
 #[derive(Clone, Debug)]
@@ -341,7 +343,11 @@ impl SharedState {
             }
             self.read_count.fetch_add(needs_read.into(), Ordering::SeqCst);
             let reply = session.process(&line);
-            let is_withheld = line == b".\r\n" && self.behavior() == SmtpBehavior::NeverConfirms;
+            let is_withheld = match self.behavior() {
+                SmtpBehavior::HangsAt(start) => line.starts_with(start.as_bytes()),
+                SmtpBehavior::LosesFirstConnection => *self.connection_count.borrow() == 1,
+                _ => false,
+            };
             if reply.action != Action::NoReply && !is_withheld {
                 self.reply(&mut stream, &reply).await?;
             }

@@ -19,7 +19,7 @@ use postern_mail::{Outbox, Smtp, Timeouts, Transport};
 use postern_sign_in::factors;
 use postern_testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 use testkit::smtp::{ReceivedEmail, SmtpBehavior, SmtpEncryption, SmtpServer, SmtpStage};
-use testkit::wait::within;
+use testkit::wait::{until, within};
 
 fn email(clock: &ManualClock) -> Email {
     Email {
@@ -279,6 +279,33 @@ async fn connection_that_the_server_closed_is_replaced_without_an_error() {
 }
 
 #[tokio::test]
+async fn connection_that_died_silently_is_replaced_without_the_full_wait() {
+    let clock = ManualClock::default();
+    let server = SmtpServer::start().await;
+    let timeouts = |_| Timeouts { reuse: Duration::from_millis(10), command: Duration::MAX, ..Timeouts::URGENT };
+    let transport = transport(&server).with_timeouts(timeouts);
+    transport.deliver(&email(&clock), "first").await.expect("delivery succeeds");
+
+    server.set_behavior(SmtpBehavior::LosesFirstConnection);
+    within("a new connection", transport.deliver(&email(&clock), "second")).await.expect("delivery succeeds");
+}
+
+#[tokio::test]
+async fn slow_recipient_does_not_leave_the_server_stalled() {
+    let server = SmtpServer::start().await;
+    server.set_behavior(SmtpBehavior::HangsAt("RCPT TO:<Ada"));
+    let timeouts = |_| Timeouts { stall: Duration::ZERO, command: Duration::MAX, ..Timeouts::URGENT };
+    let transport = transport(&server).with_timeouts(timeouts);
+    let email = email(&ManualClock::default());
+
+    let is_cross_checked = async || server.connection_count() == 2 && !transport.is_stalled();
+    tokio::select! {
+        result = transport.deliver(&email, "email-id") => panic!("stopped waiting: {result:?}"),
+        () = until("another recipient is accepted", is_cross_checked) => {}
+    }
+}
+
+#[tokio::test]
 async fn code_waits_a_minute_for_the_greeting_and_other_emails_five() {
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::Silent);
@@ -295,7 +322,7 @@ async fn code_waits_a_minute_for_the_greeting_and_other_emails_five() {
 #[tokio::test]
 async fn unconfirmed_email_is_a_temporary_failure_without_a_delivery_check() {
     let server = SmtpServer::start().await;
-    server.set_behavior(SmtpBehavior::NeverConfirms);
+    server.set_behavior(SmtpBehavior::HangsAt("."));
     let transport =
         transport(&server).with_timeouts(|_| Timeouts { confirmation: Duration::from_millis(50), ..Timeouts::URGENT });
 

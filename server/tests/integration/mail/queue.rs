@@ -8,7 +8,7 @@ use async_trait::async_trait;
 use metrics_exporter_prometheus::PrometheusBuilder;
 use postern_core::model::{Email, UserId};
 use postern_core::port::{Clock, DeliveryError, Lane, LeasedJob, Mailer, NewJob, Store};
-use postern_mail::{DueLanes, EmailSource, MailHealth, OpenEmailError, Queue, QueueOptions, Transport};
+use postern_mail::{DueLanes, EmailSource, MailHealth, OpenEmailError, Queue, QueueOptions, Timeouts, Transport};
 use postern_store::EmbeddedStore;
 use postern_testing::{ManualClock, MemoryStore};
 use strum::IntoEnumIterator as _;
@@ -41,6 +41,10 @@ impl<T: Transport> Mailer for CountsRounds<T> {
 impl<T: Transport> Transport for CountsRounds<T> {
     async fn probe(&self) -> Result<(), DeliveryError> {
         self.0.probe().await
+    }
+
+    fn is_stalled(&self) -> bool {
+        self.0.is_stalled()
     }
 
     fn close_idle_connections(&self) {
@@ -344,6 +348,28 @@ async fn shutdown_abandons_a_stalled_delivery_and_another_worker_retries_it() {
     clock.advance(OPTIONS.lease);
     assert_arrived(&server.wait_for(1).await[0]);
     worker.stop().await;
+}
+
+#[tokio::test]
+async fn server_that_hangs_at_any_step_is_reported_until_an_email_gets_through() {
+    for line in ["EHLO", "MAIL", "RCPT", "DATA", "."] {
+        let store = Arc::new(MemoryStore::default());
+        let clock = Arc::new(ManualClock::default());
+        let server = SmtpServer::start().await;
+        server.set_behavior(SmtpBehavior::HangsAt(line));
+        let timeouts = |_| Timeouts { stall: Duration::from_millis(50), ..Timeouts::URGENT };
+        let options = QueueOptions { grace: Duration::ZERO, ..OPTIONS };
+        let worker = Worker::with_options(&store, transport(&server).with_timeouts(timeouts), &clock, options);
+
+        enqueue(&*store, &email(&clock), &clock).await;
+        until(line, async || worker.health.failure().is_some_and(|reason| reason.contains("no progress"))).await;
+        assert!(!worker.health.is_up());
+
+        server.set_behavior(SmtpBehavior::Accepts);
+        enqueue(&*store, &email(&clock), &clock).await;
+        until("mail is known to be up", async || worker.health.is_up()).await;
+        worker.stop().await;
+    }
 }
 
 #[tokio::test]
