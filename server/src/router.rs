@@ -111,12 +111,14 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let (asset_routes, assets) = postern_assets::routes(&config.branding);
 
     let features = config.settings.features;
+    let mail = Arc::clone(&health.mail);
     let site = SiteData::new(
         Arc::clone(&services.backend),
         services.identity.sessions.clone(),
         services.applications.clone(),
         assets,
         walkthrough_is_home(config),
+        move || mail.is_up(),
     );
 
     let gate = services.gate.clone();

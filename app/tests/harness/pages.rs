@@ -84,6 +84,7 @@ impl Pages {
             portal.applications.clone(),
             Assets::default(),
             false,
+            || true,
         );
         Self {
             router: Description::new(ORIGIN).register(routes.into_router()).with_state(site),

@@ -176,7 +176,7 @@ fn outcome(flash: &FlashMessage) -> Option<AnyView> {
         let mut lines = text.lines().map(str::to_owned);
         (NoteView::done(Message::new(t!("admin-done"), lines.next()?)), lines.collect())
     };
-    Some(view! { <Note note /><Bullets items=details /> }.into_any())
+    Some(view! { <Note note /><Bullets items=details /><EmailDelayNote /> }.into_any())
 }
 
 /// A bulleted list, or nothing if there are no items.

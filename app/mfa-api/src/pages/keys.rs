@@ -154,6 +154,7 @@ fn topics(title: String, note: Option<NoteView>, text: String, content: AnyView)
         <SingleColumn class="wide topics api-keys">
             <Heading title />
             <Note note />
+            <EmailDelayNote />
             <Topic id="keys" title=t!("clients-keys") text link=reference_link()>{content}</Topic>
             <Topic id="by-secret" title=t!("clients-by-secret") text=t!("clients-by-secret-text")>
                 <div class="topic-actions">

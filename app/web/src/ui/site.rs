@@ -24,6 +24,7 @@ pub struct SiteData {
     pub(super) applications: Registry,
     pub(super) notes: Notes,
     pub(super) submissions: Submissions,
+    pub(super) is_mail_up: Box<dyn Fn() -> bool + Send + Sync>,
     pub assets: Assets,
     /// The support contact that the operator configured.
     pub support: Option<String>,
@@ -40,12 +41,14 @@ impl SiteData {
         applications: Registry,
         assets: Assets,
         walkthrough_is_home: bool,
+        is_mail_up: impl Fn() -> bool + Send + Sync + 'static,
     ) -> Site {
         Arc::new(Self {
             sessions,
             applications,
             notes: Notes::new(Arc::clone(&backend)),
             submissions: Submissions::new(Arc::clone(&backend)),
+            is_mail_up: Box::new(is_mail_up),
             assets,
             support: backend.settings.support.clone(),
             demo: backend.settings.is_demo,

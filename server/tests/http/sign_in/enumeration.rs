@@ -9,11 +9,12 @@ use postern_core::rules::SignUp;
 use postern_identity::Settings;
 use postern_testing::MemoryStore;
 use testkit::account::{ADA, Owner, codes_sent_to, forms};
-use testkit::app::TestApp;
+use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::portal::TestPortal;
 use testkit::visit::{begin_totp, verify_totp};
+use testkit::wait::until;
 
 /// An email address without an account. All have the length of [`ADA`], so that response sizes are comparable.
 const UNKNOWN_ADDRESS: &str = "abe.tyler@example.org";
@@ -133,6 +134,23 @@ async fn sign_in_has_same_responses_and_store_calls_for_every_address_until_it_i
             assert_eq!(observe_sign_in(&portal, &store, address).await, expected, "{address}, {sign_up:?}");
         }
     }
+}
+
+#[tokio::test]
+async fn mail_outage_is_announced_alike_whether_or_not_a_code_is_sent() {
+    let mut app = TestApp::with(Backend::Embedded, &[("POSTERN_SIGN_UP", "example.org")]).await;
+    let withheld = "abe.tyler@example.net";
+    let (_, page) = submit_address(&app, withheld).await;
+    assert!(!page.text().contains("delayed"), "{}", page.text());
+
+    app.mail.stop().await;
+    submit_address(&app, ADA).await;
+    until("the outage is known", async || app.browser().get("/readyz").await.expect(200)["mail"] == "down").await;
+
+    let (_, with_code) = submit_address(&app, ADA).await;
+    let (_, without_code) = submit_address(&app, withheld).await;
+    assert!(with_code.text().contains("Emails are delayed."), "{}", with_code.text());
+    assert_eq!(observable_parts(&with_code, ADA), observable_parts(&without_code, withheld));
 }
 
 on_each_store! {

@@ -180,7 +180,7 @@ pub fn CodeEntryCard(
     let is_demo = use_context::<Site>().is_some_and(|site| site.demo);
     let spam = (!is_demo).then(|| view! { <p class="hint">{t!("email-code-help", "spam", contact = contact())}</p> });
     if sent.needs_resend {
-        return view! { <Card>{resend}{spam}</Card> }.into_any();
+        return view! { <EmailDelayNote /><Card>{resend}{spam}</Card> }.into_any();
     }
 
     let label = t!("email-code-code", digits = sent.digits);
@@ -198,6 +198,7 @@ pub fn CodeEntryCard(
     };
 
     view! {
+        <EmailDelayNote />
         <Card>
             {with_demo_panel(form, inbox)}
             <Disclosure summary=t!("email-code-help")>

@@ -9,6 +9,7 @@ use leptos::tachys::html::InertElement;
 use postern_identity::i18n::{CountdownMessage, Message};
 
 use super::time::Countdown;
+use crate::ui::Site;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoteKind {
@@ -38,7 +39,7 @@ impl From<CountdownMessage> for NoteText {
     }
 }
 
-/// View model for a status or error banner. A page shows at most one.
+/// View model for a status or error banner. A page shows at most one, besides [`EmailDelayNote`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoteView {
     pub kind: NoteKind,
@@ -87,6 +88,15 @@ pub fn Note(#[prop(into)] note: Option<NoteView>) -> impl IntoView {
             {text(note.text)}
         </div>
     })
+}
+
+/// Says that emails are delayed, during an outage of the mail server. It knows nothing about any one email, because
+/// that would reveal which addresses have an account.
+#[component]
+pub fn EmailDelayNote() -> impl IntoView {
+    let is_delayed = use_context::<Site>().is_some_and(|site| !(site.is_mail_up)());
+    let note = is_delayed.then(|| NoteView::info(message!("email-delayed")));
+    view! { <Note note /> }.into_any()
 }
 
 const fn class_and_role(kind: NoteKind) -> (&'static str, &'static str) {
