@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use super::problems::{
     ADDRESS_NOT_RESERVED, ADDRESS_RESERVED, AMBIGUOUS_ACCOUNT, FORBIDDEN, FORMER_ADDRESS, NO_ACCOUNT, NOT_WITH_TOKEN,
-    TARGET_DISABLED,
+    OWN_ACCOUNT, TARGET_DISABLED,
 };
 
 /// The error of a use case, with the refusals `R` of its area.
@@ -121,6 +121,9 @@ pub enum RequestRefusal {
 pub type Result<T, E = AdminError<RequestRefusal>> = std::result::Result<T, E>;
 
 impl RequestRefusal {
+    /// The operator owns the account, and the change is reserved for another operator.
+    pub const OWN_ACCOUNT: Self = Self::Shared(Refusal::OperatorOnly);
+
     /// Explains the refusal in the current language.
     pub fn message(&self) -> String {
         match self {
@@ -141,6 +144,7 @@ impl RequestRefusal {
             Self::Shared(Refusal::AddressReserved | Refusal::AddressReplaced { .. }) => t!("import-address-reserved"),
             Self::Shared(Refusal::AddressNotReserved) => t!("admin-refusal-address-not-reserved"),
             Self::Shared(Refusal::AccountDisabled) => t!("admin-reason-disabled"),
+            Self::Shared(Refusal::OperatorOnly) => t!("admin-refusal-own-account"),
             Self::Shared(other) => t!("admin-refusal-other", code = other.code()),
         }
     }
@@ -169,6 +173,7 @@ impl ToProblem for RequestRefusal {
             Self::Shared(Refusal::AddressReserved | Refusal::AddressReplaced { .. }) => ADDRESS_RESERVED,
             Self::Shared(Refusal::AddressNotReserved) => ADDRESS_NOT_RESERVED,
             Self::Shared(Refusal::AccountDisabled) => TARGET_DISABLED,
+            Self::Shared(Refusal::OperatorOnly) => OWN_ACCOUNT,
             Self::Shared(other) => return other.to_problem(),
         };
         Problem::new(kind, self.message())

@@ -12,7 +12,7 @@
 //! | `access` | [`Authorizer`] | authenticating sessions and admin tokens |
 //! | `access_review` | [`AccessReviewService`] | exporting who can open what |
 //! | `accounts` | [`AccountService`] | changes to accounts |
-//! | `actions` | [`Administration::apply`] | the list of what can be done to an account |
+//! | `actions` | [`Administration::apply`] | taking an [`AccountAction`] |
 //! | `admin_tokens` | [`AdminTokenService`] | admin tokens |
 //! | `api_keys` | [`ApiKeyService`] | the keys of the MFA API |
 //! | `applications` | [`ApplicationService`] | applications |
@@ -38,6 +38,7 @@ extern crate postern_identity;
 
 mod access;
 mod access_review;
+mod account_action;
 mod accounts;
 mod actions;
 mod admin_tokens;
@@ -76,8 +77,9 @@ use std::sync::Arc;
 
 pub use access::{AccessRefusal, Authorizer};
 pub use access_review::{AccessReview, AccessReviewService, ReviewFormat};
+pub use account_action::AccountAction;
 pub use accounts::{AccountRefusal, AccountService, IssuedRecoveryLink};
-pub use actions::{AccountAction, AccountOperation, ActionOutcome, Skip};
+pub use actions::{AccountOperation, ActionOutcome, Skip};
 pub use admin_tokens::{AdminTokenRefusal, AdminTokenService, NewAdminToken};
 pub use administration::{Administration, Dependencies};
 pub use api_keys::{ApiKeyFilter, ApiKeyRefusal, ApiKeyService, ApiKeyStatus, ApiKeyView};

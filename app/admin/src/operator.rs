@@ -5,7 +5,7 @@ use std::sync::Arc;
 use postern_core::assurance;
 use postern_core::engine::Transaction;
 use postern_core::factor::security_key;
-use postern_core::model::{FactorId, FactorLevel, Issuer, Network, Permission, Refusal, SessionContext, User};
+use postern_core::model::{FactorId, FactorLevel, Issuer, Network, Permission, Refusal, SessionContext, User, UserId};
 use postern_identity::Backend;
 use postern_identity::accounts::{AccountEditor, tables};
 use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
@@ -13,6 +13,7 @@ use strum::VariantArray as _;
 
 use super::attempt::Attempt;
 use super::error::{RequestRefusal, Result};
+use crate::account_action::AccountAction;
 
 /// Who is calling the use cases, and what they may do.
 pub(crate) struct Identity {
@@ -88,6 +89,14 @@ impl Operator {
     /// Checks that the operator may change this account. Whoever could change an account with a role could take it over.
     pub(crate) fn check_target(&self, user: &User) -> Result<(), RequestRefusal> {
         if user.role().is_some() { self.require(Permission::ManageRoles) } else { Ok(()) }
+    }
+
+    /// Refuses an action on the operator's own account, unless it is [allowed](AccountAction::is_allowed_on_own_account).
+    pub(crate) fn check_own_account(&self, action: AccountAction, account: UserId) -> Result<(), RequestRefusal> {
+        if self.identity.actor.id == Some(account) && !action.is_allowed_on_own_account() {
+            return Err(self.refuse(RequestRefusal::OWN_ACCOUNT, "own account"));
+        }
+        Ok(())
     }
 
     /// Checks that the operator is a person. A stolen admin token must not produce a role that outlasts it.

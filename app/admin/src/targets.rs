@@ -17,6 +17,7 @@ use postern_identity::people::{People, PeopleCursor};
 use super::administration::Administration;
 use super::error::{AdminError, RequestRefusal, Result};
 use super::operator::Operator;
+use crate::account_action::AccountAction;
 
 /// Names an account: by its id, its user name or its address. A former address finds it only to show, disable or delete
 /// it.
@@ -97,6 +98,13 @@ impl Targets {
         Ok(FoundAccount { id, user })
     }
 
+    /// Finds an account on which the operator may take this action.
+    pub(crate) async fn find_for(&self, action: AccountAction, account: AccountRef<'_>) -> Result<FoundAccount> {
+        let found = self.find_target(action.permission(), account).await?;
+        self.operator.check_own_account(action, found.id)?;
+        Ok(found)
+    }
+
     /// Finds an account that the operator may change with this permission. An address names only the account that has
     /// it now: what is meant for the next `cfo@example.org` must not go to the last one.
     pub(crate) async fn find_target(&self, permission: Permission, account: AccountRef<'_>) -> Result<FoundAccount> {
@@ -118,10 +126,12 @@ impl Targets {
         Err(RequestRefusal::FormerAddress.into())
     }
 
-    /// Like [`Self::find_target`], but also finds an account by a former address.
-    pub(crate) async fn find_leaver(&self, permission: Permission, account: AccountRef<'_>) -> Result<UserId> {
-        self.operator.require(permission)?;
-        self.find_id(account).await
+    /// Like [`Self::find_for`], but also finds an account by a former address.
+    pub(crate) async fn find_leaver(&self, action: AccountAction, account: AccountRef<'_>) -> Result<UserId> {
+        self.operator.require(action.permission())?;
+        let id = self.find_id(account).await?;
+        self.operator.check_own_account(action, id)?;
+        Ok(id)
     }
 
     /// Returns a change of which the owner is notified.

@@ -6,17 +6,17 @@ use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
 use super::problems::{
-    DISABLED_BY_DIRECTORY, END_DATE_PASSED, LAST_ADMINISTRATOR, OWN_ACCOUNT, STILL_IN_DIRECTORY, TOO_MANY_UNLOCKS,
+    DISABLED_BY_DIRECTORY, END_DATE_PASSED, LAST_ADMINISTRATOR, STILL_IN_DIRECTORY, TOO_MANY_UNLOCKS,
 };
 use crate::email::EmailRefusal;
 use crate::error::{AdminError, RequestRefusal, wraps};
-use crate::problems::NAME_FROM_DIRECTORY;
+use crate::problems::{NAME_FROM_DIRECTORY, OWN_ACCOUNT};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AccountRefusal {
     Request(RequestRefusal),
     Email(EmailRefusal),
-    /// Operators change their own factors and address on their own account pages, which ask for the right proof.
+    /// Only in the flash messages that Postern 0.4.0 has stored.
     OwnAccount,
     /// None of the account's keys has the approval code.
     UnknownFingerprint,
@@ -47,7 +47,7 @@ impl AccountRefusal {
         match self {
             Self::Request(refusal) => refusal.to_problem(),
             Self::Email(refusal) => refusal.problem(),
-            Self::OwnAccount => Problem::new(OWN_ACCOUNT, t!("admin-refusal-own-account")),
+            Self::OwnAccount => RequestRefusal::OWN_ACCOUNT.to_problem(),
             Self::UnknownFingerprint => Problem::new(BAD_SETTING, t!("admin-refusal-unknown-fingerprint")),
             Self::OwnEndDate => Problem::new(OWN_ACCOUNT, t!("admin-refusal-end-date", "own")),
             Self::EndDatePassed => Problem::new(END_DATE_PASSED, t!("admin-refusal-end-date", "passed")),

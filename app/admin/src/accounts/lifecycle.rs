@@ -2,7 +2,6 @@
 
 use postern_core::assurance;
 use postern_core::engine::Transaction;
-use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::{Refusal, SourceEntry, Timestamp};
 use postern_identity::accounts::{UserEdit, address_of, tables};
 use postern_identity::audit::Action;
@@ -12,6 +11,7 @@ use postern_identity::{DeletionReason, Suspension};
 
 use super::error::{AccountRefusal, Result};
 use super::service::AccountService;
+use crate::account_action::AccountAction;
 use crate::end_date::{EndDateChange, disable_if_ended};
 use crate::error::RequestRefusal;
 use crate::privileges::permissions_to_enable;
@@ -26,7 +26,7 @@ impl AccountService {
     /// `LastAdministrator` if no other would remain.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn disable(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.targets.find_leaver(SupportAccounts, account).await?;
+        let id = self.targets.find_leaver(AccountAction::Disable, account).await?;
 
         let mut tx = self.backend.begin();
         loop {
@@ -49,7 +49,7 @@ impl AccountService {
     /// `DisabledByDirectory`, `EndDatePassed`, `NotWithToken` for an account with a role, or an address that is taken.
     /// Also fails if the account is not found, or the operator could not grant what it has.
     pub async fn enable(&self, account: AccountRef<'_>) -> Result<LifecycleState> {
-        let id = self.targets.find_target(SupportAccounts, account).await?.id;
+        let id = self.targets.find_for(AccountAction::Enable, account).await?.id;
 
         let mut tx = self.backend.begin();
         loop {
@@ -82,7 +82,7 @@ impl AccountService {
     /// `EndDateInPast`, `OwnEndDate`, or `LastAdministrator` if no other without an end date would remain.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn set_end_date(&self, account: AccountRef<'_>, ends_at: Option<Timestamp>) -> Result<LifecycleState> {
-        let id = self.targets.find_target(SupportAccounts, account).await?.id;
+        let id = self.targets.find_for(AccountAction::SetEndDate, account).await?.id;
 
         let mut tx = self.backend.begin();
         loop {
@@ -149,7 +149,7 @@ impl AccountService {
     /// `StillInDirectory`, or `LastAdministrator` if no other would remain.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn delete(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.targets.find_leaver(ManageAccounts, account).await?;
+        let id = self.targets.find_leaver(AccountAction::Delete, account).await?;
 
         let mut tx = self.backend.begin();
         loop {

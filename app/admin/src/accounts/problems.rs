@@ -4,11 +4,11 @@ use postern_web::api::problem_kind::{ADDRESS_TAKEN, ALREADY_ENROLLED};
 use postern_web::api::{problem_kinds, refusal_sets};
 
 use crate::email::TOO_MANY_EMAILS;
-use crate::problems::{ADDRESS_NOT_RESERVED, ADDRESS_RESERVED, NAME_FROM_DIRECTORY, NOT_WITH_TOKEN, TARGET_DISABLED};
+use crate::problems::{
+    ADDRESS_NOT_RESERVED, ADDRESS_RESERVED, NAME_FROM_DIRECTORY, NOT_WITH_TOKEN, OWN_ACCOUNT, TARGET_DISABLED,
+};
 
 problem_kinds! {
-    OWN_ACCOUNT: FORBIDDEN "own-account" "Own account"
-        "People with a role change their own factors on their account pages, and can't extend their own end date.";
     LAST_ADMINISTRATOR: CONFLICT "last-administrator" "Last administrator"
         "The change would leave the portal without an administrator.";
     DISABLED_BY_DIRECTORY: CONFLICT "disabled-by-directory" "Disabled by the directory"
@@ -25,5 +25,5 @@ refusal_sets! {
     AccountUpdate: NOT_WITH_TOKEN, OWN_ACCOUNT, LAST_ADMINISTRATOR, TARGET_DISABLED, ADDRESS_TAKEN, ADDRESS_RESERVED,
         ALREADY_ENROLLED, NAME_FROM_DIRECTORY, DISABLED_BY_DIRECTORY, STILL_IN_DIRECTORY, TOO_MANY_EMAILS,
         TOO_MANY_UNLOCKS, END_DATE_PASSED;
-    AddressRelease: ADDRESS_NOT_RESERVED;
+    AddressRelease: ADDRESS_NOT_RESERVED, OWN_ACCOUNT;
 }

@@ -1,6 +1,5 @@
 //! Grants and revokes roles.
 
-use postern_core::model::Permission::ManageRoles;
 use postern_core::model::{Role, RoleGrant};
 use postern_identity::audit::Action;
 use postern_identity::email::AccountChange;
@@ -8,6 +7,7 @@ use postern_identity::email::AccountChange;
 use super::error::Result;
 use super::lifecycle::require_other_administrator;
 use super::service::AccountService;
+use crate::account_action::AccountAction;
 use crate::error::RequestRefusal;
 use crate::targets::{AccountRef, Change, account_mut};
 
@@ -17,11 +17,11 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `NotWithToken`, `UnknownFingerprint`, `OwnAccount` for a key of the operator's own, or `LastAdministrator` if no
+    /// `NotWithToken`, `UnknownFingerprint`, `OWN_ACCOUNT` for a key of the operator's own, or `LastAdministrator` if no
     /// other would remain. A session needs a step-up for this request.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn grant_role(&self, account: AccountRef<'_>, role: Role, approval_code: Option<&str>) -> Result<()> {
-        let id = self.targets.find_target(ManageRoles, account).await?.id;
+        let id = self.targets.find_for(AccountAction::GrantRole, account).await?.id;
         self.operator.require_person()?;
 
         let mut tx = self.backend.begin();
@@ -47,6 +47,7 @@ impl AccountService {
 
             account.role.get_or_insert_with(|| RoleGrant::new(role)).role = role;
             if let Some(approval_code) = approval_code {
+                self.operator.check_own_account(AccountAction::ApproveKey, id)?;
                 self.confirm_key(&mut edit, approval_code)?;
             }
 
@@ -71,7 +72,7 @@ impl AccountService {
     /// An account without a role, or `LastAdministrator` if no other would remain.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn revoke_role(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.targets.find_target(ManageRoles, account).await?.id;
+        let id = self.targets.find_for(AccountAction::RevokeRole, account).await?.id;
 
         let mut tx = self.backend.begin();
         loop {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::{Factors, email_code, security_key};
-use postern_core::model::Permission::{self, ManageAccounts, SupportAccounts};
+use postern_core::model::Permission::ManageAccounts;
 use postern_core::model::{
     AccessCode, DeviceHandle, EmailAddress, EnrolmentWindow, EventKind, EventSource, FactorId, FactorRecord,
     PendingInvitation, RecoveryLink, Refusal, Secret, User,
@@ -14,8 +14,8 @@ use postern_core::model::{
 use postern_core::rules::limits;
 use postern_identity::accounts::records::RecoveryTicket;
 use postern_identity::accounts::{
-    AccountEditor, FoundAccount, UserEdit, UserRepository, address_of, checked_display_name, has_address, load_issuer,
-    set_address, tables,
+    AccountEditor, UserEdit, UserRepository, address_of, checked_display_name, has_address, load_issuer, set_address,
+    tables,
 };
 use postern_identity::admission::is_valid_invitation;
 use postern_identity::applications::Registry;
@@ -29,6 +29,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::error::{AccountRefusal, Result};
+use crate::account_action::AccountAction;
 use crate::administration::Administration;
 use crate::email::EmailService;
 use crate::error::RequestRefusal;
@@ -103,7 +104,7 @@ impl AccountService {
     /// `TooManyUnlocks`, unless the operator has `accounts:manage`.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn unblock(&self, account: AccountRef<'_>) -> Result<()> {
-        let found = self.targets.find_target(SupportAccounts, account).await?;
+        let found = self.targets.find_for(AccountAction::Unblock, account).await?;
         self.targets.update_account(found.id, |edit| self.unlock(edit)).await?;
         Ok(self.reset_email_code_failures(&found.user).await?)
     }
@@ -125,10 +126,10 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `OwnAccount` for the operator's own.
+    /// `OWN_ACCOUNT` for the operator's own.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn reset_factors(&self, account: AccountRef<'_>) -> Result<()> {
-        let found = self.find_other_target(SupportAccounts, account).await?;
+        let found = self.targets.find_for(AccountAction::ResetFactors, account).await?;
         self.targets
             .update_account(found.id, |edit| {
                 // The failed attempts applied to the factors being removed.
@@ -146,10 +147,10 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// An unknown factor, or `OwnAccount` for the operator's own.
+    /// An unknown factor, or `OWN_ACCOUNT` for the operator's own.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn remove_factor(&self, account: AccountRef<'_>, id: FactorId) -> Result<()> {
-        let account = self.find_other_target(SupportAccounts, account).await?.id;
+        let account = self.targets.find_for(AccountAction::RemoveFactor, account).await?.id;
         self.targets.update_account(account, |edit| self.revoke_factor(&mut edit.user, id)).await
     }
 
@@ -167,12 +168,12 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `UnknownFingerprint`, `OwnAccount` for the operator's own, or for an account with a role `NotWithToken` or a
+    /// `UnknownFingerprint`, `OWN_ACCOUNT` for the operator's own, or for an account with a role `NotWithToken` or a
     /// step-up.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn approve_key(&self, account: AccountRef<'_>, approval_code: &str) -> Result<()> {
         self.targets
-            .update_account(self.targets.find_target(SupportAccounts, account).await?.id, |edit| {
+            .update_account(self.targets.find_for(AccountAction::ApproveKey, account).await?.id, |edit| {
                 Ok(self.targets.notified_change(self.confirm_key(edit, approval_code)?))
             })
             .await
@@ -183,10 +184,6 @@ impl AccountService {
         let UserEdit { id, user, effects, .. } = edit;
         if user.role().is_some() {
             self.operator.require_person()?;
-        }
-        // Otherwise a hijacked session could turn one recent proof into a key of its own that opens the console.
-        if self.operator.actor().id == Some(*id) {
-            return Err(AccountRefusal::OwnAccount.into());
         }
 
         let key = security_key::find_by_approval_code(user.all_factors(), approval_code);
@@ -217,7 +214,7 @@ impl AccountService {
     ///
     /// Fails if the account is not found, or the operator may not manage it.
     pub async fn open_enrolment_window(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.targets.find_target(ManageAccounts, account).await?.id;
+        let id = self.targets.find_for(AccountAction::OpenEnrolment, account).await?.id;
         self.targets
             .update_account(id, |UserEdit { user, effects, .. }| {
                 account_mut(user)?.enrolment_window = EnrolmentWindow::starting_at(effects.now);
@@ -231,7 +228,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// A disabled account, or `OwnAccount` for the operator's own.
+    /// A disabled account, or `OWN_ACCOUNT` for the operator's own.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn issue_recovery_link(&self, account: AccountRef<'_>) -> Result<IssuedRecoveryLink> {
         self.recover(account, &[]).await
@@ -241,10 +238,10 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// A disabled account, an unknown factor, or `OwnAccount` for the operator's own.
+    /// A disabled account, an unknown factor, or `OWN_ACCOUNT` for the operator's own.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn recover(&self, account: AccountRef<'_>, lost: &[FactorId]) -> Result<IssuedRecoveryLink> {
-        let found = self.find_other_target(SupportAccounts, account).await?;
+        let found = self.targets.find_for(AccountAction::RecoveryLink, account).await?;
 
         let mut tx = self.backend.begin();
         let link = loop {
@@ -293,7 +290,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// An address that is taken or reserved, or `TooManyEmails` for an invited account.
+    /// An address that is taken or reserved, `OWN_ACCOUNT`, or `TooManyEmails` for an invited account.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn set_address(&self, account: AccountRef<'_>, new: &EmailAddress) -> Result<()> {
         self.set_address_and_name(account, new, None).await
@@ -311,7 +308,7 @@ impl AccountService {
         new: &EmailAddress,
         name: Option<&str>,
     ) -> Result<()> {
-        let id = self.targets.find_target(ManageAccounts, account).await?.id;
+        let id = self.targets.find_for(AccountAction::SetAddress, account).await?.id;
 
         let mut tx = self.backend.begin();
         loop {
@@ -365,12 +362,16 @@ impl AccountService {
     /// # Errors
     ///
     /// [`Refusal::AddressNotReserved`] if the address is free or is the current address of an account.
+    /// `OWN_ACCOUNT` for a former address of the operator, which its owner may need to restore.
     pub async fn release_address(&self, address: &EmailAddress) -> Result<()> {
         self.operator.require(ManageAccounts)?;
 
         let mut tx = self.backend.begin();
         loop {
+            let owner = self.repository.address_owner(&mut tx, address).await?.ok_or(Refusal::AddressNotReserved)?;
             self.editor.release_address(&mut tx, address, None).await?;
+            self.operator.check_own_account(AccountAction::SetAddress, owner)?;
+
             self.audit.stage(&mut tx, self.operator.event(Action::AddressReleased).address(address))?;
             if tx.commit().await?.is_done() {
                 return Ok(());
@@ -384,7 +385,7 @@ impl AccountService {
     ///
     /// Fails if the account is not found, or the operator may not change it.
     pub async fn end_all_sessions(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.targets.find_target(SupportAccounts, account).await?.id;
+        let id = self.targets.find_for(AccountAction::EndSessions, account).await?.id;
         self.targets
             .update_account(id, |edit| {
                 assurance::end_sessions(&mut edit.user, None);
@@ -400,7 +401,7 @@ impl AccountService {
     /// Fails if the account is not found, or the operator may not change it. A device that is not signed in is an
     /// invalid value.
     pub async fn sign_out_device(&self, account: AccountRef<'_>, device: DeviceHandle) -> Result<()> {
-        let id = self.targets.find_target(SupportAccounts, account).await?.id;
+        let id = self.targets.find_for(AccountAction::SignOutDevice, account).await?.id;
         if !self.repository.is_signed_in_on(id, device).await? {
             return Err(RequestRefusal::invalid("device").into());
         }
@@ -419,7 +420,7 @@ impl AccountService {
     /// An invalid name, or `NameFromDirectory`.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn set_display_name(&self, account: AccountRef<'_>, name: &str) -> Result<()> {
-        let found = self.targets.find_target(SupportAccounts, account).await?;
+        let found = self.targets.find_for(AccountAction::SetName, account).await?;
         self.targets.update_account(found.id, |edit| self.rename(&mut edit.user, name)).await
     }
 
@@ -433,12 +434,6 @@ impl AccountService {
         let old_name = std::mem::replace(&mut account.display_name, name.clone());
         let new_event = |action| self.operator.event(action);
         Ok(AuditEvent::account_renamed(new_event, old_name.as_deref(), name.as_deref()).into())
-    }
-
-    /// Finds the target of a change with which the last administrator could lock themselves out.
-    async fn find_other_target(&self, permission: Permission, account: AccountRef<'_>) -> Result<FoundAccount> {
-        let found = self.targets.find_target(permission, account).await?;
-        if self.operator.actor().id == Some(found.id) { Err(AccountRefusal::OwnAccount.into()) } else { Ok(found) }
     }
 
     fn reset_attempts(&self, edit: &mut UserEdit<'_>) {

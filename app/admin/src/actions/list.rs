@@ -1,17 +1,15 @@
-//! The actions on an account: their names, their permissions and their use cases.
-//!
-//! The API takes every [`AccountAction`] that can be deserialised, and its OpenAPI document lists the same ones.
+//! Runs the use case of each [`AccountAction`].
 
 use postern_core::assurance;
-use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, SupportAccounts};
+use postern_core::model::Permission::SupportAccounts;
 use postern_core::model::{EmailAddress, FactorLevel, Group, Timestamp, User};
 use postern_identity::accounts::{FoundAccount, address_of};
 use postern_identity::import::non_blank;
 use postern_identity::people::LifecycleState;
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr};
 use utoipa::ToSchema;
 
+use crate::account_action::AccountAction;
 use crate::accounts::IssuedRecoveryLink;
 use crate::administration::Administration;
 use crate::email::Reminder;
@@ -19,110 +17,6 @@ use crate::end_date::parse_end_date_or_never;
 use crate::error::{RequestRefusal, parse};
 use crate::refusal::{AdminRefusal, Result};
 use crate::targets::AccountRef;
-
-/// What to do. `accounts:support` allows all actions except these: `set-address`, `add-group`, `remove-group`,
-/// `open-enrolment` and `delete` need `accounts:manage`, and the role actions `roles:manage`.
-/// Changing an account that has a role needs `roles:manage` as well. An admin token cannot `grant-role`, nor
-/// `approve-key` or `enable` for an account with a role. `enable` also needs `accounts:manage` for an account with a
-/// group or an outside address, and `applications:manage` for one that an access rule names. `set-end-date` needs
-/// the same as `enable` to extend or remove a date.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, EnumIter, EnumString, IntoStaticStr)]
-#[serde(rename_all = "kebab-case")]
-#[strum(serialize_all = "kebab-case")]
-#[schema(as = OperationKind)]
-pub enum AccountAction {
-    Unblock,
-    EndSessions,
-    SignOutDevice,
-    ResetFactors,
-    RemoveFactor,
-    ApproveKey,
-    OpenEnrolment,
-    RecoveryLink,
-    AssignToken,
-    SetName,
-    SetAddress,
-    SetEndDate,
-    AddGroup,
-    RemoveGroup,
-    GrantRole,
-    RevokeRole,
-    Disable,
-    Enable,
-    Delete,
-    /// Asks for a second factor.
-    #[serde(skip_deserializing)]
-    Remind,
-    #[serde(skip_deserializing)]
-    RemindPasskey,
-    /// Sends the first invitation to a joiner from the directory.
-    #[serde(skip_deserializing)]
-    SendInvitation,
-    #[serde(skip_deserializing)]
-    ResendInvitation,
-    /// Replaces an invitation that was revoked.
-    #[serde(skip_deserializing)]
-    InviteAgain,
-    #[serde(skip_deserializing)]
-    RevokeInvitation,
-    /// Sets the address that the directory proposes.
-    #[serde(skip_deserializing)]
-    ConfirmAddress,
-    #[serde(skip_deserializing)]
-    Unlink,
-}
-
-impl AccountAction {
-    /// The actions that can be applied to several people at once, in the order in which the console offers them.
-    pub const BULK: [Self; 8] = [
-        Self::AddGroup,
-        Self::Remind,
-        Self::Disable,
-        Self::RemoveGroup,
-        Self::SendInvitation,
-        Self::ResendInvitation,
-        Self::RevokeInvitation,
-        Self::OpenEnrolment,
-    ];
-
-    /// Returns the name that the action has in JSON, in forms and on the command line.
-    pub fn name(self) -> &'static str {
-        self.into()
-    }
-
-    /// Returns the permission for which the action is offered. Its use case checks that again, and may need more.
-    pub const fn permission(self) -> Permission {
-        match self {
-            Self::GrantRole | Self::RevokeRole => ManageRoles,
-            Self::OpenEnrolment
-            | Self::SetAddress
-            | Self::ConfirmAddress
-            | Self::AddGroup
-            | Self::RemoveGroup
-            | Self::Unlink
-            | Self::Delete => ManageAccounts,
-            _ => SupportAccounts,
-        }
-    }
-
-    /// Returns the name of the field in which the operator enters the action's value, if there is one.
-    pub const fn input(self) -> Option<&'static str> {
-        match self {
-            Self::ApproveKey => Some("fingerprint"),
-            Self::AssignToken => Some("serial"),
-            Self::SetName => Some("name"),
-            Self::SetAddress => Some("address"),
-            Self::SetEndDate => Some("end_date"),
-            Self::AddGroup | Self::RemoveGroup => Some("group"),
-            Self::GrantRole => Some("role"),
-            _ => None,
-        }
-    }
-
-    pub const fn needs_group(self) -> bool {
-        matches!(self, Self::AddGroup | Self::RemoveGroup)
-    }
-}
 
 /// A change to an account.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

@@ -3,4 +3,4 @@
 pub(crate) mod api;
 mod list;
 
-pub use list::{AccountAction, AccountOperation, ActionOutcome, Skip};
+pub use list::{AccountOperation, ActionOutcome, Skip};

@@ -2,7 +2,7 @@
 
 use postern_web::api::{problem_kinds, refusal_sets};
 
-use crate::problems::NOT_WITH_TOKEN;
+use crate::problems::{NOT_WITH_TOKEN, OWN_ACCOUNT};
 
 problem_kinds! {
     NO_DIRECTORY: NOT_FOUND "no-directory" "No directory" "`ldap.url` is not set.";
@@ -13,5 +13,5 @@ problem_kinds! {
 refusal_sets! {
     DirectoryLookup: NO_DIRECTORY;
     RunStart: NO_DIRECTORY, DIRECTORY_BUSY, NOT_WITH_TOKEN;
-    LinkRemoval: NOT_LINKED;
+    LinkRemoval: NOT_LINKED, NOT_WITH_TOKEN, OWN_ACCOUNT;
 }

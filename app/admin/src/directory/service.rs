@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
+use postern_core::model::Permission::ReadAccounts;
 use postern_directory::{DirectorySettings, DirectoryStatus, DirectorySync, Report};
 use postern_identity::Backend;
 use postern_identity::accounts::UserRepository;
@@ -14,6 +14,7 @@ use utoipa::ToSchema;
 
 use super::apply::Applier;
 use super::error::{DirectoryRefusal, Result};
+use crate::account_action::AccountAction;
 use crate::administration::Administration;
 use crate::operator::{Identity, Operator};
 use crate::targets::{AccountRef, Targets, account_mut};
@@ -109,15 +110,18 @@ impl DirectoryService {
     /// it stays disabled until an operator enables it. An entry that still exists can adopt it again.
     ///
     /// # Errors
-    /// `NotLinked`.
+    /// `NotLinked` or `OWN_ACCOUNT`. For an account with a role, which then outlasts its entry, `NotWithToken` or a step-up.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn unlink(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.targets.find_target(ManageAccounts, account).await?.id;
+        let id = self.targets.find_for(AccountAction::Unlink, account).await?.id;
         self.targets
             .update_account(id, |edit| {
                 let account = account_mut(&mut edit.user)?;
                 account.disabled_at = account.disabled_since();
                 let link = account.directory.take().ok_or(DirectoryRefusal::NotLinked)?;
+                if account.role.is_some() {
+                    self.operator.require_assertion()?;
+                }
                 Ok(self.operator.event(Action::DirectoryUnlinked).detail(link.entry.dn).into())
             })
             .await

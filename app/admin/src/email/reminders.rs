@@ -1,6 +1,5 @@
 //! Asks people by email to add a second factor or a passkey.
 
-use postern_core::model::Permission::SupportAccounts;
 use postern_core::model::{Refusal, Timestamp, User};
 use postern_core::rules::level;
 use postern_identity::accounts::{address_of, stage_queued_email};
@@ -10,6 +9,7 @@ use postern_identity::{email, i18n};
 
 use super::error::{EmailRefusal, Result};
 use super::service::EmailService;
+use crate::account_action::AccountAction;
 use crate::error::RequestRefusal;
 use crate::targets::{AccountRef, account_mut};
 
@@ -62,7 +62,7 @@ impl EmailService {
     /// `EnrolmentMissed`, `TooManyEmails` and [`Refusal::AccountDisabled`].
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn remind(&self, account: AccountRef<'_>, reminder: &Reminder) -> Result<()> {
-        let id = self.targets.find_target(SupportAccounts, account).await?.id;
+        let id = self.targets.find_for(AccountAction::Remind, account).await?.id;
         let catalog = self.registry.current().await?;
 
         let mut tx = self.backend.begin();

@@ -4,13 +4,13 @@ use std::slice;
 use std::sync::Arc;
 
 use postern_core::engine::Transaction;
-use postern_core::model::Permission::ManageAccounts;
 use postern_core::model::{Account, Group, GroupName, MAX_MEMBERSHIPS, UserId};
 use postern_identity::applications::Groups;
 use postern_identity::audit::Action;
 
 use super::error::{GroupRefusal, Result};
 use super::service::{GroupService, StagedGroups, find_group};
+use crate::account_action::AccountAction;
 use crate::targets::{AccountRef, account_mut, record_change};
 
 impl GroupService {
@@ -50,7 +50,8 @@ impl GroupService {
 
     /// Returns whether a group was created.
     async fn commit_memberships(&self, account: AccountRef<'_>, change: MembershipChange<'_>) -> Result<bool> {
-        let id = self.targets.find_target(ManageAccounts, account).await?.id;
+        let action = if change.join.is_empty() { AccountAction::RemoveGroup } else { AccountAction::AddGroup };
+        let id = self.targets.find_for(action, account).await?.id;
 
         let mut tx = self.backend.begin();
         loop {
@@ -71,7 +72,7 @@ impl GroupService {
         account: AccountRef<'_>,
         group: &GroupName,
     ) -> Result<Arc<Groups>> {
-        let id = self.targets.find_target(ManageAccounts, account).await?.id;
+        let id = self.targets.find_for(AccountAction::AddGroup, account).await?.id;
         let group = slice::from_ref(group);
         let staged = self.stage_groups(tx, group).await?;
 

@@ -18,6 +18,7 @@ use postern_identity::{Backend, i18n};
 
 use super::error::{HardwareTokenRefusal, Result};
 use super::views::{HardwareTokenView, InventoryToken, TokenImportReport};
+use crate::account_action::AccountAction;
 use crate::administration::Administration;
 use crate::operator::Operator;
 use crate::targets::{AccountRef, Change, Targets, account_mut};
@@ -168,7 +169,7 @@ impl HardwareTokenService {
     pub async fn assign(&self, serial: &str, account: Option<AccountRef<'_>>) -> Result<()> {
         self.operator.require(SupportAccounts)?;
         let target = match account {
-            Some(account) => Some(self.targets.find_target(SupportAccounts, account).await?.id),
+            Some(account) => Some(self.targets.find_for(AccountAction::AssignToken, account).await?.id),
             None => None,
         };
         self.move_token(serial, target, |_| Ok(())).await
@@ -180,7 +181,7 @@ impl HardwareTokenService {
     ///
     /// Also `Assigned`.
     pub async fn assign_free(&self, serial: &str, account: AccountRef<'_>) -> Result<()> {
-        let target = self.targets.find_target(SupportAccounts, account).await?.id;
+        let target = self.targets.find_for(AccountAction::AssignToken, account).await?.id;
         let check = |assignee: Option<UserId>| assignee.map_or(Ok(()), |_| Err(HardwareTokenRefusal::Assigned));
         self.move_token(serial, Some(target), check).await
     }
@@ -233,6 +234,10 @@ impl HardwareTokenService {
         self.operator.check_target(&edit.user)?;
         let notification =
             HardwareTokens::take_back(tx, &mut edit.user, serial).await?.map(AccountChange::FactorRemoved);
+        if notification.is_some() {
+            self.operator.check_own_account(AccountAction::RemoveFactor, id)?;
+        }
+
         let event = self.operator.event(Action::HardwareTokenWithdrawn).detail(serial);
         Ok(self.targets.save(tx, edit, Change { event, notification }).await?)
     }

@@ -23,6 +23,7 @@ use postern_identity::{Backend, i18n};
 
 use super::error::{InvitationRefusal, Result};
 use super::views::Invitation;
+use crate::account_action::AccountAction;
 use crate::administration::Administration;
 use crate::email::EmailService;
 use crate::end_date::EndDateChange;
@@ -417,7 +418,7 @@ impl InvitationService {
     ///
     /// As [`Self::invite`], or if the account is not found.
     pub async fn invite_again(&self, account: AccountRef<'_>) -> Result<Invitation> {
-        let mut user = self.targets.find_target(SupportAccounts, account).await?.user;
+        let mut user = self.targets.find_for(AccountAction::InviteAgain, account).await?.user;
         let address = address_of(&user)?.ok_or(RequestRefusal::NoAccount)?;
         self.invite(Invitee::new(address, account_mut(&mut user)?.language)).await
     }

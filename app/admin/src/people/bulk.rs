@@ -10,7 +10,8 @@ use postern_core::model::{Group, GroupName, User, UserId};
 use postern_identity::accounts::{FoundAccount, address_of};
 
 use super::service::PeopleService;
-use crate::actions::{AccountAction, AccountOperation, Skip};
+use crate::account_action::AccountAction;
+use crate::actions::{AccountOperation, Skip};
 use crate::error::{AdminError, RequestRefusal};
 use crate::groups::GroupRefusal;
 use crate::inspection::AccountQuery;

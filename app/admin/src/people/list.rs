@@ -10,7 +10,7 @@ use postern_identity::accounts::FoundAccount;
 use postern_identity::people::{AccountOrder, StatusCounts, strongest_factor};
 
 use super::service::PeopleService;
-use crate::actions::AccountAction;
+use crate::account_action::AccountAction;
 use crate::inspection::{AccountQuery, AccountSummary};
 use crate::refusal::Result;
 use crate::spreadsheet::csv_lines;

@@ -95,7 +95,7 @@ pub fn is_offered(action: AccountAction, context: &PersonContext) -> bool {
         ResendInvitation => was_invited && !is_revoked,
         InviteAgain => is_revoked && may_replace_invitation,
         RevokeInvitation => was_invited && !is_revoked && may_replace_invitation,
-        RemoveFactor | ResetFactors => !person.is_operator && !account.factors.is_empty(),
+        RemoveFactor | ResetFactors => !account.factors.is_empty(),
         SignOutDevice => !person.devices.is_empty(),
         // Trusted browsers and pending sign-ins are not listed.
         EndSessions => account.state == LifecycleState::Active,
@@ -108,7 +108,7 @@ pub fn is_offered(action: AccountAction, context: &PersonContext) -> bool {
         Unlink => context.link().is_some(),
         _ => true,
     };
-    applies && context.may(action.permission())
+    applies && context.may_take(action)
 }
 
 /// Returns what to ask before an action, or `None` if it has no confirmation or its item is gone.

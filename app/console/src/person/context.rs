@@ -5,7 +5,8 @@ use std::sync::Arc;
 use itertools::Itertools;
 use postern_admin::status_api::Process;
 use postern_admin::{
-    AccountView, AdminRefusal, Administration, DisabledBy, FactorView, Person, Reason, RequestRefusal, Result,
+    AccountAction, AccountView, AdminRefusal, Administration, DisabledBy, FactorView, Person, Reason, RequestRefusal,
+    Result,
 };
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{DisplayAddress, Permission};
@@ -47,6 +48,11 @@ impl PersonContext {
     /// Returns whether the operator may use a permission on this person.
     pub fn may(&self, permission: Permission) -> bool {
         self.frame.may_change(self.account().role.is_some(), permission)
+    }
+
+    /// Returns whether the operator may take an action on this person.
+    pub fn may_take(&self, action: AccountAction) -> bool {
+        self.may(action.permission()) && (action.is_allowed_on_own_account() || !self.person.is_operator)
     }
 
     /// Returns the entry of the directory that the person follows.

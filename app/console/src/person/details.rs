@@ -26,7 +26,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 pub fn view(context: &PersonContext) -> Subpage {
     let is_synced = context.link().is_some_and(|link| link.sets_name);
     let name = if is_synced { synced_name(context) } else { name_field(context) };
-    let address = context.may(ManageAccounts).then(|| address_field(context));
+    let address = context.may_take(AccountAction::SetAddress).then(|| address_field(context));
 
     let content = if is_synced && address.is_none() {
         view! { <Panel is_narrow=true>{name}</Panel> }.into_any()

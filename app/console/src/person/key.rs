@@ -21,8 +21,7 @@ pub fn routes() -> Routes {
 pub fn offers_approval(context: &PersonContext) -> bool {
     let has_role = context.account().role.is_some();
     let mut keys = context.account().factors.iter().filter(|factor| is_key(factor));
-    context.may(SupportAccounts)
-        && !context.person.is_operator
+    context.may_take(AccountAction::ApproveKey)
         && keys.any(|key| key.needs_approval || key.suspended || (has_role && !key.confirmed_for_role))
 }
 

@@ -24,7 +24,7 @@ pub fn is_offered(context: &PersonContext) -> bool {
     let person = &context.person;
     let is_mailbox_enough = !person.requires_second_factor && !person.has_missed_enrolment;
     let can_be_locked_out = person.account.state == LifecycleState::Active && !is_mailbox_enough;
-    can_be_locked_out && !person.is_operator && context.may(SupportAccounts)
+    can_be_locked_out && context.may_take(AccountAction::RecoveryLink)
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {

@@ -44,7 +44,7 @@ pub fn view(context: &PersonContext) -> Subpage {
     let value = context.frame.entered(GrantRole::PATH, name, "");
     let label = t!("console-person-grant-role", "key");
     let hint = t!("console-person-grant-role", "hint");
-    let approval_code = (!context.person.is_operator).then(|| {
+    let approval_code = context.may_take(AccountAction::ApproveKey).then(|| {
         view! { <TextField name label value hint mono=true presence=Presence::Optional autocomplete="off" /> }
     });
 

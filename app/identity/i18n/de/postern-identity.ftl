@@ -130,6 +130,7 @@ mail-role-alert = Der Zugang zur Verwaltungskonsole wurde geändert
     .key = { $address } hat einen weiteren Konsolen-Passkey.
     .enabled = Das Konto von { $address } wurde wieder aktiviert.
     .extended = Das Konto von { $address } wurde verlängert.
+    .unlinked = Das Konto von { $address } wurde vom Verzeichnis getrennt, das es nun nicht mehr deaktivieren kann.
     .role = Rolle: { $role }
     .actor = Geändert von: { $name }
     .button = Diese Person anzeigen

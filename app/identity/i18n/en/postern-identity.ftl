@@ -134,6 +134,7 @@ mail-role-alert = Access to the admin console has changed
     .key = { $address } has another console passkey.
     .enabled = The account of { $address } was enabled again.
     .extended = The account of { $address } was extended.
+    .unlinked = The account of { $address } was unlinked from the directory, which can no longer disable it.
     .role = Role: { $role }
     .actor = Changed by: { $name }
     .button = Show this person

@@ -138,6 +138,7 @@ mail-role-alert = L’accès à la console d’administration a changé
     .key = { $address } a une autre clé d’accès à la console.
     .enabled = Le compte de { $address } a été réactivé.
     .extended = Le compte de { $address } a été prolongé.
+    .unlinked = Le compte de { $address } a été dissocié de l’annuaire, qui ne peut plus le désactiver.
     .role = Rôle : { $role }
     .actor = Modifié par : { $name }
     .button = Afficher cette personne

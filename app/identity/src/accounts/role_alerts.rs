@@ -16,6 +16,7 @@ pub(super) struct RoleAccess {
     role: Role,
     keys: Vec<FactorId>,
     is_disabled: bool,
+    is_linked: bool,
     ends_at: Option<Timestamp>,
 }
 
@@ -26,6 +27,7 @@ impl RoleAccess {
             role: user.role()?.role,
             keys: assurance::console_passkeys(user).map(|key| key.id).collect(),
             is_disabled: user.is_disabled(),
+            is_linked: user.account.as_ref()?.directory.is_some(),
             ends_at: user.ends_at(),
         })
     }
@@ -38,6 +40,8 @@ impl RoleAccess {
             Some(RoleGain::Enabled)
         } else if Timestamp::is_extension(before.ends_at, self.ends_at) {
             Some(RoleGain::Extended)
+        } else if before.is_linked && !self.is_linked {
+            Some(RoleGain::Unlinked)
         } else {
             self.keys.iter().any(|key| !before.keys.contains(key)).then_some(RoleGain::KeyConfirmed)
         }

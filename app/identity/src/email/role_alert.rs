@@ -14,6 +14,8 @@ pub(crate) enum RoleGain {
     Enabled,
     /// Its end date was moved to a later day, or removed.
     Extended,
+    /// It no longer ends with its entry in the directory.
+    Unlinked,
 }
 
 pub(crate) struct RoleAlert<'a> {
@@ -34,6 +36,7 @@ pub(crate) fn role_alert(from: Sender<'_>, to: Person, alert: &RoleAlert<'_>) ->
         RoleGain::KeyConfirmed => t!("mail-role-alert", "key", address = &address),
         RoleGain::Enabled => t!("mail-role-alert", "enabled", address = &address),
         RoleGain::Extended => t!("mail-role-alert", "extended", address = &address),
+        RoleGain::Unlinked => t!("mail-role-alert", "unlinked", address = &address),
     };
 
     let mut details = vec![

@@ -1,14 +1,17 @@
 //! When a role works, the last administrator, and admin tokens.
 
 use postern_admin::{
-    AccessRefusal, AccountRefusal, Administration, AuditQuery, Authorizer, NewAdminToken, RequestRefusal,
+    AccessRefusal, AccountAction, AccountOperation, AccountRefusal, Administration, AuditQuery, Authorizer,
+    NewAdminToken, RequestRefusal,
 };
 use postern_core::factor::security_key;
 use postern_core::model::{Network, Permission, Refusal, Role};
 use postern_testing::Authenticator;
 use strum::VariantArray as _;
 
-use crate::harness::accounts::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, link_token_in, report, report_latest, with_key};
+use crate::harness::accounts::{
+    BOB, HOUR, MINUTE, STEP_UP_WINDOW, link_token_in, report, report_latest, ticket, with_key,
+};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, operator};
 
 fn step_up<R: From<Refusal>>() -> R {
@@ -204,4 +207,42 @@ async fn admin_token_cannot_make_a_role_work() {
     service.accounts().revoke_role(&BOB).await.done();
     service.accounts().enable(&BOB).await.done();
     service.accounts().approve_key(&BOB, &approval_code).await.done();
+}
+
+#[tokio::test]
+async fn copied_cookie_cannot_use_the_role_to_outlast_a_report() {
+    let app = TestApp::open().await;
+    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let owners_key = ada.factor(&security_key::KIND).await.expect("a key").to_string();
+
+    let thief = ada.with_copied_cookie();
+    let approval_code = thief.approval_code(thief.register(&mut Authenticator::new(2)).await).await;
+    let link = ticket(&app).await;
+
+    let admin = thief.as_operator().await.expect("an administrator");
+    for (action, value) in [
+        (AccountAction::SetAddress, ADA),
+        (AccountAction::ConfirmAddress, BOB),
+        (AccountAction::RemoveFactor, &owners_key),
+        (AccountAction::ResetFactors, ""),
+        (AccountAction::ApproveKey, &approval_code),
+        (AccountAction::RecoveryLink, ""),
+        (AccountAction::Unlink, ""),
+    ] {
+        let result = Box::pin(admin.apply(&ADA, &AccountOperation::new(action, value))).await;
+        assert_eq!(result.refusal(), RequestRefusal::OWN_ACCOUNT.into(), "{action:?}");
+    }
+
+    assert_eq!(report(&app, &link).await.suspended.len(), 1);
+}
+
+#[tokio::test]
+async fn administrator_cannot_release_their_own_former_address() {
+    let app = TestApp::open().await;
+    let (thief, _) = operator(&app, ADA, Role::Administrator).await;
+    thief.change_address(BOB).await;
+
+    let accounts = thief.as_operator().await.expect("an administrator").accounts();
+    let refusal = accounts.release_address(&ADA.parse().expect("an address")).await.refusal();
+    assert_eq!(refusal, RequestRefusal::OWN_ACCOUNT.into());
 }

@@ -1,6 +1,6 @@
 //! Entries with the address of an existing account, and who may decide about them.
 
-use postern_admin::{Administration, Authorizer, DirectoryRequest, NewAdminToken, RequestRefusal};
+use postern_admin::{AdminRefusal, Administration, Authorizer, DirectoryRequest, NewAdminToken, RequestRefusal};
 use postern_core::model::{Network, Permission, Refusal, Role};
 use postern_directory::{ChangeKind, ConflictKind, Entry, Outcome, Report};
 use strum::VariantArray as _;
@@ -199,4 +199,23 @@ async fn plan_that_was_confirmed_in_the_console_must_be_printed_again_when_it_re
     directory.remove("ada");
     directory.remove("bob");
     assert_eq!(app.run_directory(DirectoryRequest::ConfirmPrinted).await.run.outcome, Outcome::ChangedSincePreview);
+}
+
+#[tokio::test]
+async fn unlinking_an_account_with_a_role_needs_an_assertion_and_alerts_administrators() {
+    let app = TestApp::open().await;
+    operator(&app, ADA, Role::Auditor).await;
+    let (carol, _) = operator(&app, CAROL, Role::Administrator).await;
+    follow_ada_and_bob(&app).await;
+    app.run_directory(link("ada", ADA)).await;
+
+    let by_cookie = carol.as_operator().await.expect("an administrator");
+    assert!(AdminRefusal::from(by_cookie.directory().unlink(&ADA).await.refusal()).is_step_up());
+    let by_token = with_token(&by_cookie, Permission::VARIANTS).await;
+    assert_eq!(by_token.directory().unlink(&ADA).await.refusal(), RequestRefusal::NotWithToken.into());
+
+    let directory = carol.as_operator_with_assertion().await.directory();
+    let emails = app.notifications_sent_by(async { directory.unlink(&ADA).await.done() }).await;
+    assert_eq!(emails[0].to.to_string(), CAROL);
+    assert!(emails[0].text.expose().contains("was unlinked from the directory"));
 }

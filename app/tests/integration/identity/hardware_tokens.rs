@@ -2,12 +2,12 @@
 
 use std::process::Command;
 
-use postern_admin::{AdminError, HardwareTokenRefusal, TokenFilter, TokenImportReport};
+use postern_admin::{AdminError, HardwareTokenRefusal, RequestRefusal, TokenFilter, TokenImportReport};
 use postern_core::engine::Result;
-use postern_core::model::{FactorId, Refusal, Secret};
+use postern_core::model::{FactorId, Refusal, Role, Secret};
 
 use crate::harness::accounts::{BOB, MINUTE, email_account, hotp, totp};
-use crate::harness::{ADA, ResultExt, TestApp, Visitor, code};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, code, operator};
 
 /// The seed of `TK0002` in the key files.
 const FILE_SEED: &str = "313233343536373839303132333435363738393031323334";
@@ -263,4 +263,16 @@ async fn clock_drift_is_found_at_confirmation_and_then_tracked() {
     }
     app.advance(MINUTE);
     assert!(matches!(step_up(11).await.refusal(), Refusal::Wrong { .. }), "the window stays narrow");
+}
+
+#[tokio::test]
+async fn administrator_cannot_take_away_their_own_confirmed_token() {
+    let app = TestApp::open().await;
+    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let tokens = ada.as_operator().await.expect("an administrator").hardware_tokens();
+    import(&app, PLAIN, "").await.done();
+    tokens.assign("TK0002", Some(&ADA)).await.done();
+    confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
+
+    assert_eq!(tokens.take_back("TK0002", &ADA).await.refusal(), RequestRefusal::OWN_ACCOUNT.into());
 }

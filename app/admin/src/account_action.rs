@@ -1,0 +1,146 @@
+//! The actions on an account, and who may take them.
+//!
+//! The API takes every [`AccountAction`] that can be deserialised, and its OpenAPI document lists the same ones.
+
+use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, SupportAccounts};
+use serde::{Deserialize, Serialize};
+use strum::{EnumIter, EnumString, IntoStaticStr};
+use utoipa::ToSchema;
+
+/// What to do. `accounts:support` allows all actions except these: `set-address`, `add-group`, `remove-group`,
+/// `open-enrolment` and `delete` need `accounts:manage`, and the role actions `roles:manage`.
+/// Changing an account that has a role needs `roles:manage` as well. An admin token cannot `grant-role`, nor
+/// `approve-key` or `enable` for an account with a role. `enable` also needs `accounts:manage` for an account with a
+/// group or an outside address, and `applications:manage` for one that an access rule names. `set-end-date` needs
+/// the same as `enable` to extend or remove a date.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, EnumIter, EnumString, IntoStaticStr)]
+#[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
+#[schema(as = OperationKind)]
+pub enum AccountAction {
+    Unblock,
+    EndSessions,
+    SignOutDevice,
+    ResetFactors,
+    RemoveFactor,
+    ApproveKey,
+    OpenEnrolment,
+    RecoveryLink,
+    AssignToken,
+    SetName,
+    SetAddress,
+    SetEndDate,
+    AddGroup,
+    RemoveGroup,
+    GrantRole,
+    RevokeRole,
+    Disable,
+    Enable,
+    Delete,
+    /// Asks for a second factor.
+    #[serde(skip_deserializing)]
+    Remind,
+    #[serde(skip_deserializing)]
+    RemindPasskey,
+    /// Sends the first invitation to a joiner from the directory.
+    #[serde(skip_deserializing)]
+    SendInvitation,
+    #[serde(skip_deserializing)]
+    ResendInvitation,
+    /// Replaces an invitation that was revoked.
+    #[serde(skip_deserializing)]
+    InviteAgain,
+    #[serde(skip_deserializing)]
+    RevokeInvitation,
+    /// Sets the address that the directory proposes.
+    #[serde(skip_deserializing)]
+    ConfirmAddress,
+    #[serde(skip_deserializing)]
+    Unlink,
+}
+
+impl AccountAction {
+    /// The actions that can be applied to several people at once, in the order in which the console offers them.
+    pub const BULK: [Self; 8] = [
+        Self::AddGroup,
+        Self::Remind,
+        Self::Disable,
+        Self::RemoveGroup,
+        Self::SendInvitation,
+        Self::ResendInvitation,
+        Self::RevokeInvitation,
+        Self::OpenEnrolment,
+    ];
+
+    /// Returns the name that the action has in JSON, in forms and on the command line.
+    pub fn name(self) -> &'static str {
+        self.into()
+    }
+
+    /// Returns the permission that the action needs. Its use case may need more.
+    pub const fn permission(self) -> Permission {
+        match self {
+            Self::GrantRole | Self::RevokeRole => ManageRoles,
+            Self::OpenEnrolment
+            | Self::SetAddress
+            | Self::ConfirmAddress
+            | Self::AddGroup
+            | Self::RemoveGroup
+            | Self::Unlink
+            | Self::Delete => ManageAccounts,
+            _ => SupportAccounts,
+        }
+    }
+
+    /// Returns whether an admin may do this to their own account. A role gives no power over one's own credentials,
+    /// because a copy of the session cookie would have it too, and "This wasn't me" does not undo an admin's changes.
+    pub const fn is_allowed_on_own_account(self) -> bool {
+        match self {
+            Self::SetAddress
+            | Self::ConfirmAddress
+            | Self::RemoveFactor
+            | Self::ResetFactors
+            | Self::ApproveKey
+            | Self::RecoveryLink
+            | Self::Unlink => false,
+            Self::Unblock
+            | Self::EndSessions
+            | Self::SignOutDevice
+            | Self::OpenEnrolment
+            | Self::AssignToken
+            | Self::SetName
+            | Self::SetEndDate
+            | Self::AddGroup
+            | Self::RemoveGroup
+            | Self::GrantRole
+            | Self::RevokeRole
+            | Self::Disable
+            | Self::Enable
+            | Self::Delete
+            | Self::Remind
+            | Self::RemindPasskey
+            | Self::SendInvitation
+            | Self::ResendInvitation
+            | Self::InviteAgain
+            | Self::RevokeInvitation => true,
+        }
+    }
+
+    /// Returns the name of the field in which the operator enters the action's value, if there is one.
+    pub const fn input(self) -> Option<&'static str> {
+        match self {
+            Self::ApproveKey => Some("fingerprint"),
+            Self::AssignToken => Some("serial"),
+            Self::SetName => Some("name"),
+            Self::SetAddress => Some("address"),
+            Self::SetEndDate => Some("end_date"),
+            Self::AddGroup | Self::RemoveGroup => Some("group"),
+            Self::GrantRole => Some("role"),
+            _ => None,
+        }
+    }
+
+    pub const fn needs_group(self) -> bool {
+        matches!(self, Self::AddGroup | Self::RemoveGroup)
+    }
+}
