@@ -29,6 +29,31 @@ export const review: Scenario = async (visitor, checkpoint) => {
   await expect(account.factors).toHaveCount(2);
 };
 
+export const reportedFirstKey: Scenario = async (visitor, checkpoint, portal) => {
+  const { account, page } = visitor;
+  await visitor.signInByEmail();
+  const app = await visitor.enrolTotp();
+  await SecurityKey.plugIn(page);
+  await visitor.addKey();
+  await visitor.at(await reportLink(visitor, /method was added|Anmeldemethode hinzugefügt/)).open();
+  await expect(page.locator(".points")).toContainText(/suspended passkey|ausgesetzten Passkey/);
+  await checkpoint("not-me-first-key");
+  await submit(visitor, "/forms/not-me");
+
+  await visitor.signInByEmail();
+  await visitor.stepUp.type(app.next());
+  await account.show("Security");
+  await expect(page.locator("#suspended :is(code, .item-actions)")).toHaveCount(0);
+  await checkpoint("security-first-key-suspended");
+  await submit(visitor, "/forms/account/fingerprint");
+  const approvalCode = await page.locator("#suspended code").innerText();
+  await checkpoint("security-first-key-code");
+
+  portal.accounts("approve-key", ADA, approvalCode);
+  await page.reload();
+  await expect(account.factors).toHaveCount(2);
+};
+
 export const recoveryLink: Scenario = async (visitor, checkpoint, portal) => {
   await visitor.signInByEmail();
   await visitor.enrolTotp();
@@ -123,6 +148,7 @@ export const addressRestore: Scenario = async (visitor, checkpoint, portal) => {
 
 export const recoveryScenarios: Record<string, Scenario> = {
   "report and review": review,
+  "reported first key": reportedFirstKey,
   "recovery link": recoveryLink,
   "access code": accessCode,
   "key approval": keyApproval,

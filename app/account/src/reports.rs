@@ -21,6 +21,8 @@ pub struct ReportLinkDetails {
     pub at: Timestamp,
     pub network: String,
     pub effects: ReportEffects,
+    /// Whether the account has approved keys and would lose them all, so that only an operator could review them.
+    pub suspends_last_key: bool,
 }
 
 /// What a user needs in order to undo an email address change.
@@ -77,7 +79,13 @@ impl Reports {
     pub async fn preview(&self, context: &SessionContext, token: &str) -> Result<ReportLinkDetails> {
         let (ticket, user) = self.load_report_ticket(context, token).await?;
         let effects = ticket.effects(&user, self.backend.settings.session_timeouts, self.backend.now())?;
-        Ok(ReportLinkDetails { kind: ticket.kind, at: ticket.at, network: i18n::event_source(&ticket.source), effects })
+
+        let since = ticket.first_reportable_change(&user);
+        let keys: Vec<_> = user.factors.iter().filter(|factor| assurance::is_approved_key(&user, factor.id)).collect();
+        let suspends_last_key = !keys.is_empty() && keys.iter().all(|key| assurance::is_suspect(key, since));
+
+        let network = i18n::event_source(&ticket.source);
+        Ok(ReportLinkDetails { kind: ticket.kind, at: ticket.at, network, effects, suspends_last_key })
     }
 
     /// Reports a change as unauthorised, in one commit; see [`assurance::report`].

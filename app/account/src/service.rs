@@ -377,9 +377,8 @@ impl Accounts {
         self.editor
             .update(context, |user, effects| {
                 let factor = user.suspended().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?.clone();
-                let authorized_by = self.policy.authorize(OwnerAction::KeepFactor(id), context, user, effects.now)?;
-                let needs_level_3 = self.policy.needs_level_3(context.session.user, user);
-                assurance::keep_factor(user, id, authorized_by, needs_level_3, effects.now);
+                self.policy.authorize(OwnerAction::KeepFactor(id), context, user, effects.now)?;
+                assurance::resume_factor(user, id, effects.now);
 
                 let change = AccountChange::FactorAdded {
                     name: factor.name.clone(),

@@ -96,14 +96,20 @@ pub fn fresh_level(user: &User, session: SessionHandle, now: Timestamp) -> Optio
     step_up::level_within(MAX_PROOF_AGE, user.proofs(session), now)
 }
 
+/// Returns the level that is needed to keep or to remove a suspended factor. Codes cannot decide about an approved key:
+/// a phisher would keep their own, or remove the owner's.
+pub fn review_level(factor: &FactorRecord) -> FactorLevel {
+    factor_level(factor).max(factor.provenance.authorized_by)
+}
+
 fn needed_level(action: OwnerAction, user: &User) -> FactorLevel {
     let required = required_level(user);
-    let review_level =
-        |id| user.suspended().find(|factor| factor.id == id).map(|factor| factor.provenance.authorized_by);
     let needed = match action {
         OwnerAction::AddFactor | OwnerAction::Manage => None,
-        OwnerAction::RemoveFactor(id) => user.any_factor(id).map(factor_level).max(review_level(id)),
-        OwnerAction::KeepFactor(id) => review_level(id),
+        OwnerAction::RemoveFactor(id) | OwnerAction::KeepFactor(id) => {
+            let suspended = user.suspended().find(|factor| factor.id == id);
+            suspended.map(review_level).or_else(|| user.factor(id).map(factor_level))
+        }
         OwnerAction::ApproveKey => Some(FactorLevel::Key),
         OwnerAction::ChangeAddress | OwnerAction::ConfirmProposedAddress | OwnerAction::Delete => Some(required),
         OwnerAction::CreateAppPassword(level) => Some(FactorLevel::from_number(level)),
@@ -167,11 +173,7 @@ pub fn count_sign_out(user: &mut User, actor: SessionHandle, device: Option<Devi
 /// The first key is trusted on first use only within the enrolment window, or while it opens nothing that a code does not.
 pub fn new_key_needs_approval(user: &User, needs_level_3: bool, now: Timestamp) -> bool {
     let is_first = user.account.is_none() || required_level(user) < FactorLevel::Key;
-    !is_first || first_key_needs_approval(user, needs_level_3, now)
-}
-
-fn first_key_needs_approval(user: &User, needs_level_3: bool, now: Timestamp) -> bool {
-    needs_level_3 && user.is_enrolment_window_closed(now)
+    !is_first || (needs_level_3 && user.is_enrolment_window_closed(now))
 }
 
 /// Like [`add_factor`] for a security key, which [may have to wait for approval](new_key_needs_approval).
@@ -245,20 +247,6 @@ fn remember_required_level(user: &mut User) {
     }
 }
 
-/// Makes a suspended factor usable again at the owner's request. Does nothing if there is no such factor.
-///
-/// A key that only codes have authorised was trusted on first use, and may be a phisher's. Keeping it with a code is
-/// [adding a first key](new_key_needs_approval) at this moment.
-pub fn keep_factor(user: &mut User, id: FactorId, authorized_by: FactorLevel, needs_level_3: bool, now: Timestamp) {
-    if authorized_by < FactorLevel::Key && first_key_needs_approval(user, needs_level_3, now) {
-        let suspended = user.account.iter_mut().flat_map(|account| &mut account.suspended);
-        for key in suspended.filter(|factor| factor.id == id && factor.kind == security_key::KIND) {
-            key.provenance.needs_approval = true;
-        }
-    }
-    resume_factor(user, id, now);
-}
-
 /// Makes a suspended factor usable again, as it was. Does nothing if there is no such factor.
 pub fn resume_factor(user: &mut User, id: FactorId, now: Timestamp) {
     let Some(account) = &mut user.account else { return };
@@ -278,11 +266,6 @@ pub fn approve_key(user: &mut User, id: FactorId, now: Timestamp) {
     let was_approved = is_approved_key(user, id);
     for key in user.factors.iter_mut().filter(|factor| factor.id == id) {
         key.provenance.needs_approval = false;
-        key.provenance.authorized_by = FactorLevel::Key;
-    }
-    // A suspended security key may be an attacker's, so a phished code must not be enough to reinstate it.
-    let suspended = user.account.iter_mut().flat_map(|account| &mut account.suspended);
-    for key in suspended.filter(|factor| factor_level(factor) == FactorLevel::Key) {
         key.provenance.authorized_by = FactorLevel::Key;
     }
     if !was_approved {

@@ -11,12 +11,16 @@ use crate::factors::webauthn::SecurityKeys;
 use crate::factors::webauthn::api::{TAG, Verified};
 use crate::factors::webauthn::schemas::{AuthenticationResponseJSON, RequestOptions};
 
+/// Begins the ceremony after which a passkey, even a suspended one, shows its approval code.
+pub const IDENTIFICATION_OPTIONS: &str = "/forms/account/key-options";
+
 /// The endpoint that returns WebAuthn request options for the second step of sign-in.
 pub const KEY_OPTIONS: &str = "/forms/sign-in/key-options";
 
 pub fn routes(keys: SecurityKeys) -> Routes {
     Routes::new()
         .api(routes!(begin, finish).problems(problems::ALL).with_state(keys.clone()))
+        .route(IDENTIFICATION_OPTIONS, axum::routing::post(identification_options).with_state(keys.clone()))
         .route(KEY_OPTIONS, axum::routing::post(key_options).with_state(keys))
 }
 
@@ -26,6 +30,13 @@ async fn key_options(
     ActiveSession { context, .. }: ActiveSession,
 ) -> ApiResult<impl IntoResponse> {
     Ok(Json(keys.begin_sign_in_authentication(&context).await?))
+}
+
+async fn identification_options(
+    State(keys): State<SecurityKeys>,
+    ActiveSession { context, .. }: ActiveSession,
+) -> ApiResult<impl IntoResponse> {
+    Ok(Json(keys.begin_identification(&context).await?))
 }
 
 fn already_signed_in() -> Problem {

@@ -45,6 +45,7 @@ use postern_web::ui::factor::FactorCatalog;
 
 use crate::factors::webauthn::SecurityKeys;
 
+pub use api::IDENTIFICATION_OPTIONS;
 pub use page::answer_sign_in;
 #[cfg(debug_assertions)]
 pub use samples::samples;

@@ -152,6 +152,8 @@ step-up-confirmed = Identität bestätigt.
 
 recovery-review-title = Ausgesetzte Methoden prüfen
 recovery-review-text = Die Meldung „Das war ich nicht“ hat diese Methoden ausgesetzt. Behalten Sie nur, was Sie selbst hinzugefügt haben.
+recovery-review-waits = Um diese Methode zu behalten oder zu entfernen, brauchen Sie einen Passkey. Wenden Sie sich an { $contact }.
+    .passkey = Diesen Passkey können Sie nicht selbst behalten oder entfernen. Gehört er Ihnen, wenden Sie sich an { $contact } und lesen Sie den Freigabecode vor. Andernfalls lassen Sie ihn entfernen.
 recovery-keep = Behalten
 recovery-approve = Freigeben
 recovery-fingerprint-hidden = Zum Anzeigen Passkey verwenden
@@ -258,7 +260,7 @@ security-email = E-Mail-Code
 security-details = Details
 security-fingerprint = Freigabecode
     .no-scripts = Zum Anzeigen wird JavaScript benötigt.
-security-key-verified = Ihr Passkey funktioniert.
+security-key-verified = Wir haben Ihren Passkey erkannt.
     .text = Sie haben „{ $name }“ verwendet. Sein Freigabecode steht in seinen Details.
 security-approve-hint = Mit einem anderen Passkey, der Stufe 3 erreicht, können Sie diesen selbst freigeben.
 security-rename = Umbenennen
@@ -418,8 +420,9 @@ report-expired = Dieser Link funktioniert nicht mehr
     .text = Er ist abgelaufen oder unvollständig.
 report-expired-next = Waren Sie etwas nicht, verwenden Sie den Link in der neuesten E-Mail dazu, oder melden Sie sich an und beenden Sie Ihre anderen Sitzungen.
 report-ends-sessions = Alle Sitzungen und begonnenen Anmeldungen enden, auch in diesem Browser. Keinem Browser wird mehr vertraut.
-report-will-suspend = „{ $name }“ wird ausgesetzt, bis Sie es prüfen.
+report-will-suspend = „{ $name }“ wird ausgesetzt, bis es geprüft ist.
 report-will-unconfirm = „{ $name }“ ist bis zu einer neuen Bestätigung kein Konsolen-Passkey mehr.
+report-will-need-approval = Um einen ausgesetzten Passkey wieder zu verwenden, müssen Sie sich an { $contact } wenden.
 report-will-need-recovery = Sie haben danach keinen nutzbaren zweiten Faktor. Zum Anmelden brauchen Sie einen Link zur Wiederherstellung. Wenden Sie sich dafür an { $contact }.
 
 ## Gate

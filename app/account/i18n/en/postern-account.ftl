@@ -152,6 +152,8 @@ step-up-confirmed = Identity confirmed.
 
 recovery-review-title = Review suspended methods
 recovery-review-text = A “This wasn’t me” report suspended these. Keep one only if you added it yourself.
+recovery-review-waits = Keeping or removing this method needs a passkey. Contact { $contact }.
+    .passkey = You cannot keep or remove this passkey yourself. If it is yours, contact { $contact } and read out its approval code. If not, ask to have it removed.
 recovery-keep = Keep
 recovery-approve = Approve
 recovery-fingerprint-hidden = Use this passkey to see it
@@ -258,7 +260,7 @@ security-email = Email code
 security-details = Details
 security-fingerprint = Approval code
     .no-scripts = Showing it needs JavaScript.
-security-key-verified = Your passkey works.
+security-key-verified = We recognised your passkey.
     .text = You used “{ $name }”. Its details show its approval code.
 security-approve-hint = With another passkey that gives level 3, you can approve this one yourself.
 security-rename = Rename
@@ -418,8 +420,9 @@ report-expired = This link no longer works
     .text = It has expired or is incomplete.
 report-expired-next = If something wasn’t you, use the link in the newest email about it, or sign in and end your other sessions.
 report-ends-sessions = All sessions and sign-ins in progress end, including in this browser. No browser stays trusted.
-report-will-suspend = “{ $name }” is suspended until you review it.
+report-will-suspend = “{ $name }” is suspended until it is reviewed.
 report-will-unconfirm = “{ $name }” stops being a console passkey until it is confirmed again.
+report-will-need-approval = To use a suspended passkey again, you will need to contact { $contact }.
 report-will-need-recovery = You will have no usable second factor. To sign in again, you will need a recovery link from { $contact }.
 
 ## Gate

@@ -152,6 +152,8 @@ step-up-confirmed = Identité confirmée.
 
 recovery-review-title = Vérifier les méthodes suspendues
 recovery-review-text = Un signalement « Ce n’était pas moi » les a suspendues. Ne conservez que celles que vous avez ajoutées vous-même.
+recovery-review-waits = Il faut une clé d’accès pour conserver ou supprimer cette méthode. Contactez { $contact }.
+    .passkey = Vous ne pouvez pas conserver ou supprimer cette clé d’accès vous-même. Si elle vous appartient, contactez { $contact } et lisez-lui son code d’approbation. Sinon, demandez sa suppression.
 recovery-keep = Conserver
 recovery-approve = Approuver
 recovery-fingerprint-hidden = Utiliser cette clé d’accès pour l’afficher
@@ -258,7 +260,7 @@ security-email = Code par e-mail
 security-details = Détails
 security-fingerprint = Code d’approbation
     .no-scripts = Son affichage nécessite JavaScript.
-security-key-verified = Votre clé d’accès fonctionne.
+security-key-verified = Nous avons reconnu votre clé d’accès.
     .text = Vous avez utilisé « { $name } ». Son code d’approbation figure dans ses détails.
 security-approve-hint = Avec une autre clé d’accès qui donne le niveau 3, vous pouvez approuver celle-ci vous-même.
 security-rename = Renommer
@@ -418,8 +420,9 @@ report-expired = Ce lien ne fonctionne plus
     .text = Il a expiré ou il est incomplet.
 report-expired-next = Pour signaler une action, utilisez le lien du dernier e-mail qui la mentionne, ou connectez-vous et fermez vos autres sessions.
 report-ends-sessions = Toutes les sessions et connexions en cours seront interrompues, y compris dans ce navigateur. Tous les navigateurs de confiance seront révoqués.
-report-will-suspend = La méthode « { $name } » sera suspendue jusqu’à ce que vous l’examiniez.
+report-will-suspend = La méthode « { $name } » sera suspendue jusqu’à son examen.
 report-will-unconfirm = « { $name } » ne sera plus une clé d’accès à la console jusqu’à une nouvelle confirmation.
+report-will-need-approval = Pour réutiliser une clé d’accès suspendue, vous devrez contacter { $contact }.
 report-will-need-recovery = Vous n’aurez plus de second facteur utilisable. Pour vous reconnecter, vous devrez contacter { $contact } pour obtenir un lien de récupération.
 
 ## Gate

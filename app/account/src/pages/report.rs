@@ -134,7 +134,8 @@ fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
 }
 
 fn confirmation(details: ReportLinkDetails, ticket: String, restore: Option<AnyView>) -> AnyView {
-    let ReportLinkDetails { kind, at, network, effects } = details;
+    let ReportLinkDetails { kind, at, network, effects, suspends_last_key } = details;
+    let needs_approval = suspends_last_key && !effects.needs_recovery;
     let event = describe_event(kind, &t!("report-unnamed-factor"));
     let hidden = vec![(field!(Report.ticket), ticket)];
     let consequences = std::iter::once(t!("report-ends-sessions"))
@@ -142,6 +143,7 @@ fn confirmation(details: ReportLinkDetails, ticket: String, restore: Option<AnyV
         .chain((effects.admin_tokens > 0).then(|| t!("end-sessions-admin-tokens")))
         .chain(effects.suspended.iter().map(|name| t!("report-will-suspend", name = name)))
         .chain(effects.unconfirmed_keys.iter().map(|name| t!("report-will-unconfirm", name = name)))
+        .chain(needs_approval.then(|| t!("report-will-need-approval", contact = contact())))
         .chain(effects.needs_recovery.then(|| t!("report-will-need-recovery", contact = contact())));
     let consequences = consequences.map(|consequence| view! { <li>{consequence}</li> }).collect_view();
 

@@ -412,8 +412,13 @@ fn report(samples: &mut Samples) {
         admin_tokens: 1,
         needs_recovery,
     };
-    let details =
-        |kind| ReportLinkDetails { kind, at: ago(90_000), network: "198.51.100.23".to_owned(), effects: effects(true) };
+    let details = |kind| ReportLinkDetails {
+        kind,
+        at: ago(90_000),
+        network: "198.51.100.23".to_owned(),
+        effects: effects(true),
+        suspends_last_key: true,
+    };
 
     for (name, stage, restore) in [
         ("ask", Stage::Confirm(details(EventKind::Removed)), None),

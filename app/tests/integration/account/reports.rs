@@ -10,7 +10,7 @@ use crate::harness::accounts::{
     BOB, HOUR, MILLISECOND, MINUTE, email_account, hotp, link_token_in, link_token_sent_to, report, report_latest,
     ticket, totp, with_totp,
 };
-use crate::harness::{ADA, Options, Phone, ResultExt, TestApp, Visitor, code, concurrently, masters};
+use crate::harness::{ADA, ORIGIN, Options, Phone, ResultExt, TestApp, Visitor, code, concurrently, masters};
 
 /// Returns an account whose TOTP factor predates its latest "This wasn't me" link.
 async fn with_older_totp(app: &TestApp) -> (Visitor, Phone) {
@@ -235,11 +235,12 @@ async fn suspending_the_only_second_factor_does_not_allow_email_only_sign_in() {
 }
 
 #[tokio::test]
-async fn reported_passkey_is_suspended_until_owner_reinstates_it() {
+async fn reported_first_passkey_is_suspended_until_an_operator_approves_it() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let mut key = Authenticator::new(1);
     let id = ada.register(&mut key).await;
+    let approval_code = ada.approval_code(id).await;
     let link = ticket(&app).await;
     app.advance(HOUR * 24 * 6);
     assert_eq!(report(&app, &link).await.suspended.len(), 1);
@@ -252,8 +253,34 @@ async fn reported_passkey_is_suspended_until_owner_reinstates_it() {
         Refusal::ApprovedKeyNeeded
     );
     assert_eq!(ada.remove(&factor::totp::KIND).await.refusal(), Refusal::LastUsableFactor);
-    app.portal.accounts.keep_factor(&ada.context, id).await.done();
+    assert_eq!(app.portal.accounts.keep_factor(&ada.context, id).await.refusal(), Refusal::ApprovedKeyNeeded);
+
+    app.portal.admin.accounts().approve_key(&ADA, &approval_code).await.done();
     assert_eq!(eve.sign_in_with_passkey(&mut key).await.level().await, 3);
+}
+
+#[tokio::test]
+async fn suspended_passkey_is_identified_by_its_signature_but_proves_nothing() {
+    let app = TestApp::open().await;
+    let keys = &app.portal.security_keys;
+    let (ada, phone) = with_totp(&app).await;
+    let mut key = Authenticator::new(1);
+    let id = ada.register(&mut key).await;
+    report_latest(&app).await;
+
+    let ada = app.visitor().await.sign_in_with_totp(&phone).await;
+    let sign = async |key: &mut Authenticator| {
+        let options = serde_json::json!(keys.begin_identification(&ada.context).await.done());
+        security_key::AuthenticationResponse::parse(&key.get(&options, ORIGIN, |_| {}).to_string()).expect("a response")
+    };
+    let forged = sign(&mut Authenticator { secret: [0x77; 32], ..key.clone() }).await;
+    assert!(keys.identify(&ada.context, &forged).await.is_err());
+    assert!(keys.finish_authentication(&ada.context, &sign(&mut key).await).await.is_err());
+
+    let response = sign(&mut key).await;
+    assert_eq!(keys.identify(&ada.context, &response).await.done(), id);
+    assert!(keys.identify(&ada.context, &response).await.is_err(), "a replay");
+    assert_eq!(ada.level().await, 2);
 }
 
 #[tokio::test]

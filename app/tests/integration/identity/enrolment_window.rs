@@ -9,7 +9,7 @@ use postern_identity::admission::Invitee;
 use postern_testing::Authenticator;
 use serde_json::{Value, json};
 
-use crate::harness::accounts::{BOB, DECADE, MILLISECOND, invitation_token, report_latest, with_totp};
+use crate::harness::accounts::{BOB, DECADE, MILLISECOND, invitation_token, with_totp};
 use crate::harness::oidc::{Client, REDIRECT_URI, register};
 use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, operator};
 
@@ -226,24 +226,4 @@ async fn requiring_a_second_factor_gives_a_mailbox_no_way_to_level_3() {
     reader.register(&mut Authenticator::new(1)).await;
 
     assert_eq!(reader.level().await, 2);
-}
-
-#[tokio::test]
-async fn reported_key_that_is_kept_with_a_code_is_approved_only_within_the_window() {
-    for (delay, level) in [(WINDOW / 2, 3), (WINDOW, 2)] {
-        let app = TestApp::open().await;
-        let (phisher, phone) = with_totp(&app).await;
-        join(&app, "finance").await;
-        PAYROLL.store(&app, REDIRECT_URI).await;
-
-        let mut key = Authenticator::new(1);
-        let id = phisher.register(&mut key).await;
-        report_latest(&app).await;
-        app.advance(delay);
-
-        let browser = app.visitor().await.sign_in_with_totp(&phone).await;
-        app.portal.accounts.keep_factor(&browser.context, id).await.done();
-
-        assert_eq!(app.visitor().await.sign_in_with_passkey(&mut key).await.level().await, level);
-    }
 }

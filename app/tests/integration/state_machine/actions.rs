@@ -213,24 +213,9 @@ impl Model {
                 accepted(portal.sign_in.step_up(context, &self.answer(at, &browser).await?).await)?;
                 self.record_proof(context.session.handle, at);
             }
-            Action::Remove => {
-                let at = self.choose(index, |it| it.status != Status::Removed)?;
-                accepted(portal.identity.factor_editor.remove_factor(context, self.credentials[at].id).await)?;
-                let was_approved = self.credentials[at].is_approved_key;
-                assert!(!(is_g2_violated && was_approved), "G2: the attacker removed an approved key");
-                self.record_removal(at);
-                let mut remaining = self.credentials.iter().filter(|it| it.status != Status::Removed);
-                if was_approved && !remaining.clone().any(|it| it.is_approved_key) {
-                    self.first_key = None;
-                }
-                self.is_finished =
-                    self.first_key.is_none() && remaining.all(|it| matches!(it.device, Device::RecoveryCodes(_)));
-            }
+            Action::Remove => self.remove(actor, self.choose(index, |it| it.status != Status::Removed)?).await?,
             Action::Keep => {
-                let at = self.choose(index, |it| it.status == Status::Suspended && may_approve(it))?;
-                accepted(portal.accounts.keep_factor(context, self.credentials[at].id).await)?;
-                self.credentials[at].status = Status::Usable;
-                self.credentials[at].step = self.step;
+                self.keep(actor, self.choose(index, |it| it.status == Status::Suspended && may_approve(it))?).await?;
             }
             Action::Approve => {
                 let at = self.choose(index, |it| {
@@ -273,6 +258,31 @@ impl Model {
             }
             _ => self.enrol(actor, action, &browser).await?,
         }
+        Some(())
+    }
+
+    pub async fn remove(&mut self, actor: Actor, at: usize) -> Option<()> {
+        let context = &self.browsers[actor as usize].context;
+        accepted(self.app.portal.identity.factor_editor.remove_factor(context, self.credentials[at].id).await)?;
+
+        let is_g2_violated = actor == Actor::Attacker && self.first_key == Some(Actor::Owner);
+        let was_approved = self.credentials[at].is_approved_key;
+        assert!(!(is_g2_violated && was_approved), "G2: the attacker removed an approved key");
+        self.record_removal(at);
+        let mut remaining = self.credentials.iter().filter(|it| it.status != Status::Removed);
+        if was_approved && !remaining.clone().any(|it| it.is_approved_key) {
+            self.first_key = None;
+        }
+        self.is_finished =
+            self.first_key.is_none() && remaining.all(|it| matches!(it.device, Device::RecoveryCodes(_)));
+        Some(())
+    }
+
+    pub async fn keep(&mut self, actor: Actor, at: usize) -> Option<()> {
+        let context = &self.browsers[actor as usize].context;
+        accepted(self.app.portal.accounts.keep_factor(context, self.credentials[at].id).await)?;
+        self.credentials[at].status = Status::Usable;
+        self.credentials[at].step = self.step;
         Some(())
     }
 

@@ -139,6 +139,7 @@ impl Model {
             Event::HelpDesk(abuse) if self.threat == Threat::HelpDesk => self.abuse_help_desk(abuse, index).await?,
             Event::StealCookie | Event::ThiefPostsDuringStepUp | Event::HelpDesk(_) => return None,
             Event::ConfirmationIsReported => Box::pin(self.report_confirmations(index)).await?,
+            Event::PhisherReviewsKey => Box::pin(self.review_key_as_phisher(index)).await?,
             Event::StrangerFloods => self.flood(index).await?,
             Event::OperatorResets => {
                 portal.admin.accounts().reset_factors(&address).await.done();

@@ -68,6 +68,8 @@ pub enum Event {
     ConfirmationIsReported,
     /// The thief keeps posting a form of their own while the owner confirms a change in the console.
     ThiefPostsDuringStepUp,
+    /// The phisher reports the addition of a key. At once or days later, they try to keep it and to remove it.
+    PhisherReviewsKey,
     HelpDesk(Abuse),
     StrangerFloods,
     OperatorResets,
@@ -183,7 +185,8 @@ impl Threat {
         events.extend(SCENARIOS.map(|action| (Event::Scenario(action), 3, true)));
         events.extend(ENVIRONMENT.map(|(event, weight)| (event, weight, true)));
         let own_events: &[Event] = match self {
-            Self::MailboxOnly | Self::RelayedCodes => &[],
+            Self::MailboxOnly => &[],
+            Self::RelayedCodes => &[Event::PhisherReviewsKey],
             Self::StaleCookie => {
                 &[Event::StealCookie, Event::ThiefPostsDuringStepUp, Event::Act(Actor::Attacker, Action::SignOut)]
             }

@@ -1,10 +1,11 @@
-//! Actions of the owner that need several steps in the right order, which chance alone hardly ever brings about.
+//! Actions that need several steps in the right order, which chance alone hardly ever brings about.
 
 use proptest::sample::Index;
 
 use super::event::Action;
-use super::event::Actor::Owner;
+use super::event::Actor::{Attacker, Owner};
 use super::model::{Device, Model, Status};
+use crate::harness::accounts::HOUR;
 
 impl Model {
     /// Takes the steps that lead to `action`, and then the action itself.
@@ -36,6 +37,21 @@ impl Model {
         }
         self.next_step().await;
         self.act(Owner, action, index).await
+    }
+
+    /// Succeeds if the phisher gets as far as the review, whatever the portal then allows.
+    pub async fn review_key_as_phisher(&mut self, index: Index) -> Option<()> {
+        let key = self.choose(index, |it| it.status == Status::Usable && matches!(it.device, Device::Key(_)))?;
+        self.report(self.links.iter().position(|link| link.step == self.credentials[key].step)?).await?;
+        self.check_grants().await;
+        self.next_step().await;
+        self.app.advance(HOUR * 24 * *index.get(&[0, 8]));
+
+        self.sign_in_if_necessary(Attacker, index).await?;
+        self.keep(Attacker, key).await;
+        self.next_step().await;
+        self.remove(Attacker, key).await;
+        Some(())
     }
 
     pub async fn take_step(&mut self, action: Action, index: Index) -> Option<()> {

@@ -74,7 +74,7 @@ async fn approval_code_appears_after_the_key_was_used_on_the_security_page() {
     let mut other = owner.sign_in_again(&app, ADA).await;
     let page = other.open(SECURITY).await;
     assert!(page.texts(".fingerprint").is_empty());
-    let options = other.api_post("/security-keys/authentication", json!({})).await.expect(200);
+    let options = other.post_form("/forms/account/key-options", &[]).await.expect(200);
     let answer = key.get(&options, &other.origin, |_| {}).to_string();
     let page = other.submit(&page, APPROVAL_CODE, &[("answer", &answer)]).await;
     assert_eq!(page.texts("details[open] .fingerprint"), approval_codes);

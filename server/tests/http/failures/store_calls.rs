@@ -72,7 +72,7 @@ impl<'a> MakeWriter<'a> for ErrorLog {
 /// Returns `true` if the route reports errors as `application/problem+json` rather than HTML.
 fn expects_problem(response: &TestResponse) -> bool {
     let is_problem = response.header("content-type") == Some("application/problem+json");
-    response.path.starts_with("/api/") || (response.path == "/forms/sign-in/key-options" && is_problem)
+    response.path.starts_with("/api/") || (response.path.ends_with("/key-options") && is_problem)
 }
 
 #[track_caller]

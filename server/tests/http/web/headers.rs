@@ -104,6 +104,7 @@ fn request_cases(browser: &Browser, method: &Method, path: &str) -> Vec<(&'stati
         "/forms/session/start-over",
         "/forms/account/recovery-codes",
         "/forms/account/export",
+        "/forms/account/key-options",
         "/forms/sign-in/key-options",
         "/setup/passkey-options",
         "/api/v1/security-keys/authentication",

@@ -1,10 +1,12 @@
 //! The security page's sections on sign-in methods, and their forms.
 
+use postern_core::assurance;
 use postern_core::engine::UseCaseError;
 use postern_core::factor::hotp;
 use postern_core::factor::security_key::{self, AuthenticationResponse};
-use postern_core::model::{Refusal, Timestamp};
+use postern_core::model::{FactorLevel, Refusal, Timestamp};
 use postern_identity::i18n::support_contact;
+use postern_sign_in::IDENTIFICATION_OPTIONS;
 use postern_sign_in::factors::webauthn::{CeremonyForm, SecurityKeys};
 use postern_web::ui::path::console_passkey_url;
 use postern_web::ui::prelude::*;
@@ -32,10 +34,10 @@ async fn show_approval_code(answer: Input) -> UiResult {
     let (request, keys) = context::<SecurityKeys>()?;
     let state = request.account_state().await?;
     let answer = AuthenticationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadAssertion)?;
-    let passed = keys.finish_authentication(&request.context, &answer).await?;
+    let key = keys.identify(&request.context, &answer).await?;
 
-    let name = state.factor_name(&passed.factor.to_string())?;
-    Ok(AccountOutcome::KeyVerified(passed.factor, name).redirect())
+    let name = state.factor_name(&key.to_string())?;
+    Ok(AccountOutcome::KeyVerified(key, name).redirect())
 }
 
 #[server(prefix = "/forms", endpoint = "account/keep-factor", protocol = HtmlForm)]
@@ -169,8 +171,9 @@ fn approval_code(key: &Method) -> AnyView {
         view! { <code class="fingerprint">{approval_code}</code> }.into_any()
     } else {
         let described = format!("{}: {}", t!("recovery-fingerprint-hidden"), key.record.name);
+        let credential = security_key::State::of(&key.record).map(|key| key.credential_id);
         view! {
-            <CeremonyForm action=ShowApprovalCode::PATH options="/api/v1/security-keys/authentication" ceremony="get">
+            <CeremonyForm action=ShowApprovalCode::PATH options=IDENTIFICATION_OPTIONS ceremony="get" credential>
                 <Submit label=t!("recovery-fingerprint-hidden") kind=Kind::Quiet described />
             </CeremonyForm>
             <noscript>{t!("security-fingerprint", "no-scripts")}</noscript>
@@ -219,19 +222,30 @@ fn assigned_token(serial: &str) -> AnyView {
 }
 
 #[component]
-pub fn SuspendedMethods(methods: Vec<Method>, now: Timestamp) -> impl IntoView {
+pub fn SuspendedMethods(methods: Vec<Method>, has_approved_key: bool, now: Timestamp) -> impl IntoView {
     let row = |method: Method| {
-        let described = format!("{}: {}", t!("recovery-keep"), method.record.name);
-        let hidden = vec![(field!(KeepFactor.factor), method.record.id.to_string())];
+        let can_review = has_approved_key || assurance::review_level(&method.record) < FactorLevel::Key;
+        let actions = can_review.then(|| review_actions(&method));
+
+        let advice = (!can_review).then(|| {
+            let text = if method.is_key() {
+                t!("recovery-review-waits", "passkey", contact = contact())
+            } else {
+                t!("recovery-review-waits", contact = contact())
+            };
+            view! { <p class="key-approval">{text}</p> }
+        });
+        let approval_code = method.is_key().then(|| approval_code(&method));
+        let details =
+            (method.is_key() || !can_review).then(|| view! { <div class="item-details">{advice}{approval_code}</div> });
+
         view! {
-            <li class="item">
-                {method.label_with(vec![badge(t!("security-suspended"))], now)}
-                <div class="item-actions">
-                    <ButtonForm once=true action=KeepFactor::PATH label=t!("recovery-keep") described kind=Kind::Outlined hidden />
-                    {method.remove_link()}
-                </div>
+            <li>
+                <div class="item">{method.label_with(vec![badge(t!("security-suspended"))], now)}{actions}</div>
+                {details}
             </li>
         }
+        .into_any()
     };
 
     let rows = methods.into_iter().map(row).collect_view();
@@ -240,4 +254,16 @@ pub fn SuspendedMethods(methods: Vec<Method>, now: Timestamp) -> impl IntoView {
             <ul class="items">{rows}</ul>
         </Topic>
     }
+}
+
+fn review_actions(method: &Method) -> AnyView {
+    let described = format!("{}: {}", t!("recovery-keep"), method.record.name);
+    let hidden = vec![(field!(KeepFactor.factor), method.record.id.to_string())];
+    view! {
+        <div class="item-actions">
+            <ButtonForm once=true action=KeepFactor::PATH label=t!("recovery-keep") described kind=Kind::Outlined hidden />
+            {method.remove_link()}
+        </div>
+    }
+    .into_any()
 }

@@ -16,7 +16,7 @@ use postern_web::ui::prelude::*;
 
 use self::devices::{Access, AdminTokens, Devices, list_app_passwords};
 use self::methods::{Methods, SuspendedMethods};
-use super::flash::flash_note;
+use super::flash::{AccountOutcome, flash_note};
 use super::items::embed_date;
 use super::method::Method;
 use crate::service::Accounts;
@@ -106,15 +106,24 @@ async fn load_page() -> UiResult {
     let catalog = catalog();
     let codes = state.recovery_codes_left()?.zip(state.factor_by_kind(&recovery_codes::KIND));
 
+    let flash = request.flash(PAGE).await?;
+    let mut suspended: Vec<_> = state.suspended().map(|record| Method::new(record, &state, &catalog)).collect();
+    // A suspended key leaves no proof, so its approval code is shown only right after it has signed.
+    if let Some(AccountOutcome::KeyVerified(id, _)) = flash.get()
+        && let Some(key) = suspended.iter_mut().find(|key| key.record.id == id)
+    {
+        key.approval_code = security_key::approval_code(&key.record);
+    }
+
     let security = Security {
         address: state.account_address()?.to_string(),
         origin: request.app.origin(),
         support: request.app.support.clone(),
         signed_in_with: SignInMethod::of(&state),
         level: state.level.number(),
-        flash: request.flash(PAGE).await?,
+        flash,
         methods: Method::usable(&state, &catalog),
-        suspended: state.suspended().map(|record| Method::new(record, &state, &catalog)).collect(),
+        suspended,
         tokens: HardwareTokens::unconfirmed(state.user()).map(|token| token.serial.clone()).collect(),
         codes: codes.map(|((left, total), record)| CodesLeft {
             left,
@@ -134,24 +143,26 @@ async fn load_page() -> UiResult {
     };
 
     let mut scripts = vec!["countdown.js", PASSKEYS_SCRIPT];
-    scripts.extend(has_hidden_approval_code(&security.methods).then_some("security-key.js"));
+    scripts.extend(has_hidden_approval_code(&security).then_some("security-key.js"));
     Ok(Reply::page(t!("security-title"), &scripts, view! { <SecurityPage security now=state.now /> }))
 }
 
-fn has_hidden_approval_code(methods: &[Method]) -> bool {
-    methods.iter().any(|method| method.is_key() && method.approval_code.is_none())
+fn has_hidden_approval_code(security: &Security) -> bool {
+    security.methods.iter().chain(&security.suspended).any(|method| method.is_key() && method.approval_code.is_none())
 }
 
 #[component]
 pub(super) fn SecurityPage(security: Security, now: Timestamp) -> impl IntoView {
+    let has_ceremony = has_hidden_approval_code(&security);
     let Security { address, origin, support, flash, methods, suspended, tokens, codes, admin_tokens, .. } = security;
     let note = flash_note(&flash, codes.map_or(0, |codes| codes.left), now);
-    let note = if has_hidden_approval_code(&methods) {
+    let note = if has_ceremony {
         Some(view! { <ScriptNotes note origin /> }.into_any())
     } else {
         note.map(|note| view! { <Note note /> }.into_any())
     };
     let has_method = !methods.is_empty();
+    let has_approved_key = methods.iter().any(Method::is_approved_key);
     let is_strongest = security.level == FactorLevel::Key.number();
 
     view! {
@@ -164,7 +175,7 @@ pub(super) fn SecurityPage(security: Security, now: Timestamp) -> impl IntoView 
                 </p>
             </div>
             {note}
-            {(!suspended.is_empty()).then(|| view! { <SuspendedMethods methods=suspended now /> })}
+            {(!suspended.is_empty()).then(|| view! { <SuspendedMethods methods=suspended has_approved_key now /> })}
             <Methods methods tokens address support flash now />
             <RecoveryCodes codes has_method />
             <Devices access=security.access now />

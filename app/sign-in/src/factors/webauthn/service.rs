@@ -192,7 +192,7 @@ impl SecurityKeys {
     /// [`Refusal::NotEnrolled`] without a key; [`Refusal::TooManyChallenges`].
     pub async fn begin_authentication(&self, context: &SessionContext) -> Result<RequestChallengeResponse> {
         let state = self.sessions.load_state(context).await?;
-        self.create_challenge(context, state.user()).await
+        self.create_challenge(context, &security_key::usable_credentials(state.user())?).await
     }
 
     /// Starts a security key authentication for the pending sign-in.
@@ -201,15 +201,45 @@ impl SecurityKeys {
     /// [`Refusal::NoSignIn`] if none is pending; otherwise as [`Self::begin_authentication`].
     pub async fn begin_sign_in_authentication(&self, context: &SessionContext) -> Result<RequestChallengeResponse> {
         let (user, _) = self.sessions.account_of_pending_sign_in(context).await?;
-        self.create_challenge(context, &user).await
+        self.create_challenge(context, &security_key::usable_credentials(&user)?).await
     }
 
-    async fn create_challenge(&self, context: &SessionContext, user: &User) -> Result<RequestChallengeResponse> {
-        let keys = security_key::usable_credentials(user)?;
+    /// Like [`Self::begin_authentication`], but also asks the suspended keys, which only [`Self::identify`] accepts.
+    ///
+    /// # Errors
+    /// As [`Self::begin_authentication`].
+    pub async fn begin_identification(&self, context: &SessionContext) -> Result<RequestChallengeResponse> {
+        let state = self.sessions.load_state(context).await?;
+        self.create_challenge(context, &all_credentials(state.user())?).await
+    }
+
+    /// Returns the key that has signed `response`, so that its holder may see its approval code. A usable key is
+    /// verified as usual. A suspended key gives the session no proof, and nothing is written to the account.
+    ///
+    /// # Errors
+    /// As [`Self::finish_authentication`].
+    pub async fn identify(&self, context: &SessionContext, response: &AuthenticationResponse) -> Result<FactorId> {
+        let state = self.sessions.load_state(context).await?;
+        let suspended = decode_keys(state.suspended())?;
+        let Some(key) = suspended.iter().find(|key| key.state.credential_id == response.credential_id()) else {
+            return Ok(self.finish_authentication(context, response).await?.factor);
+        };
+
+        let hash = response.challenge_hash().map_err(Refusal::BadAssertion)?;
+        let scope = (&*context.session.handle.to_string(), CeremonyKind::Authentication);
+        let ceremony = ceremony::take(&self.backend.records, scope, &hash, state.now).await?;
+        let ceremony: AuthenticationCeremony = ceremony.ok_or(Refusal::BadAssertion(KeyResponseError::NoCeremony))?;
+
+        security_key::verify_assertion(&ceremony, &key.state, response)
+            .map_err(|error| UseCaseError::from_key_error(error, Refusal::BadAssertion))?;
+        Ok(key.record.id)
+    }
+
+    async fn create_challenge(&self, context: &SessionContext, keys: &[State]) -> Result<RequestChallengeResponse> {
         if keys.is_empty() {
             return Err(Refusal::NotEnrolled.into());
         }
-        let (ceremony, options) = AuthenticationCeremony::begin(self.relying_party(), &keys)?;
+        let (ceremony, options) = AuthenticationCeremony::begin(self.relying_party(), keys)?;
         self.store_authentication(context, &ceremony).await?;
         Ok(options)
     }
