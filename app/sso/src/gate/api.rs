@@ -327,7 +327,7 @@ impl ForwardAuth {
     /// Exchanges a one-time code for the gate cookie. Redirects to the application's root if the code is invalid.
     async fn exchange_code(&self, family: ProxyFamily, target: &Target, headers: &HeaderMap) -> ApiResult<Response> {
         let code = target.path().strip_prefix(CODE_PATH).unwrap_or_default();
-        let Some(grant) = self.gate.tokens.redeem_code(code).await?.filter(|grant| grant.is_at(target)) else {
+        let Some(grant) = self.gate.tokens.redeem_code(code).await?.filter(|grant| grant.is_at(target.host())) else {
             return Ok(family.redirect(target.clone().with_path("/").to_string(), None));
         };
 

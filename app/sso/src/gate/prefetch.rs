@@ -58,10 +58,12 @@ impl Gate {
     }
 
     /// Takes a request below [`START_PATH`], and returns the path on the portal that issues a code for `nonce`. Returns
-    /// `None` unless the request has a ticket for its host and port.
+    /// `None` unless the request has a ticket for its host.
     pub(super) fn prefetch_code_path(&self, target: &Target, nonce: &str) -> Result<Option<String>, InternalError> {
         let ticket = target.path().strip_prefix(START_PATH).and_then(|text| self.tokens.read_prefetch_ticket(text));
-        let Some(ticket) = ticket.filter(|ticket| ticket.url == target.https_root().to_string()) else {
+        let Some(ticket) =
+            ticket.filter(|ticket| ticket.url.parse::<Target>().is_ok_and(|url| url.host() == target.host()))
+        else {
             return Ok(None);
         };
 

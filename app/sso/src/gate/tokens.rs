@@ -129,9 +129,9 @@ pub struct Grant {
 }
 
 impl Grant {
-    /// Returns whether the code was sent to the host and port at which it is redeemed.
-    pub fn is_at(&self, target: &Target) -> bool {
-        self.return_to.parse::<Target>().is_ok_and(|url| url.https_root() == target.https_root())
+    /// Returns whether the code was issued for this host.
+    pub fn is_at(&self, host: &str) -> bool {
+        self.return_to.parse::<Target>().is_ok_and(|url| url.host() == host)
     }
 
     /// Returns whether the code was issued for the browser that sent these headers.

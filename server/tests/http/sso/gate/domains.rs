@@ -48,12 +48,13 @@ on_each_store! {
             assert_allowed(&check_auth(address, &format!("{start}; {gate_cookie}; a=1")).await.2, ADA, "1");
             assert_ne!(check_auth("https://wiki.example.org/", gate_cookie).await.2.status, 200, "it is for one host");
 
+            let other_port = code().await.replace("intranet.example.org", "intranet.example.org:8443");
+            assert!(check_auth(&other_port, start).await.1.starts_with("__Host-postern-gate="));
+
             let expired = code().await;
             app.advance(121);
             let wrong_host = code().await.replace("intranet.example.org", "wiki.example.org");
-            let wrong_port = code().await.replace("intranet.example.org", "intranet.example.org:8443");
             for (code, cookie, next) in [
-                (wrong_port, start, "https://intranet.example.org:8443/"),
                 (first, start, start_page),
                 (expired, start, start_page),
                 (code().await, "other=1", address),
@@ -90,8 +91,9 @@ async fn prefetch_is_bound_to_its_host_its_session_and_the_nonce_of_the_host() {
     let image = page.attribute("main a", "data-images").expect("an image");
 
     assert_eq!(load_image(&app, &image, "cross-site", "").await.status, 403);
-    for other in ["intranet.example.org", "wiki.example.org:8443"] {
-        assert_eq!(load_image(&app, &image.replace("wiki.example.org", other), "same-site", "").await.status, 403);
+    for (host, is_refused) in [("intranet.example.org", true), ("wiki.example.org:8443", false)] {
+        let response = load_image(&app, &image.replace("wiki.example.org", host), "same-site", "").await;
+        assert_eq!(response.status == 403, is_refused, "{host}");
     }
     let ticket = image.rsplit('/').next().expect("a ticket");
     assert_eq!(ada.get(&format!("/gate/code?ticket={ticket}")).await.status, 403, "it has no nonce yet");
