@@ -1,5 +1,6 @@
 //! The state of the directory, and the link between an account and its entry.
 
+use std::collections::HashSet;
 use std::sync::Arc;
 
 use postern_core::model::Permission::ReadAccounts;
@@ -8,7 +9,7 @@ use postern_identity::Backend;
 use postern_identity::accounts::UserRepository;
 use postern_identity::applications::Registry;
 use postern_identity::audit::{Action, ActorKind, AuditLog};
-use postern_identity::people::People;
+use postern_identity::people::{People, PersonRow};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -104,6 +105,26 @@ impl DirectoryService {
         let mut count = 0;
         self.people.for_each(|_, row| count += usize::from(row.entry.is_some())).await?;
         Ok(count)
+    }
+
+    /// Returns the principal names that are also another account's address, each with the address of its holder.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts.
+    pub async fn contested_names(&self) -> Result<Vec<(String, String)>> {
+        self.operator.require(ReadAccounts)?;
+
+        let mut addresses = HashSet::new();
+        let mut names: Vec<(String, String)> = Vec::new();
+        let add = |_, row: &PersonRow| {
+            let address = row.addresses.first();
+            addresses.extend(address.cloned());
+            names.extend(row.principal_name.clone().zip(address.cloned()));
+        };
+        self.people.for_each(add).await?;
+
+        names.retain(|(name, holder)| name != holder && addresses.contains(name));
+        Ok(names)
     }
 
     /// Makes an account independent of the directory. It keeps its name and its groups. If the directory has disabled it,

@@ -45,10 +45,14 @@ impl<'a> LoginNames<'a> {
         }
     }
 
-    /// Returns whether several enabled entries have a name, or it is an account's address. Its holder then keeps it,
-    /// and nobody else can get it.
+    /// Returns whether several enabled entries have a name, or it is an account's address. Nobody can then get it.
     pub fn is_unavailable(&self, name: &str) -> bool {
         self.claim_count(name) > 1 || self.by_address.contains_key(name)
+    }
+
+    /// Returns whether a name of this account is another's address, so that neither answers to it.
+    pub fn is_contested(&self, name: &str, account: &KnownAccount) -> bool {
+        self.by_address.get(name).is_some_and(|owner| owner.id != account.id)
     }
 
     /// Returns whether an account that is being linked, or a new one, gets a name of its entry without a confirmation

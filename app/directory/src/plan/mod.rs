@@ -203,7 +203,8 @@ impl<'a> Plan<'a> {
         if entry.is_enabled(now) {
             // An account answers to its address anyway.
             let is_new = |name: &String| !account.login_names.contains(name) && *name != account.address;
-            self.request_login_names(wanted.into_iter().filter(is_new).collect(), entry, Some(account), names);
+            let missing = wanted.into_iter().filter(|name| is_new(name) || names.is_contested(name, account));
+            self.request_login_names(missing.collect(), entry, Some(account), names);
         }
     }
 

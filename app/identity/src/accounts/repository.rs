@@ -242,8 +242,8 @@ impl UserRepository {
     ) -> Result<Option<(FoundAccount, Revision)>, InternalError> {
         let name = normalized_login_name(text);
         let address = text.parse::<EmailAddress>().ok();
-        let id = if address.is_some() {
-            self.find_by_principal_name_or_address(&name, now).await?
+        let id = if let Some(address) = &address {
+            self.find_by_principal_name_or_address(address, now).await?
         } else {
             self.find_by_login_name(&name, now).await?
         };
@@ -258,21 +258,28 @@ impl UserRepository {
         Ok(is_current.then_some((FoundAccount { id, user }, revision)))
     }
 
-    /// No account is given another's address as its principal name. If both exist, the name came first, and its holder
-    /// keeps it. Takes one round trip.
+    /// Finds nobody if one account has the principal name and another has it as its current address, because a client
+    /// may mean either. Takes one round trip, unless two accounts are involved.
     async fn find_by_principal_name_or_address(
         &self,
-        name: &str,
+        address: &EmailAddress,
         now: Timestamp,
     ) -> Result<Option<UserId>, InternalError> {
-        let name_key = tables::login_name(&self.backend.lookup, name);
-        let address_key = tables::address(&self.backend.lookup, name);
+        let name = address.normalized();
+        let name_key = tables::login_name(&self.backend.lookup, &name);
+        let address_key = tables::address(&self.backend.lookup, &name);
         let keys = [name_key.untyped(), address_key.untyped()];
         let loaded = self.backend.store.load_each(&keys, now).await?;
 
         let records = &self.backend.records;
         match loaded.as_slice() {
-            [Some(holder), _] => Ok(Some(records.open(&name_key, &holder.value)?)),
+            [Some(holder), Some(owner)] => {
+                let holder = records.open(&name_key, &holder.value)?;
+                let owner = records.open(&address_key, &owner.value)?.user;
+                let is_contested = owner != holder && self.find_by_address(address, now).await?.is_some();
+                Ok((!is_contested).then_some(holder))
+            }
+            [Some(holder), None] => Ok(Some(records.open(&name_key, &holder.value)?)),
             [None, Some(owner)] => Ok(Some(records.open(&address_key, &owner.value)?.user)),
             _ => Ok(None),
         }

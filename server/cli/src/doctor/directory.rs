@@ -4,7 +4,7 @@ use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, Finding};
 use postern_config::{Config, LdapSettings};
 use postern_core::port::Clock as _;
-use postern_directory::{DirectoryReader as _, ReadSummary};
+use postern_directory::{DirectoryReader as _, EntryProblem, EntryProblemKind, ReadSummary};
 use postern_ldap::{LdapReader, ReadLimits};
 use postern_platform::SystemClock;
 
@@ -23,6 +23,7 @@ pub(super) async fn check(portal: &dyn Portal, config: &Config) -> Vec<Finding> 
     // The store check reports a store that cannot be read.
     if let Ok(summary) = operator::fetch(portal, config, Request::DirectorySummary).await {
         findings.extend(check_connected(&summary, config.ldap.is_some()));
+        findings.extend(check_login_names(&summary));
     }
     findings
 }
@@ -65,14 +66,56 @@ fn check_connected(summary: &DirectorySummary, is_configured: bool) -> Option<Fi
     (summary.linked_accounts > 0).then(|| Check::Directory.finding(Advice, text))
 }
 
+/// Names each login name to which nobody answers, and each other entry that was refused a name.
+fn check_login_names(summary: &DirectorySummary) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    for (name, holder) in &summary.contested_names {
+        let text = format!(
+            "{name} is the userPrincipalName of {holder} and the address of another account, so RADIUS refuses it for \
+             both; change that name or that address"
+        );
+        findings.push(Check::Directory.finding(Advice, text));
+    }
+
+    for EntryProblem { kind, person } in &summary.problems {
+        let is_named = summary.contested_names.iter().any(|(_, holder)| person.address.as_ref() == Some(holder));
+        if *kind == EntryProblemKind::LoginNameUnavailable && summary.is_connected && !is_named {
+            findings
+                .push(Check::Directory.finding(Advice, format!("{}: {}", person.dn.escape_debug(), kind.message())));
+        }
+    }
+    findings
+}
+
 #[cfg(test)]
 mod tests {
+    use postern_directory::Person;
+
     use super::*;
+
+    #[test]
+    fn each_clash_of_login_names_is_named_once() {
+        let problems = ["adam", "eve"].map(|name| EntryProblem {
+            kind: EntryProblemKind::LoginNameUnavailable,
+            person: Person {
+                dn: format!("uid={name}"),
+                address: Some(format!("{name}@example.org")),
+                ..Person::default()
+            },
+        });
+        let contested_names = vec![("cfo@example.org".to_owned(), "adam@example.org".to_owned())];
+        let summary =
+            DirectorySummary { is_connected: true, linked_accounts: 2, contested_names, problems: problems.into() };
+
+        let findings = check_login_names(&summary);
+        let subjects: Vec<_> = findings.iter().filter_map(|finding| finding.text.split(' ').next()).collect();
+        assert_eq!(subjects, ["cfo@example.org", "uid=eve:"]);
+    }
 
     #[test]
     fn portal_without_a_directory_is_mentioned_only_if_it_should_have_one() {
         let severity = |linked_accounts, is_configured| {
-            check_connected(&DirectorySummary { is_connected: false, linked_accounts }, is_configured)
+            check_connected(&DirectorySummary { linked_accounts, ..DirectorySummary::default() }, is_configured)
                 .map(|finding| finding.severity)
         };
         assert_eq!([severity(0, false), severity(2, false), severity(0, true)], [None, Some(Advice), Some(Problem)]);

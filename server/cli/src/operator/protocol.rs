@@ -6,7 +6,7 @@ use clap::{Args, Subcommand};
 use itertools::Itertools;
 use postern_admin::{AccountSummary, DirectoryRequest, RunResult};
 use postern_core::model::{ApiKey, EmailAddress, GroupName, Language, Role, Secret};
-use postern_directory::Progress;
+use postern_directory::{EntryProblem, Progress};
 use postern_identity::settings::parse::from_str;
 use postern_mfa_api::{PortableClient, PortableUser};
 use postern_web::ui::decode_text;
@@ -435,11 +435,16 @@ pub struct FinishedRun {
 }
 
 /// What `doctor` needs to know about the directory.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
 pub struct DirectorySummary {
     /// Whether the process that has the store has a directory.
     pub is_connected: bool,
     pub linked_accounts: usize,
+    /// The principal names that are also another account's address, each with the address of its holder.
+    pub contested_names: Vec<(String, String)>,
+    /// What the latest run has found.
+    pub problems: Vec<EntryProblem>,
 }
 
 /// One of the replies to a request. The last one is `Done` or `Failed`.

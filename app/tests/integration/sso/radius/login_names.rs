@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use postern_admin::DirectoryRequest;
-use postern_directory::Entry;
+use postern_directory::{Entry, EntryProblemKind};
 use postern_identity::accounts::tables;
 use postern_testing::MemoryStore;
 
@@ -134,7 +134,7 @@ async fn present_or_former_address_of_another_account_is_no_free_principal_name(
 }
 
 #[tokio::test]
-async fn later_account_with_that_address_does_not_take_a_principal_name() {
+async fn principal_name_reaches_nobody_while_it_is_the_address_of_a_later_account() {
     const NAME: &str = "okoro@corp.example.org";
     let (ssh, directory, _) = company().await;
     directory.add(adam_with_principal_name(NAME));
@@ -144,6 +144,15 @@ async fn later_account_with_that_address_does_not_take_a_principal_name() {
     let other = enrol(&ssh, NAME).await;
 
     assert!(!passes(&ssh, NAME, &other).await);
+    assert!(!passes(&ssh, NAME, &adam).await);
+    assert!(passes(&ssh, "u1017", &adam).await);
+
+    let admin = &ssh.app.portal.admin;
+    assert_eq!(admin.directory().contested_names().await.done(), [(NAME.to_owned(), ADAM.to_owned())]);
+    assert_eq!(ssh.app.sync_directory().await.problems[0].kind, EntryProblemKind::LoginNameUnavailable);
+
+    admin.accounts().set_address(&NAME, &"guest@example.org".parse().expect("an address")).await.done();
+    assert!(admin.directory().contested_names().await.done().is_empty());
     assert!(passes(&ssh, NAME, &adam).await);
 }
 

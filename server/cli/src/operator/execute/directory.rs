@@ -59,6 +59,8 @@ pub async fn summarize(admin: &Administration) -> postern_admin::Result<Output> 
     let summary = DirectorySummary {
         is_connected: admin.directory().status().await?.is_some(),
         linked_accounts: admin.directory().linked_accounts().await?,
+        contested_names: admin.directory().contested_names().await?,
+        problems: admin.directory().report().await?.map(|report| report.problems).unwrap_or_default(),
     };
     Ok(Output::done_with(&summary))
 }
