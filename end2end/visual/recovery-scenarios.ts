@@ -12,7 +12,7 @@ export const review: Scenario = async (visitor, checkpoint) => {
   await visitor.signInByEmail();
   const app = await visitor.enrolTotp();
   await visitor.enrolHotp();
-  const link = await reportLink(visitor, /use “Hardware token”|Sie können „Hardware-Token“/);
+  const link = await reportLink(visitor, /Hardware.token/i);
   await checkpoint("outbox-news");
   await visitor.at(link).open();
   await checkpoint("not-me");

@@ -103,9 +103,10 @@ impl Reports {
             let effects = ticket.effects(&edit.user, self.backend.settings.session_timeouts, tx.now)?;
 
             let since = ticket.first_reportable_change(&edit.user);
+            let change = AccountChange::report(&edit.user, since, effects.clone());
             assurance::report(&mut edit.user, ticket.scope.address, since, tx.now);
             self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::Reported(since)).await?;
-            self.record_report(&mut edit, context, &ticket, &effects)?;
+            self.record_report(&mut edit, context, &ticket, &change)?;
 
             self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
@@ -123,12 +124,12 @@ impl Reports {
         UserEdit { id, user, effects, .. }: &mut UserEdit<'_>,
         context: &SessionContext,
         ticket: &ReportTicket,
-        outcome: &ReportEffects,
+        change: &AccountChange,
     ) -> Result<()> {
         effects.log_external(EventKind::Disowned, context.network.into())?;
         let event = self.audit.event(Action::AccountReported, Actor::ANONYMOUS, Some(context.network));
         effects.audit.push(event.about(*id, user));
-        effects.notify(user, context, &AccountChange::Reported(outcome.clone()))?;
+        effects.notify(user, context, change)?;
         if let Some(former) = ticket.former_address(user, effects.now) {
             effects.copy_to(email_code::State::read(&former.record.state)?.address);
         }

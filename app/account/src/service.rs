@@ -17,7 +17,7 @@ use postern_identity::accounts::{
 };
 use postern_identity::applications::{ApplicationVerdict, Principal, Registry};
 use postern_identity::audit::{Action, AuditEvent};
-use postern_identity::email::{AccountChange, CodeForm};
+use postern_identity::email::{AccountChange, CodeForm, FactorSummary};
 use postern_identity::sessions::{SessionState, UserSessions};
 use postern_identity::{AccountDeletion, Backend, DeletionReason, IdentityServices};
 use postern_sign_in::factors::email::{EmailCodes, SendReceipt};
@@ -380,12 +380,7 @@ impl Accounts {
                 self.policy.authorize(OwnerAction::KeepFactor(id), context, user, effects.now)?;
                 assurance::resume_factor(user, id, effects.now);
 
-                let change = AccountChange::FactorAdded {
-                    name: factor.name.clone(),
-                    provider: None,
-                    is_before_codes: false,
-                    is_welcome: false,
-                };
+                let change = AccountChange::FactorKept(FactorSummary::new(user, &factor));
                 effects.record(user, context, &factor.kind, &change)?;
                 Ok(factor.name)
             })
@@ -405,7 +400,7 @@ impl Accounts {
                     security_key::find_by_approval_code(waiting, approval_code).ok_or(Refusal::NotEnrolled)?.clone();
                 self.policy.authorize(OwnerAction::ApproveKey, context, user, effects.now)?;
                 assurance::approve_key(user, key.id, effects.now);
-                effects.record(user, context, &key.kind, &AccountChange::KeyApproved(key.name))
+                effects.record(user, context, &key.kind, &AccountChange::KeyApproved(FactorSummary::new(user, &key)))
             })
             .await
     }

@@ -20,7 +20,7 @@ use postern_identity::accounts::{
     has_address, is_upheld, load_issuer, log_result, tables,
 };
 use postern_identity::admission::{accept_invitation, admit, check_invitation_link};
-use postern_identity::email::{AccountChange, Recovery};
+use postern_identity::email::{AccountChange, FactorSummary, Recovery};
 use postern_identity::factor_method::{Choice, Delivery, FactorAnswer, FactorMethod, Recipient};
 use postern_identity::sessions::{
     NewAccountSession, SessionState, SignInDevice, SignedIn, UserSessions, restored_address, session_origin,
@@ -276,7 +276,8 @@ impl SignIn {
         let mut recovery = None;
         if let Some(link) = link {
             let issuer = load_issuer(tx, link.issuer).await?;
-            recovery = Some(Box::new(Recovery { issuer, removed: user.suspended().cloned().collect() }));
+            let removed = user.suspended().map(|factor| FactorSummary::new(user, factor)).collect();
+            recovery = Some(Box::new(Recovery { issuer, removed }));
             assurance::redeem_recovery_link(user, tx.now);
         } else if self.policy.has_missed_enrolment(user, tx.now) {
             return Err(Refusal::EnrolmentWindowClosed.into());

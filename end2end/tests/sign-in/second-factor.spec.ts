@@ -120,7 +120,7 @@ for (const keyType of ["a U2F key", "a USB key without user verification", "a US
     await visitor.addKey();
     const name = keyType === "this device" ? "Passkey" : "Security key";
     await account.expectMessage(`${name} has been added.`);
-    expect((await mail?.read(ADA, /: A sign-in method was added to your account$/))?.text).toContain(`“${name}”`);
+    expect((await mail?.read(ADA, /: A sign-in method was added to your account$/))?.text).toContain("- Passkey");
     // Otherwise a passkey signs in as soon as the browser offers it.
     await key.setUserPresent(false);
     await account.signOut();

@@ -20,7 +20,7 @@ use postern_identity::accounts::{
 use postern_identity::admission::is_valid_invitation;
 use postern_identity::applications::Registry;
 use postern_identity::audit::{Action, AuditEvent, AuditLog};
-use postern_identity::email::{AccountChange, Recovery};
+use postern_identity::email::{AccountChange, FactorSummary, Recovery};
 use postern_identity::sessions::RECOVER;
 use postern_identity::sessions::tables::email_code_failures;
 use postern_identity::{AccountDeletion, ApiKeys, Backend};
@@ -158,7 +158,7 @@ impl AccountService {
         let factor = user.any_factor(id).filter(|factor| factor.kind != email_code::KIND);
         let factor = factor.ok_or_else(|| RequestRefusal::invalid("factor"))?.clone();
         assurance::revoke_factors(user, None, |factor| factor.id == id);
-        let mut change = self.targets.notified_change(AccountChange::FactorRemoved(factor.name));
+        let mut change = self.targets.notified_change(AccountChange::FactorRemoved(FactorSummary::new(user, &factor)));
         change.event.factor = Some(factor.kind);
         Ok(change)
     }
@@ -204,7 +204,9 @@ impl AccountService {
             let event = self.operator.event(Action::RoleKeyConfirmed).about(*id, user);
             effects.audit.push(event.detail(format_args!("{} ({})", key.name, key.id)));
         }
-        Ok(if was_approved { AccountChange::KeyConfirmed(key.name) } else { AccountChange::KeyApproved(key.name) })
+
+        let key = FactorSummary::new(user, &key);
+        Ok(if was_approved { AccountChange::KeyConfirmed(key) } else { AccountChange::KeyApproved(key) })
     }
 
     /// Opens the account's [`EnrolmentWindow`] anew. That approves no waiting key, and changes nothing for an account
@@ -273,7 +275,7 @@ impl AccountService {
     }
 
     /// Removes factors and logs each removal, but sends no email. Returns all factors that the account has lost.
-    fn remove_lost_factors(&self, edit: &mut UserEdit<'_>, lost: &[FactorId]) -> Result<Vec<FactorRecord>> {
+    fn remove_lost_factors(&self, edit: &mut UserEdit<'_>, lost: &[FactorId]) -> Result<Vec<FactorSummary>> {
         let before: Vec<FactorRecord> = edit.user.all_factors().cloned().collect();
 
         for id in lost {
@@ -282,7 +284,8 @@ impl AccountService {
             edit.effects.log_external(EventKind::Removed, EventSource::Operator)?;
         }
 
-        Ok(before.into_iter().filter(|factor| edit.user.any_factor(factor.id).is_none()).collect())
+        let removed = before.iter().filter(|factor| edit.user.any_factor(factor.id).is_none());
+        Ok(removed.map(|factor| FactorSummary::new(&edit.user, factor)).collect())
     }
 
     /// Changes an account's email address. Revokes all access, and all "This wasn't me", recovery and invitation links.

@@ -80,8 +80,7 @@ pub trait VerificationContext: Sync {
     async fn on_cloned_key(
         &self,
         _user: &User,
-        _kind: &FactorKind,
-        _name: &str,
+        _key: &FactorRecord,
         _now: Timestamp,
     ) -> Result<(), UseCaseError<Self::Refusal>> {
         Ok(())

@@ -107,8 +107,8 @@ pub async fn verify<D: VerificationContext>(
         match counter.refund_on_error(attempt, outcome, now).await? {
             Outcome::Passed(passed) => return Ok(passed),
             Outcome::NotEnrolled => break,
-            Outcome::Cloned(name, id, user) => {
-                context.on_cloned_key(&user, kind, &name, now).await?;
+            Outcome::Cloned(id, user) => {
+                context.on_cloned_key(&user, user.factor(id).ok_or(Refusal::NotEnrolled)?, now).await?;
                 return Err(Refusal::Cloned { factor: id }.into());
             }
             Outcome::Conflict => {
@@ -151,8 +151,8 @@ pub async fn reject_not_enrolled<T, D: VerificationContext>(
 enum Outcome<P> {
     Passed(P),
     NotEnrolled,
-    /// A valid assertion whose signature counter did not increase. Holds the factor name, factor id and user record.
-    Cloned(String, FactorId, Box<User>),
+    /// A valid assertion whose signature counter did not increase. Holds the factor id and user record.
+    Cloned(FactorId, Box<User>),
     Conflict,
 }
 
@@ -186,7 +186,7 @@ async fn verify_and_consume<D: VerificationContext>(
     let state = match verdict {
         Verdict::Correct { state } => state,
         Verdict::Replayed { fresh_at } => return Err(Refusal::Replayed { fresh_at, next }.into()),
-        Verdict::Cloned => return Ok(Outcome::Cloned(name, id, Box::new(user))),
+        Verdict::Cloned => return Ok(Outcome::Cloned(id, Box::new(user))),
         Verdict::Wrong => {
             let hint = record.confirmed_at.is_none().then(|| factor.diagnose(&record.state, submission, now)).flatten();
             return Err(Refusal::Wrong { next, hint }.into());

@@ -132,6 +132,21 @@ pub fn contains_link(text: &str) -> bool {
     has_domain || has_ip_address || has_encoded_word || text.contains("://") || text.contains(r"\\")
 }
 
+/// Brackets the punctuation from which a mail program could form a link, as in `https[:]//evil[.]example`.
+pub fn defang(text: &str) -> String {
+    let mut defanged = String::new();
+    let mut chars = text.chars().peekable();
+    while let Some(c) = chars.next() {
+        let ends_word = chars.peek().is_none_or(|next| *next == ' ');
+        if matches!(c, '.' | '。' | '．' | '｡' | ':' | '\\') && !ends_word {
+            defanged.extend(['[', c, ']']);
+        } else {
+            defanged.push(c);
+        }
+    }
+    defanged
+}
+
 fn is_within_length(text: &str, max_chars: usize) -> bool {
     text.chars().count() <= max_chars
 }
@@ -143,7 +158,7 @@ mod tests {
     #[test]
     fn links_are_told_from_abbreviations_and_dates() {
         for text in ["See evil.example.", "http://intranet", "eve@evil.example", "At 192.0.2.7.", r"\\host\share"] {
-            assert!(contains_link(text), "{text}");
+            assert!(contains_link(text) && !contains_link(&defang(text)), "{text}");
         }
         for disguised in ["evil\u{fe0f}.example", "evil。example", "=?utf-8?q?evil=2Eexample?="] {
             assert!(contains_link(disguised), "{disguised}");

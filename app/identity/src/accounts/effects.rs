@@ -208,9 +208,9 @@ impl<'a> Effects<'a> {
         let is_reportable = match change {
             AccountChange::Deleted
             | AccountChange::ApplicationLocked(_)
-            | AccountChange::Reported(_)
+            | AccountChange::Reported { .. }
             | AccountChange::AddressRestored(_) => false,
-            AccountChange::KeyApproved(_) | AccountChange::RoleKeyConfirmed { .. } => true,
+            AccountChange::KeyApproved(_) | AccountChange::RoleKeyConfirmed(_) => true,
             _ => !is_recovery && origin.source != EventSource::Operator,
         };
         let link = if is_reportable { report_link::new(backend, self.id, user, &origin, change.kind())? } else { None };

@@ -14,7 +14,7 @@ use super::policy::AccountPolicy;
 use super::tables;
 use crate::audit::AuditValue;
 use crate::backend::Backend;
-use crate::email::AccountChange;
+use crate::email::{AccountChange, FactorSummary};
 
 /// Changes the factors of a session's own user.
 pub struct FactorEditor {
@@ -96,9 +96,14 @@ impl FactorEditor {
                 }
 
                 let old_name = std::mem::replace(&mut factor.name, name.clone());
-                let kind = factor.kind.clone();
+                let factor = factor.clone();
 
-                effects.record(user, context, &kind, &AccountChange::FactorRenamed(name.clone()))?;
+                effects.record(
+                    user,
+                    context,
+                    &factor.kind,
+                    &AccountChange::FactorRenamed(FactorSummary::new(user, &factor)),
+                )?;
                 effects.add_values([AuditValue::change("name", Some(&old_name), Some(&name))]);
                 Ok(name.clone())
             })
@@ -114,19 +119,25 @@ impl FactorEditor {
         let handle = context.session.handle;
         let removed = self.editor.update(context, |user, effects| {
             let factor = user.any_factor(id).filter(|factor| factor.is_visible_to(handle));
-            let FactorRecord { kind, name, confirmed_at, .. } = factor.ok_or(Refusal::NotEnrolled)?.clone();
+            let factor = factor.ok_or(Refusal::NotEnrolled)?.clone();
+            let kind = factor.kind.clone();
             if kind == email_code::KIND && user.account.is_some() {
                 // Accounts are looked up by email address, so it cannot be removed.
                 return Err(Refusal::AddressOfAccount.into());
             }
 
-            if confirmed_at.is_some() && user.account.is_some() {
+            if factor.confirmed_at.is_some() && user.account.is_some() {
                 self.policy.authorize(OwnerAction::RemoveFactor(id), context, user, effects.now)?;
                 assurance::remove_as_owner(user, id, handle)?;
                 if self.policy.lacks_second_factor(user) {
                     return Err(Refusal::SecondFactorNeeded.into());
                 }
-                effects.record(user, context, &kind, &AccountChange::FactorRemoved(name))?;
+                effects.record(
+                    user,
+                    context,
+                    &kind,
+                    &AccountChange::FactorRemoved(FactorSummary::new(user, &factor)),
+                )?;
             } else {
                 user.remove(id, Some(handle));
                 effects.log(user, context, &kind, EventKind::Removed)?;

@@ -2,6 +2,7 @@
 //! and queues them for the server's mail worker. In the demo, `outbox` stores them instead.
 
 mod expiring;
+mod factor_summary;
 mod invitation;
 pub(crate) mod job;
 mod layout;
@@ -18,6 +19,7 @@ mod template;
 mod tests;
 
 pub(crate) use expiring::ExpiringCredential;
+pub use factor_summary::FactorSummary;
 pub use invitation::InvitationEmail;
 pub use layout::{Envelope, Sender};
 pub use notification::{AccountChange, Recovery, ReportEffects};

@@ -1,17 +1,21 @@
 //! Notifications: what happened to an account, when, from where, and how to report it. They contain nothing that can be
 //! used to sign in.
 
+use std::slice;
 use std::time::Duration;
 
 use itertools::Itertools;
+use postern_core::assurance;
 use postern_core::factor::recovery_codes;
+use postern_core::model::typed_text::defang;
 use postern_core::model::{
-    BrowserName, Email, EmailAddress, EventKind, EventSource, FactorId, FactorRecord, Language, Role, SessionHandle,
-    Timestamp, User,
+    BrowserName, ChangeNumber, Email, EmailAddress, EventKind, EventSource, FactorRecord, Language, Role,
+    SessionHandle, Timestamp, User,
 };
 use postern_core::rules::limits::{NOTIFICATION_LIFETIME, REPORT_LINK_LIFETIME};
 use serde::{Deserialize, Serialize};
 
+use super::factor_summary::FactorSummary;
 use super::layout::{Advice, Content, Envelope, Highlight, Item, Link, Panel, Sender};
 use super::person::Person;
 use crate::i18n::{self, support_contact};
@@ -23,10 +27,10 @@ const WELCOME_PERIOD: Duration = Duration::from_hours(14 * 24);
 /// Maximum number of source networks listed in a digest email.
 const MAX_SOURCES: usize = 5;
 
-/// An account event that triggers a notification. Strings hold a factor or app password name, or a masked email.
+/// An account event that triggers a notification. Strings hold the name of a credential, or a masked address.
 pub enum AccountChange {
     FactorAdded {
-        name: String,
+        factor: FactorSummary,
         /// The provider that a passkey claims.
         provider: Option<&'static str>,
         /// Whether the account has no recovery codes yet. The notification then covers those that come with the factor.
@@ -34,10 +38,12 @@ pub enum AccountChange {
         /// Whether this is the first second factor of a new account.
         is_welcome: bool,
     },
-    FactorRenamed(String),
-    FactorRemoved(String),
-    KeyCloned(String),
-    KeySynced(String),
+    /// A suspended factor is usable again.
+    FactorKept(FactorSummary),
+    FactorRenamed(FactorSummary),
+    FactorRemoved(FactorSummary),
+    KeyCloned(FactorSummary),
+    KeySynced(FactorSummary),
     Created,
     SignedIn,
     CodesRenewed,
@@ -47,20 +53,21 @@ pub enum AccountChange {
     /// Like `AddressChanged`, but sent to the old email address.
     AddressReplaced(String),
     AddressRestored(String),
-    FactorThrottled(String),
-    FactorLocked(String),
+    FactorThrottled(Vec<FactorSummary>),
+    FactorLocked(Vec<FactorSummary>),
     SessionsEnded,
     Exported,
     Deleted,
-    Reported(ReportEffects),
-    KeyApproved(String),
-    /// An operator confirmed a key that was approved already, so there is nothing to report.
-    KeyConfirmed(String),
-    /// The owner confirmed a key for the role.
-    RoleKeyConfirmed {
-        id: FactorId,
-        name: String,
+    Reported {
+        effects: ReportEffects,
+        suspended: Vec<FactorSummary>,
+        unconfirmed_keys: Vec<FactorSummary>,
     },
+    KeyApproved(FactorSummary),
+    /// An operator confirmed a key that was approved already, so there is nothing to report.
+    KeyConfirmed(FactorSummary),
+    /// The owner confirmed a key for the role.
+    RoleKeyConfirmed(FactorSummary),
     RecoveryLinkIssued(Box<Recovery>),
     RecoveryLinkRedeemed(Box<Recovery>),
     AddressReleased(String),
@@ -86,23 +93,37 @@ pub struct Recovery {
     /// Who has issued the link. `None` for the command line.
     pub issuer: Option<Person>,
     /// The factors that this step has removed.
-    pub removed: Vec<FactorRecord>,
+    pub removed: Vec<FactorSummary>,
 }
 
 impl AccountChange {
     /// Returns the change for a new factor. `user` is the state before the factor is added.
-    pub fn enrolment(user: &User, name: String, provider: Option<&'static str>, now: Timestamp) -> Self {
+    pub fn enrolment(user: &User, factor: &FactorRecord, provider: Option<&'static str>, now: Timestamp) -> Self {
         let is_before_codes = user.find_by_kind(&recovery_codes::KIND).is_none();
         let is_welcome = user
             .account
             .as_ref()
             .is_some_and(|account| !account.has_had_second_factor && now < account.created_at + WELCOME_PERIOD);
-        Self::FactorAdded { name, provider, is_before_codes, is_welcome }
+        Self::FactorAdded { factor: FactorSummary::new(user, factor), provider, is_before_codes, is_welcome }
+    }
+
+    /// Returns the change for a report of the change `since`. `user` is the state before the report.
+    pub fn report(user: &User, since: ChangeNumber, effects: ReportEffects) -> Self {
+        let mut suspended = Vec::new();
+        let mut unconfirmed_keys = Vec::new();
+        for factor in &user.factors {
+            if assurance::is_suspect(factor, since) {
+                suspended.push(FactorSummary::new(user, factor));
+            } else if assurance::is_confirmation_suspect(user, factor.id, since) {
+                unconfirmed_keys.push(FactorSummary::new(user, factor));
+            }
+        }
+        Self::Reported { effects, suspended, unconfirmed_keys }
     }
 
     pub const fn kind(&self) -> EventKind {
         match self {
-            Self::FactorAdded { .. } => EventKind::Enrolled,
+            Self::FactorAdded { .. } | Self::FactorKept(_) => EventKind::Enrolled,
             Self::FactorRenamed(_) => EventKind::Renamed,
             Self::FactorRemoved(_) => EventKind::Removed,
             Self::KeyCloned(_) => EventKind::Cloned,
@@ -119,9 +140,9 @@ impl AccountChange {
             Self::SessionsEnded => EventKind::SessionsEnded,
             Self::Exported => EventKind::Exported,
             Self::Deleted => EventKind::Deleted,
-            Self::Reported(_) => EventKind::Disowned,
+            Self::Reported { .. } => EventKind::Disowned,
             Self::KeyApproved(_) | Self::KeyConfirmed(_) => EventKind::KeyApproved,
-            Self::RoleKeyConfirmed { .. } => EventKind::RoleKeyConfirmed,
+            Self::RoleKeyConfirmed(_) => EventKind::RoleKeyConfirmed,
             Self::RecoveryLinkIssued(_) => EventKind::RecoveryLinkIssued,
             Self::RecoveryLinkRedeemed(_) => EventKind::RecoveryLinkRedeemed,
             Self::AddressReleased(_) => EventKind::AddressReleased,
@@ -141,52 +162,72 @@ impl AccountChange {
     /// Returns the detail of the audit event: the name of the factor, app password, role or token that was changed.
     pub fn audit_detail(&self) -> Option<String> {
         match self {
-            Self::FactorAdded { name, .. }
-            | Self::FactorRenamed(name)
-            | Self::FactorRemoved(name)
-            | Self::KeyCloned(name)
-            | Self::KeySynced(name)
-            | Self::KeyApproved(name)
-            | Self::KeyConfirmed(name)
-            | Self::AddressReleased(name)
+            Self::AddressReleased(name)
             | Self::AppPasswordCreated(name)
             | Self::AppPasswordRemoved(name)
             | Self::AdminTokenCreated(name)
             | Self::TokenAssigned(name) => Some(name.clone()),
             // Names can change and repeat, so this has the id too, as when an operator confirms a key.
-            Self::RoleKeyConfirmed { id, name } => Some(format!("{name} ({id})")),
+            Self::RoleKeyConfirmed(key) => Some(format!("{} ({})", key.name, key.id)),
             Self::RoleChanged(role) => role.map(|role| role.name().to_owned()),
+            _ => self.factor().map(|factor| factor.name.clone()),
+        }
+    }
+
+    /// Returns the factor that has changed, if the change is about one.
+    const fn factor(&self) -> Option<&FactorSummary> {
+        match self {
+            Self::FactorAdded { factor, .. }
+            | Self::FactorKept(factor)
+            | Self::FactorRenamed(factor)
+            | Self::FactorRemoved(factor)
+            | Self::KeyCloned(factor)
+            | Self::KeySynced(factor)
+            | Self::KeyApproved(factor)
+            | Self::KeyConfirmed(factor)
+            | Self::RoleKeyConfirmed(factor) => Some(factor),
             _ => None,
+        }
+    }
+
+    /// Returns the factors that the email lists.
+    fn listed_factors(&self) -> &[FactorSummary] {
+        match self {
+            Self::FactorThrottled(factors) | Self::FactorLocked(factors) => factors,
+            Self::Reported { suspended, .. } => suspended,
+            Self::RecoveryLinkIssued(recovery) | Self::RecoveryLinkRedeemed(recovery) => &recovery.removed,
+            _ => self.factor().map(slice::from_ref).unwrap_or_default(),
         }
     }
 
     fn text(&self, support: Option<&str>) -> String {
         match self {
-            Self::FactorAdded { name, .. } => t!("notification-enrolled", "text", name = name),
-            Self::FactorRenamed(name) => t!("notification-renamed", "text", name = name),
-            Self::FactorRemoved(name) => t!("notification-removed", "text", name = name),
-            Self::KeyCloned(name) => t!("notification-cloned", "text", name = name),
-            Self::KeySynced(name) => t!("notification-became-synced", "text", name = name),
+            Self::FactorAdded { .. } | Self::FactorKept(_) => t!("notification-enrolled", "text"),
+            Self::FactorRenamed(_) => t!("notification-renamed", "text"),
+            Self::FactorRemoved(_) => t!("notification-removed", "text"),
+            Self::KeyCloned(_) => t!("notification-cloned", "text"),
+            Self::KeySynced(_) => t!("notification-became-synced", "text"),
             Self::Created => t!("notification-account-created", "text"),
             Self::SignedIn => t!("notification-signed-in", "text"),
             Self::CodesRenewed => t!("notification-codes-renewed", "text"),
             Self::RecoveryCodeUsed(count) => t!("notification-recovery-used", "text", count = count),
-            Self::AddressChanged(address) => t!("notification-address-changed", "text", address = address),
-            Self::AddressReplaced(address) => t!("notification-address-changed", "replaced", address = address),
-            Self::AddressRestored(address) => t!("notification-address-restored", "text", address = address),
-            Self::FactorThrottled(name) => t!("notification-wrong-answers", "text", name = name),
-            Self::FactorLocked(name) => t!("notification-factor-locked", "text", name = name),
+            Self::AddressChanged(address) => t!("notification-address-changed", "text", address = defang(address)),
+            Self::AddressReplaced(address) => t!("notification-address-changed", "replaced", address = defang(address)),
+            Self::AddressRestored(address) => t!("notification-address-restored", "text", address = defang(address)),
+            Self::FactorThrottled(_) => t!("notification-wrong-answers", "text"),
+            Self::FactorLocked(_) => t!("notification-factor-locked", "text"),
             Self::SessionsEnded => t!("notification-sessions-ended", "text"),
             Self::Exported => t!("notification-exported", "text"),
             Self::Deleted => t!("notification-deleted", "text"),
-            Self::Reported(effects) => {
-                [vec![t!("notification-reported", "text")], effects.summary(), effects.next_steps(support)]
+            Self::Reported { effects, .. } => {
+                let unnamed = ReportEffects { suspended: Vec::new(), unconfirmed_keys: Vec::new(), ..effects.clone() };
+                [vec![t!("notification-reported", "text")], unnamed.summary(), effects.next_steps(support)]
                     .concat()
                     .join(" ")
             }
-            Self::KeyApproved(name) => t!("notification-key-approved", "text", name = name),
-            Self::KeyConfirmed(name) => t!("notification-key-approved", "confirmed", name = name),
-            Self::RoleKeyConfirmed { name, .. } => t!("notification-role-key-confirmed", "text", name = name),
+            Self::KeyApproved(_) => t!("notification-key-approved", "text"),
+            Self::KeyConfirmed(_) => t!("notification-key-approved", "confirmed"),
+            Self::RoleKeyConfirmed(_) => t!("notification-role-key-confirmed", "text"),
             Self::RecoveryLinkIssued(recovery) => match &recovery.issuer {
                 Some(person) if person.is_help_desk() => {
                     t!("notification-recovery-link-issued", "help-desk", issuer = person.name_and_address())
@@ -201,18 +242,18 @@ impl AccountChange {
                 Some(person) => t!("notification-recovery-link-redeemed", "text", issuer = person.name_and_address()),
                 None => t!("notification-recovery-link-redeemed", "unnamed"),
             },
-            Self::AddressReleased(name) => t!("notification-address-released", "text", name = name),
+            Self::AddressReleased(name) => t!("notification-address-released", "text", name = defang(name)),
             Self::FactorsReset => t!("notification-reset", "text", contact = support_contact(support)),
             Self::Unblocked => t!("notification-unblocked", "text"),
-            Self::AppPasswordCreated(name) => t!("notification-app-password-created", "text", name = name),
-            Self::AppPasswordRemoved(name) => t!("notification-app-password-removed", "text", name = name),
+            Self::AppPasswordCreated(name) => t!("notification-app-password-created", "text", name = defang(name)),
+            Self::AppPasswordRemoved(name) => t!("notification-app-password-removed", "text", name = defang(name)),
             Self::RoleChanged(Some(role)) => t!("notification-role-changed", "granted", role = i18n::role(*role)),
             Self::RoleChanged(None) => t!("notification-role-changed", "revoked"),
-            Self::AdminTokenCreated(name) => t!("notification-admin-token-created", "text", name = name),
-            Self::ApplicationLocked(name) => t!("notification-application-locked", "text", name = name),
+            Self::AdminTokenCreated(name) => t!("notification-admin-token-created", "text", name = defang(name)),
+            Self::ApplicationLocked(name) => t!("notification-application-locked", "text", name = defang(name)),
             Self::ApiKeyCreated(prefix) => t!("notification-api-key-created", "text", prefix = prefix),
             Self::ApiKeyReceived(prefix) => t!("notification-api-key-received", "text", prefix = prefix),
-            Self::TokenAssigned(serial) => t!("notification-token-assigned", "text", serial = serial),
+            Self::TokenAssigned(serial) => t!("notification-token-assigned", "text", serial = defang(serial)),
         }
     }
 }
@@ -395,19 +436,20 @@ impl NotificationDraft {
 fn describe_change(from: Sender<'_>, change: &AccountChange, origin: &ChangeOrigin) -> Content {
     let time = from.day_and_time(origin.at);
     let details = vec![t!("notification-when", time = &time), t!("notification-from", source = origin.describe())];
+    let items = change.listed_factors().iter().map(|factor| factor.item(from)).collect();
     let mut content = Content {
         heading: title(change.kind()),
         text: change.text(from.support),
-        panel: Panel { details, ..Panel::default() },
+        panel: Panel { items, details, ..Panel::default() },
         button: next_step(change.kind()).map(|(label, path)| from.link(label, path)),
         ..Content::default()
     };
 
     match change {
-        AccountChange::FactorAdded { name, provider, is_before_codes, is_welcome } => {
+        AccountChange::FactorAdded { factor, provider, is_before_codes, is_welcome } => {
             content.panel = Panel {
                 caption: Some(t!("notification-enrolled", "caption", time = time)),
-                items: vec![Item { name: name.clone(), description: origin.describe() }],
+                items: vec![Item { name: factor.kind_name(), description: origin.describe() }],
                 details: provider.iter().map(|name| t!("notification-provider", name = *name)).collect(),
                 ..Panel::default()
             };
@@ -426,6 +468,13 @@ fn describe_change(from: Sender<'_>, change: &AccountChange, origin: &ChangeOrig
             content.subject = Some(t!("notification-recovery-link-redeemed", "subject", portal = from.portal));
             content.notes.push(t!("notification-recovery-link-redeemed", "note"));
             with_recovery(content, recovery)
+        }
+        AccountChange::Reported { suspended, unconfirmed_keys, .. } => {
+            content.panel.caption = (!suspended.is_empty()).then(|| t!("notification-reported", "caption"));
+            for key in unconfirmed_keys {
+                content.notes.push(t!("notification-reported", "unconfirmed", time = from.day_and_time(key.added_at)));
+            }
+            content
         }
         _ => content,
     }
@@ -447,14 +496,8 @@ fn with_recovery(mut content: Content, recovery: &Recovery) -> Content {
     content.highlight = recovery.issuer.as_ref().map(Person::highlight);
     if !recovery.removed.is_empty() {
         content.panel.caption = Some(t!("notification-removed", "caption"));
-        content.panel.items = recovery.removed.iter().map(describe_factor).collect();
     }
     content
-}
-
-fn describe_factor(factor: &FactorRecord) -> Item {
-    let browser = factor.added_in.as_ref().map(i18n::browser_name);
-    Item { name: factor.name.clone(), description: browser.unwrap_or_default() }
 }
 
 /// `kind` is `None` for a digest.

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use postern_core::factor::email_code::Purpose;
+use postern_core::model::typed_text::defang;
 use postern_core::model::{ApiKey, Email, EmailAddress, EmailKind, Secret, Timestamp};
 use strum::{EnumIter, IntoStaticStr};
 
@@ -169,12 +170,12 @@ pub fn expiry_notice(
 ) -> Email {
     let (Message { title, text }, button, path) = match kind {
         ExpiringKind::AppPassword => (
-            message!("mail-app-password-expires", name = name),
+            message!("mail-app-password-expires", name = defang(name)),
             t!("mail-app-password-expires", "button"),
             "/account/app-password",
         ),
         ExpiringKind::AdminToken => (
-            message!("mail-admin-token-expires", name = name),
+            message!("mail-admin-token-expires", name = defang(name)),
             t!("mail-admin-token-expires", "button"),
             "/admin/api-tokens",
         ),

@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
-use postern_core::factor::totp;
+use postern_core::factor::{security_key, totp};
 use postern_core::model::{
-    ApiKey, BrowserName, Email, EmailAddress, EventKind, EventSource, FactorRecord, Language, Role, TimeZone, Timestamp,
+    ApiKey, BrowserName, Email, EmailAddress, EventKind, EventSource, FactorRecord, Language, Role, TimeZone,
+    Timestamp, User,
 };
 use strum::IntoEnumIterator as _;
 
@@ -15,6 +16,7 @@ use crate::i18n::{self, with_language};
 
 const ORIGIN: &str = "https://door.example.org";
 const REPORT_LINK: &str = "https://door.example.org/not-me?ticket=abc";
+const CHOSEN_NAME: &str = "<i>Old phone</i> https://evil.test";
 
 /// An email, with the link and the code that it must contain.
 struct Sample {
@@ -59,8 +61,8 @@ fn envelope(ttl: Duration) -> Envelope {
 }
 
 fn changes() -> [AccountChange; 29] {
-    let name = || "<i>Old phone</i>".to_owned();
-    let address = || "b\u{2026}@example.org".to_owned();
+    let name = || CHOSEN_NAME.to_owned();
+    let address = || "b\u{2026}@evil.test".to_owned();
     let effects = ReportEffects {
         sessions_ended: 2,
         suspended: vec![name()],
@@ -69,19 +71,25 @@ fn changes() -> [AccountChange; 29] {
         admin_tokens: 1,
         needs_recovery: false,
     };
-    let lost = FactorRecord::confirmed([1; 16].into(), totp::KIND, name(), Vec::new().into(), at());
+    let factor = |kind| {
+        let record =
+            FactorRecord::confirmed([1; 16].into(), kind, name(), Vec::new().into(), at() - Duration::from_hours(50));
+        FactorSummary::new(&User::default(), &record)
+    };
+    let app = || factor(totp::KIND);
+    let key = || factor(security_key::KIND);
     [
-        AccountChange::FactorAdded { name: name(), provider: None, is_before_codes: true, is_welcome: true },
+        AccountChange::FactorAdded { factor: app(), provider: None, is_before_codes: true, is_welcome: true },
         AccountChange::FactorAdded {
-            name: name(),
+            factor: key(),
             provider: Some("1Password"),
             is_before_codes: false,
             is_welcome: false,
         },
-        AccountChange::FactorRenamed(name()),
-        AccountChange::FactorRemoved(name()),
-        AccountChange::KeyCloned(name()),
-        AccountChange::KeySynced(name()),
+        AccountChange::FactorRenamed(app()),
+        AccountChange::FactorRemoved(app()),
+        AccountChange::KeyCloned(key()),
+        AccountChange::KeySynced(key()),
         AccountChange::Created,
         AccountChange::SignedIn,
         AccountChange::CodesRenewed,
@@ -89,16 +97,16 @@ fn changes() -> [AccountChange; 29] {
         AccountChange::AddressChanged(address()),
         AccountChange::AddressReplaced(address()),
         AccountChange::AddressRestored(address()),
-        AccountChange::FactorThrottled(name()),
-        AccountChange::FactorLocked(name()),
+        AccountChange::FactorThrottled(vec![app()]),
+        AccountChange::FactorLocked(vec![app()]),
         AccountChange::SessionsEnded,
         AccountChange::Exported,
         AccountChange::Deleted,
-        AccountChange::Reported(effects),
-        AccountChange::KeyApproved(name()),
-        AccountChange::RecoveryLinkIssued(Box::new(Recovery { issuer: Some(help_desk()), removed: vec![lost] })),
+        AccountChange::Reported { effects, suspended: vec![app()], unconfirmed_keys: vec![key()] },
+        AccountChange::KeyApproved(key()),
+        AccountChange::RecoveryLinkIssued(Box::new(Recovery { issuer: Some(help_desk()), removed: vec![app()] })),
         AccountChange::RecoveryLinkRedeemed(Box::new(Recovery { issuer: None, removed: Vec::new() })),
-        AccountChange::AddressReleased(name()),
+        AccountChange::AddressReleased(address()),
         AccountChange::FactorsReset,
         AccountChange::Unblocked,
         AccountChange::AppPasswordCreated(name()),
@@ -178,8 +186,7 @@ fn samples() -> Vec<Sample> {
         ..bare_invitation()
     };
     let wiki = Some(("Wiki", Some(at())));
-    let expiry =
-        |kind| expiry_notice(sender(), owner(), kind, "<i>Old phone</i>", at() + Duration::from_hours(7 * 24), at());
+    let expiry = |kind| expiry_notice(sender(), owner(), kind, CHOSEN_NAME, at() + Duration::from_hours(7 * 24), at());
     let others = [
         ("ApiKey", api_key(sender(), envelope(Duration::from_hours(24)), &key), "/clients", Some(key.to_string())),
         ("BareInvitation", bare_invitation().render(sender(), at()), "/invitation?ticket=abc", None),
@@ -281,6 +288,14 @@ fn codes_appear_on_own_line_and_never_in_notifications() {
             Some(code) => assert_eq!(text.lines().filter(|line| line == code).count(), 1, "{name} in {language:?}"),
             None => assert!(codes.is_empty(), "{name} in {language:?}: {codes:?}"),
         }
+    });
+}
+
+#[test]
+fn chosen_text_forms_no_link() {
+    in_each_language(|_, Sample { name, email, .. }| {
+        let text = email.text.expose();
+        assert!(!text.contains("evil.test") && !text.contains("://evil"), "{name}");
     });
 }
 

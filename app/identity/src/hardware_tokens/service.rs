@@ -14,7 +14,7 @@ use postern_core::rules::throttle::{Attempt, Policy};
 use super::tables::{self, InventoryRecord};
 use crate::accounts::{self, AccountEditor, AccountPolicy, AuthEvent, last_written, log_result};
 use crate::backend::Backend;
-use crate::email::AccountChange;
+use crate::email::{AccountChange, FactorSummary};
 use crate::services::IdentityServices;
 use crate::sessions::UserSessions;
 
@@ -53,13 +53,17 @@ impl HardwareTokens {
         self.backend.records.page(&tables::tokens(after, limit), self.backend.now()).await
     }
 
-    /// Takes a token from an account, with its factor, and returns that factor's name if it was confirmed. The
+    /// Takes a token from an account, with its factor, and returns that factor if it was confirmed. The
     /// inventory gets the token's state, so that used codes stay used.
     pub async fn take_back(
         tx: &mut Transaction<'_>,
         user: &mut User,
         serial: &str,
-    ) -> Result<Option<String>, InternalError> {
+    ) -> Result<Option<FactorSummary>, InternalError> {
+        let mut tokens = user.account.iter().flat_map(|account| &account.hardware_tokens);
+        let factor = tokens.find(|token| token.serial == serial).and_then(|token| user.any_factor(token.factor));
+        let removed = factor.map(|factor| FactorSummary::new(user, factor));
+
         let Some(account) = &mut user.account else { return Ok(None) };
         let Some(token) = account.hardware_tokens.extract_if(.., |token| token.serial == serial).next() else {
             return Ok(None);
@@ -72,11 +76,10 @@ impl HardwareTokens {
             tx.put(&key, &InventoryRecord { serial: record.serial, state, was_used, user: None }, None)?;
         }
 
-        let name = user.any_factor(token.factor).map(|factor| factor.name.clone());
-        if name.is_some() {
+        if removed.is_some() {
             assurance::revoke_factors(user, None, |factor| factor.id == token.factor);
         }
-        Ok(name)
+        Ok(removed)
     }
 
     /// Makes the inventory agree with a restored account. If two accounts have one token, the one that was written last
@@ -177,7 +180,7 @@ impl HardwareTokens {
             user.factors.retain(|other| other.kind != kind || other.confirmed_at.is_some());
             let record = FactorRecord::confirmed(factor, kind.clone(), name.clone(), state, effects.now)
                 .with_browser(&context.browser);
-            let change = AccountChange::enrolment(user, name.clone(), None, effects.now);
+            let change = AccountChange::enrolment(user, &record, None, effects.now);
             let level = assurance::add_factor(user, record, authorized_by, handle, effects.now);
             user.record_proof(handle, Proof::new(factor, level, effects.now));
             user.save_token_state(factor);

@@ -1,6 +1,5 @@
 //! Logs and audits failed verifications, and tells the owner about repeated ones.
 
-use itertools::Itertools;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::model::{EmailAddress, FactorKind, NextAttempt, Refusal, SessionContext, User, UserId};
 use postern_core::rules::limits;
@@ -8,7 +7,7 @@ use postern_core::rules::limits;
 use super::verifier::Verifier;
 use crate::accounts::{AuthEvent, log, log_result};
 use crate::audit::{Action, Actor, AuditEvent, Subject};
-use crate::email::AccountChange;
+use crate::email::{AccountChange, FactorSummary};
 
 impl Verifier {
     /// Logs the outcome of a verification and passes it through. A failure for an account is also audited.
@@ -61,7 +60,7 @@ impl Verifier {
         attempt: u32,
         next: NextAttempt,
     ) -> Result<()> {
-        let (change, event): (fn(String) -> AccountChange, _) = match next {
+        let (change, event): (fn(Vec<FactorSummary>) -> AccountChange, _) = match next {
             NextAttempt::At(_) if attempt == limits::FACTOR.free_attempts => {
                 (AccountChange::FactorThrottled, AuthEvent::Throttled)
             }
@@ -76,9 +75,9 @@ impl Verifier {
 
         // Attempts are counted by kind, and an account may have several security keys.
         let factors = user.factors.iter().filter(|factor| factor.kind == *kind);
-        let name = factors.map(|factor| factor.name.as_str()).join(", ");
+        let factors = factors.map(|factor| FactorSummary::new(&user, factor)).collect();
         log(context, kind, event);
-        self.record(&user, context, kind, &change(name)).await
+        self.record(&user, context, kind, &change(factors)).await
     }
 
     /// Logs an event and notifies the owner, without changing the user record.

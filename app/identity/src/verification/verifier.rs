@@ -25,7 +25,7 @@ use crate::accounts::{
 };
 use crate::audit::AuditLog;
 use crate::backend::Backend;
-use crate::email::{AccountChange, EmailQueue};
+use crate::email::{AccountChange, EmailQueue, FactorSummary};
 use crate::sessions::{NewAccountSession, UserSessions};
 
 /// Verifies the factors of a session's user, or of the account to which it signs in.
@@ -235,8 +235,9 @@ impl VerificationContext for UserVerification<'_> {
         }
     }
 
-    async fn on_cloned_key(&self, user: &User, kind: &FactorKind, name: &str, _: Timestamp) -> Result<()> {
-        self.verifier.record(user, self.request.context, kind, &AccountChange::KeyCloned(name.to_owned())).await
+    async fn on_cloned_key(&self, user: &User, key: &FactorRecord, _: Timestamp) -> Result<()> {
+        let change = AccountChange::KeyCloned(FactorSummary::new(user, key));
+        self.verifier.record(user, self.request.context, &key.kind, &change).await
     }
 
     /// Logs a security key anomaly. A failure here does not undo the verification.
@@ -272,7 +273,7 @@ impl VerificationContext for UserVerification<'_> {
 
         let UserEdit { user, effects, .. } = &mut edit;
         let Self { verifier, request: VerificationRequest { context, new_session: opens }, .. } = self;
-        let Verified { id, name, kind, confirmed_now, .. } = verified;
+        let Verified { id, kind, confirmed_now, .. } = verified;
         let handle = context.session.handle;
 
         let event = match opens {
@@ -281,9 +282,9 @@ impl VerificationContext for UserVerification<'_> {
             None if *confirmed_now => EventKind::Enrolled,
             None => EventKind::Passed,
         };
-        let enrolment = (event == EventKind::Enrolled).then(|| AccountChange::enrolment(user, name.clone(), None, now));
-
         let factor = user.factor(*id).ok_or(Refusal::NotEnrolled)?;
+        let enrolment = (event == EventKind::Enrolled).then(|| AccountChange::enrolment(user, factor, None, now));
+
         let level = if *confirmed_now {
             let factor = factor.clone();
             assurance::add_factor(user, factor, may_add?, handle, now)
@@ -314,8 +315,10 @@ impl VerificationContext for UserVerification<'_> {
         } else if let Some(change) = enrolment {
             effects.notify(user, context, &change)?;
         }
-        if verified.notice == Some(Notice::BecameSynced) {
-            effects.record(user, context, kind, &AccountChange::KeySynced(name.clone()))?;
+        if verified.notice == Some(Notice::BecameSynced)
+            && let Some(key) = user.factor(*id)
+        {
+            effects.record(user, context, kind, &AccountChange::KeySynced(FactorSummary::new(user, key)))?;
         }
 
         let after = Privileges::for_session(user, handle, now);

@@ -62,7 +62,8 @@ async fn provider_of_passkey_with_chosen_name_is_shown_to_owner_and_operator() {
     let answer = Authenticator::new(1).create(&options, ORIGIN, |draft| draft.aaguid = bitwarden);
     let answer = security_key::RegistrationResponse::parse(&answer.to_string()).expect("a response");
     let register = Box::pin(keys.finish_registration(&ada.context, &answer, Some("Laptop")));
-    assert_notifies(&ada, register, &["Laptop", "Passkey provider (not verified): Bitwarden"]).await;
+    let email = assert_notifies(&ada, register, &["- Passkey", "Passkey provider (not verified): Bitwarden"]).await;
+    assert!(!email.text.expose().contains("Laptop"), "an intruder may have chosen the name");
     let account = app.portal.admin.inspection().account(&ADA).await.expect("an account");
     let key = account.factors.iter().find(|factor| factor.name == "Laptop").expect("the key");
     assert_eq!(key.provider.as_deref(), Some("Bitwarden"));
@@ -97,13 +98,13 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
     assert_notifies(
         &ada,
         portal.identity.factor_editor.rename_factor(&ada.context, id, "Old phone"),
-        &["A sign-in method of your account was renamed", "Old phone"],
+        &["A sign-in method of your account was renamed", "Authenticator app · Added on"],
     )
     .await;
     assert_notifies(
         &ada,
         portal.identity.factor_editor.remove_factor(&ada.context, id),
-        &["A sign-in method was removed from your account", "Old phone"],
+        &["A sign-in method was removed from your account", "Authenticator app · Added on"],
     )
     .await;
     let mut token = ada.start_hotp().await;
@@ -116,7 +117,7 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
     assert_notifies(
         &ada,
         Box::pin(ada.try_register(&mut Authenticator::new(1))),
-        &["A sign-in method was added to your account", "Security key"],
+        &["A sign-in method was added to your account", "- Passkey"],
     )
     .await;
 }
@@ -267,7 +268,8 @@ async fn recovery_sends_one_email_each_for_the_link_its_use_and_the_new_method()
 
     let texts: Vec<_> = emails.iter().map(|email| email.text.expose()).collect();
     let [issued, redeemed, added] = texts[..] else { panic!("{texts:?}") };
-    assert!(issued.contains(BOB) && issued.contains("Removed\n- Authenticator app\n- Recovery codes"), "{issued}");
+    assert!(issued.contains(BOB) && issued.contains("Removed\n- Authenticator app"), "{issued}");
+    assert!(issued.contains("\n- Recovery codes"), "{issued}");
     assert!(redeemed.contains(BOB) && redeemed.starts_with("Your account was recovered"), "{redeemed}");
     assert!(added.starts_with("A sign-in method was added"), "{added}");
     assert!(texts.iter().all(|text| !text.contains("ticket=")), "{texts:?}");
@@ -363,11 +365,7 @@ async fn cloned_key_at_sign_in_notifies_owner() {
     assert_eq!(visitor.submit_factor(&assertion).await.refusal(), Refusal::Cloned { factor });
     let emails = app.notifications().await.split_off(before);
     assert_eq!(emails.len(), 1);
-    assert_mentions(
-        &visitor,
-        &emails[0],
-        &["A passkey of your account may have been copied", "Security key", "ticket="],
-    );
+    assert_mentions(&visitor, &emails[0], &["A passkey of your account may have been copied", "- Passkey", "ticket="]);
 }
 
 #[tokio::test]

@@ -7,7 +7,7 @@ use postern_core::factor::security_key::{
     AuthenticationCeremony, AuthenticationResponse, KIND, RequestChallengeResponse, State,
 };
 use postern_core::model::{FactorId, Refusal, SessionContext};
-use postern_identity::email::AccountChange;
+use postern_identity::email::{AccountChange, FactorSummary};
 
 use super::service::SecurityKeys;
 
@@ -50,8 +50,8 @@ impl SecurityKeys {
             .update(context, |user, effects| {
                 assurance::confirm_for_role(user, context.session.handle, key, signer, effects.now)?;
 
-                let name = user.factor(key).ok_or(Refusal::NotEnrolled)?.name.clone();
-                effects.record(user, context, &KIND, &AccountChange::RoleKeyConfirmed { id: key, name })
+                let key = FactorSummary::new(user, user.factor(key).ok_or(Refusal::NotEnrolled)?);
+                effects.record(user, context, &KIND, &AccountChange::RoleKeyConfirmed(key))
             })
             .await
     }

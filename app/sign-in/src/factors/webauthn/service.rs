@@ -169,11 +169,11 @@ impl SecurityKeys {
         let added = self.editor.update(context, |user, effects| {
             let authorized_by = self.policy.authorize(OwnerAction::AddFactor, context, user, effects.now)?;
             let name = check_new_key(user, &state, name.as_deref())?;
-            let change = AccountChange::enrolment(user, name.clone(), state.provider(), effects.now);
 
             let handle = context.session.handle;
             let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), effects.now)
                 .with_browser(&context.browser);
+            let change = AccountChange::enrolment(user, &key, state.provider(), effects.now);
             let needs_level_3 = self.policy.needs_level_3(context.session.user, user);
             let level = assurance::add_key(user, key, authorized_by, needs_level_3, handle, effects.now);
             if user.account.is_some() {

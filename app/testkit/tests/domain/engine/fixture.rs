@@ -258,8 +258,8 @@ impl VerificationContext for HookedContext {
         record.id != id(9)
     }
 
-    async fn on_cloned_key(&self, _: &User, _: &FactorKind, name: &str, _: Timestamp) -> Result<()> {
-        self.notifications.lock().expect("a lock").push(format!("{name} cloned"));
+    async fn on_cloned_key(&self, _: &User, key: &FactorRecord, _: Timestamp) -> Result<()> {
+        self.notifications.lock().expect("a lock").push(format!("{} cloned", key.name));
         Ok(self.inner.store.ping().await?)
     }
 

@@ -1,0 +1,45 @@
+//! Sign-in methods as notifications identify them: by their kind and by when they were added.
+
+use postern_core::factor::{hotp, recovery_codes, security_key, totp};
+use postern_core::model::{FactorId, FactorKind, FactorRecord, Timestamp, User};
+
+use super::layout::{Item, Sender};
+
+/// The factor that a change concerns.
+#[derive(Clone)]
+pub struct FactorSummary {
+    pub(super) id: FactorId,
+    /// Only for the audit log. An intruder may have chosen it to mislead the reader of an email.
+    pub(super) name: String,
+    kind: FactorKind,
+    pub(super) added_at: Timestamp,
+}
+
+impl FactorSummary {
+    pub fn new(user: &User, factor: &FactorRecord) -> Self {
+        let mut tokens = user.account.iter().flat_map(|account| &account.hardware_tokens);
+        let is_token = tokens.any(|token| token.factor == factor.id);
+
+        Self {
+            id: factor.id,
+            name: factor.name.clone(),
+            kind: if is_token { hotp::KIND } else { factor.kind.clone() },
+            added_at: factor.confirmed_at.unwrap_or(factor.added_at),
+        }
+    }
+
+    pub(super) fn kind_name(&self) -> String {
+        match &self.kind {
+            kind if *kind == security_key::KIND => t!("mail-method", "passkey"),
+            kind if *kind == totp::KIND => t!("mail-method", "app"),
+            kind if *kind == hotp::KIND => t!("mail-method", "token"),
+            kind if *kind == recovery_codes::KIND => t!("mail-method", "codes"),
+            _ => t!("mail-method"),
+        }
+    }
+
+    pub(super) fn item(&self, from: Sender<'_>) -> Item {
+        let description = t!("notification-enrolled", "caption", time = from.day_and_time(self.added_at));
+        Item { name: self.kind_name(), description }
+    }
+}
