@@ -39,7 +39,7 @@ pub use ownership::Ownership;
 pub use pages::samples::samples;
 pub use portable::{Export, ImportSummary, PortableClient, PortableKeys, PortableTotp, PortableUser, SkippedItem};
 pub use records::Caller;
-pub use rotation::Rotation;
+pub use rotation::{Initiator, Rotation};
 pub use service::{ApiCredentials, ClientSummary, Clients, OwnedClient};
 
 use postern_sign_in::factors::email::EmailCodes;

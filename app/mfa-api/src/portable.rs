@@ -138,13 +138,15 @@ impl AddAssign for ImportSummary {
 }
 
 impl Clients {
-    /// Lists the users to export.
+    /// Lists the users to export, also those of a suspended or disabled key.
     ///
     /// # Errors
     ///
     /// `InvalidCredentials`; `RotatedElsewhere` or `RotationUnfinished` if the API key is part of a rotation.
     pub async fn begin_export(&self, credentials: ApiCredentials<'_>) -> Result<Export> {
-        let caller = self.verify_not_rotating(credentials).await?.ok_or(ClientRefusal::InvalidCredentials)?;
+        let (verified, _) = self.verify(Network::LOCAL, credentials).await?.ok_or(ClientRefusal::InvalidCredentials)?;
+        let caller = ensure_not_rotating(verified).await?;
+
         let mut remaining = Vec::new();
         for kind in UserKind::iter() {
             remaining
@@ -170,8 +172,8 @@ impl Clients {
         dry_run: bool,
         operator: &Actor,
     ) -> Result<ImportSummary> {
-        let caller = match self.verify_not_rotating(credentials).await? {
-            Some(caller) => caller,
+        let caller = match self.verify_enabled(Network::LOCAL, credentials).await? {
+            Some((caller, _)) => ensure_not_rotating(caller).await?,
             None => {
                 self.import_client(credentials, client.ok_or(ClientRefusal::UnknownApiKey)?, dry_run, operator).await?
             }
@@ -204,15 +206,6 @@ impl Clients {
         Ok(total)
     }
 
-    async fn verify_not_rotating(&self, credentials: ApiCredentials<'_>) -> Result<Option<Caller>> {
-        let Some((mut caller, _)) = self.verify_enabled(Network::LOCAL, credentials).await? else { return Ok(None) };
-        if caller.client.rotated.is_some() {
-            return Err(ClientRefusal::RotatedElsewhere.into());
-        }
-        caller.load_source().await?;
-        if caller.source.is_some() { Err(ClientRefusal::RotationUnfinished.into()) } else { Ok(Some(caller)) }
-    }
-
     async fn import_client(
         &self,
         credentials: ApiCredentials<'_>,
@@ -243,6 +236,14 @@ impl Clients {
         }
         Ok(Caller::new(&self.factors, slot, client, DerivedKeys::new(&secret), Network::LOCAL))
     }
+}
+
+async fn ensure_not_rotating(mut caller: Caller) -> Result<Caller> {
+    if caller.client.rotated.is_some() {
+        return Err(ClientRefusal::RotatedElsewhere.into());
+    }
+    caller.load_source().await?;
+    if caller.source.is_some() { Err(ClientRefusal::RotationUnfinished.into()) } else { Ok(caller) }
 }
 
 async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> Result<ImportSummary> {

@@ -13,21 +13,24 @@
 use std::sync::Arc;
 
 use futures::stream::{self, StreamExt as _};
+use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction};
 use postern_core::factor::security_key::usable_credentials;
 use postern_core::model::{
-    Client, ClientId, ClientOptions, IncomingRotation, OutgoingRotation, RotationTarget, SubjectId, Timestamp,
-    TransferState, User,
+    Client, ClientId, ClientOptions, IncomingRotation, Network, OutgoingRotation, RotationTarget, SessionContext,
+    SubjectId, Timestamp, TransferState, User, UserId,
 };
 use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
 use postern_identity::Backend;
-use postern_identity::audit::{AuditEvent, AuditLog};
+use postern_identity::audit::{Action, Actor, ActorKind};
 use strum::IntoEnumIterator as _;
 
 use super::error::{ClientRefusal, Result, UseCaseError};
+use super::ownership::key_event;
 use super::records::{Caller, ClientSlot, delete_all};
+use super::service::Clients;
 use super::tables::{self, UserKind, credential_index};
 use super::user::{ClientUser, is_confirmed};
 
@@ -52,8 +55,27 @@ pub struct Rotation {
 }
 
 impl Rotation {
-    pub(super) const fn is_complete(&self) -> bool {
+    pub const fn is_complete(&self) -> bool {
         self.totp_incomplete == 0 && self.keys_incomplete == 0
+    }
+}
+
+/// Who asks for a rotation. Each of them must also present the secrets of both keys.
+#[derive(Clone, Copy)]
+pub enum Initiator<'a> {
+    Anonymous(Network),
+    Session(&'a SessionContext),
+    /// An administrator on the command line.
+    Admin(&'a Actor),
+}
+
+impl Initiator<'_> {
+    pub(super) const fn network(self) -> Network {
+        match self {
+            Self::Anonymous(network) => network,
+            Self::Session(context) => context.network,
+            Self::Admin(_) => Network::LOCAL,
+        }
     }
 }
 
@@ -64,13 +86,18 @@ enum NextStep {
     RollBack,
 }
 
-/// Begins or resumes a rotation. `event` is recorded if it begins.
-pub(super) async fn rotate(from: &Caller, to: &Caller, audit: &AuditLog, event: &AuditEvent) -> Result<Rotation> {
+/// Begins or resumes a rotation.
+pub(super) async fn rotate(
+    clients: &Clients,
+    initiator: Initiator<'_>,
+    from: &Caller,
+    to: &Caller,
+) -> Result<Rotation> {
     let started_at = from.now();
     let mut rolled_back = None;
 
     for _ in 0..MAX_WRITE_ATTEMPTS {
-        match begin(from, to, rolled_back, audit, event).await? {
+        match begin(clients, initiator, from, to, rolled_back).await? {
             // Nothing to migrate: a rotated API key cannot create users.
             NextStep::Done => return Ok(Rotation::default()),
             NextStep::MoveUsers => {
@@ -91,17 +118,20 @@ pub(super) async fn rotate(from: &Caller, to: &Caller, audit: &AuditLog, event: 
 
 /// Marks both clients as rotating, unless they already are. `rolled_back` is an earlier target, already emptied.
 async fn begin(
+    clients: &Clients,
+    initiator: Initiator<'_>,
     from: &Caller,
     to: &Caller,
     rolled_back: Option<ClientId>,
-    audit: &AuditLog,
-    event: &AuditEvent,
 ) -> Result<NextStep> {
     let backend = from.backend();
     let mut tx = backend.begin();
     loop {
-        let mut source =
-            tx.get(&from.slot.key).await?.filter(Client::can_rotate).ok_or(ClientRefusal::InvalidCredentials)?;
+        let mut source = tx.get(&from.slot.key).await?.ok_or(ClientRefusal::InvalidCredentials)?;
+        let target = tx.get(&to.slot.key).await?.filter(|target| target.disabled_at.is_none());
+        let mut target = target.ok_or(ClientRefusal::InvalidCredentials)?;
+        let actor = authorize(clients, &mut tx, initiator, &source, &target).await?;
+
         if let Some(done) = source.rotated.as_ref().filter(|rotated| rotated.finished_at.is_some()) {
             let is_same_target = done.to == to.client.id;
             return if is_same_target { Ok(NextStep::Done) } else { Err(ClientRefusal::RotatedElsewhere.into()) };
@@ -112,8 +142,6 @@ async fn begin(
         }
         ensure_not_target(backend, &mut tx, &source).await?;
 
-        let target = tx.get(&to.slot.key).await?.filter(|target| target.disabled_at.is_none());
-        let mut target = target.ok_or(ClientRefusal::InvalidCredentials)?;
         if !source.accepts_target(&target) {
             return Err(ClientRefusal::HandedOver.into());
         }
@@ -150,11 +178,55 @@ async fn begin(
         source.incoming = None;
         from.slot.put(&mut tx, &source)?;
 
-        audit.stage(&mut tx, event.clone())?;
+        let event = key_event(&clients.audit, Action::ApiKeyRotated, &actor, Some(initiator.network()), &source);
+        clients.audit.stage(&mut tx, event)?;
         if tx.commit().await?.is_done() {
             return Ok(NextStep::MoveUsers);
         }
     }
+}
+
+/// Returns whether a key is suspended, or will be once the upkeep notices the end date of its owner.
+pub(super) fn is_stopped(client: &Client, now: Timestamp) -> bool {
+    client.is_suspended() || client.has_owner_ended(now)
+}
+
+/// Returns the actor of a rotation. The secret of a suspended key may have leaked, so only its signed-in owner or an
+/// administrator can rotate it, and only to another key of that owner.
+async fn authorize(
+    clients: &Clients,
+    tx: &mut Transaction<'_>,
+    initiator: Initiator<'_>,
+    source: &Client,
+    target: &Client,
+) -> Result<Actor> {
+    if !is_stopped(source, tx.now) {
+        return Ok(if let Initiator::Admin(actor) = initiator { actor.clone() } else { Actor::ANONYMOUS });
+    }
+
+    let owner = clients.repository.address_owner(tx, &source.address).await?;
+    let has_same_account = owner.is_some() && owner == clients.repository.address_owner(tx, &target.address).await?;
+    if !has_same_account && !target.is_owned_by(&source.address) {
+        return Err(ClientRefusal::InvalidCredentials.into());
+    }
+
+    match initiator {
+        Initiator::Admin(actor) => Ok(actor.clone()),
+        Initiator::Session(context) if context.is_signed_in() && owner == Some(context.session.user) => {
+            let edit = clients.editor.edit_own(tx, context).await?;
+            if !edit.user.has_proved_address() || is_inherited(source, edit.id) {
+                return Err(ClientRefusal::InvalidCredentials.into());
+            }
+            clients.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
+            Ok(Actor::account(ActorKind::Session, edit.id, &edit.user))
+        }
+        Initiator::Session(_) | Initiator::Anonymous(_) => Err(ClientRefusal::InvalidCredentials.into()),
+    }
+}
+
+/// Returns whether `account` has only taken over the key's address from another account.
+pub(super) fn is_inherited(client: &Client, account: UserId) -> bool {
+    client.is_orphaned() || client.issuer.is_some_and(|issuer| issuer.account != account)
 }
 
 /// Deletes the old client's credential index and counters, and marks the rotation as finished.

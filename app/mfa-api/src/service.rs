@@ -7,8 +7,8 @@ use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::{Factors, email_code};
 use postern_core::model::{
-    ApiKey, ApiSecret, Client, ClientId, ClientOptions, DisplayAddress, EmailAddress, Issuer, Network, Refusal, Secret,
-    SessionContext, Timestamp, Usage,
+    ApiKey, ApiSecret, Client, ClientId, ClientOptions, ClientState, DisplayAddress, EmailAddress, Issuer, Network,
+    Refusal, Secret, SessionContext, Timestamp, Usage,
 };
 use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::step_up;
@@ -24,7 +24,7 @@ use subtle::ConstantTimeEq as _;
 use super::error::{ClientRefusal, Result, UseCaseError};
 use super::ownership::{Ownership, key_event};
 use super::records::{Caller, ClientSlot, delete_all};
-use super::rotation::{self, Rotation};
+use super::rotation::{self, Initiator, Rotation, is_stopped};
 use super::secrets::{DerivedKeys, verifier};
 use super::tables::{self, UserKind, credential_index};
 
@@ -120,13 +120,13 @@ impl Clients {
             return self.reject_credentials(network, key, ClientRefusal::InvalidCredentials).await;
         };
 
-        // The target of a rotation serves the users of its source, so a suspension that halts the rotation stops it too.
+        // The target of a rotation serves the users of its source, so the suspension of the source stops it too.
         caller.load_source().await?;
-        if caller.source.as_ref().is_some_and(|source| !self.can_rotate_now(&source.client)) {
+        let now = self.backend.now();
+        if caller.source.as_ref().is_some_and(|source| is_stopped(&source.client, now)) {
             return self.reject_credentials(network, key, ClientRefusal::InvalidCredentials).await;
         }
 
-        let now = self.backend.now();
         if caller.client.last_used_at.is_none_or(|last| !now.is_within(last, LAST_USE_INTERVAL)) {
             caller.client.last_used_at = Some(now);
             // After a conflict, the other request has updated `last_used_at`.
@@ -142,13 +142,18 @@ impl Clients {
         credentials: ApiCredentials<'_>,
     ) -> Result<Option<(Caller, Revision)>> {
         let verified = self.verify(network, credentials).await?;
-        Ok(verified.filter(|(caller, _)| caller.client.disabled_at.is_none() && !caller.client.is_suspended()))
+        Ok(verified
+            .filter(|(caller, _)| caller.client.disabled_at.is_none() && !is_stopped(&caller.client, caller.now())))
     }
 
-    /// Verifies API credentials, including those that are good only for a rotation. Unknown API keys take the same time.
-    async fn verify(&self, network: Network, credentials: ApiCredentials<'_>) -> Result<Option<(Caller, Revision)>> {
+    /// Verifies API credentials, also those of a key that does not work. Unknown API keys take the same time.
+    pub(super) async fn verify(
+        &self,
+        network: Network,
+        credentials: ApiCredentials<'_>,
+    ) -> Result<Option<(Caller, Revision)>> {
         let slot = self.slot(credentials.key.parse().as_ref().map_or("", ApiKey::as_str));
-        let mut found = slot.load().await?.filter(|(client, _)| self.can_rotate_now(client));
+        let mut found = slot.load().await?;
 
         let secret = credentials.secret.parse().unwrap_or_else(|_| ApiSecret::new(Secret::new([0; 32])));
         let verifier = verifier(&secret);
@@ -156,20 +161,17 @@ impl Clients {
         let Some(activation) = activation.filter(|activation| activation.accepts(&verifier)) else { return Ok(None) };
 
         // First use confirms this secret, since user records will be encrypted with it.
-        if !activation.unsaved.is_empty() {
+        let is_use = found.as_ref().is_some_and(|(client, _)| !is_stopped(client, self.backend.now()));
+        if is_use && !activation.unsaved.is_empty() {
             match revoke_other_secrets(&slot, &verifier).await {
                 Err(UseCaseError::Refused(_)) => return Ok(None),
                 revoked => revoked?,
             }
-            found = slot.load().await?.filter(|(client, _)| self.can_rotate_now(client));
+            found = slot.load().await?;
         }
 
         let keys = DerivedKeys::new(&secret);
         Ok(found.map(|(client, revision)| (Caller::new(&self.factors, slot, client, keys, network), revision)))
-    }
-
-    fn can_rotate_now(&self, client: &Client) -> bool {
-        client.can_rotate() && !client.has_owner_ended(self.backend.now())
     }
 
     /// Records an authentication failure. Fails with `refusal`, or with `TooManyRefusals` once rate limited.
@@ -191,8 +193,14 @@ impl Clients {
     /// # Errors
     ///
     /// `InvalidCredentials`; `RotatedElsewhere` or `RotationUnfinished` if either key is part of another rotation;
-    /// `HandedOver` if the former owner of either key could get at its users.
-    pub async fn rotate(&self, network: Network, old: ApiCredentials<'_>, new: ApiCredentials<'_>) -> Result<Rotation> {
+    /// `HandedOver` if the former owner of either key could get at its users; `StepUp` for the owner of a suspended key.
+    pub async fn rotate(
+        &self,
+        initiator: Initiator<'_>,
+        old: ApiCredentials<'_>,
+        new: ApiCredentials<'_>,
+    ) -> Result<Rotation> {
+        let network = initiator.network();
         let (from, to) = match (self.verify(network, old).await?, self.verify_enabled(network, new).await?) {
             (None, _) => return self.reject_credentials(network, old.key, ClientRefusal::InvalidCredentials).await,
             (_, None) => return self.reject_credentials(network, new.key, ClientRefusal::InvalidCredentials).await,
@@ -205,8 +213,12 @@ impl Clients {
             return Err(ClientRefusal::RotatedElsewhere.into());
         }
 
-        let event = key_event(&self.audit, Action::ApiKeyRotated, &Actor::ANONYMOUS, Some(network), &from.client);
-        let rotation = rotation::rotate(&from, &to, &self.audit, &event).await?;
+        let rotation = match rotation::rotate(self, initiator, &from, &to).await {
+            Err(UseCaseError::Refused(refusal @ ClientRefusal::InvalidCredentials)) => {
+                return self.reject_credentials(network, old.key, refusal).await;
+            }
+            rotation => rotation?,
+        };
 
         let client = from.client.id;
         let to = to.client.id;
@@ -281,7 +293,7 @@ impl Clients {
             Some(_) => Actor::account(ActorKind::Session, context.session.user, state.user()),
             None => Actor::ANONYMOUS,
         };
-        self.disable(self.ownership.find_owned(&owner, id).await?.key.as_str(), &actor, Some(context.network)).await
+        self.disable(self.ownership.find_owned(&owner, id).await?.key.as_str(), &actor, context.network).await
     }
 
     /// Resumes an API key that a report has suspended. That counts as issuing it, so a further report can suspend it.
@@ -327,32 +339,23 @@ impl Clients {
     /// # Errors
     ///
     /// `InvalidCredentials`, or `TooManyRefusals` after repeated failures. `HandedOver` if a former owner knows the
-    /// secret, because the users of a disabled key are lost for good.
+    /// secret, because a disabled key cannot be resumed.
     pub async fn disable_by_secret(&self, network: Network, key: &str, secret: &str) -> Result<()> {
         match self.verify_enabled(network, ApiCredentials { key, secret }).await? {
             Some((caller, _)) if caller.client.is_handed_over => Err(ClientRefusal::HandedOver.into()),
-            Some((caller, _)) => self.disable(caller.client.key.as_str(), &Actor::ANONYMOUS, Some(network)).await,
+            Some((caller, _)) => self.disable(caller.client.key.as_str(), &Actor::ANONYMOUS, network).await,
             None => self.reject_credentials(network, key, ClientRefusal::InvalidCredentials).await,
         }
     }
 
-    /// Disables a client without checking ownership.
-    ///
-    /// # Errors
-    ///
-    /// `UnknownApiKey` if there is none with this key.
-    pub async fn disable_for_operator(&self, key: &str, operator: &Actor) -> Result<()> {
-        self.disable(key, operator, None).await
-    }
-
-    async fn disable(&self, key: &str, actor: &Actor, network: Option<Network>) -> Result<()> {
+    async fn disable(&self, key: &str, actor: &Actor, network: Network) -> Result<()> {
         let slot = self.slot(key);
         let mut tx = self.backend.begin();
         loop {
             let mut client = tx.get(&slot.key).await?.ok_or(ClientRefusal::UnknownApiKey)?;
-            self.stage_disabling(&mut tx, &mut client, actor, network)?;
+            self.stage_disabling(&mut tx, &mut client, actor, Some(network))?;
             if tx.commit().await?.is_done() {
-                let by = network.map_or_else(|| "operator".to_owned(), |network| network.to_string());
+                let by = network.to_string();
                 tracing::info!(target: "postern::auth", client = %client.id, result = "disabled", by, "client");
                 return Ok(());
             }
@@ -423,7 +426,8 @@ impl Clients {
 
         let mut summaries = Vec::new();
         for client in clients {
-            let is_suspended = client.is_suspended() && client.disabled_at.is_none();
+            let is_suspended =
+                client.is_suspended() && matches!(client.state(), ClientState::Active | ClientState::Rotating);
             let Usage { totp, keys, failures } = self.slot(client.key.as_str()).usage().await?;
 
             summaries.push(ClientSummary {

@@ -247,7 +247,7 @@ impl ApiKeyService {
 
         let source = self.keys.get(&mut self.backend.begin(), &self.handle(&incoming.key)).await;
         let source = InternalError::skip_unreadable(source)?;
-        let is_halted = source.is_some_and(|source| source.is_rotating_to(client.id) && !source.can_rotate());
+        let is_halted = source.is_some_and(|source| source.is_rotating_to(client.id) && source.is_suspended());
         Ok(if is_halted { ApiKeyStatus::SourceSuspended } else { status })
     }
 

@@ -13,6 +13,7 @@ use utoipa::openapi::schema::{Object, ObjectBuilder, SchemaType, Type};
 use super::shared::{API_KEY, API_SECRET};
 use crate::problems::{self, ApiKeyActivation, ApiKeyRequest, ApiKeyRotation, ClientRoute};
 use crate::records::Caller;
+use crate::rotation::Initiator;
 use crate::rotation::Rotation;
 use crate::service::{ApiCredentials, Clients};
 
@@ -275,7 +276,7 @@ async fn rotate(
     };
     let new = ApiCredentials { key: &body.new_key_id, secret: &body.new_key_secret };
 
-    let rotation = clients.rotate(network, old, new).await?;
+    let rotation = clients.rotate(Initiator::Anonymous(network), old, new).await?;
     let Rotation { totp_complete, totp_incomplete, keys_complete, keys_incomplete } = rotation;
     Ok(Json(if in_headers {
         RotationCounts::ByKind(RotatedByKind {

@@ -113,7 +113,6 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
         }
         _ => refusal_note(&flash, CredentialFields::Key, now),
     };
-    let link = view! { <a href=paths::ROTATE_CLIENT.path()>{t!("clients-disable-instead", "link")}</a> };
     let key = client.key.to_string();
     let hidden = vec![(field!(Disable.client), client.id.to_string())];
 
@@ -123,8 +122,7 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
             <Note note />
             <Card>
                 <p class="footnote"><code>{key}</code></p>
-                <p class="panel">{t!("clients-disable-what")}</p>
-                <p class="quiet">{embed(&t!("clients-disable-instead", link = SLOT), link)}</p>
+                <Consequences />
                 <div class="actions">
                     <ButtonForm once=true action=Disable::PATH label=t!("clients-disable-now") kind=Kind::Danger hidden />
                     <BackToKeys />
@@ -161,6 +159,15 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
     view! { <CardPage>{content}</CardPage> }
 }
 
+#[component]
+fn Consequences() -> impl IntoView {
+    let link = view! { <a href=paths::ROTATE_CLIENT.path()>{t!("clients-disable-instead", "link")}</a> };
+    view! {
+        <p>{embed(&t!("clients-disable-instead", link = SLOT), link)}</p>
+        <p class="panel">{t!("clients-disable-what")}</p>
+    }
+}
+
 async fn load_disable_by_secret_page() -> UiResult {
     let flash = request()?.flash(paths::DISABLE_BY_SECRET).await?;
     Ok(Reply::page(t!("clients-by-secret-title"), SCRIPTS, view! { <DisableBySecretPage flash now=site().now() /> }))
@@ -182,7 +189,7 @@ pub fn DisableBySecretPage(flash: FlashMessage, now: Timestamp) -> impl IntoView
             <Heading title=t!("clients-by-secret-heading") />
             <Note note />
             <Card>
-                <p class="panel">{t!("clients-disable-what")}</p>
+                <Consequences />
                 <PostForm once=true action=DisableBySecret::PATH class="stack">
                     {credential_inputs(names, [t!("clients-key"), t!("clients-secret")], &flash)}
                     <div class="actions">

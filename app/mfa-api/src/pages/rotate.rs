@@ -6,7 +6,7 @@ use postern_web::ui::prelude::*;
 
 use super::shared::{BackToKeys, CredentialFields, SCRIPTS, credential_inputs, refusal_note};
 use crate::paths;
-use crate::rotation::Rotation;
+use crate::rotation::{Initiator, Rotation};
 use crate::service::{ApiCredentials, Clients};
 
 const PAGE: Page = paths::ROTATE_CLIENT;
@@ -36,13 +36,16 @@ async fn rotate(old_key: Input, old_secret: Input, new_key: Input, new_secret: I
     let (request, clients) = context::<Clients>()?;
     let old = ApiCredentials { key: old_key.required()?, secret: old_secret.required()? };
     let new = ApiCredentials { key: new_key.required()?, secret: new_secret.required()? };
-    let rotation = clients.rotate(request.context.network, old, new).await?;
+    let rotation = clients.rotate(Initiator::Session(&request.context), old, new).await?;
     Ok(Reply::page(t!("clients-rotated-title"), SCRIPTS, view! { <RotatedPage rotation /> }))
 }
 
 #[component]
 pub fn RotatePage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
-    let note = refusal_note(&flash, CredentialFields::Pairs, now);
+    let note = match flash.outcome() {
+        Some(Outcome::SubmitAgain) => Some(NoteView::done(message!("clients-rotate-confirmed"))),
+        _ => refusal_note(&flash, CredentialFields::Pairs, now),
+    };
     let old = [field!(Rotate.old_key), field!(Rotate.old_secret)];
     let new = [field!(Rotate.new_key), field!(Rotate.new_secret)];
 

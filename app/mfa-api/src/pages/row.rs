@@ -8,6 +8,7 @@ use super::secret::Activate;
 use super::shared::{KeyOutcome, abbreviate, key_name, owner_context, summarize};
 use crate::error::{ClientRefusal, UseCaseError};
 use crate::paths;
+use crate::rotation::is_inherited;
 use crate::service::{Clients, OwnedClient};
 
 const PAGE: Page = Page::CLIENTS;
@@ -54,7 +55,7 @@ pub fn KeyRow(owned: OwnedClient, account: Option<UserId>, now: Timestamp) -> im
     let has_ended = matches!(client.state(), ClientState::Disabled(_) | ClientState::Rotated);
     let notices = if has_ended { Vec::new() } else { notices(&client, account, throttled_users) };
     let is_open = !notices.is_empty();
-    let actions = (!has_ended).then(|| actions(&client));
+    let actions = (!has_ended).then(|| actions(&client, account));
     let option = (client.state() == ClientState::Active && !client.is_suspended()).then(|| status_option(&client));
 
     view! {
@@ -107,13 +108,14 @@ fn details(client: &Client, usage: Usage) -> AnyView {
     .into_any()
 }
 
-fn actions(client: &Client) -> AnyView {
+fn actions(client: &Client, account: Option<UserId>) -> AnyView {
     let link = |page: Page, label: String, kind: Kind| {
         let href = format!("{page}?client={}", client.id);
         let described = format!("{label}: {}", key_name(client));
         view! { <ButtonLink label href kind described /> }
     };
-    let replace = client.can_rotate().then(|| link(paths::ROTATE_CLIENT, t!("clients-replace"), Kind::Outlined));
+    let can_replace = !client.is_suspended() || account.is_some_and(|account| !is_inherited(client, account));
+    let replace = can_replace.then(|| link(paths::ROTATE_CLIENT, t!("clients-replace"), Kind::Outlined));
     let disable = link(paths::DISABLE_CLIENT, t!("clients-disable"), Kind::Danger);
 
     view! { <div class="item-actions">{replace}{disable}</div> }.into_any()

@@ -8,7 +8,7 @@ use postern_core::rules::limits::MAX_API_KEYS;
 use postern_identity::ApiKeys as _;
 use postern_identity::admission::Invitee;
 use postern_identity::audit::Actor;
-use postern_mfa_api::ClientRefusal;
+use postern_mfa_api::{ClientRefusal, Initiator};
 
 use super::setup::{ADA, ApiClient, MINUTE, handle};
 use crate::harness::accounts::BOB;
@@ -36,7 +36,7 @@ async fn portal_with_key() -> (TestApp, ApiClient) {
 }
 
 #[tokio::test]
-async fn suspension_by_an_operator_survives_enabling_the_owner_and_allows_no_rotation() {
+async fn suspension_by_an_operator_survives_enabling_the_owner() {
     let (app, shop) = portal_with_key().await;
     let admin = &app.portal.admin;
 
@@ -44,10 +44,61 @@ async fn suspension_by_an_operator_survives_enabling_the_owner_and_allows_no_rot
     admin.accounts().disable(&ADA).await.done();
     admin.accounts().enable(&ADA).await.done();
     assert!(shop.authenticate().await.is_err());
-    assert_eq!(shop.rotate_to(&create(&app, ADA).await).await.refusal(), ClientRefusal::InvalidCredentials);
 
     admin.api_keys().resume(&handle(&shop)).await.done();
     assert!(shop.authenticate().await.is_ok());
+}
+
+#[tokio::test]
+async fn only_its_owner_or_an_administrator_rotates_a_suspended_key_and_only_to_that_owner() {
+    let app = TestApp::open().await;
+    let ada = app.account(ADA).await;
+    let bob = app.account(BOB).await;
+    let bobs_key = create(&app, BOB).await;
+
+    for allowed in [Initiator::Session(&ada.context), Initiator::Admin(&Actor::ANONYMOUS)] {
+        let old = create(&app, ADA).await;
+        let new = create(&app, ADA).await;
+        let phone = old.totp_user().await;
+        app.portal.admin.api_keys().suspend(&handle(&old)).await.done();
+
+        for (initiator, target) in
+            [(Initiator::Anonymous(network(1)), &new), (Initiator::Session(&bob.context), &new), (allowed, &bobs_key)]
+        {
+            assert_eq!(old.rotate_as(initiator, target).await.refusal(), ClientRefusal::InvalidCredentials);
+        }
+
+        old.rotate_as(allowed, &new).await.done();
+        app.advance(MINUTE);
+        new.verify(&phone.id, &phone.code(app.now())).await.done();
+    }
+}
+
+#[tokio::test]
+async fn later_account_at_the_same_address_cannot_rotate_a_suspended_key() {
+    let (app, shop) = portal_with_key().await;
+    app.portal.admin.accounts().delete(&ADA).await.done();
+    app.advance(MINUTE);
+    let successor = app.account(ADA).await;
+
+    let outcome = shop.rotate_as(Initiator::Session(&successor.context), &create(&app, ADA).await).await;
+
+    assert_eq!(outcome.refusal(), ClientRefusal::InvalidCredentials);
+}
+
+#[tokio::test]
+async fn users_of_a_suspended_or_disabled_key_can_be_exported() {
+    let (app, suspended) = portal_with_key().await;
+    let disabled = create(&app, ADA).await;
+    suspended.totp_user().await;
+    disabled.totp_user().await;
+    app.portal.admin.api_keys().suspend(&handle(&suspended)).await.done();
+    disabled.disable().await;
+
+    for client in [suspended, disabled] {
+        let mut export = app.portal.clients.begin_export(client.pair()).await.done();
+        assert_eq!(export.next_page().await.expect("a store").expect("a page").len(), 1);
+    }
 }
 
 #[tokio::test]
@@ -78,7 +129,10 @@ async fn leavers_key_stays_suspended_and_rotates_into_a_key_of_the_new_owner() {
     assert!(shop.authenticate().await.is_err());
 
     let new = create(&app, BOB).await;
-    assert_eq!(shop.rotate_to(&new).await.done().totp_complete, 1);
+    assert_eq!(shop.rotate_to(&new).await.refusal(), ClientRefusal::InvalidCredentials);
+    app.advance(MINUTE);
+    let bob = app.account(BOB).await;
+    assert_eq!(shop.rotate_as(Initiator::Session(&bob.context), &new).await.done().totp_complete, 1);
     app.advance(MINUTE);
     new.verify(&phone.id, &phone.code(app.now())).await.done();
 }

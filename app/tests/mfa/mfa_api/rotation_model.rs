@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use futures::future::join_all;
 use postern_core::model::{Refusal, SubjectId};
-use postern_identity::audit::Actor;
 use postern_mfa_api::{ClientRefusal, Result, Rotation, UseCaseError};
 use postern_testing::SeededEntropy;
 
@@ -123,12 +122,7 @@ impl Model {
         if self.disabled.is_none() && self.below(6) == 0 {
             let pair = self.below(self.api_clients.len());
             if pair != self.owner || self.state(pair).await == "rotating" {
-                self.app
-                    .portal
-                    .clients
-                    .disable_for_operator(&self.api_clients[pair].key, &Actor::ANONYMOUS)
-                    .await
-                    .done();
+                self.api_clients[pair].disable().await;
                 self.disabled = Some(pair);
             }
         }

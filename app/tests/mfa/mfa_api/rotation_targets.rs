@@ -6,10 +6,10 @@ use std::sync::Arc;
 use postern_admin::{ApiKeyRefusal, ApiKeyStatus};
 use postern_core::model::{NextAttempt, Refusal};
 use postern_identity::audit::Actor;
-use postern_mfa_api::{ClientRefusal, Result, Rotation, UseCaseError};
+use postern_mfa_api::{ClientRefusal, Initiator, Result, Rotation, UseCaseError};
 
 use crate::harness::accounts::BOB;
-use crate::harness::{Interleaved, Options, ResultExt, TestApp, network};
+use crate::harness::{Interleaved, Options, ResultExt, TestApp};
 use crate::mfa_api::rotation::{assert_users_work, fixture, key_ids};
 use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, SHOP, SharedRefusal, handle};
 
@@ -33,10 +33,6 @@ async fn is_authorized(service: &ApiClient) -> bool {
 async fn is_rotated(service: &ApiClient) -> bool {
     let list = service.app.portal.clients.list().await.expect("a store");
     list.iter().any(|line| line.key == service.key && line.state == "rotated")
-}
-
-async fn disable(service: &ApiClient) {
-    service.app.portal.clients.disable_by_secret(network(1), &service.key, &service.secret).await.done();
 }
 
 #[tokio::test]
@@ -139,7 +135,7 @@ async fn rotation_can_be_redirected_when_target_is_disabled() {
             new.verify(&phones[1].id, &phones[1].code(new.app.now())).await.done();
         }
         let used = phones[1].code(new.app.now());
-        disable(&new).await;
+        new.disable().await;
         // Interrupts the redirected rotation as well.
         interrupt_rotation(&old, &third, calls * 4 % 90).await;
         assert!(is_complete(&old.rotate_to(&third).await), "after {calls} calls");
@@ -166,7 +162,7 @@ async fn repeatedly_disabling_target_loses_no_user() {
         }
         assert!(!is_rotated(&old).await, "in round {round}");
         phones.push(target.totp_user().await);
-        disable(&target).await;
+        target.disable().await;
         old.app.advance(MINUTE * 60);
         target = old.app.service(ADA).await;
     }
@@ -181,7 +177,7 @@ async fn disabled_source_can_finish_but_not_redirect_rotation() {
     interrupt_rotation(&old, &new, 8).await;
     let list = old.app.portal.clients.list().await.expect("a store");
     assert!(list.iter().any(|line| line.key == old.key && line.state == "rotating"));
-    old.app.portal.clients.disable_for_operator(&old.key, &Actor::ANONYMOUS).await.done();
+    old.disable().await;
     new.app.advance(MINUTE);
     new.verify(&phones[0].id, &phones[0].code(new.app.now())).await.done();
     assert_eq!(old.rotate_to(&third).await.refusal(), ClientRefusal::InvalidCredentials);
@@ -208,13 +204,11 @@ async fn suspending_the_source_stops_the_target_until_it_is_resumed() {
     let (old, new, phones, (id, mut key)) = fixture().await;
     let keys = old.app.portal.admin.api_keys();
     interrupt_rotation(&old, &new, 8).await;
+    old.disable().await;
 
     keys.suspend(&handle(&old)).await.done();
     assert!(!is_authorized(&new).await);
     assert_eq!(keys.get(&handle(&new)).await.done().status, ApiKeyStatus::SourceSuspended);
-
-    old.app.portal.clients.disable_for_operator(&old.key, &Actor::ANONYMOUS).await.done();
-    assert!(!is_authorized(&new).await, "disabling the source does not end its suspension");
 
     keys.resume(&handle(&old)).await.done();
     assert_eq!(keys.get(&handle(&new)).await.done().status, ApiKeyStatus::Active);
@@ -222,16 +216,14 @@ async fn suspending_the_source_stops_the_target_until_it_is_resumed() {
 }
 
 #[tokio::test]
-async fn new_owners_target_serves_the_users_of_a_suspended_key() {
-    let (old, _, phones, (id, mut key)) = fixture().await;
-    let new = old.app.service(BOB).await;
-    let keys = old.app.portal.admin.api_keys();
-    old.app.account(BOB).await;
-    keys.suspend(&handle(&old)).await.done();
-    keys.hand_over(&handle(&old), &BOB).await.done();
+async fn secrets_alone_do_not_finish_the_rotation_of_a_suspended_key() {
+    let (old, new, phones, (id, mut key)) = fixture().await;
+    interrupt_rotation(&old, &new, 8).await;
+    old.app.portal.admin.api_keys().suspend(&handle(&old)).await.done();
 
-    assert!(!interrupt_rotation(&old, &new, 8).await);
+    assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::InvalidCredentials);
 
+    old.rotate_as(Initiator::Admin(&Actor::ANONYMOUS), &new).await.done();
     assert_users_work(&new, &phones, (id, &mut key)).await;
 }
 
@@ -247,7 +239,7 @@ async fn leavers_rotation_into_an_outside_key_is_named_and_stops() {
     let stopping = admin.api_keys().depending_on(source.account.as_slice()).await.done();
     assert!(stopping.iter().any(|key| key.handle == source.handle), "{stopping:?}");
 
-    admin.accounts().disable(&ADA).await.done();
+    admin.accounts().ADA.disable().await.done();
     assert!(!is_authorized(&outside).await);
 }
 

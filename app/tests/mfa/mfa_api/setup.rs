@@ -6,7 +6,8 @@ use postern_core::factor::security_key::{AuthenticationResponse, RegistrationRes
 use postern_core::factor::totp::Setting;
 use postern_core::model::{KeyResponseError, Refusal, Secret, SubjectId, Timestamp};
 use postern_mfa_api::{
-    ApiCredentials, Caller, CeremonyParams, ClientRefusal, CredentialId, Preference, Result, Rotation, TotpEnrolment,
+    ApiCredentials, Caller, CeremonyParams, ClientRefusal, CredentialId, Initiator, Preference, Result, Rotation,
+    TotpEnrolment,
 };
 use postern_testing::Authenticator;
 use serde_json::Value;
@@ -109,7 +110,15 @@ impl ApiClient {
     }
 
     pub async fn rotate_to(&self, new: &Self) -> Result<Rotation> {
-        self.app.portal.clients.rotate(network(1), self.pair(), new.pair()).await
+        self.rotate_as(Initiator::Anonymous(network(1)), new).await
+    }
+
+    pub async fn rotate_as(&self, initiator: Initiator<'_>, new: &Self) -> Result<Rotation> {
+        self.app.portal.clients.rotate(initiator, self.pair(), new.pair()).await
+    }
+
+    pub async fn disable(&self) {
+        self.app.portal.clients.disable_by_secret(network(1), &self.key, &self.secret).await.done();
     }
 
     /// Returns the client's counts of TOTP users, security key users and failures.

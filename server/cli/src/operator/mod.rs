@@ -40,7 +40,7 @@ use self::protocol::{ApiKeysCommand, Failure, Output, Reply};
 pub use self::recipes::print_recipes;
 pub(crate) use self::socket::is_world_writable;
 pub use self::socket::listen_for_commands;
-use self::transfer::{ApiKeyCredentials, ImportArgs};
+use self::transfer::{ApiKeyCredentials, ImportArgs, RotateArgs};
 use super::{examples, progress};
 use crate::output::outln;
 use crate::portal::Portal;
@@ -59,6 +59,9 @@ pub struct OperatorArgs<C: Subcommand> {
 pub enum ApiKeysSubcommand {
     #[command(flatten)]
     Request(ApiKeysCommand),
+    /// Moves all users to another API key, and ends the old one
+    #[command(after_help = examples(&["api-keys rotate $OLD_KEY old-secret $NEW_KEY new-secret"]))]
+    Rotate(RotateArgs),
     /// Imports users and their methods from serverless-mfa-api or Postern
     #[command(after_help = examples(&["api-keys import --api-key $KEY --secret-file secret users.jsonl"]))]
     Import(ImportArgs),
@@ -75,6 +78,7 @@ pub enum ApiKeysSubcommand {
 pub async fn api_keys(portal: &dyn Portal, config: &Config, args: OperatorArgs<ApiKeysSubcommand>) -> Result<()> {
     match args.command {
         ApiKeysSubcommand::Request(command) => run(portal, config, Request::ApiKeys(command), args.json).await,
+        ApiKeysSubcommand::Rotate(keys) => run(portal, config, keys.into_request()?, args.json).await,
         ApiKeysSubcommand::Import(files) => {
             transfer::import(portal, config, files).await.map(|report| report.print(args.json))
         }
@@ -215,7 +219,7 @@ mod tests {
             ("accounts group list", "", json!(null)),
             ("api-keys create", ADA, json!({ "owner": ADA })),
             ("api-keys list", "", json!(null)),
-            ("api-keys disable", &KEY.to_uppercase(), json!(KEY)),
+            ("api-keys suspend", &KEY.to_uppercase(), json!(KEY)),
             ("api-keys resume", KEY, json!(KEY)),
             ("api-keys delete", KEY, json!(KEY)),
         ] {
@@ -259,7 +263,7 @@ mod tests {
         }
         let unblock = "accounts unblock a@b.example";
         let end_sessions = "accounts end-sessions a@b.example";
-        for line in ["accounts list", "api-keys list", unblock, end_sessions, &format!("api-keys disable {KEY}")] {
+        for line in ["accounts list", "api-keys list", unblock, end_sessions, &format!("api-keys suspend {KEY}")] {
             assert!(is_confirmed(line, None) && parse(&format!("{line} --yes")).is_err(), "{line}");
         }
     }
@@ -328,9 +332,9 @@ mod tests {
             "accounts invite a@b.example --language xx",
             "api-keys",
             "api-keys drop",
-            "api-keys disable",
+            "api-keys suspend",
             "api-keys delete 3f9a12c4",
-            "api-keys disable a@b.example",
+            "api-keys suspend a@b.example",
             "api-keys import --api-key 3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2 --secret-file s",
             "api-keys import --api-key 3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2 file",
             "api-keys export --api-key 3f9a --secret-file s",

@@ -45,6 +45,13 @@ pub enum Request {
         key: ApiKey,
         secret: Secret<String>,
     },
+    /// Moves the users of an API key to another one.
+    RotateApiKey {
+        old_key: ApiKey,
+        old_secret: Secret<String>,
+        new_key: ApiKey,
+        new_secret: Secret<String>,
+    },
     /// Checks that the server can reach its store and decrypt `canary` with its master key. Returns the store's
     /// `StartConditions`.
     CheckConfig {
@@ -347,10 +354,9 @@ pub enum ApiKeysCommand {
     /// Lists all API keys
     #[command(after_help = examples(&["api-keys list"]))]
     List,
-    // Needs no confirmation: it has to be fast if a secret leaked, and keeps all records.
-    /// Disables an API key, but keeps its users
-    #[command(after_help = examples(&["api-keys disable $KEY"]))]
-    Disable(ApiKeyArg),
+    /// Stops an API key until it is resumed or rotated, and keeps its users
+    #[command(alias = "disable", after_help = examples(&["api-keys suspend $KEY"]))]
+    Suspend(ApiKeyArg),
     /// Resumes a suspended API key
     #[command(after_help = examples(&["api-keys resume $KEY"]))]
     Resume(ApiKeyArg),
@@ -376,6 +382,7 @@ impl Request {
             }
             Self::Import { .. } => return "api-keys import".to_owned(),
             Self::Export { .. } => return "api-keys export".to_owned(),
+            Self::RotateApiKey { .. } => return "api-keys rotate".to_owned(),
             _ => json!(self),
         };
         let levels = std::iter::successors(Some(&request), |level| level.get("args"));

@@ -1,5 +1,5 @@
-//! `postern api-keys import` and `export`. Imports read Postern exports, `aws dynamodb scan` output and DynamoDB S3
-//! exports.
+//! `postern api-keys import`, `export` and `rotate`. Imports read Postern exports, `aws dynamodb scan` output and
+//! DynamoDB S3 exports.
 
 use std::fs::File;
 use std::io::{self, BufRead as _, BufReader, Read, Write as _};
@@ -37,13 +37,37 @@ pub struct ApiKeyCredentials {
     secret_file: PathBuf,
 }
 
-impl ApiKeyCredentials {
-    fn read_secret(&self) -> Result<Secret<String>> {
-        let path = self.secret_file.display();
-        let text = Secret::new(std::fs::read_to_string(&self.secret_file).map_err(|error| anyhow!("{path}: {error}"))?);
-        let secret = Secret::new(token_chars(text.expose()).collect::<String>());
-        ensure!(secret.expose().parse::<ApiSecret>().is_ok(), "{path} does not contain an API secret");
-        Ok(secret)
+fn read_secret(file: &Path) -> Result<Secret<String>> {
+    let path = file.display();
+    let text = Secret::new(std::fs::read_to_string(file).map_err(|error| anyhow!("{path}: {error}"))?);
+    let secret = Secret::new(token_chars(text.expose()).collect::<String>());
+    ensure!(secret.expose().parse::<ApiSecret>().is_ok(), "{path} does not contain an API secret");
+    Ok(secret)
+}
+
+#[derive(Debug, Args)]
+#[command(override_usage = "postern api-keys rotate <OLD_KEY> <OLD_FILE> <NEW_KEY> <NEW_FILE>")]
+pub struct RotateArgs {
+    /// The API key that has the users
+    #[arg(value_parser = parse_api_key)]
+    old_key: ApiKey,
+    /// A file that contains only its secret
+    old_file: PathBuf,
+    /// The API key that gets them
+    #[arg(value_parser = parse_api_key)]
+    new_key: ApiKey,
+    /// A file that contains only its secret
+    new_file: PathBuf,
+}
+
+impl RotateArgs {
+    pub(super) fn into_request(self) -> Result<Request> {
+        Ok(Request::RotateApiKey {
+            old_key: self.old_key,
+            old_secret: read_secret(&self.old_file)?,
+            new_key: self.new_key,
+            new_secret: read_secret(&self.new_file)?,
+        })
     }
 }
 
@@ -69,8 +93,8 @@ pub(super) async fn export(portal: &dyn Portal, config: &Config, credentials: Ap
         Reply::Chunk(lines) => Ok(io::stdout().write_all(lines.as_bytes())?),
         _ => Ok(()),
     };
-    send(portal, config, Request::Export { secret: credentials.read_secret()?, key: credentials.api_key }, print)
-        .await?;
+    let secret = read_secret(&credentials.secret_file)?;
+    send(portal, config, Request::Export { secret, key: credentials.api_key }, print).await?;
     Ok(io::stdout().flush()?)
 }
 
@@ -80,7 +104,7 @@ pub(super) async fn import(
     config: &Config,
     ImportArgs { credentials, rp_id, dry_run, files }: ImportArgs,
 ) -> Result<Output> {
-    let secret = credentials.read_secret()?;
+    let secret = read_secret(&credentials.secret_file)?;
     let key = credentials.api_key;
     let spinner = progress::spinner("Reading");
     let format = ServerlessMfa { key: &key, secret: &secret, rp_id: rp_id.as_deref() };

@@ -1,6 +1,5 @@
 //! `/api/v1/mfa/api-key`: issuing, activating, authenticating and rotating API keys.
 
-use postern_identity::audit::Actor;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
@@ -231,14 +230,14 @@ async fn concurrent_activations_on_two_processes_return_one_secret() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn disabled_client_is_rejected_immediately_by_every_process() {
+async fn suspended_client_is_rejected_immediately_by_every_process() {
     let mut app = TestApp::open(Backend::redis()).await;
     let second = app.spawn_process();
     let mut service = service(&app).await;
     let mut second_client = service.at(second);
     assert!(service.is_authorized().await && second_client.is_authorized().await);
-    let operators = postern::app::open_for_command(&app.config()).await.expect("a portal").clients.clone();
-    operators.disable_for_operator(&service.key, &Actor::ANONYMOUS).await.expect("it is disabled");
+    let keys = postern::app::open_for_command(&app.config()).await.expect("a portal").admin.api_keys();
+    keys.suspend(&keys.handle(&service.key.parse().expect("a key"))).await.expect("it is suspended");
     assert!(!service.is_authorized().await && !second_client.is_authorized().await);
 }
 

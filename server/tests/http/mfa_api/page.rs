@@ -196,7 +196,7 @@ on_each_store! {
         assert_no_secret(&page, &secret);
         let disable_path = disable_link(&mut browser).await;
         let page = assert_page(&mut browser, &disable_path, "Disable key").await;
-        assert!(page.text().contains("Your service will no longer be able to check its users’ second factors with this key. You can’t undo this."), "{}", page.text());
+        assert!(page.text().contains("all its users lose their second factors. You can’t undo this."), "{}", page.text());
         let page = browser.submit(&page, forms::DISABLE, &[]).await;
         assert_eq!((page.path.as_str(), page.texts(".pill")), ("/clients", vec!["Disabled".to_owned()]));
         assert!(page.flash_message().expect("a message").contains("The key was disabled."));
@@ -336,6 +336,26 @@ on_each_store! {
         let page = browser.submit(&page, STEP_UP, &[("code", &code)]).await;
         page.page(200, "MFA API keys");
         call(&app, &key, &secret).await.expect(200);
+    }
+
+    async fn owner_replaces_a_suspended_api_key_after_step_up(backend: Backend) {
+        use testkit::account::forms::STEP_UP;
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        let (old_key, old_secret) = create_key(&mut owner.browser).await;
+        let (key, secret) = create_key(&mut owner.browser).await;
+        let fields = [("old_key", &*old_key), ("old_secret", &*old_secret), ("new_key", &*key), ("new_secret", &*secret)];
+        let keys = app.services().admin.api_keys();
+        keys.suspend(&keys.handle(&old_key.parse().expect("a key"))).await.expect("it is suspended");
+        app.advance(STALE_SECS);
+
+        let page = owner.browser.open("/clients/rotate").await;
+        let page = owner.browser.submit(&page, forms::ROTATE, &fields).await;
+        page.page(200, "Confirm it’s you");
+        let code = owner.next_code(&app);
+        let page = owner.browser.submit(&page, STEP_UP, &[("code", &code)]).await;
+        assert!(page.text().contains("Enter both secrets again."), "{}", page.text());
+        owner.browser.post(&page, forms::ROTATE, &fields).await.page(200, "Your key was replaced");
     }
 
     async fn api_keys_are_listed_per_verified_email_address(backend: Backend) {

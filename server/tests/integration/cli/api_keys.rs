@@ -1,9 +1,9 @@
-//! `postern api-keys`: lists, disables and deletes API keys without printing secrets.
+//! `postern api-keys`: lists, suspends and deletes API keys without printing secrets.
 
 use serde_json::json;
 use testkit::operator::{ADA, Postern};
 
-/// Lists, disables and deletes one API key.
+/// Lists, suspends and deletes one API key.
 fn exercise_commands(postern: &Postern, key: &str, secret: &str) {
     let list = postern.api_keys_json(&["list"]);
     assert_eq!((&list[0]["key"], &list[0]["address"], &list[0]["state"]), (&json!(key), &json!(ADA), &json!("active")));
@@ -15,21 +15,20 @@ fn exercise_commands(postern: &Postern, key: &str, secret: &str) {
 
     assert_eq!(postern.api_keys_json(&["resume", key]), json!({ "done": true }), "resuming is idempotent");
     assert_eq!(postern.api_keys(&["disable", &key.to_uppercase()]).expect("the command succeeds"), "Done.\n");
-    assert_eq!(postern.api_keys_json(&["list"])[0]["state"], "disabled");
-    assert_eq!(postern.api_keys_json(&["disable", key]), json!({ "done": true }), "disabling is idempotent");
-    let error = postern.api_keys(&["resume", key]).expect_err("disabling is permanent");
-    assert!(error.contains("cannot be resumed"), "{error}");
+    assert_eq!(postern.api_keys_json(&["list"])[0]["state"], "suspended");
+    assert_eq!(postern.api_keys_json(&["suspend", key]), json!({ "done": true }), "suspending is idempotent");
+    postern.api_keys(&["resume", key]).expect("the command succeeds");
 
     let error = postern.api_keys(&["delete", key]).expect_err("confirmation needs a terminal");
     assert!(error.contains("--yes"), "{error}");
-    assert_eq!(postern.api_keys_json(&["list"])[0]["state"], "disabled");
+    assert_eq!(postern.api_keys_json(&["list"])[0]["state"], "active");
     assert_eq!(postern.api_keys_json(&["delete", key, "--yes"]), json!({ "done": true }));
     assert_eq!(postern.api_keys_json(&["list"]), json!([]));
-    for args in [&["disable", key][..], &["delete", key, "--yes"]] {
+    for args in [&["suspend", key][..], &["delete", key, "--yes"]] {
         let error = postern.api_keys(args).expect_err("already deleted");
-        assert!(error.contains("there is no such API key"), "{error}");
+        assert!(error.contains("no such API key"), "{error}");
     }
-    let error = postern.api_keys(&["disable", key, "--json"]).expect_err("already deleted");
+    let error = postern.api_keys(&["delete", key, "--yes", "--json"]).expect_err("already deleted");
     assert!(error.contains(r#"{"error":"there is no such API key"}"#), "{error}");
     assert_eq!(postern.json(&["list"]), json!([]), "API keys are not accounts");
 }
@@ -47,11 +46,20 @@ async fn api_key_commands_work_on_the_embedded_store_while_no_portal_runs() {
 }
 
 #[tokio::test]
-async fn disabled_key_fails_authentication() {
+async fn suspended_key_fails_authentication_and_is_rotated_with_its_users() {
     let (postern, key, secret) = Postern::embedded().await.with_client().await;
     assert!(postern.accepts_credentials(&key, &secret).await);
-    postern.api_keys(&["disable", &key]).expect("the command succeeds");
+    postern.api_keys(&["suspend", &key]).expect("the command succeeds");
     assert!(!postern.accepts_credentials(&key, &secret).await);
+
+    let new = postern.api_keys_json(&["create", ADA]);
+    let member = |name: &str| new[name].as_str().expect(name);
+    for (file, text) in [("old-secret", secret.as_str()), ("new-secret", member("secret"))] {
+        std::fs::write(postern.process.data_dir().join(file), text).expect("a file");
+    }
+    let rotation = postern.api_keys_json(&["rotate", &key, "old-secret", member("key"), "new-secret"]);
+    assert_eq!(rotation, json!({ "moved": 1, "left": 0 }));
+    assert_eq!(postern.api_keys_json(&["list"])[0]["state"], "rotated");
 }
 
 #[tokio::test]

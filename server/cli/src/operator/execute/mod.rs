@@ -23,7 +23,7 @@ use postern_identity::admission::Invitee;
 use postern_identity::applications::{ApplicationFields, RecipeChoice};
 use postern_identity::audit::Action;
 use postern_identity::people::{AccountOrder, LifecycleState};
-use postern_mfa_api::{ApiCredentials, ClientRefusal};
+use postern_mfa_api::{ApiCredentials, ClientRefusal, Clients, Initiator, Rotation};
 use postern_store::Reads;
 use postern_tasks::upkeep;
 use postern_web::api::ToProblem as _;
@@ -112,7 +112,6 @@ async fn dispatch(
         services.audit.record(admin.operator().event(Action::CommandRun).detail(request.name())).await?;
     }
 
-    let done = |()| Output::done();
     Ok(Reply::Done(match request {
         Request::SetupLink => setup_link(services, admin).await?,
         Request::Accounts(command) => {
@@ -126,21 +125,11 @@ async fn dispatch(
         Request::DirectorySummary => directory::summarize(admin).await?,
         Request::Audit(command) => audit(admin, command, replies).await?,
         Request::Gate(command) => gate(admin, command).await?,
-        Request::ApiKeys(ApiKeysCommand::Create { owner }) => {
-            let (key, secret) = clients.create_for_operator(&owner, actor).await?;
-            let secret = secret.to_text();
-            Output::new(&json!({ "key": key, "secret": secret }), |_| text::credentials(&key, &secret))
-        }
-        Request::ApiKeys(ApiKeysCommand::List) => Output::new(clients.list().await?.as_slice(), text::api_keys),
-        Request::ApiKeys(ApiKeysCommand::Disable(client)) => {
-            done(clients.disable_for_operator(&client.key.to_string(), actor).await?)
-        }
-        Request::ApiKeys(ApiKeysCommand::Resume(client)) => {
-            let keys = admin.api_keys();
-            done(keys.resume(&keys.handle(&client.key)).await?)
-        }
-        Request::ApiKeys(ApiKeysCommand::Delete(client)) => {
-            done(clients.delete_for_operator(&client.target.key.to_string(), actor).await?)
+        Request::ApiKeys(command) => api_keys(clients, admin, command).await?,
+        Request::RotateApiKey { old_key, old_secret, new_key, new_secret } => {
+            let old = ApiCredentials { key: old_key.as_str(), secret: old_secret.expose() };
+            let new = ApiCredentials { key: new_key.as_str(), secret: new_secret.expose() };
+            rotation_progress(clients.rotate(Initiator::Admin(actor), old, new).await?)
         }
         Request::Import { key, secret, client, users, dry_run } => {
             let pair = ApiCredentials { key: &key.to_string(), secret: secret.expose() };
@@ -355,6 +344,36 @@ async fn apps(
     })
 }
 
+async fn api_keys(clients: &Clients, admin: &Administration, command: ApiKeysCommand) -> Result<Output, CommandError> {
+    let service = admin.api_keys();
+    let actor = admin.operator().actor();
+    let done = |()| Output::done();
+
+    Ok(match command {
+        ApiKeysCommand::Create { owner } => {
+            let (key, secret) = clients.create_for_operator(&owner, actor).await?;
+            let secret = secret.to_text();
+            Output::new(&json!({ "key": key, "secret": secret }), |_| text::credentials(&key, &secret))
+        }
+        ApiKeysCommand::List => Output::new(clients.list().await?.as_slice(), text::api_keys),
+        ApiKeysCommand::Suspend(client) => done(service.suspend(&service.handle(&client.key)).await?),
+        ApiKeysCommand::Resume(client) => done(service.resume(&service.handle(&client.key)).await?),
+        ApiKeysCommand::Delete(client) => done(clients.delete_for_operator(client.target.key.as_str(), actor).await?),
+    })
+}
+
+fn rotation_progress(rotation: Rotation) -> Output {
+    let moved = rotation.totp_complete + rotation.keys_complete;
+    let left = rotation.totp_incomplete + rotation.keys_incomplete;
+    let next_step = if rotation.is_complete() { "Give the service the new key." } else { "Run the command again." };
+
+    Output {
+        text: format!("Users moved: {moved}. Users left: {left}. {next_step}\n"),
+        json: json!({ "moved": moved, "left": left }),
+        has_failed: !rotation.is_complete(),
+    }
+}
+
 async fn groups(admin: &Administration, command: GroupsCommand) -> postern_admin::Result<Output> {
     let service = admin.groups();
     Ok(match command {
@@ -505,14 +524,15 @@ impl From<UseCaseError<ClientRefusal>> for CommandError {
         let message = match &refusal {
             ClientRefusal::UnknownApiKey => "there is no such API key".to_owned(),
             ClientRefusal::RotationUnfinished => {
-                "a rotation to this key is unfinished: let its owner finish it, or delete the old key first".to_owned()
+                "a rotation to this key is unfinished: finish it with `postern api-keys rotate`".to_owned()
             }
             ClientRefusal::Shared(Refusal::AccountDisabled) => {
-                "the owner's account is disabled: enable or delete it first".to_owned()
+                "the owner's account is disabled: enable it, or choose another owner".to_owned()
             }
-            ClientRefusal::InvalidCredentials | ClientRefusal::RotatedElsewhere | ClientRefusal::TooManyApiKeys => {
-                refusal.to_string()
-            }
+            ClientRefusal::InvalidCredentials
+            | ClientRefusal::RotatedElsewhere
+            | ClientRefusal::HandedOver
+            | ClientRefusal::TooManyApiKeys => refusal.to_string(),
             other => format!("refused: {}", other.code()),
         };
         Self::Refused { code: refusal.code(), message }
