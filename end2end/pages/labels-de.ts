@@ -109,7 +109,7 @@ export const GERMAN: Record<string, string | RegExp> = {
   "Old API key": "Alter API-Schlüssel",
   "Old API secret": "Altes API-Secret",
   "Open vault": "Tresor öffnen",
-  "Open with a passkey": "Mit Passkey öffnen",
+  "Link a passkey": "Passkey verknüpfen",
   "Other ways to confirm": "Andere Möglichkeiten",
   "Profile and data": "Profil und Daten",
   "Public key of this request": "Öffentlicher Schlüssel dieser Anfrage",

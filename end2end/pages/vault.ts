@@ -99,7 +99,7 @@ export class VaultPage extends BasePage {
   }
 
   /** Chooses an item of the menu. */
-  async choose(name: "Refresh" | "Import and export" | "Open with a passkey" | "Close vault") {
+  async choose(name: "Refresh" | "Import and export" | "Link a passkey" | "Close vault") {
     await this.page.locator("summary", { hasText: t("More") }).click();
     await this.clickButton(name);
   }

@@ -16,7 +16,7 @@ test("security key opens the vault until it is removed, and its PRF output is ne
   await vault.clickButton("Use passkey");
   await vault.expectStatus("None of your passkeys opens a vault.");
   await vault.create();
-  await vault.choose("Open with a passkey");
+  await vault.choose("Link a passkey");
   await vault.expectStatus("You need an account with a passkey.");
   await visitor.signInByEmail();
   await visitor.enrolTotp();
@@ -24,7 +24,7 @@ test("security key opens the vault until it is removed, and its PRF output is ne
   await vault.open();
   await vault.expectOpen();
   await vault.add({ key: KEY, issuer: "GitHub" });
-  await vault.choose("Open with a passkey");
+  await vault.choose("Link a passkey");
   await vault.expectStatus("This passkey now opens your vault.");
   await vault.choose("Close vault");
   await vault.clickButton("Use passkey");
@@ -40,6 +40,39 @@ test("security key opens the vault until it is removed, and its PRF output is ne
   await vault.open();
   await vault.clickButton("Use passkey");
   await vault.expectStatus("None of your passkeys opens a vault.");
+});
+
+test("owner is offered her vault first, and is asked before its link is replaced", async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await SecurityKey.plugIn(page, { ...KINDS["this device"], hasPrf: true });
+  await visitor.signInByEmail();
+  await visitor.enrolTotp();
+  await visitor.addKey();
+  await vault.open();
+  await vault.create();
+  await vault.add({ key: KEY, issuer: "GitHub" });
+  await vault.choose("Link a passkey");
+  await vault.expectStatus("This passkey now opens your vault.");
+  await vault.choose("Close vault");
+  await vault.open();
+  await expect(page.locator(".tasks button").first()).toHaveText("Use passkey");
+
+  await vault.create();
+  await vault.choose("Link a passkey");
+  await vault.closeDialog();
+  await vault.choose("Link a passkey");
+  await vault.clickButton("Open the other vault");
+  await expect(vault.row("GitHub")).toBeVisible();
+
+  await vault.choose("Close vault");
+  await vault.create();
+  await vault.add({ key: OTHER, issuer: "Later" });
+  await vault.choose("Link a passkey");
+  await vault.clickButton("Replace the link");
+  await vault.expectStatus("This passkey now opens your vault.");
+  await vault.choose("Close vault");
+  await vault.clickButton("Use passkey");
+  await expect(vault.rows).toHaveText([/Later/]);
 });
 
 test("offline copy shows codes without a network and is deleted at sign-out", async ({ visitor, monitor }) => {
@@ -98,7 +131,7 @@ test("security key opens the offline copy, and clearing the checkbox deletes the
   await vault.add({ key: KEY, issuer: "GitHub" });
   await vault.useOffline(true);
   await vault.expectStatus("You can now open this vault offline.");
-  await vault.choose("Open with a passkey");
+  await vault.choose("Link a passkey");
   await vault.expectStatus("This passkey now opens your vault.");
   await vault.choose("Close vault");
   // Simulates session expiry.

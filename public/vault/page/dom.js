@@ -23,6 +23,19 @@ export const select = (id) => query(HTMLSelectElement, `#${id}`);
 /** @param {string} name @returns {HTMLDialogElement} */
 export const dialog = (name) => query(HTMLDialogElement, `dialog[data-dialog="${name}"]`);
 
+/**
+ * Shows a dialog until one of its buttons is pressed.
+ * @param {string} name
+ * @returns {Promise<string>} the name of the button, or "" if the dialog was dismissed
+ */
+export function ask(name) {
+  const el = dialog(name);
+  el.returnValue = "";
+  for (const button of el.querySelectorAll("button")) button.onclick = () => el.close(button.dataset.press);
+  el.showModal();
+  return new Promise((resolve) => el.addEventListener("close", () => resolve(el.returnValue), { once: true }));
+}
+
 /** @param {string} stage the only one to show, from its top */
 export function show(stage) {
   for (const el of document.querySelectorAll("[data-stage]")) el.toggleAttribute("hidden", el.getAttribute("data-stage") !== stage);

@@ -13,7 +13,7 @@ import { EntryDialog } from "./dialog.js";
 import { List } from "./list.js";
 import * as menu from "./menu.js";
 import * as offline from "./offline.js";
-import { input, onPress, onSubmit, select, show, query } from "./dom.js";
+import { ask, input, onPress, onSubmit, select, show, query } from "./dom.js";
 import { clearMessages, notify, span } from "./messages.js";
 import * as securityKey from "./security-key.js";
 import * as tab from "./tab.js";
@@ -224,6 +224,21 @@ async function useOffline(open) {
   notify("offline-on");
 }
 
+/** Links a passkey to the vault. Asks first if it opens another one. @param {Vault} current */
+async function linkKey(current) {
+  const link = await securityKey.chooseKey();
+  if (link.wrapped === null || link.uuid === current.uuid) return securityKey.writeLink(link, current.uuid);
+
+  clearMessages();
+  query(HTMLElement, '[data-press="open-linked"]').hidden = link.uuid === null;
+  const answer = await ask("relink");
+  if (answer === "relink") await securityKey.writeLink(link, current.uuid);
+  if (answer === "open-linked" && link.uuid !== null) {
+    close();
+    await open(link.uuid, true);
+  }
+}
+
 function closeDialogs() {
   for (const el of document.querySelectorAll("dialog")) el.close();
 }
@@ -253,7 +268,7 @@ function start() {
   onSubmit("open", () => run(() => open(input("typed-id").value, false)));
   onPress("scan-id", () => run(scanId));
   onPress("open-with-key", () => run(async () => open(await securityKey.vaultId(), true)));
-  onPress("add-key", () => withVault(({ uuid }) => securityKey.addKey(uuid)));
+  onPress("add-key", () => withVault(linkKey));
   input("offline").addEventListener("change", ({ target }) => {
     const isOn = target instanceof HTMLInputElement && target.checked;
     void withVault(isOn ? useOffline : offline.turnOff);

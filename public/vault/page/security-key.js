@@ -9,6 +9,10 @@ import * as offline from "./offline.js";
 import { notify } from "./messages.js";
 
 /** @typedef {{ credential_id: string, transports: AuthenticatorTransport[], wrapped_vault_id: string | null }} Key */
+/**
+ * A key's PRF output, and the vault that it opens. `uuid` is `null` if there is none, or `wrapped` does not decrypt.
+ * @typedef {{ id: string, secret: import("../hmac.js").Bytes, wrapped: string | null, uuid: string | null }} Link
+ */
 
 const PATH = "/api/v1/security-keys/vault-ids";
 
@@ -19,23 +23,33 @@ const SALT = new TextEncoder().encode("postern vault id");
 export async function vaultId() {
   const keys = (await load()).filter(({ wrapped_vault_id }) => wrapped_vault_id);
   if (keys.length === 0) throw new InputError("no-vault-key");
-  const { id, secret } = await getPrf(keys);
-  const { unwrap } = await import("../wrapping.js");
-  const wrapped = keys.find(({ credential_id }) => credential_id === id)?.wrapped_vault_id ?? "";
-  const uuid = await unwrap(secret, base64url.decode(wrapped) ?? new Uint8Array());
+  const { uuid } = await readLink(keys);
   if (uuid === null) throw new InputError("no-vault-key");
   return uuid;
 }
 
-/** Lets a security key open this vault from now on. @param {string} uuid */
-export async function addKey(uuid) {
+/** Asks for any key of the account, and returns its link. */
+export async function chooseKey() {
   const keys = await load();
   if (keys.length === 0) throw new InputError("no-keys");
+  return readLink(keys);
+}
+
+/** @param {Key[]} keys @returns {Promise<Link>} */
+async function readLink(keys) {
   const { id, secret } = await getPrf(keys);
+  const { unwrap } = await import("../wrapping.js");
+  const wrapped = keys.find(({ credential_id }) => credential_id === id)?.wrapped_vault_id ?? null;
+  const uuid = wrapped === null ? null : await unwrap(secret, base64url.decode(wrapped) ?? new Uint8Array());
+  return { id, secret, wrapped, uuid };
+}
+
+/** Lets a key open this vault from now on, unless its link has changed meanwhile. @param {Link} link @param {string} uuid */
+export async function writeLink({ id, secret, wrapped }, uuid) {
   const { wrap } = await import("../wrapping.js");
   const wrapped_vault_id = base64url.encode(await wrap(secret, uuid));
   const headers = { "content-type": "application/json" };
-  await callApi({ method: "PUT", headers, body: JSON.stringify({ credential_id: id, wrapped_vault_id }) });
+  await callApi({ method: "PUT", headers, body: JSON.stringify({ credential_id: id, wrapped_vault_id, replaces: wrapped }) });
   await load();
   notify("key-added");
 }
@@ -67,6 +81,7 @@ async function callApi(request) {
     throw new ApiError("offline");
   });
   if (response.status === 401) throw new InputError("no-keys");
+  if (response.status === 409) throw new InputError("key-changed");
   if (!response.ok) throw new ApiError("down");
   return response;
 }

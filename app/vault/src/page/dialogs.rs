@@ -68,6 +68,21 @@ pub fn CameraDialog() -> impl IntoView {
     }
 }
 
+/// Asks before a passkey's link to another vault is replaced.
+#[component]
+pub fn RelinkDialog() -> impl IntoView {
+    view! {
+        <Dialog name="relink" title=t!("vault-relink")>
+            <p>{t!("vault-relink", "text")}</p>
+            <p class="actions">
+                <VaultButton press="open-linked" label=t!("vault-relink", "open") />
+                <VaultButton press="relink" label=t!("vault-relink", "replace") kind=Kind::Danger />
+                <VaultButton press="leave" label=t!("vault-cancel") kind=Kind::Quiet />
+            </p>
+        </Dialog>
+    }
+}
+
 /// The dialog for editing an entry. JavaScript sets the heading to the entry's name.
 #[component]
 pub fn EntryDialog() -> impl IntoView {
@@ -93,6 +108,7 @@ pub fn EntryDialog() -> impl IntoView {
                 <p><VaultButton press="convert" label=t!("vault-convert") kind=Kind::Outlined /></p>
             </div>
             <div class="aside">
+                <p>{t!("vault-delete", "text")}</p>
                 <p><VaultButton press="delete" label=t!("vault-delete") kind=Kind::Danger /></p>
             </div>
         </Dialog>

@@ -1,5 +1,5 @@
-//! `/vault`. The page is the same for everybody: the scripts in `public/vault/page/` load and decrypt the entries, and
-//! show one of four sections at a time. No form is sent to the server.
+//! `/vault`. The scripts in `public/vault/page/` load and decrypt the entries, and show one of four sections at a time.
+//! No form is sent to the server.
 
 mod controls;
 mod dialogs;
@@ -8,7 +8,8 @@ pub mod samples;
 mod templates;
 
 use controls::{MessageArea, ScriptForm, Select, VaultButton};
-use dialogs::{AddDialog, CameraDialog, EntryDialog, ImportExportDialog};
+use dialogs::{AddDialog, CameraDialog, EntryDialog, ImportExportDialog, RelinkDialog};
+use postern_core::factor::security_key;
 use postern_core::model::Timestamp;
 use postern_core::rules::Availability;
 use postern_web::ui::prelude::*;
@@ -19,19 +20,46 @@ use super::service::Vaults;
 
 const SCRIPTS: &[&str] = &["copy.js", "save.js", "vault/page/main.js"];
 
+/// What the closed vault offers.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Task {
+    Create,
+    OpenWithSecret,
+    OpenWithPasskey,
+}
+
 pub(super) async fn load_page() -> UiResult {
-    Ok(Reply::page(t!("vault-title"), SCRIPTS, content(&site(), &expect_context())))
+    let (request, vaults) = context::<Vaults>()?;
+    let is_signed_in = request.context.is_signed_in();
+    let has_vault = is_signed_in
+        && request
+            .state()
+            .await?
+            .enrolled()
+            .any(|record| security_key::State::of(record).is_some_and(|key| key.wrapped_vault_id.is_some()));
+
+    let first_task = if has_vault {
+        Task::OpenWithPasskey
+    } else if vaults.backend.settings.features.vault.check(is_signed_in).is_ok() {
+        Task::Create
+    } else {
+        Task::OpenWithSecret
+    };
+    Ok(Reply::page(t!("vault-title"), SCRIPTS, content(&site(), &vaults, first_task)))
 }
 
 /// Renders the vault page without session data, for the service worker's offline cache.
 pub(super) fn render_offline(site: &Site, vaults: &Vaults) -> String {
-    render_document(site, Page::VAULT.path(), t!("vault-title"), SCRIPTS, || content(site, vaults))
+    render_document(site, Page::VAULT.path(), t!("vault-title"), SCRIPTS, || {
+        content(site, vaults, Task::OpenWithSecret)
+    })
 }
 
-fn content(site: &Site, vaults: &Vaults) -> AnyView {
+fn content(site: &Site, vaults: &Vaults, first_task: Task) -> AnyView {
     let unused_days = vaults.unused_ttl.map(|ttl| ttl.as_secs() / 86_400);
     let availability = vaults.backend.settings.features.vault;
-    view! { <VaultPage portal=site.name() origin=site.origin() now=site.now() unused_days availability /> }.into_any()
+    view! { <VaultPage portal=site.name() origin=site.origin() now=site.now() unused_days availability first_task /> }
+        .into_any()
 }
 
 #[component]
@@ -42,12 +70,13 @@ pub fn VaultPage(
     /// Days of inactivity after which a vault is deleted.
     unused_days: Option<u64>,
     availability: Availability,
+    first_task: Task,
 ) -> impl IntoView {
     view! {
         <SingleColumn class="vault wide">
             <Heading title=t!("vault-heading") lede=t!("vault-intro") />
             <WithoutScripts />
-            <ClosedVault unused_days availability />
+            <ClosedVault unused_days availability first_task />
             <NewVaultId title=t!("vault-sheet-title", portal = portal) origin now />
             <OpenVault />
             <QrCodes />
@@ -55,6 +84,7 @@ pub fn VaultPage(
             <EntryDialog />
             <ImportExportDialog />
             <CameraDialog />
+            <RelinkDialog />
             <NoteTemplates />
             <RowTemplate />
         </SingleColumn>
@@ -75,23 +105,39 @@ fn WithoutScripts() -> impl IntoView {
 }
 
 #[component]
-fn ClosedVault(unused_days: Option<u64>, availability: Availability) -> impl IntoView {
+fn ClosedVault(unused_days: Option<u64>, availability: Availability, first_task: Task) -> impl IntoView {
     let needs =
         if availability == Availability::Everyone { t!("vault-needs-place") } else { t!("vault-needs-account") };
+    let kind = |task| if task == first_task { Kind::Filled } else { Kind::Outlined };
+    let create_kind = kind(Task::Create);
+    let secret_kind = kind(Task::OpenWithSecret);
+    let passkey_kind = kind(Task::OpenWithPasskey);
+
+    let create = view! {
+        <TaskCard icon=IconName::Plus words=message!("vault-create") needs>
+            <VaultButton press="make" label=t!("vault-create") kind=create_kind />
+        </TaskCard>
+    };
+    let secret = view! {
+        <TaskCard icon=IconName::Lock words=message!("vault-with-secret") needs=t!("vault-needs-secret")>
+            <SecretForm kind=secret_kind />
+        </TaskCard>
+    };
+    let passkey = view! {
+        <TaskCard icon=IconName::Key words=message!("vault-with-key") needs=t!("vault-needs-key")>
+            <VaultButton press="open-with-key" label=t!("vault-use-key") kind=passkey_kind />
+        </TaskCard>
+    };
+    let tasks = match first_task {
+        Task::Create => (create, secret, passkey).into_any(),
+        Task::OpenWithSecret => (secret, passkey, create).into_any(),
+        Task::OpenWithPasskey => (passkey, secret, create).into_any(),
+    };
+
     view! {
         <section data-stage="closed" hidden=true>
             <MessageArea />
-            <div class="tasks">
-                <TaskCard icon=IconName::Plus words=message!("vault-create") needs>
-                    <VaultButton press="make" label=t!("vault-create") />
-                </TaskCard>
-                <TaskCard icon=IconName::Lock words=message!("vault-with-secret") needs=t!("vault-needs-secret")>
-                    <SecretForm />
-                </TaskCard>
-                <TaskCard icon=IconName::Key words=message!("vault-with-key") needs=t!("vault-needs-key")>
-                    <VaultButton press="open-with-key" label=t!("vault-use-key") kind=Kind::Outlined />
-                </TaskCard>
-            </div>
+            <div class="tasks">{tasks}</div>
             <div class="tasks-foot quiet small">
                 <p><Icon name=IconName::Lock />{t!("vault-secret-stays")}</p>
                 {unused_days.map(|days| view! { <p><Icon name=IconName::Clock />{t!("vault-unused", days = days)}</p> })}
@@ -101,7 +147,7 @@ fn ClosedVault(unused_days: Option<u64>, availability: Availability) -> impl Int
 }
 
 #[component]
-fn SecretForm() -> impl IntoView {
+fn SecretForm(kind: Kind) -> impl IntoView {
     view! {
         <ScriptForm action="open">
             <input
@@ -117,7 +163,7 @@ fn SecretForm() -> impl IntoView {
                 data-errors="uuid mistyped nothing-stored"
             />
             <div class="actions">
-                <Submit label=t!("vault-open") kind=Kind::Outlined />
+                <Submit label=t!("vault-open") kind />
                 <VaultButton press="scan-id" label=t!("vault-scan") kind=Kind::Quiet />
             </div>
         </ScriptForm>

@@ -88,7 +88,7 @@ pub fn NoteTemplates() -> impl IntoView {
 }
 
 /// Returns the status messages, keyed by the names used in JavaScript, which also fills in their placeholders.
-fn script_notes() -> [(&'static str, NoteKind, Message); 46] {
+fn script_notes() -> [(&'static str, NoteKind, Message); 47] {
     use NoteKind::{Done, Info, Refused, Wait};
     [
         ("unsupported", Refused, message!("vault-note-unsupported")),
@@ -134,6 +134,7 @@ fn script_notes() -> [(&'static str, NoteKind, Message); 46] {
         ("key-waiting", Info, Message::title_only(t!("vault-note-key-waiting"))),
         ("key-cancelled", Refused, message!("vault-note-key-cancelled")),
         ("key-unsuitable", Refused, message!("vault-note-key-unsuitable")),
+        ("key-changed", Refused, message!("vault-note-key-changed")),
         ("key-added", Done, message!("vault-note-key-added")),
         ("copy", Info, message!("vault-note-copy")),
         ("offline-on", Done, message!("vault-note-offline-on")),

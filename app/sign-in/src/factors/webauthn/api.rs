@@ -1,11 +1,14 @@
 //! `/api/v1/security-keys`: the security keys of a session.
 
+use postern_core::engine::UseCaseError;
 use postern_core::factor::security_key::{AuthenticationResponse, Bytes, RegistrationResponse};
+use postern_core::model::Refusal;
 use postern_core::rules::Availability;
 use postern_web::api::prelude::*;
 
 use super::schemas::{AuthenticationResponseJSON, CreationOptions, RegistrationResponseJSON, RequestOptions};
 use super::service::{KeyAdded, SecurityKeys, parse_id};
+use crate::problems::{VAULT_LINKED, VaultLink};
 
 pub const TAG: Tag = Tag {
     name: "Security keys",
@@ -212,7 +215,8 @@ async fn rename(
 
 /// Remove a passkey
 ///
-/// Ends other sessions authenticated with this passkey. The current session's assurance level may drop.
+/// Ends other sessions authenticated with this passkey. The current session's assurance level may drop. The
+/// passkey's link to a vault is lost.
 #[utoipa::path(
     delete,
     path = "/api/v1/security-keys/{id}",
@@ -288,6 +292,9 @@ struct StoreVaultId {
         example = "wqDaFqL6-UMfw2LBAMqau_8MEALTs67OZwIxP1GywMxHkHwZMrXk4-006FTjWga2JXeNqA5WCX8yOGA_a2JeiA"
     )]
     wrapped_vault_id: Bytes,
+    /// The passkey's current `wrapped_vault_id`, if it has one. The passkey then no longer opens that vault.
+    #[schema(value_type = Option<String>, pattern = "^[A-Za-z0-9_-]{85}[AQgw]$")]
+    replaces: Option<Bytes>,
 }
 
 /// Let a passkey open a vault
@@ -301,16 +308,23 @@ struct StoreVaultId {
     request_body(content = StoreVaultId, description = "A passkey of the account, and the encrypted ID."),
     responses(
         (status = NO_CONTENT, description = "The encrypted ID was stored."),
-        ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor)>,
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, VaultLink)>,
     ),
 )]
 async fn store_vault_id(
     State(keys): State<SecurityKeys>,
     ActiveSession { context, .. }: ActiveSession,
-    Json(StoreVaultId { credential_id, wrapped_vault_id }): Json<StoreVaultId>,
+    Json(StoreVaultId { credential_id, wrapped_vault_id, replaces }): Json<StoreVaultId>,
 ) -> ApiResult<StatusCode> {
     let wrapped = wrapped_vault_id.0.try_into();
     let wrapped = wrapped.map_err(|_| Problem::invalid("wrapped_vault_id", "64 bytes long"))?;
-    keys.store_vault_id(&context, &credential_id.0, wrapped).await?;
+    let replaces = replaces.as_ref().map(|bytes| bytes.0.as_slice());
+
+    match keys.store_vault_id(&context, &credential_id.0, wrapped, replaces).await {
+        Err(UseCaseError::Refused(Refusal::AlreadyEnrolled)) => {
+            return Err(Problem::new(VAULT_LINKED, VAULT_LINKED.meaning));
+        }
+        stored => stored?,
+    }
     Ok(StatusCode::NO_CONTENT)
 }

@@ -419,13 +419,17 @@ impl SecurityKeys {
         Ok(security_key::usable_credentials(self.sessions.load_state(context).await?.user())?)
     }
 
-    /// Stores a vault secret encrypted with a security key's PRF output (WebAuthn §10.1.4). Fails with
-    /// [`Refusal::NotEnrolled`] unless the key belongs to the signed-in account.
-    pub(super) async fn store_vault_id(
+    /// Stores a vault secret encrypted with a security key's PRF output (WebAuthn §10.1.4).
+    ///
+    /// # Errors
+    /// [`Refusal::NotEnrolled`] unless the key belongs to the signed-in account, and [`Refusal::AlreadyEnrolled`] if it
+    /// has a vault secret other than `replaces`.
+    pub async fn store_vault_id(
         &self,
         context: &SessionContext,
         credential_id: &[u8],
         wrapped: WrappedVaultId,
+        replaces: Option<&[u8]>,
     ) -> Result<()> {
         self.editor
             .update(context, |user, _| {
@@ -433,6 +437,12 @@ impl SecurityKeys {
                 for factor in user.factors.iter_mut().filter(|factor| is_account && factor.kind == KIND) {
                     let state = State::read(&factor.state)?;
                     if state.credential_id == credential_id {
+                        if state
+                            .wrapped_vault_id
+                            .is_some_and(|stored| stored != wrapped && replaces != Some(&stored[..]))
+                        {
+                            return Err(Refusal::AlreadyEnrolled.into());
+                        }
                         factor.state = State { wrapped_vault_id: Some(wrapped), ..state }.write();
                         return Ok(());
                     }

@@ -121,7 +121,7 @@ on_each_store! {
         put(&mut other, AUTHENTICATION, response).await.problem(401, "key-refused");
     }
 
-    async fn wrapped_vault_id_is_deleted_with_its_security_key(backend: Backend) {
+    async fn wrapped_vault_id_is_replaced_only_on_request_and_deleted_with_its_security_key(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await.browser;
         let mut key = Authenticator::new(1);
@@ -134,6 +134,14 @@ on_each_store! {
         let response = get_assertion(&mut owner, &mut key).await;
         put(&mut owner, AUTHENTICATION, response).await.expect(200);
         assert_eq!(owner.api_get(VAULT_IDS).await.expect(200)["keys"][0]["wrapped_vault_id"], wrapped, "after a use");
+
+        let mut second = json!({ "credential_id": keys[0]["credential_id"], "wrapped_vault_id": "Q".repeat(86) });
+        for stale in [Value::Null, json!("g".repeat(86))] {
+            second["replaces"] = stale;
+            put(&mut owner, VAULT_IDS, second.clone()).await.problem(409, "vault-linked");
+        }
+        second["replaces"] = json!(wrapped);
+        assert_eq!(put(&mut owner, VAULT_IDS, second).await.status, 204);
 
         let short = json!({ "credential_id": keys[0]["credential_id"], "wrapped_vault_id": "AAAA" });
         put(&mut owner, VAULT_IDS, short).await.problem(400, "bad-setting");
