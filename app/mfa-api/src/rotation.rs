@@ -82,7 +82,7 @@ impl Initiator<'_> {
 enum NextStep {
     MoveUsers,
     Done,
-    /// An earlier rotation must be undone first, because its new API key was disabled.
+    /// An earlier rotation must be undone first, because its new API key was disabled or suspended.
     RollBack,
 }
 
@@ -159,8 +159,11 @@ async fn begin(
         if let Some(other) = source.rotated.as_ref().filter(|other| !is_started && rolled_back != Some(other.to)) {
             let other = other.target.as_ref().ok_or(ClientRefusal::RotatedElsewhere)?;
             let other = ClientSlot::new(backend, other.key.as_str()).get().await?;
-            let is_disabled = other.is_none_or(|client| client.disabled_at.is_some());
-            return if is_disabled { Ok(NextStep::RollBack) } else { Err(ClientRefusal::RotatedElsewhere.into()) };
+            // A rollback takes the users of the earlier target, so the secret of the source must not undo its suspension.
+            let is_admin = matches!(initiator, Initiator::Admin(_));
+            let is_abandoned =
+                other.is_none_or(|client| client.disabled_at.is_some() || (is_admin && client.is_suspended()));
+            return if is_abandoned { Ok(NextStep::RollBack) } else { Err(ClientRefusal::RotatedElsewhere.into()) };
         }
 
         target.incoming =
@@ -270,7 +273,7 @@ pub(super) async fn is_target(
     Ok(tx.get(&slot.key).await?.is_some_and(|source| source.is_rotating_to(client.id)))
 }
 
-/// Aborts a rotation whose target was disabled, and moves all the target's users back to `source`. Returns the target's
+/// Aborts a rotation whose target was stopped, and moves all the target's users back to `source`. Returns the target's
 /// ID and the number of users still to be moved.
 async fn roll_back(source: &Caller, started_at: Timestamp) -> Result<(ClientId, Rotation)> {
     let abandon = |client: &mut Client| match &mut client.rotated {

@@ -13,8 +13,7 @@ use utoipa::openapi::schema::{Object, ObjectBuilder, SchemaType, Type};
 use super::shared::{API_KEY, API_SECRET};
 use crate::problems::{self, ApiKeyActivation, ApiKeyRequest, ApiKeyRotation, ClientRoute};
 use crate::records::Caller;
-use crate::rotation::Initiator;
-use crate::rotation::Rotation;
+use crate::rotation::{Initiator, Rotation};
 use crate::service::{ApiCredentials, Clients};
 
 const TAG: Tag = Tag {

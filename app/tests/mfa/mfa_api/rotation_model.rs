@@ -9,7 +9,7 @@ use postern_core::model::{Refusal, SubjectId};
 use postern_mfa_api::{ClientRefusal, Result, Rotation, UseCaseError};
 use postern_testing::SeededEntropy;
 
-use crate::harness::{ResultExt, TestApp, network};
+use crate::harness::{TestApp, network};
 use crate::mfa_api::setup::{ADA, ApiClient, Phone};
 
 const STEP: Duration = Duration::from_secs(30);

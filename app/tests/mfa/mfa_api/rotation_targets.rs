@@ -228,6 +228,19 @@ async fn secrets_alone_do_not_finish_the_rotation_of_a_suspended_key() {
 }
 
 #[tokio::test]
+async fn only_an_administrator_takes_users_back_from_a_suspended_target() {
+    let (old, thiefs_key, phones, (id, mut key)) = fixture().await;
+    let new = old.app.service(ADA).await;
+    assert!(!interrupt_rotation(&old, &thiefs_key, 25).await);
+    old.app.portal.admin.api_keys().suspend(&handle(&thiefs_key)).await.done();
+
+    assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::RotatedElsewhere);
+
+    old.rotate_as(Initiator::Admin(&Actor::ANONYMOUS), &new).await.done();
+    assert_users_work(&new, &phones, (id, &mut key)).await;
+}
+
+#[tokio::test]
 async fn leavers_rotation_into_an_outside_key_is_named_and_stops() {
     let (old, _, _, _) = fixture().await;
     let outside = old.app.service("ada@home.example").await;
@@ -239,7 +252,7 @@ async fn leavers_rotation_into_an_outside_key_is_named_and_stops() {
     let stopping = admin.api_keys().depending_on(source.account.as_slice()).await.done();
     assert!(stopping.iter().any(|key| key.handle == source.handle), "{stopping:?}");
 
-    admin.accounts().ADA.disable().await.done();
+    admin.accounts().disable(&ADA).await.done();
     assert!(!is_authorized(&outside).await);
 }
 
