@@ -143,4 +143,9 @@ impl AccountAction {
     pub const fn needs_group(self) -> bool {
         matches!(self, Self::AddGroup | Self::RemoveGroup)
     }
+
+    /// Returns whether the action, taken with `value`, removes the factor with this id.
+    pub fn removes_factor(self, value: &str, id: &str) -> bool {
+        matches!(self, Self::ResetFactors | Self::Delete) || (self == Self::RemoveFactor && value == id)
+    }
 }

@@ -34,8 +34,11 @@ test("security key opens the vault until it is removed, and its PRF output is ne
   expect(sent.filter((request) => request.includes("wrapped_vault_id"))).toHaveLength(1);
 
   await vault.choose("Close vault");
+  await visitor.at("/account/delete").open();
+  await expect(page.getByText("opens a vault.")).toBeVisible();
   await account.open();
   await account.startRemoval("Passkey");
+  await expect(page.getByText("opens a vault.")).toBeVisible();
   await removeFactor.confirm();
   await vault.open();
   await vault.clickButton("Use passkey");

@@ -363,6 +363,7 @@ delete-account-heading = Möchten Sie Ihr Konto löschen?
 delete-account-intro = Weder Sie noch ein Administrator können das rückgängig machen.
 delete-account-deleted-data-title = Das wird gelöscht
 delete-account-deletes-factors = Alle Ihre Anmeldemethoden und Wiederherstellungscodes.
+delete-account-deletes-program-access = Ihre App-Passwörter. Auch MFA-API-Schlüssel funktionieren dann nicht mehr.
 delete-account-deletes-sessions = Alle Ihre Sitzungen, auch diese.
 delete-account-deletes-activity = Ihre Aktivitäten. Das Audit-Protokoll des Portals behält seine Einträge über Sie.
 delete-account-deletes-address = Ihre E-Mail-Adresse. Bleibt sie reserviert, behalten wir nur einen Hashwert.
@@ -397,6 +398,8 @@ remove-factor-remove = Methode entfernen
 remove-factor-consequence = Sie können sich damit nicht mehr anmelden. Andere Sitzungen, die damit geöffnet wurden, enden.
 remove-factor-is-last = Das ist Ihr letzter zweiter Faktor.
     .text = Ohne ihn kann sich jeder in Ihrem Konto anmelden, der Ihre E-Mails lesen kann.
+remove-factor-opens-vault = „{ $name }“ öffnet einen Tresor.
+    .text = Sie verlieren diesen Tresor, sofern Sie nicht seinen Geheimcode haben oder einen weiteren Passkey dafür behalten. Exportieren Sie im Zweifel zuerst seine Einträge.
 remove-factor-opened-this = Sie haben sich mit dieser Methode angemeldet und müssen sich danach neu anmelden.
 
 ## “This wasn’t me” reports

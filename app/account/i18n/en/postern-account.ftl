@@ -363,6 +363,7 @@ delete-account-heading = Delete your account?
 delete-account-intro = You can’t undo this, and neither can an administrator.
 delete-account-deleted-data-title = What will be deleted
 delete-account-deletes-factors = All your sign-in methods and recovery codes.
+delete-account-deletes-program-access = Your app passwords. Any MFA API keys stop working too.
 delete-account-deletes-sessions = All your sessions, including this one.
 delete-account-deletes-activity = Your activity. The portal’s audit log keeps its entries about you.
 delete-account-deletes-address = Your email address. If it stays reserved, we keep only a hash of it.
@@ -397,6 +398,8 @@ remove-factor-remove = Remove method
 remove-factor-consequence = You can no longer sign in with it. Other sessions that were opened with it end.
 remove-factor-is-last = This is your last second factor.
     .text = Without it, anyone who can read your mailbox can sign in to your account.
+remove-factor-opens-vault = “{ $name }” opens a vault.
+    .text = You lose that vault, unless you have its secret or keep another passkey for it. If you are not sure, export its entries first.
 remove-factor-opened-this = You signed in with this method, so you will have to sign in again.
 
 ## “This wasn’t me” reports

@@ -363,6 +363,7 @@ delete-account-heading = Supprimer votre compte ?
 delete-account-intro = Ni vous ni un administrateur ne pourrez annuler cette action.
 delete-account-deleted-data-title = Ce qui sera supprimé
 delete-account-deletes-factors = Toutes vos méthodes de connexion et tous vos codes de récupération.
+delete-account-deletes-program-access = Vos mots de passe d’application. Vos éventuelles clés d’API MFA cessent aussi de fonctionner.
 delete-account-deletes-sessions = Toutes vos sessions, y compris celle-ci.
 delete-account-deletes-activity = Votre activité. Le journal d’audit du portail conserve ses entrées vous concernant.
 delete-account-deletes-address = Votre adresse e-mail. Si elle reste réservée, nous n’en gardons qu’une empreinte.
@@ -397,6 +398,8 @@ remove-factor-remove = Supprimer la méthode
 remove-factor-consequence = Cette méthode ne permettra plus de vous connecter. Les autres sessions qu’elle a ouvertes seront fermées.
 remove-factor-is-last = C’est votre dernier second facteur.
     .text = Sans lui, quiconque a accès à votre messagerie peut se connecter à votre compte.
+remove-factor-opens-vault = « { $name } » ouvre un coffre.
+    .text = Vous perdez ce coffre, sauf si vous avez son code secret ou gardez une autre clé d’accès qui l’ouvre. En cas de doute, exportez d’abord ses entrées.
 remove-factor-opened-this = Vous avez ouvert cette session avec cette méthode. Vous devrez donc vous reconnecter.
 
 ## “This wasn’t me” reports

@@ -5,6 +5,7 @@ use postern_identity::i18n::Message;
 use postern_web::ui::prelude::*;
 
 use super::flash::redirect_if_factor_missing;
+use super::method::{vault_warning, warning_notes};
 use super::profile::ExportData;
 use crate::paths;
 use crate::service::Accounts;
@@ -23,7 +24,8 @@ async fn load_page() -> UiResult {
     let state = request.state().await?;
     let address = state.account_address()?.to_string();
     let flash = request.flash(PAGE).await?;
-    let page = view! { <DeletePage address is_reserved=state.has_second_factor() flash now=state.now /> };
+    let warnings: Vec<_> = state.enrolled().chain(state.suspended()).filter_map(vault_warning).collect();
+    let page = view! { <DeletePage address is_reserved=state.has_second_factor() warnings flash now=state.now /> };
     Ok(Reply::page(t!("account-delete"), &[], page))
 }
 
@@ -48,12 +50,19 @@ async fn summarize(form: Delete) -> UiResult<ActionSummary> {
 
 /// If `is_reserved`, the email address stays blocked for sign-up after deletion unless the user releases it.
 #[component]
-pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage, now: Timestamp) -> impl IntoView {
+pub(super) fn DeletePage(
+    address: String,
+    is_reserved: bool,
+    warnings: Vec<Message>,
+    flash: FlashMessage,
+    now: Timestamp,
+) -> impl IntoView {
     let note = flash.note(now, &DeleteWording);
     let entered_address = flash.echoed(field!(Delete.address)).unwrap_or_default().to_owned();
 
     let deleted_items = [
         t!("delete-account-deletes-factors"),
+        t!("delete-account-deletes-program-access"),
         t!("delete-account-deletes-sessions"),
         t!("delete-account-deletes-activity"),
         t!("delete-account-deletes-address"),
@@ -78,6 +87,7 @@ pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage
         <CardPage>
             <Heading title=t!("delete-account-heading") lede=t!("delete-account-intro") />
             <Note note />
+            {warning_notes(warnings)}
             <Card>
                 <h2>{t!("delete-account-deleted-data-title")}</h2>
                 <ul class="points">{deleted_items}</ul>

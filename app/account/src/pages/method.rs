@@ -3,6 +3,7 @@
 use postern_core::assurance;
 use postern_core::factor::{hotp, is_second_factor, security_key, totp};
 use postern_core::model::{FactorLevel, FactorRecord, Timestamp};
+use postern_identity::i18n::Message;
 use postern_identity::sessions::SessionState;
 use postern_web::ui::activity::{method_added, method_used};
 use postern_web::ui::factor::FactorCatalog;
@@ -155,4 +156,17 @@ pub(super) fn history(record: &FactorRecord, now: Timestamp) -> AnyView {
     let used = method_used(record.last_used_at, record.last_used_in.as_ref(), now);
 
     view! { {added}" "<br />{used} }.into_any()
+}
+
+/// Returns the warning to show before a passkey that opens a vault is removed.
+pub(super) fn vault_warning(record: &FactorRecord) -> Option<Message> {
+    security_key::State::of(record).is_some_and(|key| key.wrapped_vault_id.is_some()).then(|| {
+        Message::new(t!("remove-factor-opens-vault", name = &record.name), t!("remove-factor-opens-vault", "text"))
+    })
+}
+
+/// Renders any number of warnings. A page can have only one `Note` that warns, because its id is fixed.
+pub(super) fn warning_notes(warnings: Vec<Message>) -> AnyView {
+    let note = |Message { title, text }| view! { <div class="note wait" role="alert"><p class="note-title">{title}</p><p>{text}</p></div> };
+    warnings.into_iter().map(note).collect_view().into_any()
 }

@@ -8,7 +8,7 @@ use postern_identity::sessions::SessionState;
 use postern_web::ui::prelude::*;
 
 use super::flash::{AccountOutcome, redirect_if_factor_missing, starting_page};
-use super::method::history;
+use super::method::{history, vault_warning, warning_notes};
 use crate::service::Accounts;
 
 const PAGE: Page = Page::REMOVE_FACTOR;
@@ -40,13 +40,14 @@ async fn load_page() -> UiResult {
         (FactorLevel::Code, FactorLevel::Key) => Some(message!("recovery-last-approved-key")),
         _ => None,
     };
+    let warnings: Vec<_> = vault_warning(record).into_iter().chain(warning).collect();
     // Removing the last second factor keeps the session alive, because email verification is then sufficient.
     let ends_session = required > FactorLevel::Mail && state.relies_only_on(id);
     let name = record.name.clone();
     let label = catalog().label(&record.kind);
     let history = history(record, state.now);
 
-    let page = view! { <RemoveFactorPage id name history label warning ends_session /> };
+    let page = view! { <RemoveFactorPage id name history label warnings ends_session /> };
     Ok(Reply::page(t!("remove-factor-title"), &[], page))
 }
 
@@ -75,7 +76,7 @@ pub(super) fn RemoveFactorPage(
     name: String,
     history: AnyView,
     label: FactorLabel,
-    warning: Option<Message>,
+    warnings: Vec<Message>,
     ends_session: bool,
 ) -> impl IntoView {
     let action = RemoveFactor::PATH;
@@ -83,13 +84,12 @@ pub(super) fn RemoveFactorPage(
     // The step-up that follows may ask for the very factor that is being removed.
     let lost = (starting_page() != Page::LOST_DEVICE)
         .then(|| view! { <p class="footnote"><a href=Page::LOST_DEVICE.path()>{t!("lost-title")}</a></p> });
-    let warning = warning.map(|message| view! { <Note note=NoteView::wait(message) /> });
 
     view! {
         <CardPage>
             <Emblem icon=IconName::Alert />
             <Heading title=t!("remove-factor-heading", name = &name)>{history}</Heading>
-            {warning}
+            {warning_notes(warnings)}
             <Card>
                 <p>{t!("remove-factor-consequence")}</p>
                 {ends_session.then(|| view! { <p><strong>{t!("remove-factor-opened-this")}</strong></p> })}

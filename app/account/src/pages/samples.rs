@@ -327,9 +327,9 @@ fn confirmations(samples: &mut Samples) {
         ("last-of-this", hotp::KIND, true, true),
     ] {
         let label = built_in(1).label(&kind);
-        let warning = is_last.then(|| message!("remove-factor-is-last"));
+        let warnings = Vec::from_iter(is_last.then(|| message!("remove-factor-is-last")));
         let history = history(&record(1, kind, PHONE), at());
-        let page = || view! { <RemoveFactorPage id=[1; 16].into() name=PHONE.to_owned() history label warning ends_session /> };
+        let page = || view! { <RemoveFactorPage id=[1; 16].into() name=PHONE.to_owned() history label warnings ends_session /> };
         samples.add(format!("remove-{name}"), Page::REMOVE_FACTOR, page);
     }
 
@@ -338,7 +338,8 @@ fn confirmations(samples: &mut Samples) {
         ("missing", refused(Refusal::Missing, "")),
         ("different", refused(Refusal::NotConfirmed, "grace@example.org")),
     ] {
-        let page = || view! { <DeletePage address=ADDRESS.to_owned() is_reserved=true flash now=at() /> };
+        let page =
+            || view! { <DeletePage address=ADDRESS.to_owned() is_reserved=true warnings=Vec::new() flash now=at() /> };
         samples.add(format!("delete-{name}"), paths::DELETE_ACCOUNT, page);
     }
 

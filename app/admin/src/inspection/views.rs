@@ -157,6 +157,7 @@ impl AccountView {
 
 /// A second factor of an account.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a member of the JSON")]
 pub struct FactorView {
     /// The id of the factor.
     pub id: String,
@@ -186,6 +187,8 @@ pub struct FactorView {
     pub confirmed_for_role: bool,
     /// Whether a "This wasn't me" report has suspended the factor.
     pub suspended: bool,
+    /// Whether the passkey opens a vault, which its owner may lose if the passkey is removed.
+    pub opens_vault: bool,
 }
 
 /// A session of an account.

@@ -8,7 +8,7 @@ use postern_web::ui::prelude::*;
 
 use super::actions::{button_kind, is_offered, label, question};
 use super::change::{self, ChangePerson};
-use super::consequences::Question;
+use super::consequences::{Question, lost_vaults};
 use super::context::{PersonContext, Subpage};
 use crate::api_keys::stopping_services;
 use crate::components::{Bullets, Form, Panel, cancel_link, warning_banner};
@@ -46,6 +46,7 @@ pub fn view(context: &PersonContext, action: AccountAction, item: &str, keys: &[
     let Question { title, warning, consequences } =
         question(action, context, item).filter(|_| is_offered(action, context))?;
     let warning = warning.map(warning_banner);
+    let vaults = lost_vaults(context.account().factors.iter().filter(|factor| action.removes_factor(item, &factor.id)));
     let items = consequences.into_iter().flatten().collect();
     let services = stopping_services(&context.frame, keys);
 
@@ -57,6 +58,7 @@ pub fn view(context: &PersonContext, action: AccountAction, item: &str, keys: &[
     let content = view! {
         <Form action=ChangePerson::PATH hidden label kind cancel>
             {warning}
+            {vaults}
             <Bullets items />
             {services}
         </Form>

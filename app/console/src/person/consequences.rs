@@ -2,9 +2,10 @@
 
 use postern_admin::{DisabledBy, FactorView};
 use postern_identity::people::LifecycleState;
+use postern_web::ui::prelude::AnyView;
 
 use super::context::{PersonContext, factor_name, is_key, is_recovery_codes, with_punycode};
-use crate::components::names_in_sentence;
+use crate::components::{names_in_sentence, warning_banner};
 
 /// How many applications a sentence names.
 const MAX_NAMED: usize = 10;
@@ -81,6 +82,12 @@ pub fn factor_removal(context: &PersonContext, factor: &FactorView) -> Question 
 
     let title = t!("console-person-remove-factor", "question", name = name, method = factor_name(factor));
     Question { title, warning, consequences }
+}
+
+/// Returns a warning for each of these factors that opens a vault.
+pub fn lost_vaults<'a>(factors: impl IntoIterator<Item = &'a FactorView>) -> Vec<AnyView> {
+    let passkeys = factors.into_iter().filter(|factor| factor.opens_vault);
+    passkeys.map(|passkey| warning_banner(t!("console-person-opens-vault", method = factor_name(passkey)))).collect()
 }
 
 pub fn lost_applications(context: &PersonContext) -> Option<String> {

@@ -7,6 +7,7 @@ use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::actions::label;
+use super::consequences::lost_vaults;
 use super::context::{PersonContext, Subpage, factor_name, summarize};
 use crate::components::{Checkbox, Panel, hint_line, warning_banner};
 use crate::{ConsoleRoutes, Frame, authorize, paths};
@@ -54,10 +55,19 @@ pub fn view(context: &PersonContext) -> Subpage {
         }
     });
 
+    let factors = &context.account().factors;
+    let suspended = factors
+        .iter()
+        .any(|factor| factor.suspended)
+        .then(|| view! { <p>{t!("console-person-recovery", "suspended")}</p> });
+    let vaults = lost_vaults(factors);
+
     let fields = view! {
         {warning_banner(t!("console-person-recovery", "warning"))}
         <p>{t!("console-person-recovery", "text", name = name)}</p>
+        {suspended}
         {lost}
+        {vaults}
     };
     let form = context.form(Recover::PATH, t!("console-person-recovery"), fields);
     context.subpage(t!("console-person-recovery", "question", name = name), form)

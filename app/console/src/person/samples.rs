@@ -69,6 +69,10 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog, frame: &dyn Fn(Pa
         });
     }
 
+    add("-remove-vault-key", paths::PERSON_CONFIRM, Role::Administrator, locked_operator, &|it| {
+        confirm::view(it, AccountAction::RemoveFactor, "key", &[]).expect("a question").view
+    });
+
     add("-recovery", paths::PERSON_RECOVERY, Role::HelpDesk, bruno, &|it| recovery::view(it).view);
     add("-recovery-link", paths::PERSON_RECOVERY, Role::HelpDesk, bruno, &|context| {
         let link = IssuedRecoveryLink {
@@ -101,6 +105,7 @@ fn factor(id: &str, kind: &str, name: &str) -> FactorView {
         needs_approval: false,
         confirmed_for_role: false,
         suspended: false,
+        opens_vault: false,
     }
 }
 
@@ -230,7 +235,12 @@ fn locked_operator() -> Person {
     let mut person = bruno();
     let key = factor("key", security_key::KIND.as_str(), "Laptop");
     let scopes = vec!["audit:read".into()];
-    person.account.factors.push(FactorView { provider: Some("Windows Hello".into()), needs_approval: true, ..key });
+    person.account.factors.push(FactorView {
+        provider: Some("Windows Hello".into()),
+        needs_approval: true,
+        opens_vault: true,
+        ..key
+    });
     person.account.role = Some(Role::Auditor);
     person.account.app_passwords = 2;
     person.account.locked_applications = vec!["VPN".into()];

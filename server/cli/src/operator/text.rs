@@ -346,6 +346,7 @@ fn factor(factor: &FactorView) -> String {
         factor.provider.as_ref().map(|provider| format!("claims to be from {}", sanitize(provider))),
         factor.needs_approval.then(|| "waiting for approval".to_owned()),
         factor.confirmed_for_role.then(|| "console passkey".to_owned()),
+        factor.opens_vault.then(|| "opens a vault".to_owned()),
         factor.suspended.then(|| "suspended".to_owned()),
     ];
     let details = details.into_iter().flatten().join(", ");
@@ -577,6 +578,7 @@ mod tests {
             needs_approval: false,
             confirmed_for_role: false,
             suspended: false,
+            opens_vault: false,
         };
         let account = AccountView {
             id: String::new(),
