@@ -116,14 +116,16 @@ impl Postern {
         (self, phone)
     }
 
-    /// Creates an account with a security key for `localhost`.
+    /// Creates an account with a security key for `localhost`, which opens a vault.
     pub async fn with_security_key(self) -> Self {
         let (services, store) = self.services().await;
         let context = sign_up(&services, &*store).await;
         let options = services.security_keys.begin_registration(&context, None).await.expect("a challenge");
-        let answer = Authenticator::new(1).create(&serde_json::json!(options), &services.backend.origin(), |_| {});
+        let mut key = Authenticator::new(1);
+        let answer = key.create(&serde_json::json!(options), &services.backend.origin(), |_| {});
         let answer = RegistrationResponse::parse(&answer.to_string()).expect("a response");
         Box::pin(services.security_keys.finish_registration(&context, &answer, None)).await.expect("a new key");
+        services.security_keys.store_vault_id(&context, &key.id, [0; 64], None).await.expect("a link");
         drop((services, store));
         self
     }

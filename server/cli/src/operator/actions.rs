@@ -40,9 +40,10 @@ fn define(action: AccountAction) -> Option<Command> {
             "Clears failed attempts, and unlocks methods and RADIUS applications",
             &["accounts unblock ada@example.org"],
         ),
-        AccountAction::EndSessions => {
-            command("Signs an account out everywhere", &["accounts end-sessions ada@example.org"])
-        }
+        AccountAction::EndSessions => command(
+            "Signs an account out everywhere, and revokes its admin tokens",
+            &["accounts end-sessions ada@example.org"],
+        ),
         AccountAction::SignOutDevice => command(
             "Ends the session and the OpenID tokens of one browser or program",
             &["accounts sign-out-device ada@example.org p9Qmdm3yT0mXcJ9mUuVZ1g"],
@@ -73,7 +74,7 @@ fn define(action: AccountAction) -> Option<Command> {
         AccountAction::SetName => command("Sets an account's display name", &["accounts set-name ada@example.org Ada"])
             .arg(value("NAME", "The new name. An empty one removes it")),
         AccountAction::SetAddress => command(
-            "Changes an account's email address and ends its sessions",
+            "Changes the email address, and ends sessions and app passwords",
             &["accounts set-address ada@example.org lovelace@example.org"],
         )
         .arg(
@@ -104,11 +105,21 @@ fn id<T: FromStr + 'static>(help: &'static str) -> Arg {
     value("ID", help).allow_hyphen_values(true).value_parser(move |text: &str| parse(text).map(|_| text.to_owned()))
 }
 
-/// Describes an action that cannot be undone, and so asks for confirmation. Returns `None` for the others.
+/// Describes an action that cannot be undone, and so takes `--yes`. Returns `None` for the others.
 pub const fn irreversible_effect(action: AccountAction) -> Option<&'static str> {
     match action {
-        AccountAction::ResetFactors => Some("remove all second factors"),
-        AccountAction::Delete => Some("permanently delete the account"),
+        AccountAction::RemoveFactor => Some(
+            "To end all access and keep the method, run `postern accounts disable` instead.\n\
+             This removes the method, and ends the sessions that used it.",
+        ),
+        AccountAction::ResetFactors => Some(
+            "To end all access and keep the methods, run `postern accounts disable` instead.\n\
+             This removes all second factors, recovery codes and app passwords. The owner then needs a recovery link.",
+        ),
+        AccountAction::Delete => Some(
+            "To end all access and keep the account, run `postern accounts disable` instead.\n\
+             This deletes the account with its methods and memberships, and suspends its MFA API keys.",
+        ),
         _ => None,
     }
 }

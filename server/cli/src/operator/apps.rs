@@ -8,6 +8,7 @@ use postern_identity::applications::{ApplicationFields, PathRuleFields};
 use postern_identity::settings::parse::{self, NEVER};
 use serde::{Deserialize, Serialize};
 
+use super::arguments::Confirmed;
 use crate::examples;
 
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
@@ -74,9 +75,9 @@ pub enum AppsCommand {
         #[command(flatten)]
         settings: Box<AppSettings>,
     },
-    /// Removes an application, which ends its OpenID Connect tokens
+    /// Permanently deletes an application, and ends its tokens
     #[command(after_help = examples(&["apps remove Wiki"]))]
-    Remove(App),
+    Remove(Confirmed<App>),
     /// Prints a new secret. The previous one works until it is removed
     #[command(after_help = examples(&["apps new-secret Forge"]))]
     NewSecret(App),
@@ -284,10 +285,13 @@ pub enum GroupsCommand {
     },
     /// Deletes a group that no application uses
     #[command(after_help = examples(&["groups delete interns"]))]
-    Delete {
-        /// The name
-        name: GroupName,
-    },
+    Delete(Confirmed<Group>),
+}
+
+#[derive(Debug, Args, Serialize, Deserialize)]
+pub struct Group {
+    /// The name
+    pub name: GroupName,
 }
 
 #[cfg(test)]

@@ -11,6 +11,7 @@ mod apps_text;
 mod arguments;
 mod backup;
 mod client;
+mod confirmation;
 pub(super) mod directory;
 mod execute;
 mod protocol;
@@ -20,19 +21,18 @@ mod socket;
 mod text;
 mod transfer;
 
-use std::io::{self, BufRead, IsTerminal as _, Write as _};
+use std::io::{self, IsTerminal as _, Write as _};
 
 use anyhow::{Result, bail, ensure};
 use clap::{Args, Subcommand};
 use indicatif::HumanCount;
 use postern_config::Config;
-use postern_core::model::{ApiKey, EmailAddress};
 use serde_json::json;
 
 pub use self::apps::{AppsCommand, GroupsCommand};
-use self::arguments::Confirmed;
 pub use self::backup::backup;
 pub(super) use self::client::{Connection, fetch};
+use self::confirmation::{Confirmation, removes_vault_key};
 pub use self::protocol::{
     AccountsCommand, AuditCommand, DirectoryCommand, GateCommand, HardwareTokensCommand, InvitationsCommand, Request,
 };
@@ -92,7 +92,9 @@ pub async fn api_keys(portal: &dyn Portal, config: &Config, args: OperatorArgs<A
 ///
 /// Fails if the operator does not confirm it, or the portal rejects it.
 pub async fn run(portal: &dyn Portal, config: &Config, request: Request, as_json: bool) -> Result<()> {
-    confirm(&request, io::stdin().is_terminal().then(|| io::stdin().lock()))?;
+    if let Some(confirmation) = Confirmation::of(&request, removes_vault_key(portal, config, &request).await) {
+        confirmation.ask(io::stdin().is_terminal().then(|| io::stdin().lock()))?;
+    }
 
     let is_list = matches!(request, Request::Accounts(AccountsCommand::List { .. }));
     let mut accounts = Vec::new();
@@ -143,33 +145,6 @@ fn print_result(result: Result<Output>, as_json: bool) -> Result<()> {
     Ok(())
 }
 
-/// Confirms an irreversible command by prompting for its target, unless `--yes` was given.
-fn confirm(request: &Request, terminal: Option<impl BufRead>) -> Result<()> {
-    let prompt = |effect: &str, noun: &str, matches: &dyn Fn(&str) -> bool| {
-        let Some(mut terminal) = terminal else { bail!("this would {effect}: add --yes, or run it on a terminal") };
-        eprint!("This will {effect}. To confirm, type the {noun} again: ");
-        let mut input = String::new();
-        terminal.read_line(&mut input)?;
-        ensure!(matches(input.trim()), "the {noun} does not match; nothing was changed");
-        Ok(())
-    };
-
-    let (effect, account) = match request {
-        Request::Accounts(AccountsCommand::Action(command)) if !command.is_confirmed => {
-            let Some(effect) = actions::irreversible_effect(command.operation.action) else { return Ok(()) };
-            (effect, &command.account)
-        }
-        Request::ApiKeys(ApiKeysCommand::Delete(Confirmed { target, yes: false })) => {
-            let matches = |input: &str| input.parse::<ApiKey>().is_ok_and(|key| key == target.key);
-            return prompt("permanently delete the key, with all records of its users", "key", &matches);
-        }
-        _ => return Ok(()),
-    };
-
-    let normalize = |name: &str| name.parse::<EmailAddress>().map_or_else(|_| name.to_owned(), |it| it.normalized());
-    prompt(effect, "account", &|input| normalize(input) == normalize(&account.name))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -190,7 +165,8 @@ mod tests {
     }
 
     fn is_confirmed(line: &str, input: Option<&str>) -> bool {
-        confirm(&parse(line).expect(line).0, input.map(str::as_bytes)).is_ok()
+        let (request, _) = parse(line).expect(line);
+        Confirmation::of(&request, false).is_none_or(|confirmation| confirmation.ask(input.map(str::as_bytes)).is_ok())
     }
 
     #[test]

@@ -175,7 +175,7 @@ pub enum InvitationsCommand {
     /// Sends an invitation again, and extends it
     #[command(after_help = examples(&["invitations resend ada@example.org"]))]
     Resend(InvitedAddress),
-    /// Revokes an invitation
+    /// Revokes an invitation, and takes its groups away
     #[command(after_help = examples(&["invitations revoke ada@example.org"]))]
     Revoke(InvitedAddress),
 }

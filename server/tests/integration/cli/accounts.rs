@@ -81,6 +81,19 @@ fn exercise_commands(postern: &Postern) {
 }
 
 #[tokio::test]
+async fn commands_ask_before_they_remove_a_passkey_that_opens_a_vault() {
+    let postern = Postern::embedded().await.with_security_key().await;
+    let account = postern.json(&["show", ADA]);
+    let id = account["factors"][0]["id"].as_str().expect("an id");
+
+    for args in [&["remove-factor", ADA, id][..], &["reset-factors", ADA], &["delete", ADA]] {
+        let error = postern.accounts(args).expect_err("confirmation needs a terminal");
+        assert!(error.contains("opens a vault"), "{error}");
+    }
+    postern.accounts(&["remove-factor", ADA, id, "--yes"]).expect("the command succeeds");
+}
+
+#[tokio::test]
 async fn account_commands_work_with_a_running_portal_on_the_embedded_store() {
     exercise_commands(&Postern::embedded().await.with_account().await.with_frozen_clock().running());
 }

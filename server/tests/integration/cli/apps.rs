@@ -47,10 +47,10 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     let table = expect("apps list", 0, &format!("{client_id}  3      group:staff, @example.net  store       {URI}"));
     assert!(!table.contains(secret) && !list.to_string().contains(secret));
 
-    assert_eq!(json(&format!("apps remove {client_id}")), json!({ "done": true }));
-    expect("apps remove chat", 0, "Done.");
-    expect("apps remove Wiki", 1, "no such application");
-    expect("apps remove Forge", 1, "configuration file");
+    assert_eq!(json(&format!("apps remove {client_id} --yes")), json!({ "done": true }));
+    expect("apps remove chat --yes", 0, "Done.");
+    expect("apps remove Wiki --yes", 1, "no such application");
+    expect("apps remove Forge --yes", 1, "configuration file");
     assert_eq!(column(&json("apps list"), "name"), json!(["Forge", "Phone"]));
 
     let signs_from = |line: &str| json(line)["signs_from"].as_str().expect("a time").to_owned();

@@ -16,10 +16,12 @@ async fn group_is_created_described_renamed_and_deleted_in_a_running_portal() {
     expect(&postern, "groups rename staff employees", 0, &["Warning: Applications get this name"]);
     expect(&postern, "groups list", 0, &["employees 1 Wiki Everybody"]);
 
-    expect(&postern, "groups delete employees", 1, &["Wiki"]);
-    expect(&postern, "apps remove Wiki", 0, &[]);
-    expect(&postern, "groups delete employees", 0, &["Deleted the group employees. Members: 1."]);
-    expect(&postern, "groups delete employees", 1, &["There is no group employees"]);
+    expect(&postern, "groups delete employees --yes", 1, &["Wiki"]);
+    expect(&postern, "apps remove Wiki", 1, &["with its rules and secrets", "--yes"]);
+    expect(&postern, "apps remove Wiki --yes", 0, &[]);
+    expect(&postern, "groups delete employees", 1, &["its list of members", "--yes"]);
+    expect(&postern, "groups delete employees --yes", 0, &["Deleted the group employees. Members: 1."]);
+    expect(&postern, "groups delete employees --yes", 1, &["There is no group employees"]);
 }
 
 #[tokio::test]

@@ -330,7 +330,7 @@ async fn apps(
             };
             Output::new(&change, apps_text::change)
         }
-        AppsCommand::Remove(application) => service.remove(&application.name).await.map(|()| Output::done())?,
+        AppsCommand::Remove(application) => service.remove(&application.target.name).await.map(|()| Output::done())?,
         AppsCommand::NewSecret(application) => {
             Output::new(&service.replace_secret(&application.name).await?, credentials)
         }
@@ -390,8 +390,8 @@ async fn groups(admin: &Administration, command: GroupsCommand) -> postern_admin
             let group = service.change(&name, &GroupFields { name: None, description: Some(description) }).await?;
             Output::done_with(&group)
         }
-        GroupsCommand::Delete { name } => {
-            let group = service.delete(&name).await?;
+        GroupsCommand::Delete(confirmed) => {
+            let group = service.delete(&confirmed.target.name).await?;
             Output::new(&group, |group| format!("Deleted the group {}. Members: {}.\n", group.name, group.members))
         }
     })
