@@ -3,7 +3,7 @@
 use std::fs::{self, OpenOptions};
 use std::io::Write as _;
 use std::os::unix::fs::OpenOptionsExt as _;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail};
 use clap::Args;
@@ -14,9 +14,13 @@ use postern_platform::SystemClock;
 use rcgen::{
     BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair, KeyUsagePurpose,
 };
+use rustls::pki_types::CertificateDer;
+use rustls::pki_types::pem::PemObject as _;
 use time::{Duration, OffsetDateTime};
 
 use crate::output::outln;
+
+const CA_NAME: &str = "Postern development";
 
 /// Browsers reject more than 825 days, even from a private CA.
 const VALIDITY: Duration = Duration::days(365);
@@ -40,9 +44,10 @@ pub(super) fn run(DevCertArgs { folder, host }: &DevCertArgs) -> Result<()> {
         outln!("{} is still valid.", files.certificate.display());
         return Ok(());
     }
-    if let Some(unknown_file) =
-        [&files.certificate, &files.key].into_iter().find(|path| path.exists() && !ca_file.exists())
-    {
+
+    // A key has no issuer, so its certificate stands for it.
+    let origins = [(&ca_file, &ca_file), (&files.certificate, &files.certificate), (&files.key, &files.certificate)];
+    if let Some((unknown_file, _)) = origins.into_iter().find(|(path, origin)| path.exists() && !names_own_ca(origin)) {
         bail!(
             "{} was not created by this command and would be overwritten; use another folder",
             unknown_file.display()
@@ -66,12 +71,16 @@ pub(super) fn run(DevCertArgs { folder, host }: &DevCertArgs) -> Result<()> {
     Ok(())
 }
 
+fn names_own_ca(certificate: &Path) -> bool {
+    CertificateDer::from_pem_file(certificate).is_ok_and(|der| String::from_utf8_lossy(&der).contains(CA_NAME))
+}
+
 /// Returns a new CA certificate, a leaf certificate and the leaf's key as PEM. The CA's key is discarded, so that it
 /// cannot sign anything else.
 fn generate(host: &str) -> Result<[String; 3], rcgen::Error> {
     let now = OffsetDateTime::UNIX_EPOCH + Duration::seconds(SystemClock.now().as_millis() / 1000);
     let mut ca = CertificateParams::default();
-    ca.distinguished_name.push(DnType::CommonName, "Postern development");
+    ca.distinguished_name.push(DnType::CommonName, CA_NAME);
     ca.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     ca.key_usages = vec![KeyUsagePurpose::KeyCertSign];
     ca.not_before = now - Duration::days(1);

@@ -31,6 +31,7 @@ async fn portal_with_certificate_serves_tls_and_redirects_http() {
     assert_eq!(std::fs::read(&certificate).expect("a file"), first, "a valid one is kept");
     std::fs::create_dir(process.data_dir().join("own")).expect("a directory");
     std::fs::write(process.data_dir().join("own/key.pem"), "a key").expect("a file");
+    std::fs::write(process.data_dir().join("own/ca.pem"), "another authority").expect("a file");
     assert!(
         !process.command(&["dev-cert", "own"]).status().expect("the command finishes").success(),
         "other keys are kept"
