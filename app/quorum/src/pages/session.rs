@@ -19,7 +19,7 @@ use crate::pasted::is_armored;
 use crate::paths::session as path;
 use crate::recipient::fingerprint;
 use crate::records::Redeal;
-use crate::service::{Code, NewSession, Progress, Quorum, ShareStatus, SubmittedShare};
+use crate::service::{Code, NEW_SHARES_RETENTION, NewSession, Progress, Quorum, ShareStatus, SubmittedShare};
 
 /// The cookie with the session's private key, which only the requester's browser has.
 const PRIVATE_KEY_COOKIE: &str = "postern-quorum";
@@ -389,8 +389,9 @@ fn dropped_shares(refusals: &[QuorumRefusal], now: Timestamp) -> AnyView {
 
 #[component]
 fn RedealForm(id: QuorumId) -> impl IntoView {
+    let days = NEW_SHARES_RETENTION.as_secs() / 86_400;
     view! {
-        <p>{t!("quorum-redeal-text")}</p>
+        <p>{t!("quorum-redeal-text", days = days)}</p>
         <ButtonForm once=true action={action::<ReplaceShares>(id)} label=t!("quorum-redeal") />
     }
 }

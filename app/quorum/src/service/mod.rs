@@ -23,6 +23,7 @@ use super::share::{Group, Share};
 use super::shared_secret::SharedSecret;
 use super::tables;
 
+pub(crate) use resharing::NEW_SHARES_RETENTION;
 pub use resharing::RedealRequest;
 
 /// Default limit on shares per group. The format allows 255, but forgery detection is slow at that size.
@@ -420,11 +421,23 @@ impl Quorum {
     ///
     /// # Errors
     ///
-    /// Fails if the session does not exist or the key is wrong.
+    /// Fails if the session does not exist or the key is wrong. Also fails once it has new shares, because they may be
+    /// the only ones that work.
     pub async fn end(&self, id: &QuorumId, network: Network, private_key: &str) -> Result<()> {
         let session = self.find(id).await?;
         self.authenticate(id, &session, network, private_key).await?;
-        self.backend.remove(&tables::session(id)).await?;
+
+        let key = tables::session(id);
+        let mut tx = self.backend.begin();
+        while let Some(current) = tx.get(&key).await? {
+            if current.redeal.is_some_and(|redeal| redeal.new_shares.is_some()) {
+                return Err(QuorumRefusal::SessionEnded.into());
+            }
+            tx.delete(&key);
+            if tx.commit().await?.is_done() {
+                break;
+            }
+        }
         Ok(())
     }
 

@@ -15,7 +15,7 @@ use crate::records::{NewCustodian, Redeal};
 use crate::tables;
 
 /// How long replacement shares remain available for download.
-const NEW_SHARES_RETENTION: Duration = Duration::from_hours(7 * 24);
+pub(crate) const NEW_SHARES_RETENTION: Duration = Duration::from_hours(7 * 24);
 
 /// Per-network rate limit on resharing. Low, because each resharing leaves a permanent record.
 const RESHARE_LIMIT: Limit = Limit::new("quorum-redeals", 10, Duration::from_hours(24));

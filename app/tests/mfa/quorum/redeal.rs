@@ -87,6 +87,8 @@ async fn new_shares_give_the_same_codes_and_old_ones_are_rejected() {
     app.redeal(&redeal).await.expect("new shares");
     let files = app.new_shares(&redeal).await.expect("new shares");
     app.redeal(&redeal).await.expect("it is done");
+    let ended = app.quorum.end(&redeal.id, network(1), redeal.private_key.expose()).await.or_refusal();
+    assert_eq!(ended, Err(QuorumRefusal::SessionEnded), "an older tab cannot delete the new shares");
     assert_eq!(app.new_shares(&redeal).await.as_ref(), Some(&files), "the same ones");
     let new = custodians.open(&files);
     let session = app.begin(&new[2]).await;
