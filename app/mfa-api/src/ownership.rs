@@ -16,8 +16,8 @@ use postern_identity::email::{self, AccountChange, EmailQueue};
 use postern_identity::{ApiKeys, Backend, HandOver, IdentityServices, Suspension, i18n};
 
 use super::error::{ClientRefusal, Result};
-use super::records::{ClientSlot, unexpired_keys};
-use super::{rotation, tables};
+use super::records::{ClientSlot, is_target, unexpired_keys};
+use super::tables;
 
 /// Who obtains the first secret of an API key, unless that is an operator.
 #[derive(Clone, Copy)]
@@ -128,7 +128,7 @@ impl ApiKeys for Ownership {
         client: &Client,
         former: &EmailAddress,
     ) -> Result<HandOver, InternalError> {
-        if client.rotated.is_some() || rotation::is_target(&self.backend, tx, client).await? {
+        if client.rotated.is_some() || is_target(&self.backend, tx, client).await? {
             return Ok(HandOver::Rotating);
         }
 

@@ -37,6 +37,26 @@ pub(super) async fn unexpired_keys(backend: &Arc<Backend>, keys: Vec<ApiKey>) ->
     Ok(keys.into_iter().zip(stored).filter_map(|(key, stored)| stored.map(|_| key)).collect())
 }
 
+/// Returns whether a key is suspended, or will be once the upkeep notices the end date of its owner.
+pub(super) fn is_stopped(client: &Client, now: Timestamp) -> bool {
+    client.is_suspended() || client.has_owner_ended(now)
+}
+
+/// Fails if a rotation to `client` is in progress. One that begins later changes `client`, and so conflicts with `tx`.
+pub(super) async fn ensure_not_target(backend: &Arc<Backend>, tx: &mut Transaction<'_>, client: &Client) -> Result<()> {
+    if is_target(backend, tx, client).await? { Err(ClientRefusal::RotationUnfinished.into()) } else { Ok(()) }
+}
+
+pub(super) async fn is_target(
+    backend: &Arc<Backend>,
+    tx: &mut Transaction<'_>,
+    client: &Client,
+) -> Result<bool, InternalError> {
+    let Some(marker) = &client.incoming else { return Ok(false) };
+    let slot = ClientSlot::new(backend, marker.key.as_str());
+    Ok(tx.get(&slot.key).await?.is_some_and(|source| source.is_rotating_to(client.id)))
+}
+
 /// Handle to the records stored for one API key. The client record may not exist.
 pub(super) struct ClientSlot {
     backend: Arc<Backend>,

@@ -10,8 +10,6 @@
 //! The target's marker is valid only while the source is rotating to it: the source may have been deleted, or rotated
 //! to a third client. A target cannot itself be rotated until the incoming rotation has finished or been rolled back.
 
-use std::sync::Arc;
-
 use futures::stream::{self, StreamExt as _};
 use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction};
@@ -23,14 +21,13 @@ use postern_core::model::{
 use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
-use postern_identity::Backend;
 use postern_identity::audit::{Action, Actor, ActorKind};
 use strum::IntoEnumIterator as _;
 
 use super::error::{ClientRefusal, Result, UseCaseError};
 use super::ownership::key_event;
-use super::records::{Caller, ClientSlot, delete_all};
-use super::service::Clients;
+use super::records::{Caller, ClientSlot, delete_all, ensure_not_target, is_stopped};
+use super::service::{ApiCredentials, Clients};
 use super::tables::{self, UserKind, credential_index};
 use super::user::{ClientUser, is_confirmed};
 
@@ -70,7 +67,7 @@ pub enum Initiator<'a> {
 }
 
 impl Initiator<'_> {
-    pub(super) const fn network(self) -> Network {
+    const fn network(self) -> Network {
         match self {
             Self::Anonymous(network) => network,
             Self::Session(context) => context.network,
@@ -86,13 +83,50 @@ enum NextStep {
     RollBack,
 }
 
-/// Begins or resumes a rotation.
-pub(super) async fn rotate(
-    clients: &Clients,
-    initiator: Initiator<'_>,
-    from: &Caller,
-    to: &Caller,
-) -> Result<Rotation> {
+impl Clients {
+    /// Moves the users of `old` to `new`. After the first request, `old` is accepted only to finish this rotation, even
+    /// if it is disabled, and `new` also finds users who have not been moved yet.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidCredentials`; `RotatedElsewhere` or `RotationUnfinished` if either key is part of another rotation;
+    /// `HandedOver` if the former owner of either key could get at its users; `StepUp` for the owner of a suspended key.
+    pub async fn rotate(
+        &self,
+        initiator: Initiator<'_>,
+        old: ApiCredentials<'_>,
+        new: ApiCredentials<'_>,
+    ) -> Result<Rotation> {
+        let network = initiator.network();
+        let (from, to) = match (self.verify(network, old).await?, self.verify_enabled(network, new).await?) {
+            (None, _) => return self.reject_credentials(network, old.key, ClientRefusal::InvalidCredentials).await,
+            (_, None) => return self.reject_credentials(network, new.key, ClientRefusal::InvalidCredentials).await,
+            (Some((from, _)), Some((to, _))) => (from, to),
+        };
+        if from.client.disabled_at.is_some() && !from.client.is_rotating_to(to.client.id) {
+            return self.reject_credentials(network, old.key, ClientRefusal::InvalidCredentials).await;
+        }
+        if from.client.id == to.client.id {
+            return Err(ClientRefusal::RotatedElsewhere.into());
+        }
+
+        let rotation = match begin_or_resume(self, initiator, &from, &to).await {
+            Err(UseCaseError::Refused(refusal @ ClientRefusal::InvalidCredentials)) => {
+                return self.reject_credentials(network, old.key, refusal).await;
+            }
+            rotation => rotation?,
+        };
+
+        let client = from.client.id;
+        let to = to.client.id;
+        let moved = rotation.totp_complete + rotation.keys_complete;
+        let left = rotation.totp_incomplete + rotation.keys_incomplete;
+        tracing::info!(target: "postern::auth", %client, %to, result = "rotated", moved, left, %network, "client");
+        Ok(rotation)
+    }
+}
+
+async fn begin_or_resume(clients: &Clients, initiator: Initiator<'_>, from: &Caller, to: &Caller) -> Result<Rotation> {
     let started_at = from.now();
     let mut rolled_back = None;
 
@@ -189,11 +223,6 @@ async fn begin(
     }
 }
 
-/// Returns whether a key is suspended, or will be once the upkeep notices the end date of its owner.
-pub(super) fn is_stopped(client: &Client, now: Timestamp) -> bool {
-    client.is_suspended() || client.has_owner_ended(now)
-}
-
 /// Returns the actor of a rotation. The secret of a suspended key may have leaked, so only its signed-in owner or an
 /// administrator can rotate it, and only to another key of that owner.
 async fn authorize(
@@ -256,21 +285,6 @@ async fn finish(from: &Caller, to: &Caller) -> Result<()> {
             return Ok(());
         }
     }
-}
-
-/// Fails if a rotation to `client` is in progress. One that begins later changes `client`, and so conflicts with `tx`.
-pub(super) async fn ensure_not_target(backend: &Arc<Backend>, tx: &mut Transaction<'_>, client: &Client) -> Result<()> {
-    if is_target(backend, tx, client).await? { Err(ClientRefusal::RotationUnfinished.into()) } else { Ok(()) }
-}
-
-pub(super) async fn is_target(
-    backend: &Arc<Backend>,
-    tx: &mut Transaction<'_>,
-    client: &Client,
-) -> Result<bool, InternalError> {
-    let Some(marker) = &client.incoming else { return Ok(false) };
-    let slot = ClientSlot::new(backend, marker.key.as_str());
-    Ok(tx.get(&slot.key).await?.is_some_and(|source| source.is_rotating_to(client.id)))
 }
 
 /// Aborts a rotation whose target was stopped, and moves all the target's users back to `source`. Returns the target's

@@ -1,4 +1,4 @@
-//! The life cycle of issued API keys: authentication, rotation, disabling and deletion.
+//! The life cycle of issued API keys: authentication, disabling and deletion.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -23,8 +23,7 @@ use subtle::ConstantTimeEq as _;
 
 use super::error::{ClientRefusal, Result, UseCaseError};
 use super::ownership::{Ownership, key_event};
-use super::records::{Caller, ClientSlot, delete_all};
-use super::rotation::{self, Initiator, Rotation, is_stopped};
+use super::records::{Caller, ClientSlot, delete_all, ensure_not_target, is_stopped};
 use super::secrets::{DerivedKeys, verifier};
 use super::tables::{self, UserKind, credential_index};
 
@@ -187,47 +186,6 @@ impl Clients {
         Err(refusal.into())
     }
 
-    /// Moves the users of `old` to `new`. After the first request, `old` is accepted only to finish this rotation, even
-    /// if it is disabled, and `new` also finds users who have not been moved yet.
-    ///
-    /// # Errors
-    ///
-    /// `InvalidCredentials`; `RotatedElsewhere` or `RotationUnfinished` if either key is part of another rotation;
-    /// `HandedOver` if the former owner of either key could get at its users; `StepUp` for the owner of a suspended key.
-    pub async fn rotate(
-        &self,
-        initiator: Initiator<'_>,
-        old: ApiCredentials<'_>,
-        new: ApiCredentials<'_>,
-    ) -> Result<Rotation> {
-        let network = initiator.network();
-        let (from, to) = match (self.verify(network, old).await?, self.verify_enabled(network, new).await?) {
-            (None, _) => return self.reject_credentials(network, old.key, ClientRefusal::InvalidCredentials).await,
-            (_, None) => return self.reject_credentials(network, new.key, ClientRefusal::InvalidCredentials).await,
-            (Some((from, _)), Some((to, _))) => (from, to),
-        };
-        if from.client.disabled_at.is_some() && !from.client.is_rotating_to(to.client.id) {
-            return self.reject_credentials(network, old.key, ClientRefusal::InvalidCredentials).await;
-        }
-        if from.client.id == to.client.id {
-            return Err(ClientRefusal::RotatedElsewhere.into());
-        }
-
-        let rotation = match rotation::rotate(self, initiator, &from, &to).await {
-            Err(UseCaseError::Refused(refusal @ ClientRefusal::InvalidCredentials)) => {
-                return self.reject_credentials(network, old.key, refusal).await;
-            }
-            rotation => rotation?,
-        };
-
-        let client = from.client.id;
-        let to = to.client.id;
-        let moved = rotation.totp_complete + rotation.keys_complete;
-        let left = rotation.totp_incomplete + rotation.keys_incomplete;
-        tracing::info!(target: "postern::auth", %client, %to, result = "rotated", moved, left, %network, "client");
-        Ok(rotation)
-    }
-
     /// Returns the email address whose API keys this session may manage. If the address belongs to an account, the user
     /// must be signed in; otherwise an email code would bypass the account's second factor. The account must also have
     /// proved the address, or an operator's typing mistake would hand it somebody else's keys.
@@ -388,7 +346,7 @@ impl Clients {
         let mut tx = self.backend.begin();
         let client = loop {
             let mut client = tx.get(&slot.key).await?.ok_or(ClientRefusal::UnknownApiKey)?;
-            rotation::ensure_not_target(&self.backend, &mut tx, &client).await?;
+            ensure_not_target(&self.backend, &mut tx, &client).await?;
             self.stage_disabling(&mut tx, &mut client, operator, None)?;
             if tx.commit().await?.is_done() {
                 break client;
