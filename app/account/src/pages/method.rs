@@ -160,7 +160,7 @@ pub(super) fn history(record: &FactorRecord, now: Timestamp) -> AnyView {
 
 /// Returns the warning to show before a passkey that opens a vault is removed.
 pub(super) fn vault_warning(record: &FactorRecord) -> Option<Message> {
-    security_key::State::of(record).is_some_and(|key| key.wrapped_vault_id.is_some()).then(|| {
+    security_key::opens_vault(record).then(|| {
         Message::new(t!("remove-factor-opens-vault", name = &record.name), t!("remove-factor-opens-vault", "text"))
     })
 }

@@ -312,7 +312,7 @@ fn factor(user: &User, record: &FactorRecord, shows_approval_code: bool) -> Resu
         needs_approval: record.provenance.needs_approval,
         confirmed_for_role: user.role().is_some_and(|grant| grant.is_confirmed(record.id)),
         suspended: user.factor(record.id).is_none(),
-        opens_vault: security_key::State::of(record).is_some_and(|key| key.wrapped_vault_id.is_some()),
+        opens_vault: security_key::opens_vault(record),
     })
 }
 

@@ -288,13 +288,6 @@ impl Client {
         self.issuer = issuer;
     }
 
-    /// Returns whether no suspension keeps the key from being rotated. A new owner can replace a suspended key, so that
-    /// the secret that its former owner knows never has to work again.
-    pub fn can_rotate(&self) -> bool {
-        let has_owner_left = self.is_owner_disabled || self.is_orphaned();
-        !self.is_suspended() || (self.is_handed_over && !has_owner_left)
-    }
-
     /// Returns whether a rotation to `target` keeps the users of both keys from their former owners.
     ///
     /// A key that was handed over is never a target, because a rollback would move its users to the source.

@@ -31,12 +31,7 @@ pub enum Task {
 pub(super) async fn load_page() -> UiResult {
     let (request, vaults) = context::<Vaults>()?;
     let is_signed_in = request.context.is_signed_in();
-    let has_vault = is_signed_in
-        && request
-            .state()
-            .await?
-            .enrolled()
-            .any(|record| security_key::State::of(record).is_some_and(|key| key.wrapped_vault_id.is_some()));
+    let has_vault = is_signed_in && request.state().await?.enrolled().any(security_key::opens_vault);
 
     let first_task = if has_vault {
         Task::OpenWithPasskey

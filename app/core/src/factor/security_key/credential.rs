@@ -107,6 +107,11 @@ pub fn is_demo_key(factor: &FactorRecord) -> bool {
     State::of(factor).is_some_and(|key| key.aaguid == DEMO_KEY_AAGUID)
 }
 
+/// Returns whether a factor is a passkey that is linked to a vault.
+pub fn opens_vault(factor: &FactorRecord) -> bool {
+    State::of(factor).is_some_and(|key| key.wrapped_vault_id.is_some())
+}
+
 /// Returns the user's security keys, excluding suspended ones.
 pub fn usable_credentials(user: &User) -> Result<Vec<State>, Unreadable> {
     user.factors.iter().filter(|factor| factor.kind == KIND).map(|factor| State::read(&factor.state)).collect()

@@ -19,7 +19,7 @@ pub use ceremony::{
 };
 pub use credential::{
     DEMO_KEY_AAGUID, KIND, PortableKey, PortableKeyError, SecurityKey, State, WrappedVaultId, all_credentials,
-    approval_code, find_by_approval_code, is_demo_key, resembles_approval_code, usable_credentials,
+    approval_code, find_by_approval_code, is_demo_key, opens_vault, resembles_approval_code, usable_credentials,
 };
 pub use error::{KeyVerificationError, LibraryError};
 pub use relying_party::{AppId, RelyingParty, RelyingPartyError};
