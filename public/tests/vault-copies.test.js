@@ -56,3 +56,15 @@ test("without a copy, or if the server refuses, the vault does not open", async 
   fake.next = [429, 429];
   await assert.rejects(Vault.open(uuid, server, copies), { kind: "busy" });
 });
+
+test("server that has lost the vault does not empty the copy", async () => {
+  const copies = new Copies();
+  const uuid = newUuid();
+  const vault = await Vault.open(uuid, new Server(new FakeVaultServer().fetch), copies);
+  await vault.add([SHOP]);
+
+  await Vault.open(uuid, new Server(new FakeVaultServer().fetch), copies);
+  assert.equal(copies.lists?.own.length, 1);
+  await vault.remove(vault.entries[0] ?? assert.fail());
+  assert.equal(copies.lists?.own.length, 0, "its owner still can");
+});

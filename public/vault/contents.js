@@ -55,7 +55,9 @@ export class Contents {
   async load() {
     const { own, old } = this.#identity;
     const [ours, theirs] = await Promise.all([this.#server.list(own.id), this.#server.list(old.id)]);
-    await this.#update({ own: ours, old: theirs });
+    // If the server has lost the vault, the offline copy may be the last one.
+    const isMissing = ours.length + theirs.length === 0;
+    await this.#update({ own: ours, old: theirs }, isMissing ? null : this.#copies);
   }
 
   /** Sets or clears the store for offline copies. @param {Copies | null} copies */
@@ -158,11 +160,11 @@ export class Contents {
   }
 
   /** @param {Record<Format, Stored[]>} lists */
-  async #update(lists) {
+  async #update(lists, copies = this.#copies) {
     this.entries = await this.#reader.read(lists.own, lists.old);
     this.#lists = lists;
     // A full disk must not block the vault.
-    await this.#copies?.write(this.#identity, lists).catch((error) => reportError(error));
+    await copies?.write(this.#identity, lists).catch((error) => reportError(error));
   }
 
   /** @param {Format} format @param {Otp} otp @returns {Promise<Upload>} */
