@@ -140,6 +140,7 @@ export const addressRestore: Scenario = async (visitor, checkpoint, portal) => {
   await visitor.changeAddress.requestCode("eve@example.org");
   await visitor.changeAddress.type(await visitor.readCode("eve@example.org"));
   await visitor.at(await reportLink(visitor, /also restore|E-Mail-Adresse wiederherstellen/)).open();
+  await submit(visitor, "/forms/not-me");
   await checkpoint("not-me-address");
   await submit(visitor, "/forms/not-me/restore");
   await expect(visitor.page.locator(".note.done")).toBeVisible();

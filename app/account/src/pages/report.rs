@@ -3,6 +3,7 @@
 use postern_core::engine::UseCaseError;
 use postern_core::metrics;
 use postern_core::model::Refusal;
+use postern_core::model::typed_text::defang;
 use postern_identity::email::ReportEffects;
 use postern_identity::i18n::{Message, time};
 use postern_web::session::Notes;
@@ -110,7 +111,8 @@ pub(super) fn ReportPage(
     let restore = restore.map(|requirement| restore_card(requirement, ticket.clone()));
     let support = support.as_deref();
     let content = match stage {
-        Stage::Confirm(details) => confirmation(details, ticket, restore),
+        // Restoring the address first would leave the methods that were added before it was changed.
+        Stage::Confirm(details) => confirmation(details, ticket),
         Stage::Done(effects) => result(&effects, restore, support),
         Stage::AlreadyReported => invalid_link(message!("report-used"), restore, support),
         Stage::Expired => invalid_link(message!("report-expired"), None, support),
@@ -133,7 +135,7 @@ fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
     view! { <Card><h2>{t!("recovery-restore-title")}</h2>{content}</Card> }.into_any()
 }
 
-fn confirmation(details: ReportLinkDetails, ticket: String, restore: Option<AnyView>) -> AnyView {
+fn confirmation(details: ReportLinkDetails, ticket: String) -> AnyView {
     let ReportLinkDetails { kind, at, network, effects, suspends_last_key } = details;
     let needs_approval = suspends_last_key && !effects.needs_recovery;
     let event = describe_event(kind, &t!("report-unnamed-factor"));
@@ -141,15 +143,14 @@ fn confirmation(details: ReportLinkDetails, ticket: String, restore: Option<AnyV
     let consequences = std::iter::once(t!("report-ends-sessions"))
         .chain((effects.app_passwords > 0).then(|| t!("report-removes-app-passwords")))
         .chain((effects.admin_tokens > 0).then(|| t!("end-sessions-admin-tokens")))
-        .chain(effects.suspended.iter().map(|name| t!("report-will-suspend", name = name)))
-        .chain(effects.unconfirmed_keys.iter().map(|name| t!("report-will-unconfirm", name = name)))
+        .chain(effects.suspended.iter().map(|name| t!("report-will-suspend", name = defang(name))))
+        .chain(effects.unconfirmed_keys.iter().map(|name| t!("report-will-unconfirm", name = defang(name))))
         .chain(needs_approval.then(|| t!("report-will-need-approval", contact = contact())))
         .chain(effects.needs_recovery.then(|| t!("report-will-need-recovery", contact = contact())));
     let consequences = consequences.map(|consequence| view! { <li>{consequence}</li> }).collect_view();
 
     view! {
         <Heading title=t!("report-heading") lede=t!("report-intro") />
-        {restore}
         <Card>
             <Facts>
                 <Fact name=t!("report-what")><strong>{event}</strong></Fact>

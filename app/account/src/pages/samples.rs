@@ -423,9 +423,10 @@ fn report(samples: &mut Samples) {
 
     for (name, stage, restore) in [
         ("ask", Stage::Confirm(details(EventKind::Removed)), None),
-        ("ask-address", Stage::Confirm(details(EventKind::AddressChanged)), Some(RestoreRequirement::Operator)),
+        ("ask-address", Stage::Confirm(details(EventKind::AddressChanged)), Some(RestoreRequirement::OlderFactor)),
         ("done", Stage::Done(effects(false)), Some(RestoreRequirement::OlderFactor)),
         ("done-alone", Stage::Done(effects(true)), None),
+        ("done-address", Stage::Done(effects(true)), Some(RestoreRequirement::Operator)),
         ("used", Stage::AlreadyReported, Some(RestoreRequirement::Link)),
         ("gone", Stage::Expired, None),
     ] {
