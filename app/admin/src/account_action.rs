@@ -102,7 +102,8 @@ impl AccountAction {
             | Self::ResetFactors
             | Self::ApproveKey
             | Self::RecoveryLink
-            | Self::Unlink => false,
+            | Self::Unlink
+            | Self::Delete => false,
             Self::Unblock
             | Self::EndSessions
             | Self::SignOutDevice
@@ -116,7 +117,6 @@ impl AccountAction {
             | Self::RevokeRole
             | Self::Disable
             | Self::Enable
-            | Self::Delete
             | Self::Remind
             | Self::RemindPasskey
             | Self::SendInvitation

@@ -89,7 +89,7 @@ async fn last_administrator_cannot_be_removed_even_by_two_at_once() {
         admin.accounts().revoke_role(&ADA).await,
         admin.accounts().grant_role(&ADA, Role::Auditor, None).await,
         admin.accounts().disable(&ADA).await,
-        admin.accounts().delete(&ADA).await,
+        app.portal.admin.accounts().delete(&ADA).await,
     ] {
         assert_eq!(result.refusal(), AccountRefusal::LastAdministrator);
     }
@@ -228,6 +228,7 @@ async fn copied_cookie_cannot_use_the_role_to_outlast_a_report() {
         (AccountAction::ApproveKey, &approval_code),
         (AccountAction::RecoveryLink, ""),
         (AccountAction::Unlink, ""),
+        (AccountAction::Delete, ""),
     ] {
         let result = Box::pin(admin.apply(&ADA, &AccountOperation::new(action, value))).await;
         assert_eq!(result.refusal(), RequestRefusal::OWN_ACCOUNT.into(), "{action:?}");

@@ -195,7 +195,7 @@ async fn each_role_sees_only_the_controls_that_it_can_use() {
         let parts = ["/recovery-link", "=remove-factor", "=disable", "/edit", "/person/groups", "/role", "=delete"];
         parts.into_iter().filter(has_link).count()
     };
-    for (role, on_grace, on_self) in [(Role::Administrator, 7, 5), (Role::HelpDesk, 4, 0), (Role::Auditor, 0, 0)] {
+    for (role, on_grace, on_self) in [(Role::Administrator, 7, 4), (Role::HelpDesk, 4, 0), (Role::Auditor, 0, 0)] {
         let (_app, mut browser, _) = portal(role).await;
         let page = browser.open(PAGE).await;
         assert_eq!((controls(&page), page.has_form(CHANGE)), (on_grace, role != Role::Auditor), "{role:?}");
