@@ -117,9 +117,11 @@ pub fn contains_link(text: &str) -> bool {
     // Host names ignore some marks, and take three more characters for a dot (RFC 3490 §3.1).
     let is_ignored = |c: char| is_invisible(c) || c.general_category() == GeneralCategory::NonspacingMark;
     let chars: Vec<char> = text.chars().filter(|c| !is_ignored(*c)).collect();
+    // Some registries allow symbols and emoji.
+    let ends_label = |c: char| !c.is_whitespace() && !c.is_ascii_punctuation();
     let has_domain = chars.windows(4).any(|window| match window {
-        [before, '.', first, second] => before.is_alphanumeric() && first.is_alphabetic() && second.is_alphabetic(),
-        [before, '。' | '．' | '｡', first, _] => before.is_ascii_alphanumeric() && first.is_ascii_alphabetic(),
+        [before, '.', first, second] => ends_label(*before) && first.is_alphabetic() && second.is_alphabetic(),
+        [before, '。' | '．' | '｡', first, _] => ends_label(*before) && first.is_ascii_alphabetic(),
         _ => false,
     });
 
@@ -160,7 +162,9 @@ mod tests {
         for text in ["See evil.example.", "http://intranet", "eve@evil.example", "At 192.0.2.7.", r"\\host\share"] {
             assert!(contains_link(text) && !contains_link(&defang(text)), "{text}");
         }
-        for disguised in ["evil\u{fe0f}.example", "evil。example", "=?utf-8?q?evil=2Eexample?="] {
+        for disguised in
+            ["evil\u{fe0f}.example", "evil。example", "évilé。example", "www.x❤.ws", "=?utf-8?q?evil=2Eexample?="]
+        {
             assert!(contains_link(disguised), "{disguised}");
         }
         for text in ["J.R.R. Tolkien", "Soon, e.g. at 9.30 a.m. Thanks!", "Bis 16.03.2027", "Well...done"] {

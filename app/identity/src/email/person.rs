@@ -1,6 +1,6 @@
 //! The people whom emails greet or name.
 
-use postern_core::model::typed_text::contains_link;
+use postern_core::model::typed_text::{contains_link, defang};
 use postern_core::model::{EmailAddress, Role, User};
 
 use super::layout::Highlight;
@@ -30,18 +30,34 @@ impl Person {
     }
 
     pub(super) fn name_or_address(&self) -> String {
-        self.name.clone().unwrap_or_else(|| self.address.to_string())
+        self.name.clone().unwrap_or_else(|| without_url(self.address.to_string()))
     }
 
     /// People choose their own names, so only the address identifies them.
     pub(super) fn name_and_address(&self) -> String {
         match &self.name {
-            Some(name) => format!("{name} ({})", self.address),
-            None => self.address.to_string(),
+            Some(name) => format!("{name} ({})", without_url(self.address.to_string())),
+            None => without_url(self.address.to_string()),
         }
     }
 
     pub(super) fn highlight(&self) -> Highlight {
         Highlight { text: self.name_or_address(), url: None }
+    }
+}
+
+/// Defangs an address that a mail program could read as a URL. Ordinary ones stay, because they identify a person.
+pub(super) fn without_url(address: String) -> String {
+    if address.contains(['/', '?', '#']) { defang(&address) } else { address }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn address_that_reads_as_a_url_is_defanged() {
+        let person = Person::new(&User::default(), "evil.test/undo?@example.org".parse().expect("an address"));
+        assert_eq!(person.name_and_address(), "evil[.]test/undo?@example[.]org");
     }
 }

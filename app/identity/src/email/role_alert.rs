@@ -3,7 +3,7 @@
 use postern_core::model::{Email, EmailAddress, Role, Timestamp, UserId};
 
 use super::layout::{Advice, Content, Envelope, Panel, Sender};
-use super::person::Person;
+use super::person::{Person, without_url};
 use crate::i18n;
 
 /// What an account with a role has gained.
@@ -30,7 +30,7 @@ pub(crate) struct RoleAlert<'a> {
 
 /// Renders the email in the current language.
 pub(crate) fn role_alert(from: Sender<'_>, to: Person, alert: &RoleAlert<'_>) -> Email {
-    let address = alert.address.to_punycode();
+    let address = without_url(alert.address.to_punycode());
     let text = match alert.gain {
         RoleGain::Granted => t!("mail-role-alert", "granted", address = &address),
         RoleGain::KeyConfirmed => t!("mail-role-alert", "key", address = &address),
