@@ -40,8 +40,11 @@ pub fn view(context: &PersonContext) -> Subpage {
         None => t!("console-person-approve-key", "text"),
     };
     let hint = t!("console-person-approve-key", "hint", name = context.name());
+    let is_reported = context.account().factors.iter().any(|factor| factor.suspended && is_key(factor));
+    let warning = is_reported.then(|| view! { <p><strong>{t!("console-person-approve-key", "reported")}</strong></p> });
     let fields = view! {
         <p>{text}</p>
+        {warning}
         <TextField name label=t!("admin-fingerprint") value hint refused mono=true autocomplete="off" />
     };
     let form = context.form(ApprovePersonKey::PATH, t!("console-person-approve-key"), fields);

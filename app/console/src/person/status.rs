@@ -9,7 +9,7 @@ use postern_directory::LinkStatus;
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 
-use super::context::{PersonContext, factor_name};
+use super::context::{PersonContext, factor_name, is_key};
 use super::key::offers_approval;
 use super::{change, end_date};
 use crate::components::{Banner, Bullets, quiet_link};
@@ -156,7 +156,9 @@ fn describe(reason: &Reason, context: &PersonContext) -> String {
         Reason::FactorDamaged { name } => t!("console-reason-damaged", method = name),
         Reason::KeyForOtherHost { name, host } => t!("console-reason-other-host", method = name, host = host),
         Reason::KeyCloned => t!("console-reason-cloned"),
-        Reason::ApprovedKeyNeeded if context.account().factors.iter().any(|factor| factor.needs_approval) => {
+        Reason::ApprovedKeyNeeded
+            if context.account().factors.iter().any(|it| it.needs_approval || (it.suspended && is_key(it))) =>
+        {
             t!("console-reason-approved-key", "waiting")
         }
         Reason::ApprovedKeyNeeded => t!("console-reason-approved-key"),
