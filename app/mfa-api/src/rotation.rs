@@ -15,8 +15,8 @@ use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction};
 use postern_core::factor::security_key::usable_credentials;
 use postern_core::model::{
-    Client, ClientId, ClientOptions, IncomingRotation, Network, OutgoingRotation, RotationTarget, SessionContext,
-    SubjectId, Timestamp, TransferState, User, UserId,
+    Client, ClientId, ClientOptions, IncomingRotation, Issuer, Network, OutgoingRotation, RotationTarget,
+    SessionContext, SubjectId, Timestamp, TransferState, User, UserId,
 };
 use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::limits;
@@ -164,7 +164,7 @@ async fn begin(
         let mut source = tx.get(&from.slot.key).await?.ok_or(ClientRefusal::InvalidCredentials)?;
         let target = tx.get(&to.slot.key).await?.filter(|target| target.disabled_at.is_none());
         let mut target = target.ok_or(ClientRefusal::InvalidCredentials)?;
-        let actor = authorize(clients, &mut tx, initiator, &source, &target).await?;
+        let actor = authorize(clients, &mut tx, initiator, &source, &mut target).await?;
 
         if let Some(done) = source.rotated.as_ref().filter(|rotated| rotated.finished_at.is_some()) {
             let is_same_target = done.to == to.client.id;
@@ -216,7 +216,7 @@ async fn begin(
         from.slot.put(&mut tx, &source)?;
 
         let event = key_event(&clients.audit, Action::ApiKeyRotated, &actor, Some(initiator.network()), &source);
-        clients.audit.stage(&mut tx, event)?;
+        clients.audit.stage(&mut tx, event.change("key", Some(source.key.prefix()), Some(to.client.key.prefix())))?;
         if tx.commit().await?.is_done() {
             return Ok(NextStep::MoveUsers);
         }
@@ -224,13 +224,14 @@ async fn begin(
 }
 
 /// Returns the actor of a rotation. The secret of a suspended key may have leaked, so only its signed-in owner or an
-/// administrator can rotate it, and only to another key of that owner.
+/// administrator can rotate it, and only to another key of that owner. The owner then issues `target` anew, so that a
+/// later report suspends it.
 async fn authorize(
     clients: &Clients,
     tx: &mut Transaction<'_>,
     initiator: Initiator<'_>,
     source: &Client,
-    target: &Client,
+    target: &mut Client,
 ) -> Result<Actor> {
     if !is_stopped(source, tx.now) {
         return Ok(if let Initiator::Admin(actor) = initiator { actor.clone() } else { Actor::ANONYMOUS });
@@ -245,12 +246,17 @@ async fn authorize(
     match initiator {
         Initiator::Admin(actor) => Ok(actor.clone()),
         Initiator::Session(context) if context.is_signed_in() && owner == Some(context.session.user) => {
-            let edit = clients.editor.edit_own(tx, context).await?;
+            let mut edit = clients.editor.edit_own(tx, context).await?;
             if !edit.user.has_proved_address() || is_inherited(source, edit.id) {
                 return Err(ClientRefusal::InvalidCredentials.into());
             }
             clients.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
-            Ok(Actor::account(ActorKind::Session, edit.id, &edit.user))
+
+            let actor = Actor::account(ActorKind::Session, edit.id, &edit.user);
+            let change = edit.user.account.as_mut().map(|account| account.changes.advance(tx.now));
+            target.issuer = change.map(|change| Issuer { account: edit.id, change, token: None });
+            clients.editor.save(tx, edit).await?;
+            Ok(actor)
         }
         Initiator::Session(_) | Initiator::Anonymous(_) => Err(ClientRefusal::InvalidCredentials.into()),
     }
@@ -269,6 +275,10 @@ async fn finish(from: &Caller, to: &Caller) -> Result<()> {
     let mut tx = from.backend().begin();
     loop {
         let mut source = tx.get(&from.slot.key).await?.ok_or(ClientRefusal::InvalidCredentials)?;
+        // A suspension during the request keeps the way back open, in case a thief began the rotation.
+        if source.is_suspended() && !from.client.is_suspended() {
+            return Err(ClientRefusal::InvalidCredentials.into());
+        }
         let rotated = source.rotated.as_mut().filter(|rotated| rotated.to == to.client.id);
         let rotated = rotated.ok_or(ClientRefusal::RotatedElsewhere)?;
 

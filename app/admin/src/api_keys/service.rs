@@ -109,7 +109,7 @@ impl ApiKeyService {
         Ok(views)
     }
 
-    /// Suspends a key until an operator resumes it. Neither its owner nor enabling the owner's account does.
+    /// Suspends a key until an operator resumes it. Its owner can only replace it.
     ///
     /// # Errors
     ///

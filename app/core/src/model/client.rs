@@ -386,7 +386,7 @@ pub struct RotationTarget {
     /// The new client's encryption keys, wrapped with the old API secret so that the rotation can be rolled back.
     #[serde(with = "serde_bytes")]
     pub keys: Vec<u8>,
-    /// Whether the rotation is being rolled back because the new client was disabled.
+    /// Whether the rotation is being rolled back because the new client was disabled or suspended.
     pub is_aborted: bool,
 }
 

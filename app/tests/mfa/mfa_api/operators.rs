@@ -1,6 +1,7 @@
 //! Operators list, suspend, resume and hand over API keys.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use postern_admin::{ApiKeyFilter, ApiKeyRefusal, PAGE_SIZE};
 use postern_core::model::{Client, Language};
@@ -11,9 +12,9 @@ use postern_identity::audit::Actor;
 use postern_mfa_api::{ClientRefusal, Initiator};
 
 use super::setup::{ADA, ApiClient, MINUTE, handle};
-use crate::harness::accounts::BOB;
+use crate::harness::accounts::{BOB, report, ticket};
 use crate::harness::restore::{back_up, restore_over};
-use crate::harness::{ResultExt, TestApp, address, network};
+use crate::harness::{Interleaved, Options, ResultExt, TestApp, address, network};
 
 const OUTSIDER: &str = "ada@home.example";
 
@@ -72,6 +73,45 @@ async fn only_its_owner_or_an_administrator_rotates_a_suspended_key_and_only_to_
         app.advance(MINUTE);
         new.verify(&phone.id, &phone.code(app.now())).await.done();
     }
+}
+
+#[tokio::test]
+async fn suspension_during_a_rotation_lets_an_administrator_redirect_it() {
+    let options = Options { decorate: |store, _| Arc::new(Interleaved::in_lockstep(store)), ..Options::default() };
+    let app = TestApp::start(options).await;
+    let leaked = create(&app, ADA).await;
+    let thiefs = create(&app, BOB).await;
+    let new = create(&app, ADA).await;
+    let phone = leaked.totp_user().await;
+    let api_keys = app.portal.admin.api_keys();
+
+    let suspension = async {
+        while leaked.authenticate().await.is_ok() {}
+        api_keys.suspend(&handle(&leaked)).await.done();
+    };
+    let (theft, ()) = tokio::join!(Box::pin(leaked.rotate_to(&thiefs)), Box::pin(suspension));
+    assert_eq!(theft.refusal(), ClientRefusal::InvalidCredentials);
+
+    api_keys.suspend(&handle(&thiefs)).await.done();
+    leaked.rotate_as(Initiator::Admin(&Actor::ANONYMOUS), &new).await.done();
+    app.advance(MINUTE);
+    new.verify(&phone.id, &phone.code(app.now())).await.done();
+}
+
+#[tokio::test]
+async fn report_suspends_an_older_key_that_has_since_replaced_a_suspended_one() {
+    let app = TestApp::open().await;
+    let thief = app.account(ADA).await;
+    let old = create(&app, ADA).await;
+    let new = create(&app, ADA).await;
+    app.portal.admin.api_keys().suspend(&handle(&old)).await.done();
+
+    thief.enrol_totp().await;
+    let link = ticket(&app).await;
+    old.rotate_as(Initiator::Session(&thief.context), &new).await.done();
+    report(&app, &link).await;
+
+    assert!(new.authenticate().await.is_err());
 }
 
 #[tokio::test]

@@ -524,7 +524,9 @@ impl From<UseCaseError<ClientRefusal>> for CommandError {
         let message = match &refusal {
             ClientRefusal::UnknownApiKey => "there is no such API key".to_owned(),
             ClientRefusal::RotationUnfinished => {
-                "a rotation to this key is unfinished: finish it with `postern api-keys rotate`".to_owned()
+                "a rotation to this key is unfinished: finish it with `postern api-keys rotate`. Only if it \
+                 comes from a stranger's key, delete that key with its remaining users"
+                    .to_owned()
             }
             ClientRefusal::Shared(Refusal::AccountDisabled) => {
                 "the owner's account is disabled: enable it, or choose another owner".to_owned()
