@@ -14,7 +14,7 @@ test("security key opens the vault until it is removed, and its PRF output is ne
   page.on("request", (request) => sent.push(`${request.url()} ${request.postData() ?? ""}`));
   await vault.open();
   await vault.clickButton("Use passkey");
-  await vault.expectStatus("None of your passkeys opens a vault.");
+  await vault.expectStatus("Sign in to open your vault with a passkey.");
   await vault.create();
   await vault.choose("Link a passkey");
   await vault.expectStatus("You need an account with a passkey.");

@@ -22,7 +22,7 @@ const SALT = new TextEncoder().encode("postern vault id");
 /** Returns the ID of the vault that a security key opens. */
 export async function vaultId() {
   const keys = (await load()).filter(({ wrapped_vault_id }) => wrapped_vault_id);
-  if (keys.length === 0) throw new InputError("no-vault-key");
+  if (keys.length === 0) throw new InputError(isSignedIn() ? "no-vault-key" : "sign-in");
   const { uuid } = await readLink(keys);
   if (uuid === null) throw new InputError("no-vault-key");
   return uuid;

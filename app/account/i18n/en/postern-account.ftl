@@ -399,7 +399,7 @@ remove-factor-consequence = You can no longer sign in with it. Other sessions th
 remove-factor-is-last = This is your last second factor.
     .text = Without it, anyone who can read your mailbox can sign in to your account.
 remove-factor-opens-vault = “{ $name }” opens a vault.
-    .text = You lose that vault, unless you have its secret or keep another passkey for it. If you are not sure, export its entries first.
+    .text = Once its last passkey is gone, you lose that vault unless you have its secret. If you are not sure, open the vault and export it first.
 remove-factor-opened-this = You signed in with this method, so you will have to sign in again.
 
 ## “This wasn’t me” reports

@@ -88,7 +88,7 @@ pub fn NoteTemplates() -> impl IntoView {
 }
 
 /// Returns the status messages, keyed by the names used in JavaScript, which also fills in their placeholders.
-fn script_notes() -> [(&'static str, NoteKind, Message); 47] {
+fn script_notes() -> [(&'static str, NoteKind, Message); 48] {
     use NoteKind::{Done, Info, Refused, Wait};
     [
         ("unsupported", Refused, message!("vault-note-unsupported")),
@@ -130,6 +130,7 @@ fn script_notes() -> [(&'static str, NoteKind, Message); 47] {
         ("encrypting", Info, message!("vault-note-encrypting")),
         ("encrypted", Done, message!("vault-note-encrypted")),
         ("no-keys", Refused, message!("vault-note-no-keys")),
+        ("sign-in", Refused, Message::title_only(t!("vault-note-sign-in"))),
         ("no-vault-key", Refused, message!("vault-note-no-vault-key")),
         ("key-waiting", Info, Message::title_only(t!("vault-note-key-waiting"))),
         ("key-cancelled", Refused, message!("vault-note-key-cancelled")),

@@ -14,8 +14,8 @@ use super::client::fetch;
 use super::protocol::{AccountsCommand, ApiKeysCommand, Request};
 use crate::portal::Portal;
 
-const VAULT_WARNING: &str = "A passkey that this removes opens a vault. Its owner loses that vault, unless they have its \
-                             secret or another passkey for it.";
+const VAULT_WARNING: &str = "A passkey that this removes opens a vault. Once its last passkey is gone, the owner \
+                             loses that vault unless they have its secret.";
 
 pub(super) struct Confirmation {
     /// Names the reversible way, and says what will be lost.
