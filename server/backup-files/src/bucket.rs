@@ -24,11 +24,10 @@ const TIMEOUT: &str = "10 minutes";
 const SECRET_KEY_FILE: &str = "AWS_SECRET_ACCESS_KEY_FILE";
 
 /// The size in bytes of each of Postern's files in a bucket, by name.
-pub(super) type Listing = BTreeMap<String, u64>;
+pub type Listing = BTreeMap<String, u64>;
 
 /// An S3 bucket and key prefix.
 pub struct Bucket {
-    pub(super) url: Url,
     store: Arc<AmazonS3>,
     dir: ObjectPath,
 }
@@ -57,7 +56,7 @@ impl Bucket {
         let store = store.with_http_connector(connector);
         let store = store.with_config(AmazonS3ConfigKey::Client(ClientConfigKey::Timeout), TIMEOUT).build()?;
         let dir = ObjectPath::from_url_path(url.path()).map_err(object_store::Error::from)?;
-        Ok(Self { url: url.clone(), store: Arc::new(store), dir })
+        Ok(Self { store: Arc::new(store), dir })
     }
 
     #[must_use]

@@ -7,12 +7,15 @@ use std::cmp::Reverse;
 use std::fs::{File, TryLockError};
 use std::io;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use postern_backup::Divergence::{Ahead, Parted, Unrelated};
 use postern_backup::{BackupSealer, EMPTIED_ADVICE, History, Maintenance, STORE_VERSION, is_outdated};
 use postern_core::port::{Clock as _, Store};
 use postern_platform::SystemClock;
 use tokio::task::spawn_blocking;
+use tokio::time::timeout;
+use url::Url;
 
 use super::backup::Backup;
 use super::bucket::{Bucket, BucketError, Listing};
@@ -27,6 +30,9 @@ use super::replay::{Replay, ReplayError};
 
 /// The subdirectory for the files of histories that an operator has given up.
 const ABANDONED_DIR: &str = "abandoned";
+
+/// How long a backup or `doctor` waits for the list of the bucket.
+const LIST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// How many backups, and how many journal files, one comparison downloads at most. Hourly files then cover a day.
 const MAX_DOWNLOADS: usize = 30;
@@ -73,17 +79,15 @@ impl BackupDirectory {
         Ok(is_marked)
     }
 
-    /// Like [`Self::mark_loss`], for the files in a bucket that are not yet in `compared`. A loss replaces an
-    /// earlier verdict, because the bucket has the files of all instances. The names tell which files are ancestors, so
-    /// that usually nothing is downloaded.
-    pub(super) async fn mark_loss_in(
-        &self,
-        bucket: &Bucket,
-        remote: &Listing,
-        compared: &mut Listing,
-    ) -> Result<(), BucketError> {
+    /// Like [`Self::mark_loss`], for the files in a bucket that are not yet in `compared`. A loss replaces an earlier
+    /// verdict, because the bucket has the files of all instances. Returns its highest backup number, or 0.
+    pub async fn mark_loss_in(&self, url: &Url, compared: &mut Listing) -> Result<u64, BucketError> {
+        let bucket = Bucket::open(url)?;
+        let remote = timeout(LIST_TIMEOUT, bucket.list()).await.map_err(io::Error::from)??;
         let catalog = Catalog::of_backups(&self.path).unwrap_or_default();
         let history = self.history().await?;
+
+        // The names tell which backups are ancestors, so that usually nothing is downloaded.
         let is_ancestor = |backup: &Backup| backup.fits(self.maintenance.store_identity(), &history);
         let is_own = |name: &String| {
             is_named_after(name, &history)
@@ -91,28 +95,14 @@ impl BackupDirectory {
         };
         let is_new = |name: &String| remote.get(name) != compared.get(name);
 
-        let (mut journals, mut backups): (Vec<_>, Vec<_>) =
-            remote.keys().rev().partition(|name| is_journal(Path::new(name)));
+        let mut backups: Vec<_> = remote.keys().rev().filter(|name| !is_journal(Path::new(name))).collect();
         backups.sort_by_key(|name| Reverse(number_in_name(name)));
         let has_own_backup = backups.iter().copied().any(is_own);
-        backups.truncate(backups.iter().take(MAX_DOWNLOADS).take_while(|name| is_new(name) && !is_own(name)).count());
 
-        if has_own_backup {
-            // Files before the oldest local one were pruned.
-            let is_of_store =
-                |commit: &u64| history.position.is_some_and(|position| is_same_lineage(position, *commit));
-            let oldest =
-                self.catalog().await.journals.iter().map(|file| file.first).find(is_of_store).or(history.position);
-            journals.retain(|name| {
-                first_commit_in_name(name).is_some_and(|first| is_of_store(&first) && Some(first) >= oldest)
-            });
-        }
-        journals.retain(|name| {
-            is_new(name) && self.path.join(name).metadata().map_or(0, |file| file.len()) < remote[*name]
-        });
-        journals.truncate(MAX_DOWNLOADS);
+        let mut names = self.missing_journals(&remote, &history, has_own_backup).await;
+        names.retain(|name| is_new(name));
+        names.extend(backups.into_iter().take(MAX_DOWNLOADS).take_while(|name| is_new(name) && !is_own(name)));
 
-        let names = [journals, backups].concat();
         let mut detector = self.detector(history.clone(), has_own_backup);
         let mut loss = None;
         for name in &names {
@@ -122,12 +112,28 @@ impl BackupDirectory {
                 break;
             }
         }
+        self.record_verdict(loss.map(|loss| DataLoss { bucket: Some(url.clone()), ..loss }), &detector).await?;
 
-        let loss = loss.map(|loss| DataLoss { bucket: Some(bucket.url.clone()), ..loss });
-        self.record_verdict(loss, &detector).await?;
         compared.retain(|name, _| remote.contains_key(name));
         compared.extend(names.into_iter().map(|name| (name.clone(), remote[name])));
-        Ok(())
+        Ok(remote.keys().filter_map(|name| number_in_name(name)).max().unwrap_or(0))
+    }
+
+    /// Returns the newest journal files of a bucket that are missing or shorter here, and were not pruned.
+    async fn missing_journals<'a>(
+        &self,
+        remote: &'a Listing,
+        history: &History,
+        has_own_backup: bool,
+    ) -> Vec<&'a String> {
+        let is_of_store = |commit: &u64| history.position.is_some_and(|position| is_same_lineage(position, *commit));
+        let local = self.catalog().await.journals;
+        let oldest = local.iter().map(|file| file.first).find(is_of_store).or(history.position);
+
+        let is_relevant = |first: u64| !has_own_backup || (is_of_store(&first) && Some(first) >= oldest);
+        let is_missing = |name: &&String| self.path.join(name).metadata().map_or(0, |file| file.len()) < remote[*name];
+        let journals = remote.keys().rev().filter(|name| first_commit_in_name(name).is_some_and(is_relevant));
+        journals.filter(is_missing).take(MAX_DOWNLOADS).collect()
     }
 
     fn detector(&self, history: History, has_own_backup: bool) -> LossDetector<'_> {

@@ -24,7 +24,7 @@ mod retention;
 mod schedule;
 
 pub use backup::Backup;
-pub use bucket::{Bucket, BucketError};
+pub use bucket::{Bucket, BucketError, Listing};
 pub use catalog::{Branch, Catalog, highest_number};
 pub use directory::{BackupDirectory, find_later_changes};
 pub use export::{BackupSource, Contents, Export, VaultReader, write_file};

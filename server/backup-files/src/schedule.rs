@@ -23,7 +23,7 @@ use super::bucket::{Bucket, BucketError, Listing};
 use super::catalog::{Catalog, highest_number};
 use super::directory::BackupDirectory;
 use super::export::{BackupSource, write_file};
-use super::files::{BackupFile, number_in_name, remove_old_partial_files};
+use super::files::{BackupFile, remove_old_partial_files};
 use super::health::BackupHealth;
 use super::journal::Journal;
 use super::retention::prune;
@@ -33,9 +33,6 @@ const POLL_INTERVAL: Duration = Duration::from_mins(10);
 
 /// The interval while the bucket cannot be compared, or the store is emptied.
 const RETRY_INTERVAL: Duration = Duration::from_mins(1);
-
-/// How long a backup waits for the list of the bucket.
-const LIST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Runs scheduled backups, if enabled.
 pub struct BackupSchedule {
@@ -74,16 +71,17 @@ impl BackupSchedule {
             let mut verified = None;
             let mut compared = Listing::new();
             loop {
-                let bucket = Self::compare_bucket(settings, directory, &mut compared).await;
-                let max_wait = if bucket.is_ok() { POLL_INTERVAL } else { RETRY_INTERVAL };
+                let highest_uploaded = match &settings.bucket {
+                    Some(url) => directory.mark_loss_in(url, &mut compared).await,
+                    None => Ok(0),
+                };
+                let max_wait = if highest_uploaded.is_ok() { POLL_INTERVAL } else { RETRY_INTERVAL };
 
-                // Only the bucket can tell an instance without files of a loss, which a new backup could hide.
-                let outcome = if bucket.is_err() && highest_number(&settings.dir) == 0 {
-                    Ok(RETRY_INTERVAL)
-                } else {
-                    let names = bucket.iter().flatten().flat_map(|(_, listing)| listing.keys());
-                    let after = names.filter_map(|name| number_in_name(name)).max().unwrap_or(0);
-                    self.back_up_if_due(settings, directory, after, &mut verified).await
+                let outcome = match highest_uploaded {
+                    Ok(after) => self.back_up_if_due(settings, directory, after, &mut verified).await,
+                    // Only the bucket can tell an instance without files of a loss, which a new backup could hide.
+                    Err(_) if highest_number(&settings.dir) == 0 => Ok(RETRY_INTERVAL),
+                    Err(_) => self.back_up_if_due(settings, directory, 0, &mut verified).await,
                 };
                 self.health.failures.lock().backup = outcome.as_ref().err().map(ToString::to_string);
                 let wait = outcome.unwrap_or_else(|error| {
@@ -91,26 +89,14 @@ impl BackupSchedule {
                     POLL_INTERVAL
                 });
 
-                if let Some((url, bucket)) = settings.bucket.as_ref().zip(bucket.transpose()) {
-                    self.report_upload(url, async { bucket?.0.copy(&settings.dir).await }.await);
+                if let Some(url) = &settings.bucket {
+                    // An upload would hide the files that could not be compared.
+                    let copied = async { highest_uploaded.and_then(|_| Bucket::open(url))?.copy(&settings.dir).await };
+                    self.report_upload(url, copied.await);
                 }
                 _ = timeout(wait.min(max_wait), self.health.backup_due.notified()).await;
             }
         })
-    }
-
-    /// Lists the bucket, if there is one, and compares the store with the files that are not yet in `compared`.
-    async fn compare_bucket(
-        settings: &BackupSettings,
-        directory: &BackupDirectory,
-        compared: &mut Listing,
-    ) -> Result<Option<(Bucket, Listing)>, BucketError> {
-        let Some(url) = &settings.bucket else { return Ok(None) };
-        let bucket = Bucket::open(url)?;
-        let listing = timeout(LIST_TIMEOUT, bucket.list()).await.map_err(io::Error::from)??;
-
-        directory.mark_loss_in(&bucket, &listing, compared).await?;
-        Ok(Some((bucket, listing)))
     }
 
     /// Returns the time until the next backup. `after` is the highest number in the bucket.

@@ -17,7 +17,7 @@ use postern_admin::checks::{Check, CheckReport, Finding};
 use postern_admin::status_api::BackupStatus;
 use postern_admin::{AdminError, Administration};
 use postern_backup::Maintenance;
-use postern_backup_files::{Backup, BackupDirectory, BackupHealth, Catalog};
+use postern_backup_files::{Backup, BackupDirectory, BackupHealth, Catalog, Listing};
 use postern_config::BackupSettings;
 use postern_core::metrics::best_effort;
 use postern_core::port::Revision;
@@ -282,7 +282,10 @@ impl Sources {
         let maintenance = self.maintenance.clone();
         let directory = BackupDirectory { path: settings.dir.clone(), maintenance: maintenance.clone() };
 
-        // Other checks report a loss, an outage and an unreadable directory.
+        // Other checks report a loss, an outage and an unreadable directory or bucket.
+        if let Some(bucket) = &settings.bucket {
+            _ = Box::pin(directory.mark_loss_in(bucket, &mut Listing::new())).await;
+        }
         let mut findings = Vec::new();
         if matches!(directory.mark_loss().await, Ok(false))
             && let Ok((_, others)) = directory.partition_files().await

@@ -151,7 +151,11 @@ fn instance_without_files_notices_an_older_or_emptied_redis() {
     succeed(&first, &["accounts", "invite", "joiner@example.org"]);
     assert!(!has_lost_data("backups copied"));
 
-    // The second time, the newest file is a backup without changes.
+    redis.stop();
+    redis.start_again();
+    assert!(first.doctor().has_problem(Check::DataLoss), "only another instance has saved the change");
+
+    // In the second round, the newest file is a backup without changes.
     for _ in 0..2 {
         redis.stop();
         redis.start_again();
