@@ -547,7 +547,7 @@ mod tests {
             assert!(!lines.is_empty(), "{help}");
             for line in lines {
                 assert!(line.trim_start().starts_with(&name), "{name}: {line}");
-                let line = line.replace("$KEY", &"ab".repeat(20));
+                let line = line.replace("$OLD_", "$").replace("$NEW_", "$").replace("$KEY", &"ab".repeat(20));
                 // Some input files are read while parsing.
                 let is_input = |word: &str| [".csv", ".pskc", ".txt"].iter().any(|suffix| word.ends_with(suffix));
                 let words = line.split_whitespace().map(|word| if is_input(word) { "/dev/null" } else { word });

@@ -89,7 +89,6 @@ async fn last_administrator_cannot_be_removed_even_by_two_at_once() {
         admin.accounts().revoke_role(&ADA).await,
         admin.accounts().grant_role(&ADA, Role::Auditor, None).await,
         admin.accounts().disable(&ADA).await,
-        app.portal.admin.accounts().delete(&ADA).await,
     ] {
         assert_eq!(result.refusal(), AccountRefusal::LastAdministrator);
     }

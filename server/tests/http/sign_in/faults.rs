@@ -167,7 +167,7 @@ async fn redis_outage_during_sign_in_consumes_no_code() {
 }
 
 on_each_store! {
-    async fn smtp_outage_does_not_change_sign_in_responses(backend: Backend) {
+    async fn smtp_outage_adds_only_its_note_to_sign_in_responses(backend: Backend) {
         let mut app = TestApp::open(backend).await;
         Owner::sign_up(&app, ADA).await;
         app.advance(721);
@@ -181,7 +181,9 @@ on_each_store! {
         app.mail.stop().await;
         app.advance(721);
         let (mut browser, page, responses) = submit_address(&app).await;
-        assert_eq!(responses, expected);
+        // Whether the page already knows of the outage depends on the queue.
+        let note = "Emails are delayed. There is a problem with our mail server. We keep trying to send them. ";
+        assert_eq!(responses.replace(note, ""), expected);
         // The retry is due after a delay from the time of the failure, so the clock must not move before that.
         until("the delivery has failed", async || browser.get("/readyz").await.expect(200)["mail"] == "down").await;
         app.mail.start_again().await;
