@@ -21,7 +21,7 @@ use crate::{progress, scratch};
 
 /// Returns the folder for the backup before an upgrade, where the retention of scheduled backups does not delete it.
 pub(crate) fn backup_dir(config: &Config) -> PathBuf {
-    config.backup.as_ref().map_or(&config.data_dir, |backup| &backup.dir).join("before-upgrade")
+    config.safety_copy_dir().join("before-upgrade")
 }
 
 const STRICTER_RULES: &str = "Some of what was allowed no longer is: read \"What gets stricter\" in CHANGELOG.md.";

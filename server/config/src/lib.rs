@@ -28,7 +28,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::net::SocketAddr;
 use std::os::unix::fs::PermissionsExt as _;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 use std::time::Duration;
 use std::{fs, io};
@@ -341,6 +341,11 @@ impl Config {
     /// Fails if the directory cannot be created.
     pub fn make_data_dir(&self) -> Result<(), DataDirError> {
         create_private_dir(&self.data_dir).map_err(|error| DataDirError(self.data_dir.clone(), error))
+    }
+
+    /// Returns the directory below which a store is saved before an upgrade or a restore.
+    pub fn safety_copy_dir(&self) -> &Path {
+        self.backup.as_ref().map_or(&self.data_dir, |backup| &backup.dir)
     }
 
     pub fn needs_data_dir(&self) -> bool {

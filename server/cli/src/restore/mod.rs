@@ -218,7 +218,7 @@ impl Restore<'_> {
     }
 
     async fn save(&self, store: &dyn Store) -> Result<()> {
-        let dir = self.config.backup.as_ref().map_or(&self.config.data_dir, |backup| &backup.dir).join(DISCARDED_DIR);
+        let dir = self.config.safety_copy_dir().join(DISCARDED_DIR);
         let backup = OfflineBackup::begin(store, self.restorer.backup_sealer(), self.now);
         let path = write_offline_backup(backup, &dir, self.now).await.with_context(|| dir.display().to_string())?;
         outln!("the previous store is kept as {}", path.display());
