@@ -84,7 +84,7 @@ impl BackupDirectory {
     pub async fn mark_loss_in(&self, url: &Url, compared: &mut Listing) -> Result<u64, BucketError> {
         let bucket = Bucket::open(url)?;
         let remote = timeout(LIST_TIMEOUT, bucket.list()).await.map_err(io::Error::from)??;
-        let catalog = Catalog::of_backups(&self.path).unwrap_or_default();
+        let catalog = self.catalog().await;
         let history = self.history().await?;
 
         // The names tell which backups are ancestors, so that usually nothing is downloaded.
@@ -99,7 +99,7 @@ impl BackupDirectory {
         backups.sort_by_key(|name| Reverse(number_in_name(name)));
         let has_own_backup = backups.iter().copied().any(is_own);
 
-        let mut names = self.missing_journals(&remote, &history, has_own_backup).await;
+        let mut names = self.missing_journals(&remote, &catalog, &history, has_own_backup);
         names.retain(|name| is_new(name));
         names.extend(backups.into_iter().take(MAX_DOWNLOADS).take_while(|name| is_new(name) && !is_own(name)));
 
@@ -120,15 +120,15 @@ impl BackupDirectory {
     }
 
     /// Returns the newest journal files of a bucket that are missing or shorter here, and were not pruned.
-    async fn missing_journals<'a>(
+    fn missing_journals<'a>(
         &self,
         remote: &'a Listing,
+        local: &Catalog,
         history: &History,
         has_own_backup: bool,
     ) -> Vec<&'a String> {
         let is_of_store = |commit: &u64| history.position.is_some_and(|position| is_same_lineage(position, *commit));
-        let local = self.catalog().await.journals;
-        let oldest = local.iter().map(|file| file.first).find(is_of_store).or(history.position);
+        let oldest = local.journals.iter().map(|file| file.first).find(is_of_store).or(history.position);
 
         let is_relevant = |first: u64| !has_own_backup || (is_of_store(&first) && Some(first) >= oldest);
         let is_missing = |name: &&String| self.path.join(name).metadata().map_or(0, |file| file.len()) < remote[*name];
