@@ -489,9 +489,13 @@ pub fn is_suspect(factor: &FactorRecord, since: ChangeNumber) -> bool {
     factor.confirmed_at.is_some() && factor.kind != email_code::KIND && factor.provenance.added_by >= since
 }
 
-/// Returns whether the "This wasn't me" link for change `since` would undo the confirmation of `key` for the role.
-pub fn is_confirmation_suspect(user: &User, key: FactorId, since: ChangeNumber) -> bool {
-    user.role().is_some_and(|grant| grant.owner_confirmations.iter().any(|it| it.key == key && it.change >= since))
+/// Returns the factors that the "This wasn't me" link for change `since` would suspend, and the other keys whose
+/// confirmation for the role it would undo.
+pub fn reported_factors(user: &User, since: ChangeNumber) -> [Vec<&FactorRecord>; 2] {
+    let confirmations = || user.role().into_iter().flat_map(|grant| &grant.owner_confirmations);
+    let (suspended, mut older): (Vec<_>, _) = user.factors.iter().partition(|factor| is_suspect(factor, since));
+    older.retain(|key| confirmations().any(|it| it.key == key.id && it.change >= since));
+    [suspended, older]
 }
 
 /// Applies "This wasn't me" from `address` for the change `since`: revokes all access, and suspends the factors and

@@ -109,15 +109,8 @@ impl AccountChange {
 
     /// Returns the change for a report of the change `since`. `user` is the state before the report.
     pub fn report(user: &User, since: ChangeNumber, effects: ReportEffects) -> Self {
-        let mut suspended = Vec::new();
-        let mut unconfirmed_keys = Vec::new();
-        for factor in &user.factors {
-            if assurance::is_suspect(factor, since) {
-                suspended.push(FactorSummary::new(user, factor));
-            } else if assurance::is_confirmation_suspect(user, factor.id, since) {
-                unconfirmed_keys.push(FactorSummary::new(user, factor));
-            }
-        }
+        let [suspended, unconfirmed_keys] = assurance::reported_factors(user, since)
+            .map(|factors| factors.into_iter().map(|factor| FactorSummary::new(user, factor)).collect());
         Self::Reported { effects, suspended, unconfirmed_keys }
     }
 

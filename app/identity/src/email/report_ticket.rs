@@ -2,8 +2,7 @@
 
 use postern_core::assurance;
 use postern_core::model::{
-    ChangeNumber, EventKind, EventSource, FactorLevel, FactorRecord, FormerAddress, Refusal, ReportScope, Timestamp,
-    User, UserId,
+    ChangeNumber, EventKind, EventSource, FactorLevel, FormerAddress, Refusal, ReportScope, Timestamp, User, UserId,
 };
 use postern_core::rules::SessionTimeouts;
 use serde::{Deserialize, Serialize};
@@ -52,18 +51,17 @@ impl ReportTicket {
         }
 
         let since = self.first_reportable_change(user);
-        let (suspect, older): (Vec<&FactorRecord>, _) =
-            user.factors.iter().partition(|factor| assurance::is_suspect(factor, since));
-        let has_older_factor = older
-            .iter()
-            .any(|factor| factor.confirmed_at.is_some() && assurance::factor_level(factor) > FactorLevel::Mail);
-        let unconfirmed = older.iter().filter(|key| assurance::is_confirmation_suspect(user, key.id, since));
+        let [suspended, unconfirmed_keys] = assurance::reported_factors(user, since)
+            .map(|factors| factors.into_iter().map(|factor| factor.name.clone()).collect());
+        let mut older = user.factors.iter().filter(|factor| !assurance::is_suspect(factor, since));
+        let has_older_factor =
+            older.any(|factor| factor.confirmed_at.is_some() && assurance::factor_level(factor) > FactorLevel::Mail);
         let sessions = user.sessions.iter().filter_map(|session| session.origin.as_ref());
 
         Ok(ReportEffects {
             sessions_ended: sessions.filter(|origin| timeouts.is_live(origin, now)).count(),
-            suspended: suspect.into_iter().map(|factor| factor.name.clone()).collect(),
-            unconfirmed_keys: unconfirmed.map(|key| key.name.clone()).collect(),
+            suspended,
+            unconfirmed_keys,
             app_passwords: account.app_passwords.len(),
             admin_tokens: assurance::valid_admin_tokens(user, now).count(),
             needs_recovery: assurance::requires_second_factor(user) && !has_older_factor,
