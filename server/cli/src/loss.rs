@@ -31,7 +31,7 @@ pub async fn check_not_behind(config: &Config, store: &dyn Store, keys: &[Master
 
 /// Runs `postern accept-loss`.
 pub(crate) async fn accept(portal: &dyn Portal, config: &Config) -> Result<()> {
-    // A store that is behind its files cannot be opened for the request until the loss is accepted.
+    let mut is_recorded = false;
     if config.store().is_shared() || (config.store().exists() && Connection::open(&config.data_dir).await?.is_none()) {
         let open_store = config.store().open().await?;
         let store = &*open_store.store();
@@ -44,12 +44,16 @@ pub(crate) async fn accept(portal: &dyn Portal, config: &Config) -> Result<()> {
             Err(error) => bail!(error),
         };
 
-        postern_backup::accept_loss(store, &SystemEntropy, now).await?;
+        // Neither the request nor an upgrade can open such a store while it is behind its files.
+        is_recorded = needs_upgrade || !config.store().is_shared();
+        if is_recorded {
+            postern_backup::accept_loss(store, &SystemEntropy, now).await?;
+        }
         open_store.forget_rollback().await?;
         if needs_upgrade {
             outln!("Run `postern upgrade`, and then this command again.");
             return Ok(());
         }
     }
-    operator::run(portal, config, Request::AcceptLoss, false).await
+    operator::run(portal, config, Request::AcceptLoss { is_recorded }, false).await
 }

@@ -65,8 +65,11 @@ pub enum Request {
     Backup {
         after: u64,
     },
-    /// Moves the backups and journal files of other histories aside.
-    AcceptLoss,
+    /// Moves the backups and journal files of other histories aside. `is_recorded` says that the store has the
+    /// checkpoint for this loss already.
+    AcceptLoss {
+        is_recorded: bool,
+    },
     /// `drop_old` retires the older master keys without a grace period.
     RotateKeys {
         drop_old: bool,

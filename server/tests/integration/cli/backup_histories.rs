@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use postern_admin::checks::Check;
 use postern_admin::checks::Severity::Good;
-use postern_backup::version_key;
+use postern_backup::{Cause, History, version_key};
 use postern_backup_files::list_backups;
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
@@ -265,6 +265,9 @@ mod slow {
             let (mut postern, dir) = with_older_store(postern, 1).await;
 
             succeed(&postern, &["accept-loss"]);
+            let history = History::load(&*postern.process.store().await, SystemClock.now()).await.expect("a store");
+            assert_eq!(history.checkpoints.iter().filter(|it| it.cause == Cause::Recovery).count(), 1);
+
             start_and_await_backup(&mut postern);
             assert_green(&postern);
             let (_, events) = postern.run(&["audit", "export"], &[], &[]);

@@ -107,7 +107,7 @@ async fn dispatch(
         Request::Import { dry_run: false, .. }
             | Request::Export { .. }
             | Request::RotateKeys { .. }
-            | Request::AcceptLoss
+            | Request::AcceptLoss { .. }
     ) {
         services.audit.record(admin.operator().event(Action::CommandRun).detail(request.name())).await?;
     }
@@ -170,8 +170,10 @@ async fn dispatch(
             {}
             Output::new(&export.contents.values, usize::to_string)
         }
-        Request::AcceptLoss => {
-            maintenance.accept_loss().await.map_err(InternalError::from)?;
+        Request::AcceptLoss { is_recorded } => {
+            if !is_recorded {
+                maintenance.accept_loss().await.map_err(InternalError::from)?;
+            }
             return Ok(abandon_other_histories(services).await);
         }
         Request::RotateKeys { drop_old } => {
