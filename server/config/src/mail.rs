@@ -82,20 +82,19 @@ impl SmtpServer {
         let invalid = |reason: &str| {
             format!("{reason}; expected smtps://user:password@host or smtp://user:password@host:587?tls=required")
         };
+        parse::check_url_credentials(text)?;
         let url = Url::parse(text).map_err(|error| invalid(&error.to_string()))?;
         let host = url.host_str().filter(|host| !host.is_empty()).ok_or_else(|| invalid("missing host"))?;
         let host = host.trim_matches(['[', ']']).to_owned();
-        if !matches!(url.path(), "" | "/") || url.fragment().is_some() {
-            return Err(invalid("unexpected path or fragment (percent-encode special characters)"));
+        if !matches!(url.path(), "" | "/") {
+            return Err(invalid("unexpected path"));
         }
 
-        let decode = |part| {
-            percent_decode_str(part).decode_utf8().map(String::from).map_err(|_| invalid("credentials are not UTF-8"))
-        };
+        let decode = |part| percent_decode_str(part).decode_utf8_lossy().into_owned();
         let credentials = match (url.username(), url.password()) {
             ("", None) => None,
             ("", _) | (_, None) => return Err(invalid("missing user or password")),
-            (user, Some(password)) => Some((decode(user)?, decode(password)?.into())),
+            (user, Some(password)) => Some((decode(user), decode(password).into())),
         };
 
         let (encryption, default_port) = match (url.scheme(), url.query().unwrap_or_default()) {

@@ -4,6 +4,7 @@ use std::net::IpAddr;
 use std::path::PathBuf;
 
 use ipnet::IpNet;
+use percent_encoding::percent_decode_str;
 use postern_identity::branding::{Accent, Logo};
 use postern_platform::tls_client::Trust;
 
@@ -61,6 +62,23 @@ pub(super) fn host_name(text: &str) -> ParseResult<String> {
     } else {
         Err(expected("a host name such as example.org, without scheme or port", text))
     }
+}
+
+/// Refuses a URL whose credentials a parser would cut short, and take for the host and the port.
+pub(super) fn check_url_credentials(url: &str) -> ParseResult<()> {
+    let (_, rest) = url.split_once("://").unwrap_or_default();
+    // The options of a Redis URL may have an `@` of their own.
+    let options = rest.find("?sentinel").or_else(|| rest.find("?node=")).unwrap_or(rest.len());
+    let (credentials, _) = rest[..options].rsplit_once('@').unwrap_or_default();
+
+    if rest.contains('#') || credentials.contains(['/', '?']) || percent_decode_str(credentials).decode_utf8().is_err()
+    {
+        return Err(
+            "percent-encode the user name and the password: write %23 for #, %2F for /, %3F for ? and %25 for %"
+                .to_owned(),
+        );
+    }
+    Ok(())
 }
 
 /// Parses a secret that is sent in a request header.

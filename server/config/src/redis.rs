@@ -48,6 +48,7 @@ pub(super) fn section() -> Field<RedisSettings> {
 }
 
 pub(super) fn parse_url(text: &str) -> ParseResult<Secret<String>> {
+    parse::check_url_credentials(text)?;
     let url = without_tls(text).unwrap_or_else(|| text.to_owned());
     let (scheme, _) = url.split_once("://").unwrap_or_default();
     if matches!(scheme, "redis" | "redis-sentinel" | "redis-cluster") && fred::prelude::Config::from_url(&url).is_ok() {

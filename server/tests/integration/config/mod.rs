@@ -371,6 +371,25 @@ fn metrics_address_must_be_valid_and_differ_from_listen_address() {
 }
 
 #[test]
+fn password_that_breaks_a_url_is_refused_with_its_encoding() {
+    for (variable, scheme) in [("POSTERN_SMTP_URL", "smtp"), ("POSTERN_REDIS_URL", "redis")] {
+        let load_with = |password: &str| {
+            let url = format!("{scheme}://ada:{password}@localhost");
+            load(&[(variable, &url), ("POSTERN_MAIL_FROM", "mfa@example.org")])
+        };
+        for password in ["hunter#2", "hunter/2", "hunter?a=2", "hunter%ff", "12#hunter", "12?hunter", "a@hunter/2"] {
+            let error = load_with(password).expect_err(password).to_string();
+            assert!(error.contains("%23 for #") && !error.contains("hunter"), "{error}");
+        }
+        for password in ["a@b:c", "100%", "a%23b"] {
+            load_with(password).expect(password);
+        }
+    }
+    let sentinel = "redis-sentinel://db:26379?sentinelServiceName=a&sentinelPassword=b@c";
+    load(&[("POSTERN_REDIS_URL", sentinel)]).expect("valid settings");
+}
+
+#[test]
 fn address_in_use_error_includes_setting_name() {
     let occupied = std::net::TcpListener::bind("127.0.0.1:0").expect("a free port");
     let occupied = occupied.local_addr().map(|address| (address.to_string(), occupied)).expect("bound");
