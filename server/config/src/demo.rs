@@ -47,7 +47,7 @@ impl SharedDemo {
     }
 }
 
-/// Resets the settings that `postern demo` ignores.
+/// Resets the settings that `postern demo` ignores, with a warning.
 pub(super) fn reset_ignored_settings(reader: &mut Reader) {
     // With the key of a real portal, the demo could encrypt links that the portal accepts.
     let is_real_portal = reader.is_set("smtp.url") || reader.is_set("smtp.url_file");
@@ -57,6 +57,11 @@ pub(super) fn reset_ignored_settings(reader: &mut Reader) {
     };
 
     for Setting { name, default, .. } in SETTINGS.iter().filter(|setting| is_ignored(&setting.name)) {
+        if reader.is_set(name) {
+            reader
+                .warnings
+                .push(format!("the demo ignores {name}; for a real portal, use the command `serve` instead"));
+        }
         match *default {
             Some(default) => reader.values.insert(name, (default.to_owned().into(), Source::Default)),
             None => reader.values.remove(name.as_str()),

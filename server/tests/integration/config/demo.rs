@@ -48,6 +48,13 @@ fn demo_ignores_the_servers_and_the_master_key_of_a_real_portal() {
 }
 
 #[test]
+fn demo_warns_that_it_ignores_a_mail_server() {
+    let sources = variables(&[("POSTERN_SMTP_URL", "smtp://localhost")]);
+    let warnings = Config::warnings(&ConfigSources { demo_token: Some("token".to_owned().into()), ..sources });
+    assert!(warnings.len() == 1 && warnings[0].contains("ignores smtp.url"), "{warnings:?}");
+}
+
+#[test]
 fn sign_up_defaults_to_open_only_in_a_demo_or_on_this_machine() {
     let local = [
         ("POSTERN_SMTP_URL", "smtp://127.0.0.1:1025"),
