@@ -98,6 +98,7 @@ settings! {
         /// How long to keep serving after a shutdown signal while `/readyz` returns 503: 0s to 10m.
         pub drain: Duration = setting("drain", "0s", duration(0..=600, "s")),
         /// Front page: `sign-in`, or `walkthrough`, which is otherwise at `/try`. The demo always uses the walkthrough.
+        /// A portal that only this machine can reach defaults to it.
         pub front: FrontPage = setting(
             "portal.front",
             "sign-in",

@@ -124,6 +124,9 @@ pub(super) fn merge(sources: &ConfigSources) -> (Reader, Option<TomlFile>) {
     let is_local = origin::public_origin(&reader).is_some_and(|origin| demo::is_local(&origin, &reader));
     if is_local || reader.is_demo_command {
         postern_identity::settings::open_sign_up_by_default(&mut reader);
+        if !reader.is_set("portal.front") {
+            reader.values.insert("portal.front", ("walkthrough".to_owned().into(), Source::Default));
+        }
     }
     (reader, config_file)
 }

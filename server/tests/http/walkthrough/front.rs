@@ -11,7 +11,7 @@ const SAMPLE_COMPANY_FORMS: [&str; 2] = ["/forms/sample-company/employee", "/for
 
 /// Starts a portal with the default front page.
 async fn default_portal() -> TestApp {
-    TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_FRONT", ""), ("POSTERN_PORTAL_NAME", "Castle")]).await
+    TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_FRONT", "sign-in"), ("POSTERN_PORTAL_NAME", "Castle")]).await
 }
 
 fn links(page: &TestResponse, container: &str) -> Vec<(String, String)> {

@@ -1,6 +1,6 @@
 //! The configuration of `postern demo`.
 
-use postern_config::{Config, ConfigSources, MasterKeys};
+use postern_config::{Config, ConfigSources, FrontPage, MasterKeys};
 use postern_core::rules::{Availability, SignUp};
 
 use super::{KEY, load, load_errors, variables};
@@ -72,6 +72,7 @@ fn sign_up_defaults_to_open_only_in_a_demo_or_on_this_machine() {
         let portal = load(&settings).expect("valid settings");
         assert!(portal.is_closed_by_default() && !portal.settings.allow_deletion, "{exposure:?}");
         assert_eq!(portal.settings.features.walkthrough, Availability::Accounts);
+        assert_eq!(portal.front, FrontPage::SignIn);
 
         assert_eq!(load_demo(variables(&settings)).settings.sign_up, SignUp::Open, "{exposure:?}");
     }

@@ -158,10 +158,10 @@ fn config_file_rejects_empty_values_wrong_types_and_wildcards() {
 }
 
 #[test]
-fn front_page_defaults_to_sign_in_and_is_configurable() {
+fn front_page_of_a_local_portal_defaults_to_the_walkthrough() {
     let front = |pairs: &[(&str, &str)]| load(pairs).expect("a valid configuration").front;
-    assert_eq!(front(&[]), FrontPage::SignIn);
-    assert_eq!(front(&[("POSTERN_PORTAL_FRONT", "walkthrough")]), FrontPage::Walkthrough);
+    assert_eq!(front(&[]), FrontPage::Walkthrough);
+    assert_eq!(front(&[("POSTERN_PORTAL_FRONT", "sign-in")]), FrontPage::SignIn);
     assert!(load_error(&[("POSTERN_PORTAL_FRONT", "tour")]).contains("expected sign-in or walkthrough"));
 }
 
