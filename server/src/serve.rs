@@ -14,7 +14,8 @@ use anyhow::Result;
 use futures::FutureExt as _;
 use postern_app::Services;
 use postern_cli::{
-    describe_store, explain_bind_error, explain_open_error, listen_for_commands, operator_program, startup_summary,
+    announce_empty_store, explain_bind_error, explain_open_error, listen_for_commands, operator_program,
+    startup_summary,
 };
 use postern_config::{Config, ConfigSources, Mail};
 use postern_listener::bind;
@@ -49,12 +50,8 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     };
     app.keep_settled_time().await;
 
-    if app.services.maintenance.is_store_new() && !config.is_demo() {
-        tracing::warn!(
-            store = describe_store(config),
-            "the store is empty: starting a new portal without accounts. If this is not the first start, stop Postern \
-             and check data_dir, its volume and redis.url, or restore a backup"
-        );
+    if app.services.maintenance.is_store_new() {
+        announce_empty_store(config);
     }
     // The link itself is never logged, because more people can read a log than may administer the portal.
     if !config.is_demo() && matches!(app.services.setup.has_administrator().await, Ok(false)) {

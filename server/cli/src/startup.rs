@@ -14,11 +14,25 @@ use qrcode::{EcLevel, QrCode};
 use url::Url;
 
 /// Returns the kind and the location of the store, without credentials.
-pub fn describe_store(config: &Config) -> String {
+fn describe_store(config: &Config) -> String {
     match config.redis_url.as_ref().map(|url| Url::parse(url.expose())) {
         None => format!("embedded, in {}", config.data_dir.display()),
         Some(Ok(url)) => format!("Redis at {}", &url[url::Position::BeforeHost..url::Position::AfterPort]),
         Some(Err(_)) => "Redis".to_owned(),
+    }
+}
+
+/// Logs where a new store is. Only for a portal that others use is this likely to be a loss.
+pub fn announce_empty_store(config: &Config) {
+    let store = describe_store(config);
+    if config.is_demo() || config.public_origin.is_loopback() {
+        tracing::info!(store, "the store is empty: starting a new portal");
+    } else {
+        tracing::warn!(
+            store,
+            "the store is empty: starting a new portal without accounts. If this is not the first start, stop Postern \
+             and check data_dir, its volume and redis.url, or restore a backup"
+        );
     }
 }
 

@@ -69,16 +69,21 @@ fn startup_fails_if_previously_used_redis_is_empty() {
 }
 
 #[test]
-fn start_on_an_empty_store_warns_and_names_it_except_in_a_demo() {
-    let warning = |postern: &mut Process| postern.stop().into_iter().find(|line| line.contains("the store is empty"));
-    assert_eq!(warning(&mut Process::start(&[])), None);
+fn empty_store_is_announced_with_advice_to_restore_only_beyond_loopback() {
+    let notice = |postern: &mut Process| postern.stop().into_iter().find(|line| line.contains("the store is empty"));
+    let local = [("POSTERN_SMTP_URL", "smtp://127.0.0.1:1"), ("POSTERN_MAIL_FROM", "mfa@example.org")];
+    let public =
+        [("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"), ("POSTERN_MASTER_KEY", testkit::process::MASTER_KEY)];
 
-    let mut postern =
-        Process::start(&[("POSTERN_SMTP_URL", "smtp://127.0.0.1:1"), ("POSTERN_MAIL_FROM", "mfa@example.org")]);
-    let line = warning(&mut postern).expect("a warning");
-    assert!(line.contains("WARN") && line.contains(&*postern.data_dir().to_string_lossy()), "{line}");
-    postern.start_again();
-    assert_eq!(warning(&mut postern), None);
+    for (settings, warns) in [(Vec::new(), false), (local.to_vec(), false), ([local, public].concat(), true)] {
+        let mut postern = Process::start(&settings);
+        let line = notice(&mut postern).expect("a notice");
+        assert!(line.contains(&*postern.data_dir().to_string_lossy()), "{line}");
+        assert_eq!([line.contains("WARN"), line.contains("restore")], [warns; 2], "{line}");
+
+        postern.start_again();
+        assert_eq!(notice(&mut postern), None);
+    }
 }
 
 #[test]
