@@ -14,11 +14,9 @@ use anyhow::Result;
 use futures::FutureExt as _;
 use postern_app::Services;
 use postern_cli::{
-    announce_empty_store, explain_bind_error, explain_open_error, listen_for_commands, operator_program,
-    startup_summary,
+    announce_empty_store, explain_open_error, listen, listen_for_commands, operator_program, startup_summary,
 };
 use postern_config::{Config, ConfigSources, Mail};
-use postern_listener::bind;
 use postern_mail::{MailHealth, ReloadableTransport, Smtp};
 use postern_platform::process;
 use postern_platform::telemetry::{self, Logger};
@@ -59,7 +57,7 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
         tracing::info!("there is no administrator yet: run `{program} setup-link` to create one");
     }
 
-    let socket = bind("address", config.address).await.map_err(|error| explain_bind_error(config, error))?;
+    let socket = listen(config).await?;
     app.start_backups(config).await?;
     // Other people can now create an account for any address, which no real portal may inherit.
     if config.shared_demo.is_some() {

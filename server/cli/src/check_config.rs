@@ -14,6 +14,7 @@ use super::check::{check_writable, probe_mail, probe_store};
 use super::doctor;
 use crate::operator::Connection;
 use crate::output::outln;
+use crate::startup::shadowing_address;
 
 /// Prints the effective settings, what `doctor` says about them, the results of the probes if `connect` is set, and a
 /// verdict.
@@ -75,6 +76,10 @@ async fn probe_listeners(config: &Config) -> Result<String> {
         ErrorKind::PermissionDenied => Ok(()),
         _ => Err(bind_error(setting, address, &error)),
     };
+
+    if let Some(address) = shadowing_address(config, config.address) {
+        judge("address", address, ErrorKind::AddrInUse.into())?;
+    }
 
     let listeners = [
         ("address", Some(config.address)),

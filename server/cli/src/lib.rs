@@ -57,7 +57,7 @@ pub use portal::{OperatorServices, Portal};
 use quorum::QuorumArgs;
 use restore::RestoreArgs;
 pub use service::operator_program;
-pub use startup::{announce_empty_store, explain_bind_error, explain_open_error, startup_summary};
+pub use startup::{announce_empty_store, explain_open_error, listen, startup_summary};
 pub use upgrade::{UpgradeReport, upgrade_store};
 
 /// The version of Postern, including the commit in a release build.

@@ -1,13 +1,16 @@
 //! What `postern serve` and `postern demo` tell the operator when they start.
 
+use std::io::ErrorKind;
 use std::iter;
-use std::net::{IpAddr, Ipv4Addr, SocketAddr, TcpListener, UdpSocket};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener, TcpStream, UdpSocket};
+use std::time::Duration;
 
-use anyhow::anyhow;
+use anyhow::{Result, anyhow};
 use data_encoding::HEXLOWER;
 use postern_config::{Config, Mail, SharedDemo};
 use postern_core::model::Secret;
 use postern_core::port::Entropy;
+use postern_listener::{bind, bind_error};
 use postern_store::OpenError;
 use qrcode::render::unicode::Dense1x2;
 use qrcode::{EcLevel, QrCode};
@@ -91,16 +94,37 @@ fn qr_code(text: &str) -> Option<String> {
     Some(format!("\n{}\n", rows.join("\n")))
 }
 
-/// Adds a command with a free port to the error of a demo that cannot listen on its address.
-pub fn explain_bind_error(config: &Config, error: anyhow::Error) -> anyhow::Error {
-    if !config.is_demo() {
-        return error;
+/// Binds the portal's address.
+///
+/// # Errors
+///
+/// Fails if the address is taken or unavailable. For a demo or a local portal, the error names a free one.
+pub async fn listen(config: &Config) -> Result<tokio::net::TcpListener> {
+    let socket = match shadowing_address(config, config.address) {
+        Some(address) => Err(bind_error("address", address, &ErrorKind::AddrInUse.into())),
+        None => bind("address", config.address).await,
+    };
+    socket.map_err(|error| match free_address(config) {
+        Some(address) if config.is_demo() => anyhow!("{error}. For example, run `postern demo --address {address}`"),
+        // A whole command would need the password of the mail server.
+        Some(address) if config.public_origin.is_loopback() => {
+            anyhow!("{error}. For example, start it with POSTERN_ADDRESS={address} or --port {}", address.port())
+        }
+        _ => error,
+    })
+}
+
+/// Returns the address of another program that would get the requests for `localhost`, where browsers try IPv6 first.
+pub(super) fn shadowing_address(config: &Config, address: SocketAddr) -> Option<SocketAddr> {
+    let ipv6 = SocketAddr::from((Ipv6Addr::LOCALHOST, address.port()));
+    if !config.public_origin.is_loopback() || address.is_ipv6() {
+        return None;
     }
 
-    match free_address(config) {
-        Some(address) => anyhow!("{error}. For example, run `postern demo --address {address}`"),
-        None => error,
-    }
+    // On macOS, binding would succeed beside a program that listens on all addresses.
+    let stream = TcpStream::connect_timeout(&ipv6, Duration::from_secs(1)).ok()?;
+    // A socket that happens to get this port connects to itself.
+    (stream.local_addr().ok()? != ipv6).then_some(ipv6)
 }
 
 /// Adds a command with a free port and another directory to the error of a demo whose store is in use.
@@ -116,7 +140,9 @@ pub fn explain_open_error(config: &Config, error: anyhow::Error) -> anyhow::Erro
 /// Returns an address that nothing listens on. It is a loopback address if the configured one is.
 fn free_address(config: &Config) -> Option<SocketAddr> {
     let ip = if config.address.ip().is_loopback() { Ipv4Addr::LOCALHOST } else { Ipv4Addr::UNSPECIFIED };
-    (3000..3100_u16).map(|port| SocketAddr::from((ip, port))).find(|address| TcpListener::bind(address).is_ok())
+    (3000..3100_u16)
+        .map(|port| SocketAddr::from((ip, port)))
+        .find(|address| shadowing_address(config, *address).is_none() && TcpListener::bind(address).is_ok())
 }
 
 #[cfg(test)]

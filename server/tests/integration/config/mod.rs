@@ -405,6 +405,17 @@ fn address_in_use_error_includes_setting_name() {
     }
 }
 
+#[tokio::test]
+async fn port_that_another_program_holds_on_ipv6_loopback_is_taken() {
+    // Without IPv6, no program can hold it.
+    let Ok(other) = std::net::TcpListener::bind("[::1]:0") else { return };
+    let port = other.local_addr().expect("bound").port();
+    let config = load(&[("POSTERN_ADDRESS", &format!("127.0.0.1:{port}"))]).expect("valid settings");
+
+    let error = postern_cli::listen(&config).await.expect_err("the port is taken").to_string();
+    assert!(error.contains(&format!("[::1]:{port}")) && error.contains("demo --address 127.0.0.1:"), "{error}");
+}
+
 /// Fills the first buffer with 1s, the second with 2s, and so on.
 struct CountingEntropy(AtomicU8);
 
