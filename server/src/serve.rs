@@ -13,9 +13,7 @@ use std::sync::Arc;
 use anyhow::Result;
 use futures::FutureExt as _;
 use postern_app::Services;
-use postern_cli::{
-    announce_empty_store, explain_open_error, listen, listen_for_commands, operator_program, startup_summary,
-};
+use postern_cli::{announce_empty_store, explain_open_error, listen, listen_for_commands, startup_summary};
 use postern_config::{Config, ConfigSources, Mail};
 use postern_mail::{MailHealth, ReloadableTransport, Smtp};
 use postern_platform::process;
@@ -53,8 +51,7 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     }
     // The link itself is never logged, because more people can read a log than may administer the portal.
     if !config.is_demo() && matches!(app.services.setup.has_administrator().await, Ok(false)) {
-        let program = operator_program();
-        tracing::info!("there is no administrator yet: run `{program} setup-link` to create one");
+        tracing::info!("there is no administrator yet: run `postern setup-link` to create one");
     }
 
     let socket = listen(config).await?;

@@ -22,11 +22,11 @@ pub(crate) fn judge_headers(catalog: &Catalog) -> impl Iterator<Item = Finding> 
 }
 
 /// Reports the files that are not ancestors of the store. They are sorted by name.
-pub(crate) fn judge_other_histories(files: &[PathBuf], program: &str) -> Option<Finding> {
+pub(crate) fn judge_other_histories(files: &[PathBuf]) -> Option<Finding> {
     let example = files.iter().rfind(|path| !is_journal(path)).or(files.last())?;
     let text = format!(
         "{} is of another history or portal (such files: {}). If data is missing here, restore it. Otherwise stop any \
-         copy that shares backup.dir, and run `{program} accept-loss`, which moves these files aside",
+         copy that shares backup.dir, and run `postern accept-loss`, which moves these files aside",
         example.display(),
         files.len()
     );

@@ -54,8 +54,6 @@ pub struct Sources {
     pub maintenance: Maintenance,
     pub store: OpenStore,
     pub backups: Option<BackupSettings>,
-    /// What the operator types before a command.
-    pub program: &'static str,
     /// `None` in a command.
     pub serving: Option<Serving>,
 }
@@ -247,7 +245,7 @@ impl Sources {
         let service = self.admin.directory();
         let Some(status) = service.status().await.map_err(admin_error)? else { return Ok(Vec::new()) };
         let report = service.report().await.map_err(admin_error)?;
-        Ok(vec![directory::judge(&status, report.as_ref().and_then(Report::departed_administrator), self.program)])
+        Ok(vec![directory::judge(&status, report.as_ref().and_then(Report::departed_administrator))])
     }
 
     async fn check_applications(&self) -> Result<Vec<Finding>> {
@@ -290,7 +288,7 @@ impl Sources {
         if matches!(directory.mark_loss().await, Ok(false))
             && let Ok((_, others)) = directory.partition_files().await
         {
-            findings.extend(backups::judge_other_histories(&others, self.program));
+            findings.extend(backups::judge_other_histories(&others));
         }
         if let Ok((_, Some(newest))) = self.read_backups(settings).await {
             findings.extend(spawn_blocking(move || backups::verify(&newest, &maintenance)).await?);

@@ -5,7 +5,7 @@ use postern_admin::checks::{Check, Finding};
 use postern_directory::{DirectoryStatus, EntryProblem, Health, Hold};
 
 /// `departed_administrator` is the last administrator, if the latest run has found that they have left.
-pub(crate) fn judge(status: &DirectoryStatus, departed_administrator: Option<&EntryProblem>, program: &str) -> Finding {
+pub(crate) fn judge(status: &DirectoryStatus, departed_administrator: Option<&EntryProblem>) -> Finding {
     let severity = match status.health {
         Health::Ok => Good,
         Health::NotConfirmed => Advice,
@@ -14,16 +14,16 @@ pub(crate) fn judge(status: &DirectoryStatus, departed_administrator: Option<&En
 
     match departed_administrator {
         Some(leaver) if severity != Problem => Check::DirectoryRuns.finding(Problem, leaver_text(leaver)),
-        _ => Check::DirectoryRuns.finding(severity, health_text(status, program)),
+        _ => Check::DirectoryRuns.finding(severity, health_text(status)),
     }
 }
 
 /// Says whether an operator has to act, and how.
-pub fn health_text(status: &DirectoryStatus, program: &str) -> String {
-    let review = format!("`{program} directory sync --dry-run`");
+pub fn health_text(status: &DirectoryStatus) -> String {
+    let review = "`postern directory sync --dry-run`";
     match status.health {
         Health::Ok if status.consecutive_failures > 0 => {
-            format!("the last run has failed; run `{program} directory test`")
+            "the last run has failed; run `postern directory test`".to_owned()
         }
         Health::Ok => "accounts follow the directory".to_owned(),
         Health::NotConfirmed => {
@@ -37,7 +37,7 @@ pub fn health_text(status: &DirectoryStatus, program: &str) -> String {
             format!("a run is held, so leavers may still have access. {reason} Run {review}")
         }
         Health::Failing => format!(
-            "the last {} runs have failed, so leavers may still have access; run `{program} directory test`",
+            "the last {} runs have failed, so leavers may still have access; run `postern directory test`",
             status.consecutive_failures
         ),
         Health::Overdue => {
@@ -91,7 +91,7 @@ mod tests {
     fn leaver_who_stays_enabled_as_the_last_administrator_is_a_problem() {
         let person = Person { address: Some("boss@example.org".to_owned()), ..Person::default() };
         let leaver = EntryProblem { kind: EntryProblemKind::LastAdministrator, person };
-        let Finding { severity, text, .. } = judge(&status(Health::Ok), Some(&leaver), "postern");
+        let Finding { severity, text, .. } = judge(&status(Health::Ok), Some(&leaver));
         assert_eq!(severity, Problem);
         assert!(text.starts_with("boss@example.org: ") && text.contains("Grant the role"), "{text}");
     }
@@ -105,7 +105,7 @@ mod tests {
             (Health::Failing, Problem, "directory test"),
             (Health::Overdue, Problem, "ldap.every"),
         ] {
-            let finding = judge(&status(health), None, "postern");
+            let finding = judge(&status(health), None);
             assert!(finding.severity == severity && finding.text.contains(advice), "{finding:?}");
         }
     }

@@ -18,6 +18,7 @@ mod loss;
 mod operator;
 mod output;
 mod password;
+mod pasteable;
 mod portal;
 mod progress;
 mod quorum;
@@ -43,7 +44,8 @@ use postern_identity::settings::parse::from_str;
 use postern_platform::telemetry::{Logger, format_error_chain};
 use postern_platform::{SystemClock, SystemEntropy, process};
 
-use self::output::outln;
+use self::output::{errln, outln};
+use self::pasteable::LogWriter;
 use dev_cert::DevCertArgs;
 use doctor::DoctorArgs;
 use init::InitArgs;
@@ -56,7 +58,6 @@ use operator::{
 pub use portal::{OperatorServices, Portal};
 use quorum::QuorumArgs;
 use restore::RestoreArgs;
-pub use service::operator_program;
 pub use startup::{announce_empty_store, explain_open_error, listen, startup_summary};
 pub use upgrade::{UpgradeReport, upgrade_store};
 
@@ -238,7 +239,7 @@ pub fn main(portal: &dyn Portal) -> ExitCode {
         eprintln!("postern: warning: cannot disable core dumps: {error}");
     }
     if let Err(error) = run(portal, parse(std::env::args_os()).unwrap_or_else(|error| error.exit())) {
-        eprintln!("postern: {}", format_error_chain(&*error));
+        errln!("postern: {}", format_error_chain(&*error));
         return ExitCode::FAILURE;
     }
     ExitCode::SUCCESS
@@ -248,6 +249,7 @@ fn run(portal: &dyn Portal, Invocation { command, mut sources }: Invocation) -> 
     if matches!(command, Command::Demo(_)) {
         sources.demo_token = Some(startup::new_demo_token(&SystemEntropy));
     }
+    pasteable::init(&sources);
 
     // These commands work without a valid configuration.
     match command {
@@ -278,9 +280,14 @@ fn run(portal: &dyn Portal, Invocation { command, mut sources }: Invocation) -> 
 
             // Only the server logs to stdout; other commands use it for their output.
             let (logger, _flush) = if serves {
-                Logger::install(&config.log, config.log_format, io::stdout(), io::stdout().is_terminal())?
+                Logger::install(&config.log, config.log_format, LogWriter(io::stdout()), io::stdout().is_terminal())?
             } else {
-                Logger::install(&config.log, config.log_format, progress::Stderr, io::stderr().is_terminal())?
+                Logger::install(
+                    &config.log,
+                    config.log_format,
+                    LogWriter(progress::Stderr),
+                    io::stderr().is_terminal(),
+                )?
             };
             if serves {
                 postern_platform::telemetry::log_panics();
@@ -420,12 +427,6 @@ fn examples(lines: &[&str]) -> String {
     lines.iter().fold(heading.to_owned(), |text, line| text + "\n  postern " + line)
 }
 
-/// Quotes an argument of a command that the operator is to copy.
-fn quote_for_shell(text: &str) -> String {
-    let is_plain = text.chars().all(|c| c.is_alphanumeric() || "/._-@".contains(c));
-    if is_plain { text.to_owned() } else { format!("'{}'", text.replace('\'', r"'\''")) }
-}
-
 fn flag(setting: &'static Setting) -> Option<Arg> {
     let Setting { name, help, default, secrecy, .. } = setting;
     let caution =
@@ -448,12 +449,6 @@ mod tests {
         let subcommands = command.get_subcommands().filter(|subcommand| subcommand.get_name() != "serve");
         let nested = subcommands.flat_map(|subcommand| helps(&format!("{name} {}", subcommand.get_name()), subcommand));
         std::iter::once((name.to_owned(), help.to_string())).chain(nested).collect()
-    }
-
-    #[test]
-    fn argument_is_quoted_only_if_a_shell_would_change_it() {
-        assert_eq!(quote_for_shell("/srv/postern/postern.toml"), "/srv/postern/postern.toml");
-        assert_eq!(quote_for_shell("/srv/Ada's portal"), r"'/srv/Ada'\''s portal'");
     }
 
     #[test]

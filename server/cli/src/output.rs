@@ -1,15 +1,22 @@
-//! Standard output for commands.
+//! The output of commands.
 
 use std::fmt;
 use std::io::{self, ErrorKind, Write as _};
 
-/// Like `println!`, with [`print`].
+/// Like `println!`, with [`print`]. Makes the commands in the text [pasteable](crate::pasteable).
 macro_rules! outln {
     ($($arguments:tt)+) => {
-        $crate::output::print(format_args!("{}\n", format_args!($($arguments)+)))
+        $crate::output::print($crate::pasteable::complete(&format!($($arguments)+)) + "\n")
     };
 }
-pub(super) use outln;
+
+/// Like [`outln`], for standard error.
+macro_rules! errln {
+    ($($arguments:tt)+) => {
+        eprintln!("{}", $crate::pasteable::complete(&format!($($arguments)+)))
+    };
+}
+pub(super) use {errln, outln};
 
 /// Like `print!`, but discards the text if the reader has gone, as `head` does after its lines. The command goes on,
 /// so that it leaves no change half made and its exit code keeps its meaning.

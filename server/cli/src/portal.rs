@@ -67,7 +67,6 @@ impl OperatorServices {
     pub fn into_checker(self, config: &Config, store: OpenStore, serving: Option<Serving>) -> Checker {
         let Self { backend, admin, audit, maintenance, .. } = self;
         let backups = config.backup.clone();
-        let program = crate::operator_program();
-        Checker::new(Sources { backend, admin, audit, maintenance, store, backups, program, serving })
+        Checker::new(Sources { backend, admin, audit, maintenance, store, backups, serving })
     }
 }

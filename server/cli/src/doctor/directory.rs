@@ -11,7 +11,6 @@ use postern_platform::SystemClock;
 use crate::operator::directory::{DirectorySummary, read_problem, read_summary};
 use crate::operator::{self, Request};
 use crate::portal::Portal;
-use crate::service;
 
 /// Returns nothing if the portal has no directory, and no account is linked to one.
 pub(super) async fn check(portal: &dyn Portal, config: &Config) -> Vec<Finding> {
@@ -57,10 +56,9 @@ fn check_connected(summary: &DirectorySummary, is_configured: bool) -> Option<Fi
         return Some(Check::Directory.finding(Problem, "the portal was started without ldap.url; restart it"));
     }
 
-    let program = service::operator_program();
     let text = format!(
         "ldap.url is not set, so linked accounts ({}) follow no directory, and their names and groups stay read-only; \
-         set it, or run `{program} directory unlink` for each",
+         set it, or run `postern directory unlink` for each",
         summary.linked_accounts
     );
     (summary.linked_accounts > 0).then(|| Check::Directory.finding(Advice, text))

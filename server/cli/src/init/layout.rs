@@ -11,10 +11,9 @@ use postern_identity::settings::VARIABLE_PREFIX;
 
 use super::draft::{Draft, flag, names_file, path_text};
 use crate::check::check_writable;
-use crate::service;
+use crate::service::{self, SERVICE_DIR};
 
 // These agree with deploy/postern.service.
-const SERVICE_DIR: &str = "/etc/postern";
 const SERVICE_DATA_DIR: &str = "/var/lib/postern";
 const SERVICE_USER: &str = "postern";
 const SERVICE_ENVIRONMENT_FILE: &str = "secrets";

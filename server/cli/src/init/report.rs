@@ -5,13 +5,14 @@ use std::path::PathBuf;
 
 use postern_config::{Config, ConfigSources, FORMER_SETTINGS, SETTINGS, Secrecy, Setting};
 use postern_listener::bind;
+use postern_platform::files::quote_for_shell;
 use serde::Serialize;
 use tokio::net::lookup_host;
 
 use super::layout::Layout;
 use super::tls::Termination;
 use crate::output::outln;
-use crate::{quote_for_shell, service};
+use crate::{pasteable, service};
 
 #[derive(Serialize)]
 pub(super) struct Report {
@@ -66,7 +67,7 @@ impl Report {
             outln!("keep the Host header, and set X-Forwarded-For.\n");
         }
         let [start, setup_link] = &self.next_commands;
-        outln!("Next, start Postern and get the link that creates the first administrator:\n");
+        outln!("Next, start Postern. While it runs, get the link that creates the first administrator:\n");
         outln!("  {start}\n  {setup_link}");
     }
 }
@@ -82,7 +83,7 @@ fn next_commands(layout: &Layout) -> [String; 2] {
         ["docker compose up --detach --wait", "docker compose exec postern postern setup-link"].map(str::to_owned)
     } else {
         let file = quote_for_shell(&layout.config_path().display().to_string());
-        ["serve", "setup-link  # in a second terminal"].map(|command| format!("postern --config {file} {command}"))
+        ["serve", "setup-link"].map(|command| format!("{} --config {file} {command}", pasteable::program()))
     }
 }
 

@@ -20,6 +20,7 @@ use super::execute::execute;
 use super::protocol::{Caller, Failure, Output, Reply, Request};
 use super::socket::{check_server, peer, socket_path};
 use super::text::json_line;
+use crate::output::errln;
 use crate::portal::Portal;
 
 /// Timeout per reply. Generous, because some requests scan the entire store.
@@ -38,10 +39,10 @@ pub(super) async fn send(
         }
         check_store_exists(config)?;
         if request.sends_email() {
-            eprintln!("postern: the portal is not running; emails are queued until it starts");
+            errln!("postern: the portal is not running; emails are queued until it starts");
         }
         if matches!(request, Request::SetupLink) {
-            eprintln!("postern: the portal is not running; start it before you open the link");
+            errln!("postern: the portal is not running; start it before you open the link");
         }
     }
 
@@ -56,7 +57,7 @@ pub(super) async fn send(
     let output = tokio::join!(Box::pin(execute(&services, request, &user, None, sender)), receive(replies, on_reply)).1;
 
     if commit_before.is_some() && services.maintenance.last_commit().await.is_ok_and(|commit| commit != commit_before) {
-        eprintln!("postern: this change is in no backup or journal until you start the portal or run `postern backup`");
+        errln!("postern: this change is in no backup or journal until you start the portal or run `postern backup`");
     }
     output
 }

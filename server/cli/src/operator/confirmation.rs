@@ -12,6 +12,7 @@ use super::apps::{AppsCommand, GroupsCommand};
 use super::arguments::{Account, Confirmed};
 use super::client::fetch;
 use super::protocol::{AccountsCommand, ApiKeysCommand, Request};
+use crate::output::errln;
 use crate::portal::Portal;
 
 const VAULT_WARNING: &str = "A passkey that this removes opens a vault. Once its last passkey is gone, the owner \
@@ -57,7 +58,7 @@ impl Confirmation {
     }
 
     pub fn ask(&self, terminal: Option<impl BufRead>) -> Result<()> {
-        eprintln!("{}", self.warning);
+        errln!("{}", self.warning);
         let Some(mut terminal) = terminal else { bail!("this cannot be undone: add --yes, or run it on a terminal") };
 
         eprint!("This cannot be undone. To confirm, type {} again: ", self.target);

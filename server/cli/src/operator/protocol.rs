@@ -17,7 +17,7 @@ use super::actions::{self, ActionCommand};
 use super::apps::{AppsCommand, GroupsCommand};
 use super::arguments::{Account, Confirmed};
 use crate::examples;
-use crate::output::{self, outln};
+use crate::{output, pasteable};
 
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
@@ -499,7 +499,7 @@ impl Output {
     }
 
     pub(super) fn print(&self, as_json: bool) {
-        if as_json { outln!("{}", self.json) } else { output::print(&self.text) }
+        output::print(if as_json { format!("{}\n", self.json) } else { pasteable::complete(&self.text) });
     }
 }
 

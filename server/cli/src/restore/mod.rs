@@ -23,7 +23,7 @@ use postern_store::{EmbeddedStore, OpenStore};
 
 use self::source::{Source, require_partial_flag};
 use super::{progress, scratch};
-use crate::output::outln;
+use crate::output::{errln, outln};
 use crate::portal::Portal;
 
 /// Subdirectory of the data directory in which the restored store is built.
@@ -163,7 +163,7 @@ impl Restore<'_> {
                     print_undone_changes(&changes);
                     has_own_changes |= changes.events().any(|event| event.actor.kind != ActorKind::System);
                 }
-                Err(error) => eprintln!("postern: the changes that this restore undoes cannot be listed: {error}"),
+                Err(error) => errln!("postern: the changes that this restore undoes cannot be listed: {error}"),
             }
         }
         if has_own_changes && !self.args.discard_newer {
@@ -241,7 +241,7 @@ impl Restore<'_> {
             ensure!(self.args.replace, "there is a store in {} (data_dir): use --replace", dir.display());
             // A store that is in use or belongs to another user must not be mistaken for a damaged one.
             drop(EmbeddedStore::lock(dir)?);
-            existing = EmbeddedStore::open(dir).inspect_err(|error| eprintln!("postern: {error}")).ok();
+            existing = EmbeddedStore::open(dir).inspect_err(|error| errln!("postern: {error}")).ok();
             snapshot.is_move &= existing.is_some();
         }
 

@@ -291,7 +291,7 @@ mod slow {
         start_and_await_backup(&mut postern);
         postern.process.stop();
         let (_, advice) = postern.run(&["doctor"], &[], &[]);
-        assert!(advice.contains(&format!("`postern restore {} --replace`", lost.display())), "{advice}");
+        assert!(advice.contains(&format!(" restore {} --replace`", lost.display())), "{advice}");
 
         for (flags, expected) in [(&["--replace"][..], 1), (&["--replace", "--discard-newer"], 0)] {
             let (status, output) = restore(&postern, &lost, flags);

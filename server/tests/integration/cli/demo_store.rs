@@ -16,7 +16,7 @@ async fn real_portal_refuses_a_store_with_the_sample_company_and_says_what_to_do
         for command in [&["serve"][..], &["check-config", "--connect"]] {
             let (status, output) = postern.run(command, &REAL_PORTAL, &[]);
             assert_ne!(status, 0, "{output}");
-            assert!(output.contains("only the demo may use it") && output.contains("postern init"), "{output}");
+            assert!(output.contains("only the demo may use it") && output.contains(" init`"), "{output}");
         }
         let (status, output) = postern.run(&["check-config", "--connect"], &[], &[]);
         assert_eq!(status, 0, "{output}");
@@ -37,7 +37,7 @@ fn demo_refuses_a_store_that_a_real_portal_has_served_and_says_what_to_do() {
             assert!(status == 1 && output.contains("that of a real portal: set smtp.url"), "{output}");
         }
         let (status, output) = postern.run(&["demo"], &[], &[]);
-        assert!(status == 1 && output.contains("run `postern demo --data-dir"), "{output}");
+        assert!(status == 1 && output.contains(" demo --data-dir"), "{output}");
         let (status, output) = postern.run(&["accounts", "list"], &[], &mail_settings);
         assert_eq!(status, 0, "{output}");
         postern.process.start_again();

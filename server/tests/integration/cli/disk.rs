@@ -52,7 +52,7 @@ mod slow {
             let (status, output) = postern.run(&["accounts", "end-sessions", ADA], &[], &[]);
             assert!(!output.contains("panicked"), "{output}");
             if status != 0 {
-                assert!(status == 1 && output.contains("`postern restore --replace"), "{output}");
+                assert!(status == 1 && output.contains(" restore --replace"), "{output}");
                 std::fs::write(&path, &damaged).expect("a file");
                 let (status, output) = restore(&postern, &backup, &["--replace", "--partial"]);
                 assert!(status == 0 && output.contains("Restored.") && !output.contains("panicked"), "{output}");

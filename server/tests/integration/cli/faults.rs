@@ -269,7 +269,7 @@ async fn bit_flips_in_an_account(check: Check) {
     damaged[intact.len() / 2] ^= 1;
     store.put(key.clone(), damaged, None, now).await.expect("a store");
     let text = expect(&postern, check, Problem).await;
-    assert!(text.contains("ada@example.org") && text.contains("postern restore"), "{text}");
+    assert!(text.contains("ada@example.org") && text.contains("restore BACKUP_DIR"), "{text}");
 
     store.put(key, intact, None, now).await.expect("a store");
     expect(&postern, check, Good).await;

@@ -106,7 +106,7 @@ async fn locked_application_is_shown_and_diagnosed_until_the_account_is_unblocke
         assert_eq!(client.log_in("ada", "00000000").await, Verdict::Reject);
     }
 
-    let remedy = "Run `postern accounts unblock`.";
+    let remedy = " accounts unblock ";
     let shown = ["locked SSH.", remedy, "application locked, SSH, from", "radius refused (wrong code), SSH, from"];
     expect(&postern, "accounts show ada", 0, &shown);
     expect(&postern, "accounts why ada", 0, &["SSH: Denied: too many wrong codes", remedy]);

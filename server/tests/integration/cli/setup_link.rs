@@ -1,11 +1,14 @@
 //! `postern setup-link`, and what the server logs about it.
 
+use std::process::Command;
+
+use data_encoding::BASE64;
 use serde_json::Value;
 use testkit::browser::Browser;
-use testkit::operator::{ADA, Postern};
+use testkit::operator::{ADA, MASTER, Postern};
 use testkit::smtp::SmtpServer;
 
-const HINT: &str = "run `postern setup-link`";
+const HINT: &str = " setup-link` to create one";
 
 #[tokio::test(flavor = "multi_thread")]
 async fn running_portal_accepts_the_printed_link_and_logs_only_the_command() {
@@ -40,12 +43,31 @@ async fn stopped_portal_gets_a_link_until_it_has_an_administrator() {
     postern.accounts(&["role", "grant", ADA, "administrator"]).expect("the command succeeds");
     let (code, output) = postern.run(&["setup-link"], &[], &[]);
     assert_eq!(code, 1, "{output}");
-    assert!(output.contains("postern accounts recovery-link") && !output.contains("ticket="), "{output}");
+    assert!(output.contains(" accounts recovery-link") && !output.contains("ticket="), "{output}");
 
     let mail = SmtpServer::start().await;
     postern.process.set("POSTERN_SMTP_URL", &mail.url());
     postern.process.set("POSTERN_MAIL_FROM", "mfa@example.org");
     assert!(!postern.running().process.stop().concat().contains(HINT));
+}
+
+#[test]
+fn logged_command_has_no_password_and_works_in_a_shell_without_the_settings() {
+    for mut postern in [Postern::without_store(), Postern::redis()] {
+        postern.process.set("POSTERN_DATA_DIR", "Ada's data");
+        postern.process.set("POSTERN_SMTP_URL", "smtp://ada:hunter2@127.0.0.1:1");
+        postern.process.set("POSTERN_MAIL_FROM", "Postern <mfa@example.org>");
+        postern.process.start_again();
+        let line = postern.process.output_lines().iter().find(|line| line.contains(HINT)).expect("a hint");
+        let event: Value = serde_json::from_str(line).expect("JSON");
+        let command = event["message"].as_str().and_then(|text| text.split('`').nth(1)).expect("a command");
+        assert!(!command.contains("hunter2"), "{command}");
+
+        let mut shell = Command::new("/bin/sh");
+        shell.env_clear().env("POSTERN_MASTER_KEY", BASE64.encode(&MASTER)).current_dir(postern.process.data_dir());
+        let output = shell.args(["-c", command]).output().expect("a shell");
+        assert!(output.stdout.starts_with(postern.process.origin().as_bytes()), "{command}: {output:?}");
+    }
 }
 
 #[test]

@@ -15,7 +15,7 @@ pub(crate) use super::protocol::DirectorySummary;
 use super::protocol::{DirectoryCommand, FinishedRun, Output, Reply, Request};
 use super::{client, print_result};
 use crate::portal::Portal;
-use crate::{progress, service};
+use crate::progress;
 
 /// Runs `postern directory …`.
 ///
@@ -27,20 +27,20 @@ pub async fn run(portal: &dyn Portal, config: &Config, command: DirectoryCommand
         DirectoryCommand::Status => status(portal, config).await,
         DirectoryCommand::Test => test_connection(portal, config).await,
         DirectoryCommand::Unlink(_) => client::send(portal, config, Request::Directory(command), |_| Ok(())).await,
-        _ => follow_run(portal, config, command).await.map(|run| run_output(&run, service::operator_program())),
+        _ => follow_run(portal, config, command).await.map(|run| run_output(&run)),
     };
     print_result(output, as_json)
 }
 
 async fn status(portal: &dyn Portal, config: &Config) -> Result<Output> {
     let details: DirectoryDetails = client::fetch(portal, config, Request::Directory(DirectoryCommand::Status)).await?;
-    Ok(Output::new(&details, |details| status_text::status(details, service::operator_program())))
+    Ok(Output::new(&details, status_text::status))
 }
 
 /// Also says what counts as disabled, because a lock in any other attribute goes unnoticed.
 async fn test_connection(portal: &dyn Portal, config: &Config) -> Result<Output> {
     let run = follow_run(portal, config, DirectoryCommand::Test).await?;
-    let mut output = run_output(&run, service::operator_program());
+    let mut output = run_output(&run);
 
     if let Some(ldap) = config.ldap.as_ref().filter(|_| !output.has_failed) {
         let attributes = postern_ldap::status_attributes(ldap.kind);
@@ -77,8 +77,8 @@ fn show_progress(indicator: &mut ProgressBar, progress: &Progress) {
     indicator.set_position(progress.done as u64);
 }
 
-fn run_output(FinishedRun { result, invites }: &FinishedRun, program: &str) -> Output {
-    let mut output = Output::new(result, |result| report_text::result(result, *invites, program));
+fn run_output(FinishedRun { result, invites }: &FinishedRun) -> Output {
+    let mut output = Output::new(result, |result| report_text::result(result, *invites));
     if let Some(error) = error(result) {
         output.json["error"] = error.clone().into();
         output.text += &super::text::lines([error]);

@@ -7,28 +7,27 @@ use postern_checks::directory::hold_text;
 use postern_directory::{
     ChangeCounts, ChangeKind, Conflict, EntryProblem, Person, PlannedChange, Proposal, ReadSummary, Report,
 };
+use postern_platform::files::quote_for_shell;
 
 use crate::operator::text::{lines, list};
-use crate::quote_for_shell;
 
 /// More joiners than this are summarised. All other changes are always listed.
 pub(super) const MAX_LISTED_JOINERS: usize = 50;
 
-/// `program` is what the operator types before a command.
-pub(super) fn result(RunResult { run, report }: &RunResult, invites: bool, program: &str) -> String {
+pub(super) fn result(RunResult { run, report }: &RunResult, invites: bool) -> String {
     let Some(read) = &run.read else { return String::new() };
     let mut summary = vec![format!("Read {}.", read_summary(read))];
     let Some(report) = report else { return lines(summary.into_iter().chain(members(read))) };
 
-    summary.extend(counts(report, invites, program));
+    summary.extend(counts(report, invites));
     let sections = [
         summary,
         section(applied_label(report), changes(&report.changes)),
         section("Waiting for a confirmation", changes(&report.waiting)),
-        section("Conflicts", report.conflicts.iter().flat_map(|it| conflict(it, program)).collect()),
+        section("Conflicts", report.conflicts.iter().flat_map(conflict).collect()),
         section("Problems", problems(&report.problems)),
-        section("Proposed addresses", report.proposals.iter().flat_map(|it| proposal(it, program)).collect()),
-        next_step(report, program),
+        section("Proposed addresses", report.proposals.iter().flat_map(proposal).collect()),
+        next_step(report),
     ];
 
     let sections = sections.into_iter().filter(|section| !section.is_empty());
@@ -77,7 +76,7 @@ const fn applied_label(report: &Report) -> &'static str {
     if report.is_preview { "A run would apply" } else { "Applied" }
 }
 
-fn counts(report: &Report, invites: bool, program: &str) -> Vec<String> {
+fn counts(report: &Report, invites: bool) -> Vec<String> {
     let counts = report.counts;
     let mut lines = vec![
         format!("{}: {}.", applied_label(report), change_counts(counts.changes)),
@@ -97,7 +96,7 @@ fn counts(report: &Report, invites: bool, program: &str) -> Vec<String> {
         } else {
             format!(
                 "New accounts are not emailed (ldap.invite). Invite them in the console, or each with \
-                 `{program} invitations resend ADDRESS`."
+                 `postern invitations resend ADDRESS`."
             )
         });
     }
@@ -160,10 +159,10 @@ fn person(Person { address, dn, .. }: &Person) -> String {
     address.as_ref().map_or_else(|| dn.clone(), |address| format!("{address} ({dn})"))
 }
 
-fn conflict(Conflict { kind, person: who }: &Conflict, program: &str) -> Vec<String> {
+fn conflict(Conflict { kind, person: who }: &Conflict) -> Vec<String> {
     let mut lines = vec![person(who), format!("  {}", kind.message())];
     if let Some(address) = who.address.as_ref().filter(|_| kind.is_resolvable()) {
-        lines.push(format!("  {program} directory link {}", arguments([&who.entry, address])));
+        lines.push(format!("  postern directory link {}", arguments([&who.entry, address])));
     }
     lines
 }
@@ -178,10 +177,10 @@ fn problems(problems: &[EntryProblem]) -> Vec<String> {
     lines
 }
 
-fn proposal(Proposal { person: who, address }: &Proposal, program: &str) -> Vec<String> {
+fn proposal(Proposal { person: who, address }: &Proposal) -> Vec<String> {
     let mut lines = vec![format!("{}: {address}. Its owner can confirm it, or you can:", person(who))];
     if let Some(account) = &who.account {
-        lines.push(format!("  {program} accounts set-address {}", arguments([account, address])));
+        lines.push(format!("  postern accounts set-address {}", arguments([account, address])));
     }
     lines
 }
@@ -192,14 +191,14 @@ fn arguments(values: [&str; 2]) -> String {
     format!("{separator}{}", values.map(quote_for_shell).join(" "))
 }
 
-fn next_step(report: &Report, program: &str) -> Vec<String> {
+fn next_step(report: &Report) -> Vec<String> {
     let mut lines = Vec::from_iter(report.hold.map(|hold| hold_text(hold).to_owned()));
     if report.is_preview {
         lines.push("This was a dry run: nothing was changed.".to_owned());
     }
     if let Some(digest) = &report.digest {
         lines.push("To apply the changes that wait:".to_owned());
-        lines.push(format!("  {program} directory sync --confirm {digest}"));
+        lines.push(format!("  postern directory sync --confirm {digest}"));
     }
     lines
 }

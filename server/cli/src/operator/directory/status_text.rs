@@ -7,20 +7,19 @@ use postern_directory::{Failure, Outcome, Progress, Report, Run, RunKind};
 use super::report_text::change_counts;
 use crate::operator::text::{lines, or_never, sanitize, table};
 
-/// `program` is what the operator types before a command.
-pub(super) fn status(DirectoryDetails { status, report }: &DirectoryDetails, program: &str) -> String {
+pub(super) fn status(DirectoryDetails { status, report }: &DirectoryDetails) -> String {
     let failure = status.runs.iter().find(|run| run.kind.applies_changes()).and_then(|run| run.failure.as_ref());
     let report = report.as_ref();
     let fields = [
         ("directory", Some(status.url.clone())),
-        ("state", Some(health_text(status, program))),
+        ("state", Some(health_text(status))),
         ("last error", failure.map(Failure::message)),
         ("running", status.running.as_ref().map(progress)),
         ("last success", Some(or_never(status.last_success_at.as_deref()))),
         ("next run", Some(status.next_run_at.clone())),
         ("invitations", Some(if status.invites { "emailed" } else { "not emailed" }.to_owned())),
         ("waiting", report.and_then(waiting)),
-        ("to review", report.and_then(|report| to_review(report, program))),
+        ("to review", report.and_then(to_review)),
     ];
     let fields = lines(fields.into_iter().filter_map(|(label, value)| Some(format!("{label:12}  {}", value?))));
 
@@ -40,7 +39,7 @@ fn waiting(report: &Report) -> Option<String> {
     report.digest.as_ref().map(|digest| format!("{} (digest {digest})", change_counts(report.counts.waiting)))
 }
 
-fn to_review(Report { counts, .. }: &Report, program: &str) -> Option<String> {
+fn to_review(Report { counts, .. }: &Report) -> Option<String> {
     let items = [
         ("changes that wait", counts.waiting.total()),
         ("conflicts", counts.conflicts),
@@ -49,7 +48,7 @@ fn to_review(Report { counts, .. }: &Report, program: &str) -> Option<String> {
     ];
     let items = items.into_iter().filter(|(_, count)| *count > 0);
     let items: Vec<_> = items.map(|(name, count)| format!("{name} ({count})")).collect();
-    (!items.is_empty()).then(|| format!("{}; `{program} directory sync --dry-run` lists them", items.join(", ")))
+    (!items.is_empty()).then(|| format!("{}; `postern directory sync --dry-run` lists them", items.join(", ")))
 }
 
 fn run(run: &Run) -> [String; 6] {

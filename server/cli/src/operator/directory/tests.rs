@@ -53,7 +53,7 @@ fn run(kind: RunKind, outcome: Outcome) -> Run {
 }
 
 fn output(run: Run, report: Option<Report>) -> Output {
-    run_output(&FinishedRun { result: RunResult { run, report }, invites: true }, "postern")
+    run_output(&FinishedRun { result: RunResult { run, report }, invites: true })
 }
 
 fn text(report: Report) -> String {
@@ -221,7 +221,7 @@ fn status_shows_progress_what_waits_and_the_last_runs() {
         runs: vec![Run { repetitions: 11, ..run(RunKind::Scheduled, Outcome::Completed) }],
     };
     let failed_once = DirectoryStatus { consecutive_failures: 1, ..status.clone() };
-    assert!(health_text(&failed_once, "postern").starts_with("the last run has failed"));
+    assert!(health_text(&failed_once).starts_with("the last run has failed"));
     let counts = Counts { waiting: ChangeCounts { adopt: 2, ..ChangeCounts::default() }, ..Counts::default() };
     let report = Some(Report { digest: Some(DIGEST.to_owned()), counts, ..Report::default() });
     let expected = format!(
@@ -239,5 +239,5 @@ STARTED               KIND       BY  DURATION  OUTCOME              CHANGES
 {TIME}  scheduled  -   40 ms     completed, 12 times  none
 "
     );
-    assert_eq!(status_text::status(&DirectoryDetails { status, report }, "postern"), expected);
+    assert_eq!(status_text::status(&DirectoryDetails { status, report }), expected);
 }

@@ -3,6 +3,7 @@
 use std::net::TcpListener;
 
 use postern_core::rules::{Availability, SignUp};
+use postern_platform::files::quote_for_shell;
 use serde_json::{Value, json};
 use testkit::smtp::{SmtpBehavior, SmtpEncryption, SmtpServer};
 
@@ -14,7 +15,11 @@ async fn required_flags_write_a_commented_configuration() {
     let output = succeed(&mut installation.command(&[]));
     let dir = installation.process.data_dir().display().to_string();
     insta::assert_snapshot!("configuration", installation.read("postern.toml").replace(&dir, "/srv/postern"));
-    insta::assert_snapshot!("summary", output.replace(&dir, "/srv/postern"));
+    let binary = installation.process.binary.display().to_string();
+    insta::assert_snapshot!(
+        "summary",
+        output.replace(&quote_for_shell(&binary), "postern").replace(&dir, "/srv/postern")
+    );
     assert_eq!(installation.read("smtp-url").trim(), installation.smtp.url());
     assert_eq!(installation.files().into_keys().collect::<Vec<_>>(), ["master.key", "postern.toml", "smtp-url"]);
 }
