@@ -36,14 +36,14 @@ pub enum OpenError {
     )]
     NeedsUpgrade,
     #[error(
-        "the store is from Postern 0.1.0, and was left unchanged: install Postern 0.2.0, complete `postern upgrade` with it, and then install this version again"
+        "the store is from Postern 0.1.0, and was left unchanged: install Postern 0.2.0, complete `upgrade` with it, and then install this version again"
     )]
     Unconverted,
     #[error(
-        "the store was moved with `postern backup --move` and is disabled. If that backup will not be restored, run `postern restore --undo-move`"
+        "the store was moved with `backup --move` and is disabled. If that backup will not be restored, run `postern restore --undo-move`"
     )]
     Moved,
-    #[error("a restore of the store is running or was interrupted: repeat it with `postern restore --replace`")]
+    #[error("a restore of the store is running or was interrupted: repeat it with `postern restore BACKUP --replace`")]
     RestoreUnfinished,
     #[error("the store has data, but its {0} is missing: restore it from a backup")]
     IdentityLost(String),
@@ -58,7 +58,7 @@ pub enum OpenError {
     )]
     UsedByDemo,
     #[error(
-        "Postern would run as a demo, which lets anybody administer it, but the store is that of a real portal: set smtp.url (check --config) and run `postern serve`, or run `postern demo --data-dir demo-data` (with Redis, add `--redis-prefix demo:`). Every store from 0.1.0 counts as that of a real portal"
+        "Postern would run as a demo, which lets anybody administer it, but the store is that of a real portal: set smtp.url (check --config) and use `serve`, or run `postern demo --data-dir demo-data --redis-prefix demo:`. Every store from 0.1.0 counts as that of a real portal"
     )]
     UsedByPortal,
 }

@@ -8,6 +8,7 @@ use postern_backup::{BackupSealer, Comparison, Divergence, History, is_change};
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Store};
 use postern_platform::SystemClock;
+use postern_platform::files::quote_for_shell;
 use postern_store::Change;
 use tokio::task::spawn_blocking;
 use url::Url;
@@ -36,12 +37,13 @@ impl fmt::Display for DataLoss {
         } else {
             "the store went back to older data, so revoked access may work again"
         };
+        let argument = quote_for_shell(file);
         let download = bucket.as_ref().map(|bucket| format!("download {bucket}, ")).unwrap_or_default();
         write!(
             f,
             "{verdict}: it lacks changes that were saved up to {ends_at}. A copy of the portal that shares the backups \
              can also cause this. To get the changes back, {download}stop the portal and run \
-             `postern restore {file} --replace`. If that would lose later changes, it only lists them. To go on \
+             `postern restore {argument} --replace`. If that would lose later changes, it only lists them. To go on \
              without the saved changes, run `postern accept-loss` and repeat the revocations among them. \
              A bucket expires its files, so decide soon"
         )

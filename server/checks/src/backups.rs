@@ -11,7 +11,7 @@ use postern_core::model::Timestamp;
 
 /// Returns the finding for a portal without `backup.dir`.
 pub fn unscheduled() -> Finding {
-    Check::Backup.finding(Advice, "not scheduled; set backup.dir, or run `postern backup` from cron")
+    Check::Backup.finding(Advice, "not scheduled; set backup.dir, or run `postern backup BACKUP_DIR` from cron")
 }
 
 /// Reports the backups whose header cannot be read.
@@ -76,6 +76,6 @@ pub(crate) fn verify(backup: &Backup, maintenance: &Maintenance) -> Option<Findi
         Err(error) => format!("cannot be restored: {error}"),
     };
 
-    let text = format!("{} {fault}; make a new one in that directory with `postern backup`", backup.path.display());
+    let text = format!("{} {fault}; make a new one with `postern backup BACKUP_DIR`", backup.path.display());
     Some(Check::Backup.finding(Problem, text))
 }

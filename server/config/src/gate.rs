@@ -46,7 +46,10 @@ pub(super) fn section() -> Field<GateSettings> {
 fn validate_cookie_scope(GateSettings { rules, cookie_domains, .. }: &GateSettings, reader: &mut Reader) {
     let needs_cookie = rules.iter().any(|rule| matches!(rule.access, Access::Restricted(_)));
     if needs_cookie && public_origin(reader).is_some_and(|origin| !origin.is_https()) {
-        reader.error("public_origin", "must be https for the gate's cookie; for development, see `postern dev-cert`");
+        reader.error(
+            "public_origin",
+            "must be https for the gate's cookie; for development, see `postern dev-cert --help`",
+        );
     }
     for domain in cookie_domains.iter().filter(|domain| !domain.contains('.')) {
         let message =

@@ -146,7 +146,7 @@ fn validate(section: LdapSection, reader: &mut Reader) -> Option<LdapSettings> {
         reader.require_with("ldap.bind_password", "ldap.url");
     }
     if !reader.is_set("smtp.url") {
-        reader.error("ldap.url", "needs smtp.url; without it Postern is a demo, whose console is open to everyone. `postern demo` ignores the directory");
+        reader.error("ldap.url", "needs smtp.url; without it Postern is a demo, whose console is open to everyone. The command `demo` ignores the directory");
     }
     // Google's directory issues a plain user name along with its client certificate.
     if kind == LdapKind::OpenLdap && section.bind_dn.is_some() && section.certificate_file.is_none() {

@@ -81,7 +81,8 @@ fn validate(section: TlsSection, reader: &mut Reader) -> Option<TlsSettings> {
         if certificate.is_some() || key.is_some() {
             reader.error("tls.acme.contact", "conflicts with tls.certificate_file and tls.key_file");
         } else if origin.is_loopback() {
-            reader.error("public_origin", "ACME cannot issue a certificate for localhost; use `postern dev-cert`");
+            reader
+                .error("public_origin", "ACME cannot issue a certificate for localhost; see `postern dev-cert --help`");
         } else if ca_file.is_none() && !parse::has_system_roots() {
             reader.error("tls.acme.contact", parse::NO_SYSTEM_ROOTS);
         }

@@ -58,7 +58,7 @@ fn check_connected(summary: &DirectorySummary, is_configured: bool) -> Option<Fi
 
     let text = format!(
         "ldap.url is not set, so linked accounts ({}) follow no directory, and their names and groups stay read-only; \
-         set it, or run `postern directory unlink` for each",
+         set it, or run `postern directory unlink ACCOUNT` for each",
         summary.linked_accounts
     );
     (summary.linked_accounts > 0).then(|| Check::Directory.finding(Advice, text))

@@ -109,15 +109,15 @@ fn id<T: FromStr + 'static>(help: &'static str) -> Arg {
 pub const fn irreversible_effect(action: AccountAction) -> Option<&'static str> {
     match action {
         AccountAction::RemoveFactor => Some(
-            "To end all access and keep the method, run `postern accounts disable` instead.\n\
+            "To end all access and keep the method, run `postern accounts disable ACCOUNT` instead.\n\
              This removes the method, and ends the sessions that used it.",
         ),
         AccountAction::ResetFactors => Some(
-            "To end all access and keep the methods, run `postern accounts disable` instead.\n\
+            "To end all access and keep the methods, run `postern accounts disable ACCOUNT` instead.\n\
              This removes all second factors, recovery codes and app passwords. The owner then needs a recovery link.",
         ),
         AccountAction::Delete => Some(
-            "To end all access and keep the account, run `postern accounts disable` instead.\n\
+            "To end all access and keep the account, run `postern accounts disable ACCOUNT` instead.\n\
              This deletes the account with its methods and memberships, and suspends its MFA API keys.",
         ),
         _ => None,

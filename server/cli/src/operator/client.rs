@@ -57,7 +57,9 @@ pub(super) async fn send(
     let output = tokio::join!(Box::pin(execute(&services, request, &user, None, sender)), receive(replies, on_reply)).1;
 
     if commit_before.is_some() && services.maintenance.last_commit().await.is_ok_and(|commit| commit != commit_before) {
-        errln!("postern: this change is in no backup or journal until you start the portal or run `postern backup`");
+        errln!(
+            "postern: this change is in no backup or journal until you start the portal or run `postern backup BACKUP_DIR`"
+        );
     }
     output
 }

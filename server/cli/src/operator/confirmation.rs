@@ -37,12 +37,12 @@ impl Confirmation {
                 (irreversible_effect(command.operation.action)?, command.account.name.clone())
             }
             Request::ApiKeys(ApiKeysCommand::Delete(Confirmed { target, yes: false })) => (
-                "To stop the key and keep its users, run `postern api-keys suspend` instead.\n\
+                "To stop the key and keep its users, run `postern api-keys suspend KEY` instead.\n\
                  This deletes the key, with the second factors of all its users.",
                 target.key.to_string(),
             ),
             Request::Apps(AppsCommand::Remove(Confirmed { target, yes: false })) => (
-                "To admit nobody for now, run `postern apps update` with `--who ''` instead, and check its path rules.\n\
+                "To admit nobody for now, run `postern apps update NAME --who ''` instead, and check its path rules.\n\
                  This deletes the application with its rules and secrets, and ends its tokens and app passwords.",
                 target.name.clone(),
             ),

@@ -20,7 +20,7 @@ use postern_sso::oidc::DeviceView;
 use serde::Serialize;
 use unicode_width::UnicodeWidthStr as _;
 
-const UNBLOCK: &str = "Run `postern accounts unblock`.";
+const UNBLOCK: &str = "Run `postern accounts unblock ACCOUNT`.";
 
 pub fn json_line(value: &impl Serialize) -> String {
     // Only maps with keys other than strings fail to encode.
@@ -101,7 +101,7 @@ pub fn example_value(field: &str) -> Option<&'static str> {
         "action" => "Use an action such as session or session.signed_in.",
         "since" | "until" => "Use a day such as 2027-01-15, or a time such as 2027-01-15T08:00:00Z.",
         "url" => "Use a URL such as https://wiki.example.org/admin.",
-        "factor" | "device" => "Use an id that `postern accounts show` lists.",
+        "factor" | "device" => "Use an id that `postern accounts show ACCOUNT` lists.",
         _ => return None,
     })
 }
@@ -400,12 +400,12 @@ fn refused_application(ApplicationVerdict { name, access, .. }: &ApplicationVerd
 
 fn reason_text(reason: &Reason) -> String {
     match reason {
-        Reason::Disabled => "the account is disabled. Run `postern accounts enable`.".to_owned(),
+        Reason::Disabled => "the account is disabled. Run `postern accounts enable ACCOUNT`.".to_owned(),
 Reason::Ended { at } => {
-format!("access ended at {at}. Run `postern accounts set-end-date`, then `postern accounts enable`.")
+format!("access ended at {at}. Run `postern accounts set-end-date ACCOUNT DATE`, then `postern accounts enable ACCOUNT`.")
 }
         Reason::AwaitsEnabling => {
-            "the entry is back in the directory. If the person has returned, run `postern accounts enable`.".to_owned()
+            "the entry is back in the directory. If the person has returned, run `postern accounts enable ACCOUNT`.".to_owned()
         }
         Reason::DisabledByDirectory => {
             "the directory has disabled the account. Enable the person there, or unlink the account first.".to_owned()
@@ -417,9 +417,9 @@ format!("access ended at {at}. Run `postern accounts set-end-date`, then `poster
         Reason::Invited { until } => {
             format!("the account has not signed in yet. Its invitation is valid until {until}.")
         }
-        Reason::InvitationNotSent => "no invitation has been sent yet. Run `postern accounts invite`.".to_owned(),
-        Reason::InvitationExpired => "the invitation has expired. Run `postern accounts invite`.".to_owned(),
-        Reason::InvitationRevoked => "the invitation was revoked. Run `postern accounts invite`.".to_owned(),
+        Reason::InvitationNotSent => "no invitation has been sent yet. Run `postern accounts invite ADDRESS`.".to_owned(),
+        Reason::InvitationExpired => "the invitation has expired. Run `postern accounts invite ADDRESS`.".to_owned(),
+        Reason::InvitationRevoked => "the invitation was revoked. Run `postern accounts invite ADDRESS`.".to_owned(),
         Reason::MailboxDisabled => "this is a subaddress of a disabled account, so it cannot sign up.".to_owned(),
         Reason::FactorWaits { factor, until } => {
             format!(
@@ -433,22 +433,22 @@ format!("access ended at {at}. Run `postern accounts set-end-date`, then `poster
             "{application}: too many wrong codes; the next attempt is allowed at {until}. Unblocking ends the wait."
         ),
         Reason::RecoveryLinkNeeded => {
-            "the account has no usable second factor. Run `postern accounts recovery-link`.".to_owned()
+            "the account has no usable second factor. Run `postern accounts recovery-link ACCOUNT`.".to_owned()
         }
         Reason::FactorsSuspended => {
             "methods are suspended after a report. The owner reviews them on the Security page.".to_owned()
         }
         Reason::EnrolmentMissed => {
-            "no second factor was added in time. Run `postern accounts recovery-link` or `open-enrolment`.".to_owned()
+            "no second factor was added in time. Run `postern accounts recovery-link ACCOUNT` or `open-enrolment`.".to_owned()
         }
         Reason::FirstKeyNeedsApproval => {
-            "a first passkey would need approval for level 3, unless you run `postern accounts open-enrolment`.".to_owned()
+            "a first passkey would need approval for level 3, unless you run `postern accounts open-enrolment ACCOUNT`.".to_owned()
         }
         Reason::ApprovedKeyNeeded => {
-            "level 3 needs a passkey. Run `postern accounts approve-key` once the owner has added one.".to_owned()
+            "level 3 needs a passkey. Run `postern accounts approve-key ACCOUNT APPROVAL_CODE` once the owner has added one.".to_owned()
         }
         Reason::AddressReserved => {
-            "the address that you gave is a reserved former address. To free it, run `postern accounts release-address`.".to_owned()
+            "the address that you gave is a reserved former address. To free it, run `postern accounts release-address ADDRESS`.".to_owned()
         }
         Reason::SendsUsedUp { limit, until } => {
             let limit = match limit {
@@ -472,14 +472,14 @@ format!("access ended at {at}. Run `postern accounts set-end-date`, then `poster
         Reason::RecoveryLinkIssued { until } => format!("a recovery link is valid until {until}."),
         Reason::FactorUnsupported { name } => format!("this build does not support the method {name:?}."),
         Reason::FactorDamaged { name } => {
-            format!("the stored state of the method {name:?} is corrupt. Run `postern accounts remove-factor`.")
+            format!("the stored state of the method {name:?} is corrupt. Run `postern accounts remove-factor ACCOUNT ID`.")
         }
         Reason::KeyForOtherHost { name, host } => format!("the passkey {name:?} works only at the former host {host}."),
         Reason::KeyCloned => "a passkey was refused because there may be a copy of it. Replace it.".to_owned(),
         Reason::AddressNotVerified => {
             "an administrator has set this address. No application opens until an email code is verified.".to_owned()
         }
-        Reason::RoleKeyNeeded => "its role needs a console passkey. Run `postern accounts approve-key`.".to_owned(),
+        Reason::RoleKeyNeeded => "its role needs a console passkey. Run `postern accounts approve-key ACCOUNT APPROVAL_CODE`.".to_owned(),
         Reason::MailServerDown { reply } => format!("no email can be sent: {reply}"),
         Reason::EmailRejected { reply } => format!("the mail server rejected the last email: {reply}"),
         Reason::EmailDelayed { reply } => format!("the last email could not be sent yet: {reply}"),

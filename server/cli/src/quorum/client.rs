@@ -17,7 +17,7 @@ use tokio::runtime::{self, Runtime};
 const TIMEOUT: Duration = Duration::from_secs(30);
 
 pub(super) struct PortalClient {
-    origin: PublicOrigin,
+    pub origin: PublicOrigin,
     http: Client,
     runtime: Runtime,
 }

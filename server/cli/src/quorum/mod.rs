@@ -16,6 +16,7 @@ use postern_config::{Config, ConfigSources, PublicOrigin};
 use postern_core::model::Secret;
 use postern_platform::SystemEntropy;
 use postern_platform::files::create_private_file;
+use postern_platform::files::quote_for_shell;
 use postern_quorum::api::{QuorumCode, QuorumDrill, QuorumDrillCustodian, QuorumProgress, QuorumSession};
 use postern_quorum::{Deal, DrillKey, MAX_SHARES, Share, ShareSet, is_armored, share_file_name};
 use reqwest::Method;
@@ -143,13 +144,16 @@ fn start_session(args: &AskArgs, portal: &PortalClient) -> Result<CommandOutput>
     let session: QuorumSession = portal.fetch(Method::POST, "/sessions", Some(&body))?;
 
     let mut json = json!(session);
+    let command = format!("postern quorum code {} --portal {}", session.id, portal.origin);
     let next_step = if let Some(file) = &args.private_file {
         write_secret(file, &session.private)?;
         json.as_object_mut().and_then(|members| members.remove("private"));
-        format!("Then create codes: postern quorum code {} --private-file {}", session.id, file.display())
+        format!("Then create codes with `{command} --private-file {}`", quote_for_shell(&file.to_string_lossy()))
     } else {
-        let instruction = "Then create codes with this private key, which must stay secret: postern quorum code";
-        format!("{instruction} {}\n  {}", session.id, session.private.expose())
+        format!(
+            "Then create codes with `{command}` and this private key, which must stay secret:\n  {}",
+            session.private.expose()
+        )
     };
 
     let QuorumSession { id, prefix, threshold, expires_at, .. } = &session;

@@ -262,7 +262,7 @@ async fn apply(admin: &Administration, account: &str, operation: &AccountOperati
         ActionOutcome::State(state) if action == AccountAction::Enable => {
             account_state(state, "enable the person in the directory")
         }
-        ActionOutcome::State(state) => account_state(state, "run `postern accounts enable`"),
+        ActionOutcome::State(state) => account_state(state, "run `postern accounts enable ACCOUNT`"),
         ActionOutcome::RecoveryLink(link) => Output::new(&link, text::recovery_link),
     })
 }
@@ -526,7 +526,7 @@ impl From<UseCaseError<ClientRefusal>> for CommandError {
         let message = match &refusal {
             ClientRefusal::UnknownApiKey => "there is no such API key".to_owned(),
             ClientRefusal::RotationUnfinished => {
-                "a rotation to this key is unfinished: finish it with `postern api-keys rotate`. Only if it \
+                "a rotation to this key is unfinished: finish it with `api-keys rotate`. Only if it \
                  comes from a stranger's key, delete that key with its remaining users"
                     .to_owned()
             }
