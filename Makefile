@@ -4,7 +4,7 @@ SHELL := bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run demo-redis dev-https test test-slow test-all lint build rust modules playwright api-fuzz mutants
+.PHONY: help run run-redis dev-https test test-slow test-all lint build rust modules playwright api-fuzz mutants
 .PHONY: book pictures test-extended test-interop
 .PHONY: test-browsers test-deploy test-partitions test-cloud release image staging-up bench bench-scale
 .PHONY: qr-library vault-libraries quorum-library icons
@@ -46,18 +46,10 @@ help: ## Lists these targets
 run: ## Starts Postern at http://localhost:3000
 	cargo run --locked
 
-DEMO_REDIS_PORT := 6390
-DEMO_REDIS := redis-cli -p $(DEMO_REDIS_PORT)
-
-# Redis runs as a daemon, so that Ctrl+C stops Postern first.
-demo-redis: ## Starts the same demo on its own Redis, with data in data/demo-redis; needs redis-server
+run-redis: ## Starts Postern on its own Redis; set POSTERN_SMTP_URL and POSTERN_MAIL_FROM for real emails
+	@command -v redis-server >/dev/null || { echo 'Install Redis first: redis-server is not on the PATH.'; exit 1; }
 	cargo build --locked
-	@if $(DEMO_REDIS) ping >/dev/null 2>&1; then echo 'Port $(DEMO_REDIS_PORT) is in use: set DEMO_REDIS_PORT'; exit 1; fi
-	mkdir -p -m 700 data/demo-redis
-	redis-server --bind 127.0.0.1 --port $(DEMO_REDIS_PORT) --dir data/demo-redis --appendonly yes --logfile redis.log \
-	--pidfile redis.pid --daemonize yes
-	trap '$(DEMO_REDIS) shutdown' EXIT; \
-	'$(TARGET)/debug/postern' --data-dir data/demo-redis --redis-url redis://127.0.0.1:$(DEMO_REDIS_PORT)
+	@deploy/run-redis '$(TARGET)/debug/postern'
 
 dev-https: ## Starts Postern at https://postern.localhost:3443, with a generated certificate
 	cargo run --locked -- dev-cert data/dev-cert
