@@ -15,6 +15,7 @@ use postern_directory::{LinkStatus, LinkView};
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
 use postern_identity::audit::Verification;
 use postern_mfa_api::ClientSummary;
+use postern_platform::files::quote_for_shell;
 use postern_setup::IssuedSetupLink;
 use postern_sso::oidc::DeviceView;
 use serde::Serialize;
@@ -390,7 +391,9 @@ pub fn diagnosis(diagnosis: &Diagnosis) -> String {
     }
     let refused = diagnosis.applications.iter().filter(|application| !application.access.is_allowed());
     findings.extend(refused.map(refused_application));
-    lines(findings.iter().map(|finding| format!("{address}: {finding}")))
+
+    let account = quote_for_shell(&diagnosis.address.ascii_address);
+    lines(findings.iter().map(|finding| format!("{address}: {}", finding.replace("ACCOUNT", &account))))
 }
 
 fn refused_application(ApplicationVerdict { name, access, .. }: &ApplicationVerdict) -> String {
@@ -417,9 +420,9 @@ format!("access ended at {at}. Run `postern accounts set-end-date ACCOUNT DATE`,
         Reason::Invited { until } => {
             format!("the account has not signed in yet. Its invitation is valid until {until}.")
         }
-        Reason::InvitationNotSent => "no invitation has been sent yet. Run `postern accounts invite ADDRESS`.".to_owned(),
-        Reason::InvitationExpired => "the invitation has expired. Run `postern accounts invite ADDRESS`.".to_owned(),
-        Reason::InvitationRevoked => "the invitation was revoked. Run `postern accounts invite ADDRESS`.".to_owned(),
+        Reason::InvitationNotSent => "no invitation has been sent yet. Run `postern accounts invite ACCOUNT`.".to_owned(),
+        Reason::InvitationExpired => "the invitation has expired. Run `postern accounts invite ACCOUNT`.".to_owned(),
+        Reason::InvitationRevoked => "the invitation was revoked. Run `postern accounts invite ACCOUNT`.".to_owned(),
         Reason::MailboxDisabled => "this is a subaddress of a disabled account, so it cannot sign up.".to_owned(),
         Reason::FactorWaits { factor, until } => {
             format!(

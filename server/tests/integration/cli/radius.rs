@@ -109,7 +109,12 @@ async fn locked_application_is_shown_and_diagnosed_until_the_account_is_unblocke
     let remedy = " accounts unblock ";
     let shown = ["locked SSH.", remedy, "application locked, SSH, from", "radius refused (wrong code), SSH, from"];
     expect(&postern, "accounts show ada", 0, &shown);
-    expect(&postern, "accounts why ada", 0, &["SSH: Denied: too many wrong codes", remedy]);
+    expect(
+        &postern,
+        "accounts why ada",
+        0,
+        &["SSH: Denied: too many wrong codes", " accounts unblock Ada@example.org`"],
+    );
 
     expect(&postern, "accounts unblock ada", 0, &[]);
     for line in ["accounts show ada", "accounts why ada"] {
