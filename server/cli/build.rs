@@ -18,10 +18,25 @@ fn commit() -> Option<[String; 2]> {
         return None;
     }
 
+    commit_from_git().or_else(commit_from_environment)
+}
+
+fn commit_from_git() -> Option<[String; 2]> {
     println!("cargo::rerun-if-changed={}", git(&["rev-parse", "--git-path", "logs/HEAD"])?);
     let commit = git(&["log", "-1", "--format=%h %ct"])?;
     let (commit, commit_time) = commit.split_once(' ')?;
     Some([format!(" ({commit})"), commit_time.to_owned()])
+}
+
+/// For builds without a repository, such as the Dockerfile's.
+fn commit_from_environment() -> Option<[String; 2]> {
+    let commit = variable("SOURCE_COMMIT").map(|commit| format!(" ({commit})"));
+    Some([commit.unwrap_or_default(), variable("SOURCE_DATE_EPOCH")?])
+}
+
+fn variable(name: &str) -> Option<String> {
+    println!("cargo::rerun-if-env-changed={name}");
+    env::var(name).ok().filter(|value| !value.is_empty())
 }
 
 fn git(args: &[&str]) -> Option<String> {
