@@ -116,7 +116,6 @@ mutants: ## Runs mutation tests of the verification engine and the access rules;
 
 RELEASE := $(TARGET)/release/postern
 BUILD_RELEASE := cargo build-release
-BUILD_IMAGE := $(BUILD_RELEASE); deploy/image/context $(RELEASE) target/image; docker build --tag postern target/image
 
 release: ## Builds a Debian package, a tarball, an SBOM and checksums in target/package
 	$(call step,release binary,$(BUILD_RELEASE))
@@ -124,11 +123,11 @@ release: ## Builds a Debian package, a tarball, an SBOM and checksums in target/
 	$(call step,size,echo "The binary has $$(wc -c <$(RELEASE)) bytes.")
 	$(call step,packages,deploy/package/build $(RELEASE) target/package)
 
-image: ## Builds the container image target/postern.tar; needs buildah
-	$(call step,image,$(BUILD_RELEASE); deploy/image/build $(RELEASE) target/postern.tar)
+image: ## Builds the container image `postern` from source; needs only Docker
+	$(call step,image,docker build --tag postern .)
 
-staging-up: ## Starts two instances with Redis and Caddy in containers, see deploy/compose/staging
-	$(call step,staging-up,$(BUILD_IMAGE); docker compose --project-directory deploy/compose/staging up --detach --wait)
+staging-up: image ## Starts two instances with Redis and Caddy in containers, see deploy/compose/staging
+	$(call step,staging-up,docker compose --project-directory deploy/compose/staging up --detach --wait)
 
 test-deploy: setup-test-deploy ## Runs the package, the image and the Compose files, and tests monitoring; needs root
 	$(call step,release binary,$(BUILD_RELEASE))

@@ -24,6 +24,16 @@ jobs:
     needs: check
     uses: ./.github/workflows/test.yml
 
+  check-macos:
+    needs: check
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+        with: { persist-credentials: false }
+      - uses: mamba-org/setup-micromamba@v2
+      - run: make check-macos
+
   build:
     needs: check
     strategy:
@@ -32,8 +42,8 @@ jobs:
           - { architecture: amd64, runner: ubuntu-24.04 }
           - { architecture: arm64, runner: ubuntu-24.04-arm }
     runs-on: ${{ matrix.runner }}
-    # The container's C library is the oldest that the binary runs with. Buildah needs namespaces and mounts.
-    container: { image: 'rust:1.95-bookworm', options: --privileged }
+    # The container's C library is the oldest that the binary runs with.
+    container: rust:1.95-bookworm
     timeout-minutes: 90
     env:
       RUSTUP_TOOLCHAIN: 1.95.0
@@ -42,19 +52,38 @@ jobs:
         with: { persist-credentials: false }
       # The build reads the commit, but the checkout belongs to another user.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: apt-get update && apt-get install --yes --no-install-recommends buildah
-      - run: make release image
+      - run: make release
       - uses: actions/upload-artifact@v4
         with:
-          name: release-${{ matrix.architecture }}
-          path: |
-            target/package
-            target/postern.tar
+          name: release-package-${{ matrix.architecture }}
+          path: target/package
+          if-no-files-found: error
+
+  image:
+    needs: check
+    strategy:
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v4
+        with: { persist-credentials: false }
+      - run: sudo apt-get update && sudo apt-get install --yes podman
+      - run: |
+          committed=$(git log -1 --format=%ct)
+          podman build --build-arg "SOURCE_COMMIT=${GITHUB_SHA::8}" --build-arg "SOURCE_DATE_EPOCH=$committed" \
+            --label "org.opencontainers.image.version=${GITHUB_REF_NAME#v}" --tag postern .
+          podman save --format oci-archive --output postern.tar postern
+      - uses: actions/upload-artifact@v4
+        with:
+          name: release-image-${{ matrix.runner }}
+          path: postern.tar
           if-no-files-found: error
 
   # The only job that can write. It compiles nothing, so no dependency's build script runs with its token.
   publish:
-    needs: [test, build]
+    needs: [test, check-macos, build, image]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
@@ -68,8 +97,8 @@ jobs:
       - name: Collect the files
         run: |
           mkdir target/assets
-          cp target/release-*/package/postern* target/assets
-          cat target/release-*/package/SHA256SUMS >target/assets/SHA256SUMS
+          cp target/release-package-*/postern* target/assets
+          cat target/release-package-*/SHA256SUMS >target/assets/SHA256SUMS
           (cd target/assets && sha256sum --check SHA256SUMS)
           deploy/package/release-notes "$GITHUB_REF_NAME" >target/notes.md
       - name: Publish the image, and name it in the Compose files
@@ -78,7 +107,7 @@ jobs:
         run: |
           image=ghcr.io/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}
           buildah manifest create postern
-          for archive in target/release-*/postern.tar; do buildah manifest add postern "oci-archive:$archive"; done
+          for archive in target/release-image-*/postern.tar; do buildah manifest add postern "oci-archive:$archive"; done
           buildah login --username "$GITHUB_ACTOR" --password-stdin ghcr.io <<<"$TOKEN"
           buildah manifest push --all --digestfile target/digest postern "docker://$image"
           printf '\nContainer image: %s\n' "$image@$(cat target/digest)" >>target/notes.md

@@ -53,25 +53,21 @@ graphroot = "$scratch/storage"
 runroot = "/run/containers/storage"
 CONF
 
-# Builds Postern's image from deploy/image: build_postern_image NAME [CA_FILE]
-# The image also trusts CA_FILE, in place of the public authority that a real mail server has.
-build_postern_image() {
-  local context=$scratch/context
-  "$root/deploy/image/context" "$binary" "$context"
-  if [[ -n ${2:-} ]]; then cat "$2" >>"$context/root/etc/ssl/certs/ca-certificates.crt"; fi
-  "$engine" build --quiet --tag "$1" "$context" >/dev/null
-}
+# The certificate authorities that images trust.
+authorities=/etc/ssl/certs/ca-certificates.crt
 
 # Builds an image from BusyBox and programs of this machine: build_stand_in NAME PROGRAM... <INSTRUCTIONS
+# A program is an absolute path, or a name in /usr/bin.
 build_stand_in() {
   local name=$1 context program library
   shift
   context=$(mktemp -d --tmpdir="$scratch")
   for program in busybox "$@"; do
-    install -D "/usr/bin/$program" "$context/root/bin/$program"
-    for library in $(ldd "/usr/bin/$program" | grep -o '/[^ ]*'); do install -D "$library" "$context/root$library"; done
+    [[ $program == /* ]] || program=/usr/bin/$program
+    install -D "$program" "$context/root/bin/${program##*/}"
+    for library in $(ldd "$program" 2>/dev/null | grep -o '/[^ ]*'); do install -D "$library" "$context/root$library"; done
   done
-  install -D -m 644 {,"$context/root"}/etc/ssl/certs/ca-certificates.crt
+  install -D -m 644 "$authorities" "$context/root/etc/ssl/certs/ca-certificates.crt"
   cat >"$context/Dockerfile" <<FILE
 FROM scratch
 COPY root /
@@ -79,6 +75,19 @@ RUN ["/bin/busybox", "--install", "-s", "/bin"]
 $(cat)
 FILE
   "$engine" build --quiet --tag "$name" "$context" >/dev/null
+}
+
+# Stands in for the base image of the Dockerfile. Its `cargo` compiles nothing, and delivers `binary`.
+build_rust_image() {
+  cat >"$scratch/cargo" <<SCRIPT
+#!/bin/sh
+if [ "\$1" = build-release ]; then profile=release; else profile=debug; fi
+install -D "/bin/${binary##*/}" "target/\$profile/postern"
+SCRIPT
+  # The Dockerfile must name the version that the workspace needs.
+  local version
+  version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' "$root/Cargo.toml")
+  build_stand_in "docker.io/library/rust:$version-bookworm" bash install ldd "$scratch/cargo" "$binary" </dev/null
 }
 
 # These two have the users, paths and commands of the official images.

@@ -1,5 +1,5 @@
-# Provides what the Compose guides ask for: Docker, Postern's image, DNS, a mail server and a certificate authority.
-# Podman cannot stand in for Docker here: it finds other build files, and gives copied files to another owner.
+# Provides what the Compose guides ask for: Docker, a base image, DNS, a mail server and a certificate authority.
+# Podman cannot stand in for Docker here: it gives copied files to another owner.
 source "$(dirname "${BASH_SOURCE[0]}")/containers.sh"
 source "$root/deploy/test/guides.sh"
 
@@ -8,13 +8,10 @@ install_guide=$root/docs/operate/install-with-compose.md
 origin=https://mfa.example.org
 acme_directory=https://acme.example.org:14000/dir
 mailbox=$scratch/mailbox
-authorities=/etc/ssl/certs/ca-certificates.crt
 
-# Stand-ins for the commands of the guides. The test is root, and the program is built already.
+# The guides use sudo, but the test is root already.
 sudo() { "$@"; }
-cargo() { install -D "$binary" target/release/postern; }
-export -f sudo cargo
-export binary
+export -f sudo
 
 await_certificate() { await curl --silent --show-error --fail --cacert "$authorities" "$origin/readyz"; }
 await_email() { await grep --quiet "^Subject: .*$1" "$mailbox"; }
@@ -73,8 +70,7 @@ start_docker() {
 
 # Builds `postern`, and `postern:next` to upgrade to.
 build_images() {
-  ln -s "$root/deploy" deploy
-  follow "$install_guide" 'docker build'
+  (cd "$root" && follow "$install_guide" 'docker build')
   printf 'FROM postern\nLABEL release=next\n' | quietly docker build --tag postern:next -
 }
 
@@ -99,4 +95,4 @@ start_acme
 python3 "$root/deploy/test/smtp.py" 465 "$mailbox" server.pem server.key >/dev/null
 start_docker
 trap finish EXIT
-build_images
+quietly build_rust_image

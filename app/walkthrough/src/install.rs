@@ -3,12 +3,6 @@
 use postern_identity::i18n::SLOT;
 use postern_web::ui::prelude::*;
 
-const IMAGE_COMMANDS: [&str; 3] = [
-    "cargo build-release",
-    "deploy/image/context target/release/postern target/image",
-    "docker build --tag postern target/image",
-];
-
 pub fn routes() -> Routes {
     Routes::new().page(Page::INSTALL, load_page)
 }
@@ -49,13 +43,12 @@ fn package_section() -> AnyView {
 }
 
 fn compose_section() -> AnyView {
-    let build = IMAGE_COMMANDS.map(|command| view! { <code class="command" dir="ltr">{command}</code> }).collect_view();
     let run = with_code(&t!("install-compose", "run", file = SLOT), "deploy/compose/single/compose.yaml");
     view! {
         <section class="card" id="compose">
             <h2>{t!("install-compose")}</h2>
             <p>{t!("install-compose", "build")}</p>
-            <div>{build}</div>
+            <div>{command_line("docker build --tag postern .")}</div>
             <p>{run}</p>
             <ol class="steps">
                 {step("docker compose run --rm postern init", t!("install-step-init"))}
@@ -70,11 +63,15 @@ fn compose_section() -> AnyView {
 fn step(command: &'static str, explanation: String) -> AnyView {
     view! {
         <li>
-            <code class="command" dir="ltr">{command}</code>
+            {command_line(command)}
             <p class="quiet small">{explanation}</p>
         </li>
     }
     .into_any()
+}
+
+fn command_line(command: &'static str) -> AnyView {
+    view! { <code class="command" dir="ltr">{command}</code> }.into_any()
 }
 
 /// Renders `sentence` with a command or a path in its slot.

@@ -84,7 +84,7 @@ resource "aws_ecs_task_definition" "portal" {
     portMappings = [{ containerPort = local.port }]
     mountPoints  = [{ sourceVolume = "data", containerPath = local.data }]
   })])
-  # Ephemeral. It inherits its owner from the VOLUME directory in the image (deploy/image).
+  # Ephemeral. It inherits its owner from the VOLUME directory in the Dockerfile.
   volume {
     name = "data"
   }

@@ -123,7 +123,7 @@ async fn commands_on_install_page_are_those_of_the_guides() {
     let app = TestApp::demo(Backend::Embedded).await;
     let page = app.browser().get("/install").await;
     let guides = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/operate");
-    for (section, count, file) in [("#package", 4, "install.md"), ("#compose", 6, "install-with-compose.md")] {
+    for (section, count, file) in [("#package", 4, "install.md"), ("#compose", 4, "install-with-compose.md")] {
         let guide = fs::read_to_string(guides.join(file)).expect("a guide");
         let commands = page.texts(&format!("{section} .command"));
         assert_eq!(commands.len(), count, "{section}");
