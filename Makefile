@@ -6,7 +6,7 @@ SHELL := bash
 .NOTPARALLEL:
 .PHONY: help run run-redis dev-https test test-slow test-all lint build rust modules playwright api-fuzz mutants
 .PHONY: book pictures test-extended test-interop
-.PHONY: test-browsers test-deploy test-partitions test-cloud release image staging-up bench bench-scale
+.PHONY: test-browsers test-deploy test-partitions test-cloud release image dev-up dev-down staging-up bench bench-scale
 .PHONY: qr-library vault-libraries quorum-library icons
 
 BEGAN := $(shell date +%s)
@@ -126,12 +126,23 @@ release: ## Builds a Debian package, a tarball, an SBOM and checksums in target/
 image: ## Builds the container image `postern` from source; needs only Docker
 	$(call step,image,docker build --tag postern .)
 
+DEV_COMPOSE := docker compose --file deploy/compose/dev/compose.yaml
+DEV_PORT ?= 3000
+DEV_INBOX_PORT ?= 8025
+
+dev-up: ## Starts Postern with Redis and a mail catcher, for this computer only; needs only Docker
+	$(DEV_COMPOSE) up --build --detach --wait || { $(DEV_COMPOSE) logs --tail 10 postern; exit 1; }
+	@printf '\n%s\n' 'Open http://localhost:$(DEV_PORT). Emails arrive at http://localhost:$(DEV_INBOX_PORT). To stop, run: make dev-down'
+
+dev-down: ## Stops the containers of dev-up, and keeps the accounts and sessions
+	$(DEV_COMPOSE) down
+
 staging-up: image ## Starts two instances with Redis and Caddy in containers, see deploy/compose/staging
 	$(call step,staging-up,docker compose --project-directory deploy/compose/staging up --detach --wait)
 
 test-deploy: setup-test-deploy ## Runs the package, the image and the Compose files, and tests monitoring; needs root
 	$(call step,release binary,$(BUILD_RELEASE))
-	$(call step,deployment,for test in package image compose staging; do deploy/test/$$test; done; deploy/test/monitoring $(RELEASE))
+	$(call step,deployment,for test in package image dev compose staging; do deploy/test/$$test; done; deploy/test/monitoring $(RELEASE))
 
 test-partitions: setup-test-partitions ## Tests deploy/redis and two instances under network partitions; needs root
 	$(call step,binary,cargo build --locked --bin postern)

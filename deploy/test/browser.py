@@ -7,6 +7,7 @@ import json
 import os
 import shelve
 import sys
+from urllib.parse import urlsplit
 
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import ec
@@ -15,8 +16,8 @@ from fido2.utils import sha256, websafe_encode
 from fido2.webauthn import Aaguid, AttestationObject, AttestedCredentialData, AuthenticatorData, CollectedClientData
 from mechanicalsoup import StatefulBrowser
 
-HOST = "mfa.example.org"
-ORIGIN = f"https://{HOST}"
+ORIGIN = os.environ.get("PORTAL_ORIGIN", "https://mfa.example.org")
+HOST = urlsplit(ORIGIN).hostname
 ADDRESS = "ada@example.org"
 
 CREDENTIAL_ID = b"the passkey of Ada"
@@ -100,12 +101,36 @@ def work_until(file):
     open_console()
 
 
+def start_walkthrough():
+    browser.open(ORIGIN)
+    browser.follow_link("/email-code")
+    submit("/forms/email-code/send", address=ADDRESS)
+
+
+def verify_methods(email_code):
+    browser.open(f"{ORIGIN}/email-code")
+    submit("/forms/email-code/check", code=email_code)
+
+    browser.open(f"{ORIGIN}/security-keys")
+    submit_passkey(create_credential)
+    submit_passkey(get_assertion)
+    check_progress()
+
+
+def check_progress():
+    browser.open(ORIGIN)
+    assert "Methods verified: 2 of 4" in browser.page.text, browser.page.text
+
+
 ACTIONS = {
     "set-up": set_up,
     "sign-in": sign_in,
     "open-console": open_console,
     "send-test-email": send_test_email,
     "work-until": work_until,
+    "start-walkthrough": start_walkthrough,
+    "verify-methods": verify_methods,
+    "check-progress": check_progress,
 }
 
 browser = StatefulBrowser()
