@@ -78,7 +78,7 @@ finish() {
   if (($?)); then docker compose logs --tail 10 || true; fi
   # Removes the containers' cgroups, which would outlive the namespaces.
   new_server
-  find /sys/fs/cgroup -type d -name postern-test -delete
+  find /sys/fs/cgroup -type d -path '*/postern-test*' -delete
 }
 
 set -o errtrace
