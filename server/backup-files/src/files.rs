@@ -116,9 +116,7 @@ impl BackupFile {
     }
 
     fn read_back(&mut self) -> Result<Header, FormatError> {
-        // Asks for the disk's copy instead of the page cache's. A file system may decline.
-        #[cfg(target_os = "linux")]
-        let _ = nix::fcntl::posix_fadvise(&self.file, 0, 0, nix::fcntl::PosixFadviseAdvice::POSIX_FADV_DONTNEED);
+        postern_platform::files::evict_from_page_cache(&self.file);
         self.file.rewind()?;
 
         let (mut decoder, header) = Decoder::begin(BufReader::new(&self.file))?;

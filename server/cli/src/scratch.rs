@@ -7,15 +7,15 @@ use anyhow::{Context as _, Result, ensure};
 use indicatif::HumanBytes;
 use postern_backup::Scratch;
 use postern_config::Config;
+use postern_platform::files::free_space;
 use redb::backends::FileBackend;
 
 /// Creates the file, if its disk has `needed_bytes` free.
 pub(crate) fn create(config: &Config, needed_bytes: u64) -> Result<Scratch> {
     let file = create_file(config).context("cannot create a temporary file; set TMPDIR to a writable folder")?;
 
-    let disk = nix::sys::statvfs::fstatvfs(&file)?;
     ensure!(
-        disk.blocks_available().saturating_mul(disk.fragment_size()) >= needed_bytes,
+        free_space(&file)? >= needed_bytes,
         "the temporary file needs {}; set TMPDIR to a folder with that much free space",
         HumanBytes(needed_bytes)
     );

@@ -1,4 +1,4 @@
-//! Files and directories that only their owner can open.
+//! Files and directories that only their owner can open, and the disks that hold them.
 
 use std::fs::{self, DirBuilder, File};
 use std::io;
@@ -39,4 +39,22 @@ pub fn remove_if_exists(path: &Path) -> io::Result<()> {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
         result => result,
     }
+}
+
+/// Returns how many more bytes an ordinary user can write to the file system that holds `file`.
+///
+/// # Errors
+///
+/// Fails if the file system does not report its size.
+#[cfg_attr(target_os = "linux", expect(clippy::useless_conversion, reason = "macOS counts blocks in 32 bits"))]
+pub fn free_space(file: &File) -> io::Result<u64> {
+    let disk = nix::sys::statvfs::fstatvfs(file)?;
+    Ok(u64::from(disk.blocks_available()).saturating_mul(disk.fragment_size()))
+}
+
+/// Asks Linux to serve the next read of a synced file from the disk. A file system may decline.
+#[cfg_attr(not(target_os = "linux"), expect(unused_variables))]
+pub fn evict_from_page_cache(file: &File) {
+    #[cfg(target_os = "linux")]
+    let _ = nix::fcntl::posix_fadvise(file, 0, 0, nix::fcntl::PosixFadviseAdvice::POSIX_FADV_DONTNEED);
 }

@@ -1,7 +1,8 @@
 //! What the process takes from the machine and reports to it: the clock, randomness, worker threads, resource limits,
 //! private files, outgoing connections, trusted certificates, logs and metrics.
 //!
-//! May use only `postern-core`. Every crate in `server/` may use this one.
+//! May use only `postern-core`. Every crate in `server/` may use this one. Calls that only Linux has belong here, so
+//! that the other crates also compile for macOS.
 
 pub mod files;
 pub mod happy_eyeballs;

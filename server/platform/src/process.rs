@@ -1,19 +1,18 @@
 //! Resource limits, the systemd readiness notification, and system users.
 
 use std::io;
-use std::os::linux::net::SocketAddrExt as _;
-use std::os::unix::ffi::OsStrExt as _;
 use std::os::unix::net::{SocketAddr, UnixDatagram};
+use std::path::Path;
+use std::process::Command;
 
-use nix::sys::prctl::set_dumpable;
 use nix::sys::resource::{Resource, getrlimit, setrlimit};
 use nix::unistd::{Uid, User};
 
 /// `LOGIN_NAME_MAX` of Linux.
 const MAX_USER_NAME_BYTES: usize = 256;
 
-/// Upper bound when raising `RLIMIT_NOFILE`.
-const MAX_DESCRIPTORS: u64 = 1 << 20;
+/// Upper bound when raising `RLIMIT_NOFILE`. macOS may refuse more than its `OPEN_MAX`, whatever the hard limit.
+const MAX_DESCRIPTORS: u64 = if cfg!(target_os = "macos") { 10_240 } else { 1 << 20 };
 
 /// File descriptors reserved for the store, listeners, SMTP and logging.
 pub const RESERVED_DESCRIPTORS: usize = 128;
@@ -44,19 +43,20 @@ pub fn raise_descriptor_limit() -> io::Result<usize> {
 
 /// Returns the number of open file descriptors, or `None` if the system does not provide it.
 pub(crate) fn open_descriptors() -> Option<usize> {
-    std::fs::read_dir("/proc/self/fd").ok().map(Iterator::count)
+    std::fs::read_dir("/dev/fd").ok().map(Iterator::count)
 }
 
-/// Disables core dumps, which would contain every secret in memory. A limit of 0 prevents the dump file. The process is
-/// also made non-dumpable: then the kernel does not pipe it to a crash handler, and other processes of the same user
-/// cannot read its memory.
+/// Disables core dumps, which would contain every secret in memory. A limit of 0 prevents the dump file. On Linux, the
+/// process is also made non-dumpable: then the kernel does not pipe it to a crash handler, and other processes of the
+/// same user cannot read its memory.
 ///
 /// # Errors
 ///
 /// Fails if the kernel refuses a system call.
 pub fn disable_core_dumps() -> io::Result<()> {
-    setrlimit(Resource::RLIMIT_CORE, 0, 0)?;
-    Ok(set_dumpable(false)?)
+    #[cfg(target_os = "linux")]
+    nix::sys::prctl::set_dumpable(false)?;
+    Ok(setrlimit(Resource::RLIMIT_CORE, 0, 0)?)
 }
 
 /// Sends `READY=1` to systemd (sd_notify(3)). Does nothing without systemd.
@@ -66,11 +66,24 @@ pub fn disable_core_dumps() -> io::Result<()> {
 /// Fails if the socket in `NOTIFY_SOCKET` is invalid or unreachable.
 pub fn notify_ready() -> io::Result<()> {
     let Some(socket) = std::env::var_os("NOTIFY_SOCKET") else { return Ok(()) };
-    let address = match socket.as_bytes() {
-        [b'@', name @ ..] => SocketAddr::from_abstract_name(name)?,
+    let address = match socket.as_encoded_bytes() {
+        #[cfg(target_os = "linux")]
+        [b'@', name @ ..] => <SocketAddr as std::os::linux::net::SocketAddrExt>::from_abstract_name(name)?,
         _ => SocketAddr::from_pathname(&socket)?,
     };
     UnixDatagram::unbound()?.send_to_addr(b"READY=1", &address).map(drop)
+}
+
+/// Returns whether another user can read a file. The kernel decides, because groups, ACLs and every parent directory
+/// count. Needs root.
+///
+/// # Errors
+///
+/// Fails without Linux's `setpriv`.
+pub fn can_read(user: &User, path: &Path) -> io::Result<bool> {
+    let mut command = Command::new("setpriv");
+    command.args([format!("--reuid={}", user.uid), format!("--regid={}", user.gid)]);
+    Ok(command.args(["--init-groups", "test", "-r"]).arg(path).status()?.success())
 }
 
 /// Returns the Unix user name for `uid`, falling back to the numeric ID.
@@ -129,6 +142,6 @@ mod tests {
         let raised = raise_descriptor_limit().expect("limit is raised");
         assert_eq!(raised as u64, hard.min(MAX_DESCRIPTORS).max(raised as u64).min(hard));
         assert_eq!(descriptor_limit().expect("a limit"), raised);
-        assert!(open_descriptors().expect("/proc is readable") >= 3);
+        assert!(open_descriptors().expect("/dev/fd is readable") >= 3);
     }
 }

@@ -1,13 +1,13 @@
 //! Where the files of an installation are, and which user reads them.
 
 use std::path::{self, Path, PathBuf};
-use std::process::Command;
-use std::{env, fs, io};
+use std::{env, fs};
 
 use anyhow::{Context as _, Result, ensure};
 use nix::unistd::{Uid, User};
 use postern_config::{ConfigSources, DEFAULT_FILE};
 use postern_identity::settings::VARIABLE_PREFIX;
+use postern_platform::process::can_read;
 
 use super::draft::{Draft, flag, names_file, path_text};
 use crate::check::check_writable;
@@ -136,11 +136,4 @@ fn service_user() -> Result<User> {
     User::from_name(SERVICE_USER)?.with_context(|| {
         format!("the service has no user; create it with `sudo useradd --system --user-group {SERVICE_USER}`")
     })
-}
-
-/// Lets the kernel decide, because groups, ACLs and every parent directory count.
-fn can_read(user: &User, path: &Path) -> io::Result<bool> {
-    let mut command = Command::new("setpriv");
-    command.args([format!("--reuid={}", user.uid), format!("--regid={}", user.gid)]);
-    Ok(command.args(["--init-groups", "test", "-r"]).arg(path).status()?.success())
 }

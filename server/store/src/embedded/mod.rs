@@ -279,8 +279,7 @@ fn write_scratch_file(path: &Path) -> std::io::Result<()> {
 
 /// Returns the available bytes on the file system containing `dir`, if known.
 fn free_space(dir: &Path) -> Option<u64> {
-    let disk = nix::sys::statvfs::statvfs(dir).ok()?;
-    Some(disk.blocks_available().saturating_mul(disk.fragment_size()))
+    postern_platform::files::free_space(&std::fs::File::open(dir).ok()?).ok()
 }
 
 /// Returns an error message if the disk has too little free space.
