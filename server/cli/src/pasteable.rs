@@ -30,6 +30,7 @@ static LAUNCH: OnceLock<Launch> = OnceLock::new();
 struct Launch {
     program: String,
     is_service: bool,
+    is_public: bool,
     /// Includes the settings from the environment, which may have been set for one command only.
     flags: BTreeMap<String, String>,
     /// The settings that cannot be printed.
@@ -67,6 +68,7 @@ impl Launch {
         launch.flags.extend(file.map(|path| ("--config".to_owned(), path.display().to_string())));
 
         let values = Config::raw_values(sources);
+        launch.is_public = Config::public_origin(sources).is_ok_and(|origin| !origin.is_loopback());
         for setting in SETTINGS.iter() {
             let Some((value, source)) = values.get(setting.name.as_str()) else { continue };
             let is_needed = match source {
@@ -116,10 +118,17 @@ impl Launch {
         }
 
         // The shell stops if one is unset. The command would otherwise use another store, or judge other settings.
-        let required = self.secrets.iter().filter(|setting| setting.name == "redis.url" || command == "doctor");
-        let variables = required.map(|setting| format!("{0}=${{{0}:?}}", setting.variable()));
+        let required = self.secrets.iter().filter(|setting| match setting.name.as_str() {
+            "redis.url" | "master_key" => true,
+            // Only a portal on localhost is valid without a mail server.
+            "smtp.url" if self.is_public => true,
+            _ => command == "doctor",
+        });
+        let variables = required.map(|setting| format!("{0}=${{{0}:?export it first}}", setting.variable()));
         let program = if self.is_service && command != "demo" { "sudo postern-admin" } else { &self.program };
-        let missing = self.flags.iter().filter(|(flag, _)| !arguments.split(' ').any(|word| word == *flag));
+        let is_given = |flag: &str| arguments.split(' ').any(|word| word == flag);
+        let is_replaced = |flag: &str| is_given(flag) || (flag == "--public-origin" && is_given("--address"));
+        let missing = self.flags.iter().filter(|(flag, _)| !is_replaced(flag));
         let flags = missing.map(|(flag, value)| format!("{flag}={}", quote_for_shell(value)));
         Some(chain!(variables, [program.to_owned()], flags).join(" "))
     }
@@ -167,11 +176,13 @@ mod tests {
             assert_eq!(launch("DATA_DIR", "a's", false).complete_line(line), expected);
         }
         assert_eq!(launch("DATA_DIR", "/data", true).complete_line("`postern doctor`"), "`./p doctor`");
+        let on_taken_port = launch("PUBLIC_ORIGIN", "http://localhost:80", false);
+        assert_eq!(on_taken_port.prefix("demo --address 127.0.0.1:81").as_deref(), Some("./p"));
     }
 
     #[test]
     fn secret_is_left_out_and_the_shell_must_supply_that_of_the_store() {
-        let guarded = "POSTERN_REDIS_URL=${POSTERN_REDIS_URL:?} ./p";
+        let guarded = "POSTERN_REDIS_URL=${POSTERN_REDIS_URL:?export it first} ./p";
         for (name, value, expected) in [
             ("REDIS_URL", "redis://db", "./p --redis-url=redis://db"),
             ("REDIS_URL", "redis://:hunter2@db", guarded),
@@ -179,7 +190,7 @@ mod tests {
             ("SMTP_URL", "ada:hunter2", "./p"),
             ("SMTP_URL_FILE", "Cargo.toml", "./p --smtp-url-file=Cargo.toml"),
             ("LDAP_URL", "ldaps://ada:1#hunter2@dc", "./p"),
-            ("MASTER_KEY", "hunter2", "./p"),
+            ("MASTER_KEY", "hunter2", "POSTERN_MASTER_KEY=${POSTERN_MASTER_KEY:?export it first} ./p"),
         ] {
             assert_eq!(launch(name, value, false).prefix("upgrade").as_deref(), Some(expected), "{value}");
         }
