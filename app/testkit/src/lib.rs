@@ -7,6 +7,7 @@ mod clock;
 mod entropy;
 mod log;
 mod memory;
+pub mod otp;
 mod pool;
 pub mod store_suite;
 mod u2f_token;

@@ -49,7 +49,7 @@ impl Backend {
 /// Runs each test with each store. The test gets the [`Backend`] as its argument.
 ///
 /// The store suite shows that the stores behave alike, so the Redis copies are in a module `redis_copy`, which only
-/// `make test-extended` runs. Tests that depend on the store, such as races, begin with `mod redis;` to run in `make test`.
+/// `make test-extended` runs. Tests that depend on the store, such as races, begin with `mod redis;` to run in CI.
 #[macro_export]
 macro_rules! on_each_store {
     (mod $redis:ident; $(async fn $name:ident($backend:ident: Backend) $body:block)*) => {

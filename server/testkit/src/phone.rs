@@ -1,7 +1,9 @@
-//! A simulated authenticator app, backed by `oathtool`.
+//! A simulated authenticator app.
 
 use std::collections::HashMap;
-use std::process::Command;
+
+use data_encoding::BASE32_NOPAD;
+use postern_testing::otp;
 
 /// An authenticator app provisioned with one `otpauth:` URI.
 #[derive(Clone, Debug)]
@@ -27,25 +29,11 @@ impl Phone {
     }
 
     pub fn code_at(&self, unix_secs: u64) -> String {
-        self.codes_from(unix_secs, 1)
+        self.hotp_code(unix_secs / self.period())
     }
 
-    /// Returns the codes of `steps` consecutive time steps, one on each line.
-    fn codes_from(&self, unix_secs: u64, steps: u64) -> String {
-        let algorithm = self.field("algorithm", "SHA1");
-        let digits = self.field("digits", "6");
-        let period = format!("{}s", self.field("period", "30"));
-        self.run_oathtool(&[
-            &format!("--totp={algorithm}"),
-            "-d",
-            digits,
-            "-s",
-            &period,
-            "-w",
-            &(steps - 1).to_string(),
-            "--now",
-            &format!("@{unix_secs}"),
-        ])
+    fn period(&self) -> u64 {
+        self.field("period", "30").parse().expect("a number")
     }
 
     /// Returns the initial HOTP counter from the `otpauth:` URI.
@@ -53,32 +41,21 @@ impl Phone {
         self.fields["counter"].parse().expect("a number")
     }
 
-    /// Returns the code for a counter. oathtool supports only SHA1 for HOTP.
     pub fn hotp_code(&self, counter: u64) -> String {
-        self.run_oathtool(&["--hotp", "-d", self.field("digits", "6"), "-c", &counter.to_string()])
+        let key = BASE32_NOPAD.decode(self.secret().as_bytes()).expect("base32");
+        let digits = self.field("digits", "6").parse().expect("a number");
+        otp::code(self.field("algorithm", "SHA1"), digits, &key, counter)
     }
 
     /// Returns the HOTP codes for counters `0..count`.
     pub fn first_codes(&self, count: u64) -> Vec<String> {
-        let last = (count - 1).to_string();
-        let codes = self.run_oathtool(&["--hotp", "-d", self.field("digits", "6"), "-c", "0", "-w", &last]);
-        codes.lines().map(str::to_owned).collect()
-    }
-
-    fn run_oathtool(&self, args: &[&str]) -> String {
-        let output = Command::new("oathtool")
-            .arg("-b")
-            .args(args)
-            .arg(self.secret())
-            .output()
-            .expect("oathtool must be installed to run these tests (Debian: apt-get install oathtool)");
-        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-        String::from_utf8_lossy(&output.stdout).trim().to_owned()
+        (0..count).map(|counter| self.hotp_code(counter)).collect()
     }
 
     /// Returns a code that is valid neither now nor at any adjacent time step.
     pub fn wrong_code_at(&self, unix_secs: u64) -> String {
-        let nearby_codes = self.codes_from(unix_secs - 90, 7);
+        let step = unix_secs / self.period();
+        let nearby_codes: Vec<_> = (step - 3..=step + 3).map(|step| self.hotp_code(step)).collect();
         (271_828..999_999_u32)
             .map(|n| format!("{n:06}"))
             .find(|code| !nearby_codes.contains(code))

@@ -1,31 +1,33 @@
-//! Runs a command on a pseudo-terminal, using `script` from util-linux.
+//! Runs a command on a pseudo-terminal.
 
 use std::io::{Read as _, Write as _};
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Command};
+
+use nix::sys::termios::{LocalFlags, tcgetattr};
+use pty_process::blocking::{self, Pty};
 
 use crate::wait::block_until;
 
 /// A running command. Dropping it stops it.
 pub struct Terminal {
-    script: Child,
-    /// The path of the pseudo-terminal.
-    device: String,
+    pty: Pty,
+    child: Child,
 }
 
 impl Terminal {
     /// Starts the program of `command`, with its arguments, directory and explicit environment.
     pub fn start(command: &Command) -> Self {
-        let words = std::iter::once(command.get_program()).chain(command.get_args());
-        let words: Vec<_> = words.map(|word| format!("'{}'", word.display())).collect();
-        let mut script = Command::new("script");
-        script.args(["--quiet", "--return", "--command", &format!("tty; exec {}", words.join(" ")), "/dev/null"]);
-        script.env_clear().envs([("PATH", env!("PATH")), ("SHELL", "/bin/sh"), ("TERM", "xterm")]);
-        script.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?))));
-        script.current_dir(command.get_current_dir().expect("a working directory"));
-        let script = script.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("script is installed");
-        let mut terminal = Self { script, device: String::new() };
-        terminal.read_until("\n").trim().clone_into(&mut terminal.device);
-        terminal
+        let (pty, device) = blocking::open().expect("a pseudo-terminal");
+        let child = blocking::Command::new(command.get_program())
+            .args(command.get_args())
+            .env_clear()
+            .env("PATH", std::env::var_os("PATH").unwrap_or_default())
+            .env("TERM", "xterm")
+            .envs(command.get_envs().filter_map(|(name, value)| Some((name, value?))))
+            .current_dir(command.get_current_dir().expect("a working directory"))
+            .spawn(device)
+            .expect("the program runs");
+        Self { pty, child }
     }
 
     /// Waits for `prompt` and types a line. Returns the output up to and including the prompt.
@@ -38,24 +40,20 @@ impl Terminal {
     /// Like [`answer`](Self::answer), but first waits until the command has turned off the echo.
     pub fn answer_without_echo(&mut self, prompt: &str, line: &str) {
         self.read_until(prompt);
-        block_until(|| {
-            let settings = Command::new("stty").args(["-a", "-F", &self.device]).output().expect("stty runs").stdout;
-            String::from_utf8_lossy(&settings).split_whitespace().any(|setting| setting == "-echo")
-        });
+        block_until(|| !tcgetattr(&self.pty).expect("a terminal").local_flags.contains(LocalFlags::ECHO));
         self.type_line(line);
     }
 
     fn type_line(&mut self, line: &str) {
-        writeln!(self.script.stdin.as_mut().expect("piped input"), "{line}").expect("the command runs");
+        self.pty.write_all(format!("{line}\n").as_bytes()).expect("the command runs");
     }
 
     /// Returns the output up to and including the next occurrence of `text`.
     pub fn read_until(&mut self, text: &str) -> String {
-        let screen = self.script.stdout.as_mut().expect("piped output");
         let mut output = Vec::new();
         while !output.ends_with(text.as_bytes()) {
             let mut byte = [0];
-            let read = screen.read_exact(&mut byte);
+            let read = self.pty.read_exact(&mut byte);
             read.unwrap_or_else(|_| panic!("{text:?} was not printed: {}", String::from_utf8_lossy(&output)));
             output.extend(byte);
         }
@@ -64,16 +62,19 @@ impl Terminal {
 
     /// Waits for the command to succeed, and returns the remaining output.
     pub fn finish(mut self) -> String {
-        let output = std::io::read_to_string(self.script.stdout.take().expect("piped output")).expect("UTF-8");
-        assert!(self.script.wait().expect("an exit status").success(), "{output}");
+        let mut output = Vec::new();
+        // Linux reports the end of the output as an error.
+        let _ = self.pty.read_to_end(&mut output);
+        let output = String::from_utf8(output).expect("UTF-8");
+        assert!(self.child.wait().expect("an exit status").success(), "{output}");
         output
     }
 }
 
 impl Drop for Terminal {
     fn drop(&mut self) {
-        // Types Ctrl+C, because the server would survive a hang-up. Fails if the command has ended.
-        let _ = self.script.stdin.as_mut().map(|keyboard| keyboard.write_all(b"\x03"));
-        let _ = self.script.wait();
+        // The command may have ended already.
+        let _ = self.child.kill();
+        let _ = self.child.wait();
     }
 }

@@ -1,4 +1,4 @@
-//! Tests of the server for `make test`: commands, configuration, email delivery and both stores.
+//! Tests of the server: commands, configuration, email delivery and both stores.
 
 mod cli;
 mod config;

@@ -42,7 +42,7 @@ const STORE_FILES: [&str; 2] = ["postern.redb", "store-id"];
 const BACKUP_FILE: &str = "postern.backup";
 const MANIFEST_FILE: &str = "manifest.json";
 
-/// Two hardware tokens. Their seeds are in hexadecimal for the import and in Base32 for `oathtool`.
+/// Two hardware tokens. Their seeds are in hexadecimal for the import and in Base32 for their codes.
 const TOKENS_CSV: &str = "serial,seed,type\n\
     TK1,3132333435363738393031323334353637383930,totp\n\
     TK2,3039383736353433323130393837363534333231,hotp\n";

@@ -5,6 +5,7 @@ mod crash;
 mod directory;
 mod directory_commands;
 mod flood;
+mod guides;
 mod interop;
 mod postfix;
 mod radius;

@@ -1,10 +1,9 @@
-//! Hardware tokens: key files from `python-pskc`, and codes from `oathtool`.
-
-use std::process::Command;
+//! Hardware tokens: key files from `python-pskc`, and codes from `totp-lite`.
 
 use postern_admin::{AdminError, HardwareTokenRefusal, RequestRefusal, TokenFilter, TokenImportReport};
 use postern_core::engine::Result;
 use postern_core::model::{FactorId, Refusal, Role, Secret};
+use postern_testing::otp;
 
 use crate::harness::accounts::{BOB, MINUTE, email_account, hotp, totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, code, operator};
@@ -15,18 +14,17 @@ const SEED: &str = "3132333435363738393031323334353637383930";
 const PLAIN: &str = include_str!("key_files/plain.pskc");
 const WITH_PASSWORD: &str = include_str!("key_files/password.pskc");
 
-fn oathtool(args: &[&str]) -> String {
-    let output = Command::new("oathtool").args(args).output().expect("this test needs the program oathtool");
-    String::from_utf8(output.stdout).expect("digits").trim().to_owned()
+fn sha1_code(seed: &str, counter: u64) -> String {
+    otp::code("SHA1", 6, &data_encoding::HEXLOWER.decode(seed.as_bytes()).expect("hexadecimal"), counter)
 }
 
 fn hotp_code(counter: u64) -> String {
-    oathtool(&["--hotp", &format!("--counter={counter}"), FILE_SEED])
+    sha1_code(FILE_SEED, counter)
 }
 
 /// Returns the code of a 60-second token whose clock is `steps` ahead.
 fn totp_code(app: &TestApp, steps: u32) -> String {
-    oathtool(&["--totp", "--time-step-size=60s", &format!("--now=@{}", (app.now() + MINUTE * steps).unix_secs()), SEED])
+    sha1_code(SEED, (app.now() + MINUTE * steps).unix_secs() / 60)
 }
 
 async fn import(
@@ -84,9 +82,8 @@ async fn wrong_password_or_damaged_file_imports_nothing() {
 #[tokio::test]
 async fn files_of_privacyidea_and_yubico_give_a_working_token() {
     let app = TestApp::open().await;
-    let sha256_seed = "3132333435363738393031323334353637383930313233343536373839303132";
-    let sha256_code =
-        |at: u64| oathtool(&["--totp=sha256", &format!("--now=@{}", app.now().unix_secs() + at), sha256_seed]);
+    let sha256_seed = b"12345678901234567890123456789012";
+    let sha256_code = |at: u64| otp::code("SHA256", 6, sha256_seed, (app.now().unix_secs() + at) / 30);
     // RFC 4226 Appendix D.
     let hotp_codes = ["755224", "287082"].map(str::to_owned);
     for (file, serial, [first, second]) in [
@@ -108,13 +105,12 @@ async fn codes_decide_the_hash_and_the_length_that_a_file_leaves_out() {
     let seed = data_encoding::BASE32_NOPAD.encode(&[7; 32]);
     let file = format!("upn,serial number,secret key,time interval,manufacturer,model\n,TK1,{seed},60,Token2,C202");
 
-    for (hash, digits) in [("--totp=sha1", "-d6"), ("--totp=sha256", "-d6"), ("--totp=sha512", "-d8")] {
+    for (hash, digits) in [("SHA1", 6), ("SHA256", 6), ("SHA512", 8)] {
         let app = TestApp::open().await;
         let ada = email_account(&app).await;
         let tokens = app.portal.admin.hardware_tokens();
-        let [first, second, third] = [0, 60, 120].map(|secs| {
-            oathtool(&[hash, digits, "-s60", &format!("--now=@{}", app.now().unix_secs() + secs), "--base32", &seed])
-        });
+        let [first, second, third] =
+            [0, 60, 120].map(|secs| otp::code(hash, digits, &[7; 32], (app.now().unix_secs() + secs) / 60));
         import(&app, &file, "").await.done();
         tokens.assign("TK1", Some(&ADA)).await.done();
 

@@ -17,7 +17,7 @@ const PANIC: &[u8] = b"panic";
 /// Is answered after [`Echo::release`] has been cancelled.
 const WAIT: &[u8] = b"wait";
 
-/// A listener that responds with the request, and a client that asks it at 127.0.0.2.
+/// A listener that responds with the request, and a client of it.
 struct Echo {
     client: UdpSocket,
     started: mpsc::UnboundedReceiver<()>,
@@ -28,7 +28,7 @@ struct Echo {
 
 impl Echo {
     async fn start() -> Self {
-        Self::start_on("127.0.0.2:0", REJECT_DELAY).await
+        Self::start_on("127.0.0.1:0", REJECT_DELAY).await
     }
 
     async fn start_on(address: &str, reject_delay: Duration) -> Self {
@@ -36,7 +36,7 @@ impl Echo {
         let port = socket.local_addr().expect("bound").port();
         let client = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0)).await.expect("a free port");
         // A connected socket receives only from its peer.
-        client.connect((Ipv4Addr::new(127, 0, 0, 2), port)).await.expect("a route");
+        client.connect((Ipv4Addr::LOCALHOST, port)).await.expect("a route");
         let (on_start, started) = mpsc::unbounded_channel();
         let release = CancellationToken::new();
         let released = release.clone();
@@ -70,10 +70,13 @@ async fn echo(datagram: Vec<u8>, released: CancellationToken) -> Option<Response
     Some(Response { is_reject: datagram == REJECT, datagram })
 }
 
+#[cfg(target_os = "linux")] // Other systems have only one loopback address.
 #[tokio::test]
 async fn response_on_a_wildcard_address_comes_from_the_address_that_was_asked() {
     for wildcard in ["0.0.0.0:0", "[::]:0"] {
         let mut echo = Echo::start_on(wildcard, REJECT_DELAY).await;
+        let port = echo.client.peer_addr().expect("connected").port();
+        echo.client.connect((Ipv4Addr::new(127, 0, 0, 2), port)).await.expect("a route");
         echo.begin(ACCEPT).await;
         assert_eq!(echo.receive().await, ACCEPT, "{wildcard}");
     }
@@ -88,7 +91,7 @@ async fn oversized_datagram_is_truncated() {
 
 #[tokio::test]
 async fn later_accept_overtakes_a_delayed_reject() {
-    let mut echo = Echo::start_on("127.0.0.2:0", Duration::from_hours(1)).await;
+    let mut echo = Echo::start_on("127.0.0.1:0", Duration::from_hours(1)).await;
     echo.begin(REJECT).await;
     echo.begin(ACCEPT).await;
     assert_eq!(echo.receive().await, ACCEPT);

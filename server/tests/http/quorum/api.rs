@@ -1,8 +1,6 @@
 //! `/api/v1/quorum`: splitting a TOTP secret, collecting shares and generating codes without storing plaintext.
 
-use std::io::Write as _;
 use std::net::SocketAddr;
-use std::process::{Command, Stdio};
 use std::sync::Arc;
 
 use data_encoding::{BASE32_NOPAD, BASE64URL_NOPAD};
@@ -12,35 +10,27 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::faulty_store::{FailureMode, FaultyStore};
 use testkit::on_each_store;
+use testkit::phone::Phone;
 use testkit::portal::TestPortal;
 use tokio::task::JoinSet;
 
 pub const KEY: &str = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 pub const URI: &str = "otpauth://totp/Cloud:root?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ&issuer=Cloud&algorithm=SHA256&digits=8&period=60";
 
-/// Computes the expected one-time code for [`KEY`] with `oathtool`.
-pub fn oathtool(args: &[&str], unix_time: u64) -> String {
-    let now = format!("@{unix_time}");
-    let output = Command::new("oathtool").arg("-b").args(args).args(["--now", &now, KEY]).output();
-    let output = output.expect("oathtool must be installed to run these tests (Debian: apt-get install oathtool)");
-    String::from_utf8(output.stdout).expect("text").trim().to_owned()
+/// Returns an authenticator app with [`KEY`] and further parameters of its URI.
+pub fn phone_with(parameters: &str) -> Phone {
+    Phone::scan(&format!("otpauth://totp/root?secret={KEY}&{parameters}"))
 }
 
 /// Returns the expected TOTP code for [`URI`] at `unix_time`.
 pub fn expected_totp(unix_time: u64) -> String {
-    oathtool(&["--totp=SHA256", "-d", "8", "-s", "60s"], unix_time)
+    Phone::scan(URI).code_at(unix_time)
 }
 
-/// Encrypts text to an armored file with the `age` CLI.
+/// Encrypts text to an armored file. The system tests do so with the program `age`.
 pub fn age_encrypt(text: &str, tek: &str) -> String {
-    let mut age = Command::new("age")
-        .args(["-a", "-r", tek])
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .spawn()
-        .expect("age must be installed to run these tests (Debian: apt-get install age)");
-    age.stdin.take().expect("piped stdin").write_all(text.as_bytes()).expect("the write succeeds");
-    String::from_utf8(age.wait_with_output().expect("the command finishes").stdout).expect("text")
+    let recipient: age::x25519::Recipient = tek.parse().expect("a recipient");
+    age::encrypt_and_armor(&recipient, text.as_bytes()).expect("a file")
 }
 
 /// A client of the quorum API, which sends JSON or forms.

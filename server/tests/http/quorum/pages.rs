@@ -11,7 +11,7 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
 use crate::admin::roles::operator;
-use crate::quorum::api::{KEY, URI, age_encrypt, expected_totp, oathtool};
+use crate::quorum::api::{KEY, URI, age_encrypt, expected_totp, phone_with};
 
 /// Splits the test secret on `/quorum/split` and returns the shares.
 pub async fn deal(browser: &mut Browser, (threshold, size): (&str, &str)) -> Vec<String> {
@@ -112,7 +112,7 @@ on_each_store! {
         let fields = [&inputs[..], &[("ages", ""), ("check", "1")]].concat();
         let checked = ada.post_form("/quorum/split", &fields).await;
         checked.page(200, "Split a secret");
-        assert_eq!(digits(&checked), [oathtool(&["--totp"], app.unix_time())]);
+        assert_eq!(digits(&checked), [phone_with("digits=6").code_at(app.unix_time())]);
         assert_eq!(page.form("/quorum/split").len(), 7, "{page:?}");
         for (field, value) in checked.form("/quorum/split").into_iter().filter(|(field, _)| field != "submission") {
             let before = inputs.iter().find(|(name, _)| *name == field).map_or("", |(_, value)| value);

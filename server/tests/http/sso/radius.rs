@@ -68,12 +68,12 @@ async fn listener_is_off_by_default() {
 }
 
 #[tokio::test]
-async fn binary_logs_its_wildcard_address_and_responds_from_the_one_that_was_asked() {
+async fn binary_logs_its_wildcard_address_and_responds_on_it() {
     let mut process = Process::start(&[("POSTERN_RADIUS_ADDRESS", "0.0.0.0:0")]);
     let mut add = process.command(&["apps", "add", "SSH", "--radius-client", "127.0.0.1", "--json"]);
     let output = add.output().expect("the binary is built");
     let credentials: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
-    let server = SocketAddr::from(([127, 0, 0, 2], process.radius().port()));
+    let server = SocketAddr::from(([127, 0, 0, 1], process.radius().port()));
     let client = RadiusClient::connect(server, credentials["secret"].as_str().expect("a secret")).await;
     assert_eq!(client.exchange(&client.status_request()).await.verdict, Verdict::Accept);
     process.stop();

@@ -2,7 +2,7 @@
 
 use std::fs::{self, Permissions};
 use std::net::TcpListener;
-use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _};
+use std::os::unix::fs::PermissionsExt as _;
 use std::os::unix::process::CommandExt as _;
 use std::process::{Command, Stdio};
 
@@ -200,7 +200,7 @@ async fn permission_error_includes_setting_name_and_path() {
         let mut command = Command::new(binary.path().join("postern"));
         command.args(args).env_clear().env("POSTERN_DATA_DIR", &dir).env("POSTERN_ADDRESS", "127.0.0.1:0");
         command.env("POSTERN_MASTER_KEY", OTHER_KEY).current_dir("/").stdin(Stdio::null());
-        if fs::metadata("/proc/self").expect("Linux").uid() == 0 {
+        if nix::unistd::Uid::effective().is_root() {
             // Root bypasses file permissions.
             command.uid(65_534).gid(65_534);
         }

@@ -1,20 +1,19 @@
 //! Commands when the disk of the embedded store is full, or its file is damaged.
 
-use std::process::Command;
-
 use testkit::operator::{ADA, Postern};
-use testkit::wait::block_until;
 
 use crate::cli::backup::{back_up, restore};
 
 const PAGE_BYTES: usize = 4096;
 
 /// Sets the running portal's soft file size limit. At zero, all its writes fail.
+#[cfg(target_os = "linux")]
 fn limit_file_size(postern: &Postern, limit: &str) {
     let args = [format!("--pid={}", postern.process.pid()), format!("--fsize={limit}:")];
-    assert!(Command::new("prlimit").args(args).status().expect("util-linux is installed").success());
+    assert!(std::process::Command::new("prlimit").args(args).status().expect("util-linux is installed").success());
 }
 
+#[cfg(target_os = "linux")]
 #[tokio::test]
 async fn portal_with_a_full_disk_is_backed_up_and_recovers() {
     let postern = Postern::embedded().await.with_account().await.running();
@@ -25,7 +24,7 @@ async fn portal_with_a_full_disk_is_backed_up_and_recovers() {
     assert!(status == 0 && output.contains("Accounts: 1."), "{output}");
     assert_eq!(postern.json(&["list"])[0]["sessions"], 1);
     limit_file_size(&postern, "unlimited");
-    block_until(|| postern.accounts(&["end-sessions", ADA]).is_ok());
+    testkit::wait::block_until(|| postern.accounts(&["end-sessions", ADA]).is_ok());
     assert_eq!(postern.json(&["list"])[0]["sessions"], 0);
 }
 

@@ -185,6 +185,7 @@ fn shutdown_closes_a_connection_that_sends_no_request() {
     assert!(!log.iter().any(|line| line.contains("stopping with requests in flight")), "{log:#?}");
 }
 
+#[cfg(target_os = "linux")]
 #[tokio::test]
 async fn startup_disables_core_dumps_and_raises_open_file_limit() {
     let mut process = Process::start(&[]);

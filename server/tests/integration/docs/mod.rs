@@ -1,6 +1,5 @@
-//! The documentation's links, examples and words.
+//! The documentation's links, recipes and words.
 
-mod examples;
 mod links;
 mod recipes;
 mod words;

@@ -286,8 +286,9 @@ async fn single_client_behind_proxy_cannot_exhaust_connections() {
 async fn slow_requests_from_a_few_networks_do_not_lock_out_others() {
     let settings = [("POSTERN_TRUSTED_PROXIES", "127.0.0.1"), ("POSTERN_LIMITS_CONNECTIONS", "32")];
     let limits = ConnectionLimits { body: Duration::from_hours(1), ..ConnectionLimits::default() };
-    // Two clients take all connections, first directly and then through the proxy.
-    for peers in [[2, 3], [1, 1]] {
+    // Two clients take all connections, first directly and then through the proxy. Only Linux has 127.0.0.2.
+    let direct = cfg!(target_os = "linux").then_some([2, 3]);
+    for peers in direct.into_iter().chain([[1, 1]]) {
         let app = with_limits(limits, &settings).await;
         let mut slow_clients = Vec::new();
         for number in 0..32 {

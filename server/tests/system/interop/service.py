@@ -122,7 +122,7 @@ def sign_u2f(service: Service, key: U2fKey, user: str):
 
 def main():
     old = Service("ada@example.org")
-    phone = Phone(expect(200, old.call("POST", f"{FIRST}/totp", {"issuer": "Shop", "label": "byron"})))
+    phone = Phone(expect(200, old.call("POST", f"{FIRST}/totp", {"issuer": "Shöp & Co", "label": "byron"})))
     used = phone.code()
     expect(200, old.call("POST", f"{SECOND}/totp/{phone.id}/validate", {"code": used}))
     expect(401, old.call("POST", f"{FIRST}/totp/{phone.id}/validate", {"code": used}))

@@ -127,7 +127,7 @@ on_each_store! {
         assert_eq!(queued.status, 202, "{queued:?}");
         let pasted = format!(" {}\n{} ", &private[..20], &private[20..]);
         let code = custodian.send(Method::POST, &format!("/sessions/{id}/totp"), &json!({ "private": pasted })).await;
-        let expected = crate::quorum::api::oathtool(&["--totp", "-d", "8", "-s", "60s"], app.unix_time());
+        let expected = crate::quorum::api::phone_with("digits=8&period=60").code_at(app.unix_time());
         assert_eq!(code.expect(200)["totp"], expected);
 
         for (key, reason) in [
