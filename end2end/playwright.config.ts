@@ -2,18 +2,19 @@
 //
 // Tests run with the embedded store. Those with the tag @redis also run with Redis. Each test has its own portal, so
 // tests share nothing and can run in any order.
+import { availableParallelism } from "node:os";
 import { defineConfig } from "@playwright/test";
 import { chromium } from "./fixtures/browser.ts";
 import type { Options } from "./fixtures/test.ts";
 
 export default defineConfig<Options>({
   testDir: "tests",
-  globalSetup: "./fixtures/binary.ts",
+  globalSetup: ["./fixtures/binary.ts", "./fixtures/find-chromium.js"],
   fullyParallel: true,
   forbidOnly: Boolean(process.env.CI),
   retries: 0,
-  // A worker, its browser and its portal keep one core busy.
-  workers: "100%",
+  // A worker, its browser and its portal keep one core busy. The limit spares a laptop's memory.
+  workers: Math.min(availableParallelism(), 8),
   // Long enough for a busy machine: a thousand entries of a vault are decrypted in one step.
   timeout: 120_000,
   expect: { timeout: 30_000, toPass: { timeout: 30_000 } },

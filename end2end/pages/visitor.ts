@@ -149,12 +149,12 @@ export class Visitor {
     return this.clientSecret.pair();
   }
 
-  /** Enrols an app whose codes are computed by oathtool. Ends on the home page if there is an account. */
+  /** Enrols an app. Ends on the home page if there is an account. */
   async enrolTotp(): Promise<TotpApp> {
     return new TotpApp(await this.enrol("totp", (key) => new TotpApp(key).now()));
   }
 
-  /** Enrols a token with the code for counter 0. Returns the key for oathtool. */
+  /** Enrols a token with the code for counter 0. Returns its key. */
   enrolHotp(): Promise<string> {
     return this.enrol("hotp", (key) => hotpCode(key, 0));
   }

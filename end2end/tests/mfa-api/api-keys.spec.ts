@@ -9,7 +9,7 @@ const SECRET = /^[A-Za-z0-9+/]{43}=$/;
 test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
 
-  test("one click and the calls as shown lead from the list of keys to a verified code", async ({ visitor }) => {
+  test("one click and the calls as shown lead from the list of keys to a verified code", { tag: "@slow" }, async ({ visitor }) => {
     const { clients, clientSecret } = visitor;
     await visitor.signInByEmail();
     await clients.open();
@@ -32,7 +32,7 @@ test.describe("without scripts", () => {
     await expect(clients.row(key)).toContainText("Support portal");
   });
 
-  test("API key issued to a verified email address works until it is disabled", { tag: "@slow" }, async ({ visitor }) => {
+  test("API key issued to a verified email address works until it is disabled", async ({ visitor }) => {
     const { overview, clients, clientSecret, disableClient, page } = visitor;
     await overview.open();
     await overview.followLink("MFA API keys");

@@ -1,6 +1,7 @@
 // A secret is split among five custodians. Three of them create its code, and nobody else sees it.
-import { execFileSync } from "node:child_process";
-import { TotpApp, scan } from "../../fixtures/authenticator.ts";
+import { Encrypter, armor } from "age-encryption";
+import { TotpApp } from "../../fixtures/authenticator.ts";
+import { scan } from "../../fixtures/qr-code.ts";
 import { expect, test } from "../../fixtures/test.ts";
 import { QuorumSessionPage } from "../../pages/quorum.ts";
 import type { Visitor } from "../../pages/visitor.ts";
@@ -44,7 +45,7 @@ for (const javaScriptEnabled of [true, false]) {
       await expect(quorum.cards.getByRole("heading")).toHaveText(NAMES);
       await expect(quorum.cards.filter({ hasText: "For: Registrar" })).toHaveCount(5);
       await quorum.page.emulateMedia({ media: "print" });
-      expect(scan(await quorum.cards.nth(3).locator(".qr").screenshot())).toBe(shares[3]);
+      expect(await scan(await quorum.cards.nth(3).locator(".qr").screenshot())).toBe(shares[3]);
       await quorum.page.emulateMedia({ media: null });
 
       await quorumRequest.open();
@@ -74,9 +75,9 @@ for (const javaScriptEnabled of [true, false]) {
       }
       await expect(dealer.code).toHaveCount(0);
       await second.expand("Send your share encrypted");
-      const tek = await second.tek.innerText();
-      const file = execFileSync("age", ["-a", "-r", tek.trim()], { input: shares[2] ?? "", encoding: "utf8" });
-      await second.approve(file);
+      const encrypter = new Encrypter();
+      encrypter.addRecipient((await second.tek.innerText()).trim());
+      await second.approve(armor.encode(await encrypter.encrypt(shares[2] ?? "")));
       if (!javaScriptEnabled) {
         // With scripts, the page with this message is soon replaced, because this was the last share needed.
         await second.expectMessage("Your encrypted share was received.");

@@ -1,6 +1,7 @@
-// HOTP tokens, with the demo authenticator and with oathtool.
-import { hotpCode as oathtool } from "../../fixtures/authenticator.ts";
+// HOTP tokens, with the demo authenticator and with others.
+import { hotpCode } from "../../fixtures/authenticator.ts";
 import { expect, test } from "../../fixtures/test.ts";
+import { oathtool } from "../../fixtures/tools.ts";
 import { texts } from "../../pages/texts.ts";
 
 test.describe("without scripts", () => {
@@ -12,19 +13,19 @@ test.describe("without scripts", () => {
     await hotp.choose("36", "5");
     expect(await hotp.link()).toMatch(/^otpauth:\/\/hotp\/.*&counter=36$/);
     const key = await hotp.key();
-    await hotp.type(oathtool(key, 36));
+    await hotp.type(hotpCode(key, 36));
     await hotp.expectEnrolled();
     await hotp.expectCounter(37);
-    await hotp.type(oathtool(key, 42));
+    await hotp.type(hotpCode(key, 42));
     await hotp.expectMessage(texts.accepted);
     await hotp.expectCounter(43);
-    await hotp.type(oathtool(key, 41));
+    await hotp.type(hotpCode(key, 41));
     await hotp.expectMessage(texts.usedOrSkipped, "Create the next code.");
-    await hotp.type(oathtool(key, 49));
+    await hotp.type(hotpCode(key, 49));
     await hotp.expectMessage(texts.wrongCode, "synchronise your token below");
-    await hotp.resynchronise(oathtool(key, 100), oathtool(key, 102));
+    await hotp.resynchronise(hotpCode(key, 100), hotpCode(key, 102));
     await hotp.expectMessage(texts.notInARow);
-    await hotp.resynchronise(oathtool(key, 141), oathtool(key, 142));
+    await hotp.resynchronise(hotpCode(key, 141), hotpCode(key, 142));
     await hotp.expectMessage(texts.inSync);
     await hotp.expectCounter(143);
   });
@@ -50,7 +51,7 @@ test("counter above 2^53 is shown exactly", { tag: "@slow" }, async ({ visitor: 
   await hotp.open();
   await hotp.choose("9007199254740993");
   const key = await hotp.key();
-  await hotp.type(oathtool(key, "9007199254740993"));
+  await hotp.type(oathtool(key, "--counter=9007199254740993"));
   await hotp.expectEnrolled();
   await hotp.expand(texts.manage);
   await expect(hotp.page.getByText("9007199254740994", { exact: true })).toBeVisible();

@@ -1,6 +1,7 @@
 // The same factors with external programs: a mail server, a camera, and an authenticator app.
-import { TotpApp, type TotpSettings, scan } from "../../fixtures/authenticator.ts";
+import { TotpApp, type TotpSettings } from "../../fixtures/authenticator.ts";
 import { expect, test } from "../../fixtures/test.ts";
+import { oathtool, zbarimg } from "../../fixtures/tools.ts";
 import { texts } from "../../pages/texts.ts";
 
 test.describe("mail server", () => {
@@ -42,7 +43,7 @@ test("QR code, key and link agree, and oathtool's codes are accepted", { tag: "@
   await totp.open();
   for (const setting of SETTINGS) {
     await totp.choose(setting);
-    const scanned = scan(await page.screenshot({ fullPage: true }));
+    const scanned = zbarimg(await page.screenshot({ fullPage: true }));
     await totp.expand("Can’t scan it?");
     const key = await totp.key();
     expect(await totp.link()).toBe(scanned);
@@ -54,7 +55,7 @@ test("QR code, key and link agree, and oathtool's codes are accepted", { tag: "@
     expect(app.key).toHaveLength({ SHA1: 32, SHA256: 52, SHA512: 103 }[setting.algorithm]);
     await expect(page.getByText(`${setting.algorithm}, ${setting.digits} digits, every ${setting.period} seconds`)).toBeVisible();
 
-    await totp.type(app.now());
+    await totp.type(oathtool(app.key, `--totp=${setting.algorithm}`, `--digits=${setting.digits}`, `--time-step-size=${setting.period}s`));
     await totp.expectEnrolled();
     await totp.type(new TotpApp(key, setting).next());
     await totp.expectMessage(texts.accepted);
@@ -69,7 +70,7 @@ test("QR code scans in the dark theme on a phone and contains the confirmed addr
   await visitor.confirmAddress("ada+keys@example.org");
   await visitor.totp.open();
   await visitor.totp.choose();
-  const scanned = scan(await visitor.totp.qr.screenshot());
+  const scanned = zbarimg(await visitor.totp.qr.screenshot());
   expect(scanned).toContain("otpauth://totp/Postern:ada%2Bkeys@example.org%20%28");
   expect(await visitor.totp.link()).toBe(scanned);
 });

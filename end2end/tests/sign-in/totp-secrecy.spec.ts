@@ -1,5 +1,6 @@
 // The key of an enrolment appears only where it is meant to: in the link, the text and the QR code.
-import { TotpApp, scan } from "../../fixtures/authenticator.ts";
+import { TotpApp } from "../../fixtures/authenticator.ts";
+import { scan } from "../../fixtures/qr-code.ts";
 import { expect, test } from "../../fixtures/test.ts";
 import type { RecordedResponse } from "../../fixtures/monitor.ts";
 
@@ -10,7 +11,7 @@ test("TOTP key appears only on the enrolment page, and in no other response, URL
   await totp.choose();
   const app = TotpApp.fromUri(await totp.link());
   const shown = visitor.monitor.document(page);
-  expect(scan(await page.screenshot({ fullPage: true }))).toContain(app.key);
+  expect(await scan(await page.screenshot({ fullPage: true }))).toContain(app.key);
   expect(count(shown.body, app.key)).toBe(1);
   expect(count(shown.body, `?secret=${app.key}&amp;`)).toBe(1);
   expect(count(text(shown.body), grouped(app.key))).toBe(1);

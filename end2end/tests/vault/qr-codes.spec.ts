@@ -1,10 +1,9 @@
 // QR codes in the vault: read from pictures and from the clipboard, and shown for another app.
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
 import { TotpApp, hotpCode } from "../../fixtures/authenticator.ts";
+import { drawQrCode } from "../../fixtures/qr-code.ts";
 import { expect, test } from "../../fixtures/test.ts";
 
 const KEY = "JBSWY3DPEHPK3PXP";
@@ -31,18 +30,18 @@ test("QR code in a file, a screenshot or the clipboard fills the entry form", as
 
   await vault.openAddDialog();
   const uri = `otpauth://totp/ACME%20Co:john@example.com?secret=${OTHER}&issuer=ACME%20Co&algorithm=SHA1&digits=8&period=30`;
-  await picture.setInputFiles({ name: "code.png", mimeType: "image/png", buffer: qrencode(uri) });
+  await picture.setInputFiles({ name: "code.png", mimeType: "image/png", buffer: await drawQrCode(uri) });
   await expect(form.getByLabel("Service")).toHaveValue("ACME Co");
   await vault.clickButton("Add");
   await expect(vault.row("ACME Co")).toBeVisible();
 
-  await pasteImage(page, qrencode(`otpauth://hotp/Bank:1815?secret=${KEY}&issuer=Bank&counter=41`));
+  await pasteImage(page, await drawQrCode(`otpauth://hotp/Bank:1815?secret=${KEY}&issuer=Bank&counter=41`));
   await expect(form.getByLabel("Service")).toHaveValue("Bank");
   await vault.clickButton("Add");
   await vault.clickButton("Next code for Bank");
   expect(await vault.code("Bank")).toBe(hotpCode(KEY, 41));
 
-  await pasteImage(page, qrencode("https://example.org/"));
+  await pasteImage(page, await drawQrCode("https://example.org/"));
   await vault.expectStatus("This QR code is not for an authenticator app.");
   await pasteImage(page, await page.screenshot());
   await vault.expectStatus("No QR code was found.");
@@ -149,18 +148,6 @@ test("QR codes of all entries print without the rest of the page and can be impo
   await vault.clickButton("Import");
   await vault.expectStatus("Nothing was added.");
 });
-
-/** Returns a picture of a QR code, made by the program `qrencode`. */
-function qrencode(text: string): Buffer {
-  const folder = mkdtempSync(join(tmpdir(), "postern-qr-"));
-  try {
-    const file = join(folder, "code.png");
-    execFileSync("qrencode", ["-o", file, text]);
-    return readFileSync(file);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
-}
 
 function qrencodeSvg(text: string, ...options: string[]): string {
   return execFileSync("qrencode", ["--type=SVG", "--output=-", ...options, text], { encoding: "utf8" });

@@ -1,6 +1,7 @@
 // The whole walkthrough with all four factors, to its results, and back to the start.
 import type { Locator } from "@playwright/test";
-import { TotpApp, scan, hotpCode } from "../../fixtures/authenticator.ts";
+import { TotpApp, hotpCode } from "../../fixtures/authenticator.ts";
+import { scan } from "../../fixtures/qr-code.ts";
 import { SecurityKey } from "../../fixtures/security-key.ts";
 import { expect, test } from "../../fixtures/test.ts";
 import type { Visitor } from "../../pages/visitor.ts";
@@ -105,10 +106,10 @@ test("the steps and the time come before the form on a phone", { tag: "@slow" },
   }
 });
 
-test.describe("with external programs", () => {
+test.describe("outside the demo", () => {
   test.use({ mailDelivery: "mail server" });
 
-  test("walkthrough with SMTP, zbarimg, oathtool and a U2F key reaches level 3 and can be restarted", { tag: "@redis" }, async ({ visitor, mail }) => {
+  test("walkthrough with SMTP, scanned QR codes and a U2F key reaches level 3 and can be restarted", { tag: "@redis" }, async ({ visitor, mail }) => {
     const { overview, emailCode, totp, hotp, securityKeys: keys, page } = visitor;
     await SecurityKey.plugIn(page, { protocol: "u2f" });
     await overview.open();
@@ -119,11 +120,11 @@ test.describe("with external programs", () => {
     await emailCode.type(mail?.to("ada@example.org")?.subject?.match(/\d{6}/)?.[0] ?? "");
 
     await emailCode.press(texts.next);
-    const app = TotpApp.fromUri(scan(await page.screenshot({ fullPage: true })));
+    const app = TotpApp.fromUri(await scan(await page.screenshot({ fullPage: true })));
     await totp.type(app.now());
 
     await totp.press(texts.next);
-    const scanned = new URL(scan(await page.screenshot({ fullPage: true })));
+    const scanned = new URL(await scan(await page.screenshot({ fullPage: true })));
     expect(scanned.searchParams.get("counter")).toBe("0");
     await hotp.type(hotpCode(scanned.searchParams.get("secret") ?? "", 0));
 

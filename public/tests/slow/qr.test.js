@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 
-import { upscale, onWhite } from "../qr/picture.js";
-import { draw, read } from "../qr/qr.js";
-import { check, format } from "../vault/otpauth.js";
+import { upscale, onWhite } from "../../qr/picture.js";
+import { draw, read } from "../../qr/qr.js";
+import { check, format } from "../../vault/otpauth.js";
 import { pixelsOfPng } from "./png.js";
 
-/** @typedef {import("../qr/picture.js").Pixels} Pixels */
+/** @typedef {import("../../qr/picture.js").Pixels} Pixels */
 
 const SECRET = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 const SHORT = `otpauth://totp/ada?secret=${SECRET}`;
