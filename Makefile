@@ -1,26 +1,34 @@
 # Entry point for developers and CI. Each step prints its name and duration.
+# macOS has make 3.81, which ignores .SHELLFLAGS and .ONESHELL, bash 3.2 and BSD tools.
+
+ifeq ($(OS),Windows_NT)
+$(error Postern does not run on Windows itself. Use WSL 2: https://learn.microsoft.com/windows/wsl/install)
+endif
 
 SHELL := bash
-.SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run run-redis dev-https test test-slow test-all lint build rust modules playwright api-fuzz mutants
-.PHONY: book pictures test-extended test-interop
+.PHONY: help run run-redis dev-https test test-slow test-all lint build rust playwright api-fuzz mutants
+.PHONY: use-cases check-macos book pictures test-extended test-interop
 .PHONY: test-browsers test-deploy test-partitions test-cloud release image dev-up dev-down staging-up bench bench-scale
 .PHONY: qr-library vault-libraries quorum-library icons
 
-BEGAN := $(shell date +%s)
 TARGET := $(abspath $(or $(CARGO_TARGET_DIR),target))
 # One process runs many tests, so that they share keys and parsed documents. Many wait, so threads outnumber cores.
 CARGO_TEST := cargo test --locked --workspace --no-fail-fast
 export RUST_TEST_THREADS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
+# The crates that `make test` tests: the RFC vectors and the rules, and in postern-app the use cases of every feature.
+FAST_CRATES := postern-crypto postern-core postern-testing postern-quorum postern-vault postern-directory postern-app
+# With the server's manifest, Cargo keeps the features of `cargo run`, and so compiles no library again.
+TEST_FAST_CRATES := cargo test --locked --no-fail-fast --manifest-path server/Cargo.toml $(FAST_CRATES:%=--package %) --tests
 # Modules select the tier of a Rust test, so that the name of a test never does.
 SLOW := ::slow::
 INTEROP := ::interop_tier::
 # The second run, on Redis, of HTTP tests that do not depend on the store.
 REDIS_COPIES := ::redis_copy::
+NOT_SLOW := --format terse --skip $(SLOW) --skip $(REDIS_COPIES)
 # nextest stops a system test that hangs.
-SYSTEM_RUNNER := $(shell cargo nextest --version >/dev/null 2>&1 && echo nextest run || echo test)
+SYSTEM_RUNNER = $(shell cargo nextest --version >/dev/null 2>&1 && echo nextest run || echo test)
 SYSTEM_TESTS = cargo $(SYSTEM_RUNNER) --locked --workspace --no-fail-fast --test system -- $(SKIPPED:%=--skip %::)
 DEBUG_BINARY := POSTERN_BIN='$(TARGET)/debug/postern'
 # The fuzzer runs while the system tests wait for failovers and timeouts.
@@ -37,17 +45,16 @@ export PROPTEST_RNG_SEED ?= 1
 
 # Usage: $(call step,title,commands)
 define step
-@printf '\n\033[1m== %s\033[0m\n' '$(1)'; began=$$SECONDS; $(2); printf '== %s: %s s\n' '$(1)' $$((SECONDS - began))
+@set -euo pipefail; printf '\n\033[1m== %s\033[0m\n' '$(1)'; began=$$SECONDS; $(2); printf '== %s: %s s\n' '$(1)' $$((SECONDS - began))
 endef
 
 help: ## Lists these targets
-	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 18
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-18s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 run: ## Starts Postern at http://localhost:3000
 	cargo run --locked
 
-run-redis: ## Starts Postern on its own Redis; set POSTERN_SMTP_URL and POSTERN_MAIL_FROM for real emails
-	@command -v redis-server >/dev/null || { echo 'Install Redis first: redis-server is not on the PATH.'; exit 1; }
+run-redis: setup-redis ## Starts Postern on its own Redis; set POSTERN_SMTP_URL and POSTERN_MAIL_FROM for real emails
 	cargo build --locked
 	@deploy/run-redis '$(TARGET)/debug/postern'
 
@@ -56,14 +63,22 @@ dev-https: ## Starts Postern at https://postern.localhost:3443, with a generated
 	POSTERN_ADDRESS=127.0.0.1:3443 POSTERN_PUBLIC_ORIGIN=https://postern.localhost:3443 \
 	POSTERN_TLS_CERTIFICATE_FILE=data/dev-cert/certificate.pem POSTERN_TLS_KEY_FILE=data/dev-cert/key.pem cargo run --locked
 
-test: setup-test rust modules playwright ## Installs missing tools and tests every feature
-	@printf '\nmake test passed in %s s.\n' $$(($$(date +%s) - $(BEGAN)))
+test: ## Tests every feature; needs Rust and Node, and installs Redis and Chromium
+	@.ci/test
+
+playwright: ## Runs only the browser tests of `make test`
+	@.ci/test playwright
+
+use-cases:
+	$(TEST_FAST_CRATES) -- $(NOT_SLOW)
 
 test-all: setup-test-slow test lint test-slow ## Runs test, lint and test-slow, as CI does
 
-test-slow: setup-test-slow book build ## Tests proxies, failovers, crashes and other clients; needs micromamba
+test-slow: setup-test-slow book build ## Tests HTTP, commands, proxies, failovers, crashes and other clients; needs micromamba
 	$(call step,licences and sources,.tools/bin/cargo-deny --locked check licenses bans sources)
-	$(call step,slow Rust tests,$(CARGO_TEST) --tests -- $(SLOW) --skip $(REDIS_COPIES))
+	$(call step,Rust tests of the other crates,$(CARGO_TEST) $(FAST_CRATES:%=--exclude %) --tests -- --format terse --skip $(REDIS_COPIES))
+	$(call step,slow use cases,$(TEST_FAST_CRATES) -- --format terse $(SLOW))
+	$(call step,slow browser modules,cd end2end; npm run --silent modules:slow)
 	$(call step,system tests and API fuzzing$(if $(SKIPPED), except tests that need root or /dev/net/tun: $(SKIPPED)),\
 	$(DEBUG_BINARY) nice end2end/fuzz/run --seed 1 --max-examples 8 >'$(FUZZ_LOG)' 2>&1 & fuzzer=$$!; \
 	trap 'wait; cat "$(FUZZ_LOG)"' EXIT; $(SYSTEM_TESTS) --skip $(INTEROP); wait $$fuzzer)
@@ -86,14 +101,16 @@ lint: setup-lint ## Checks formatting, clippy's lints and the types of scripts
 build:
 	$(call step,build,cargo build --locked --workspace --bins --tests)
 
-rust: build
-	$(call step,Rust tests,$(CARGO_TEST) --tests -- --skip $(SLOW) --skip $(REDIS_COPIES) $(ONLY))
+rust: setup-redis build ## Runs the Rust tests of all crates, except the slow ones; filter with ONLY=vault::
+	$(call step,Rust tests,$(CARGO_TEST) --tests -- $(NOT_SLOW) $(ONLY))
 
-modules: setup-node
-	$(call step,browser modules,cd end2end; npm run --silent modules)
+MACOS := aarch64-apple-darwin
+# The `links` names of the crates with C code, which would need Apple's headers. Overriding them skips their build scripts.
+C_LIBRARIES := ring_core_0_17_14_ mimalloc
 
-playwright: setup-test build
-	$(call step,browser tests,cd end2end; $(DEBUG_BINARY) npm test --silent)
+check-macos: setup-check-macos ## Checks that all crates and their tests compile for macOS; needs micromamba
+	$(call step,macOS,PATH="$$PWD/.tools/macos/bin:$$PATH" cargo check --locked --workspace --bins --tests --keep-going \
+	--target $(MACOS) --target-dir '$(TARGET)/macos' $(C_LIBRARIES:%=--config 'target.$(MACOS).%.rustc-link-lib=[]'))
 
 test-browsers: setup-test-browsers build ## Runs smoke tests in Firefox and WebKitGTK
 	$(call step,Firefox and WebKitGTK,$(DEBUG_BINARY) end2end/browsers/run)

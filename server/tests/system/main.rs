@@ -7,6 +7,7 @@ mod directory_commands;
 mod flood;
 mod guides;
 mod interop;
+mod make;
 mod postfix;
 mod radius;
 mod resharding;
