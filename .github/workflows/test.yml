@@ -1,4 +1,4 @@
-# Runs both test tiers, the lints, and the extended, interoperability and partition tests, and checks the dependencies for security advisories.
+# Runs the tests, also on macOS and ARM64, and the lints. Checks the dependencies for security advisories.
 name: test
 on:
   push:
@@ -27,6 +27,31 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: failure()
         with: { name: playwright-report, path: end2end/playwright-report }
+
+  # As a newcomer: not root, and without a container.
+  platforms:
+    # Remove this after their first green run. Until then, they must not hold up a release.
+    continue-on-error: true
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-15, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 20 }
+      - run: rustup update stable
+      - run: make test rust
+
+  # With the official images, for which `make test-deploy` has stand-ins.
+  docker:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - run: make dev-up
 
   extended:
     runs-on: ubuntu-24.04
