@@ -8,13 +8,18 @@ import { expect, test } from "../../fixtures/test.ts";
 
 const LINK = "otpauth://totp/GitHub:ada?secret=JBSWY3DPEHPK3PXP&issuer=GitHub";
 
-const folder = mkdtempSync(join(tmpdir(), "postern-camera-"));
-const video = join(folder, "code.y4m");
-writeFileSync(video, videoOf(LINK));
+// Every tier loads this file, so only the fixture may run qrencode.
+test.use({
+  launchOptions: [async ({}, use) => {
+    const folder = mkdtempSync(join(tmpdir(), "postern-camera-"));
+    const video = join(folder, "code.y4m");
+    writeFileSync(video, videoOf(LINK));
 
-const camera = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream", `--use-file-for-fake-video-capture=${video}`];
-test.use({ launchOptions: { ...chromium.launchOptions, args: [...chromium.launchOptions.args, ...camera] } });
-test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
+    const camera = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream", `--use-file-for-fake-video-capture=${video}`];
+    await use({ ...chromium.launchOptions, args: [...chromium.launchOptions.args, ...camera] });
+    rmSync(folder, { recursive: true });
+  }, { scope: "worker" }],
+});
 
 test("setup key scanned by camera fills the entry form and is rejected as a vault secret", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
