@@ -63,7 +63,7 @@ build_stand_in() {
   shift
   context=$(mktemp -d --tmpdir="$scratch")
   for program in busybox "$@"; do
-    [[ $program == /* ]] || program=/usr/bin/$program
+    [[ $program == /* ]] || program=$(PATH=/usr/bin:/usr/local/bin command -v "$program")
     install -D "$program" "$context/root/bin/${program##*/}"
     for library in $(ldd "$program" 2>/dev/null | grep -o '/[^ ]*'); do install -D "$library" "$context/root$library"; done
   done
