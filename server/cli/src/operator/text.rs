@@ -404,9 +404,9 @@ fn refused_application(ApplicationVerdict { name, access, .. }: &ApplicationVerd
 fn reason_text(reason: &Reason) -> String {
     match reason {
         Reason::Disabled => "the account is disabled. Run `postern accounts enable ACCOUNT`.".to_owned(),
-Reason::Ended { at } => {
-format!("access ended at {at}. Run `postern accounts set-end-date ACCOUNT DATE`, then `postern accounts enable ACCOUNT`.")
-}
+        Reason::Ended { at } => {
+            format!("access ended at {at}. Run `postern accounts set-end-date ACCOUNT DATE`, then `postern accounts enable ACCOUNT`.")
+        }
         Reason::AwaitsEnabling => {
             "the entry is back in the directory. If the person has returned, run `postern accounts enable ACCOUNT`.".to_owned()
         }

@@ -94,9 +94,9 @@ fn counts(report: &Report, invites: bool) -> Vec<String> {
         lines.push(if invites {
             "Each new account is emailed an invitation (ldap.invite).".to_owned()
         } else {
-            format!(
+            String::from(
                 "New accounts are not emailed (ldap.invite). Invite them in the console, or each with \
-                 `postern invitations resend ADDRESS`."
+                 `postern invitations resend ADDRESS`.",
             )
         });
     }
