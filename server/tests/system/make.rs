@@ -21,6 +21,7 @@ fn fail_to_make(target: &str, [setup, cargo, npm]: [&str; 3]) -> String {
         // This is what make 3.81 does, whatever the Makefile says.
         .args([target, ".SHELLFLAGS=-c"])
         .env("PATH", format!("{}:{}", dir.path().display(), std::env::var("PATH").expect("a search path")))
+        .env_remove("MAKEFLAGS")
         .current_dir(dir.path())
         .output()
         .expect("make is installed");
