@@ -24,6 +24,7 @@ use super::scratch::{ValueKind, Values};
 pub const MIGRATIONS: &[Migration] = &[
     Migration { from: 7, release: "0.2.0", steps: &[ACCOUNTS_AND_RULES] },
     Migration { from: 8, release: "0.3.0", steps: &[SENT_GROUPS] },
+    Migration { from: 9, release: "0.4.0", steps: &[] },
 ];
 
 /// The version of the stored data that this binary reads and writes.
