@@ -67,9 +67,7 @@ pub(super) fn host_name(text: &str) -> ParseResult<String> {
 /// Refuses a URL whose credentials a parser would cut short, and take for the host and the port.
 pub(super) fn check_url_credentials(url: &str) -> ParseResult<()> {
     let (_, rest) = url.split_once("://").unwrap_or_default();
-    // The options of a Redis URL may have an `@` of their own.
-    let options = rest.find("?sentinel").or_else(|| rest.find("?node=")).unwrap_or(rest.len());
-    let (credentials, _) = rest[..options].rsplit_once('@').unwrap_or_default();
+    let (credentials, _) = rest.rsplit_once('@').unwrap_or_default();
 
     if rest.contains('#') || credentials.contains(['/', '?']) || percent_decode_str(credentials).decode_utf8().is_err()
     {

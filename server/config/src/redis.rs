@@ -48,7 +48,11 @@ pub(super) fn section() -> Field<RedisSettings> {
 }
 
 pub(super) fn parse_url(text: &str) -> ParseResult<Secret<String>> {
-    parse::check_url_credentials(text)?;
+    // The options may have an `@` of their own.
+    let start_of_options = text.find("?sentinel").or_else(|| text.find("?node=")).unwrap_or(text.len());
+    let (server, options) = text.split_at(start_of_options);
+    parse::check_url_credentials(&format!("{server}{}", options.replace('@', "%40")))?;
+
     let url = without_tls(text).unwrap_or_else(|| text.to_owned());
     let (scheme, _) = url.split_once("://").unwrap_or_default();
     if matches!(scheme, "redis" | "redis-sentinel" | "redis-cluster") && fred::prelude::Config::from_url(&url).is_ok() {
