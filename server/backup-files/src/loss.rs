@@ -8,7 +8,7 @@ use postern_backup::{BackupSealer, Comparison, Divergence, History, is_change};
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Store};
 use postern_platform::SystemClock;
-use postern_platform::files::quote_for_shell;
+use postern_platform::shell;
 use postern_store::Change;
 use tokio::task::spawn_blocking;
 use url::Url;
@@ -37,7 +37,7 @@ impl fmt::Display for DataLoss {
         } else {
             "the store went back to older data, so revoked access may work again"
         };
-        let argument = quote_for_shell(file);
+        let argument = shell::quote(file);
         let download = bucket.as_ref().map(|bucket| format!("download {bucket}, ")).unwrap_or_default();
         write!(
             f,

@@ -10,10 +10,10 @@ use std::sync::OnceLock;
 
 use clap::Subcommand as _;
 use itertools::{Itertools as _, chain};
-use postern_config::{Config, ConfigSources, DEFAULT_FILE, SETTINGS, Secrecy, Setting};
+use postern_config::{Config, ConfigSources, DEFAULT_FILE, PublicOrigin, SETTINGS, Secrecy, Setting};
 use postern_core::metrics::AUDIT_LOG_TARGET;
 use postern_identity::settings::Source;
-use postern_platform::files::quote_for_shell;
+use postern_platform::shell;
 use url::Url;
 
 use crate::{Command, service};
@@ -44,7 +44,7 @@ pub(super) fn init(sources: &ConfigSources) {
 
 /// Returns the name under which the shell has found this program.
 pub(super) fn program() -> String {
-    quote_for_shell(&std::env::args_os().next().unwrap_or_default().to_string_lossy())
+    shell::quote(&std::env::args_os().next().unwrap_or_default().to_string_lossy())
 }
 
 /// Completes the commands in lines of text or of JSON.
@@ -68,7 +68,8 @@ impl Launch {
         launch.flags.extend(file.map(|path| ("--config".to_owned(), path.display().to_string())));
 
         let values = Config::raw_values(sources);
-        launch.is_public = Config::public_origin(sources).is_ok_and(|origin| !origin.is_loopback());
+        let origin = values.get("public_origin").and_then(|(value, _)| PublicOrigin::parse(value.expose()).ok());
+        launch.is_public = origin.is_some_and(|origin| !origin.is_loopback());
         for setting in SETTINGS.iter() {
             let Some((value, source)) = values.get(setting.name.as_str()) else { continue };
             let is_needed = match source {
@@ -129,7 +130,7 @@ impl Launch {
         let is_given = |flag: &str| arguments.split(' ').any(|word| word == flag);
         let is_replaced = |flag: &str| is_given(flag) || (flag == "--public-origin" && is_given("--address"));
         let missing = self.flags.iter().filter(|(flag, _)| !is_replaced(flag));
-        let flags = missing.map(|(flag, value)| format!("{flag}={}", quote_for_shell(value)));
+        let flags = missing.map(|(flag, value)| format!("{flag}={}", shell::quote(value)));
         Some(chain!(variables, [program.to_owned()], flags).join(" "))
     }
 }

@@ -5,12 +5,6 @@ use std::io;
 use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
 use std::path::Path;
 
-/// Quotes a path or another argument of a command that the operator is to copy.
-pub fn quote_for_shell(text: &str) -> String {
-    let is_plain = text.chars().all(|c| c.is_alphanumeric() || "/._-@:".contains(c));
-    if is_plain { text.to_owned() } else { format!("'{}'", text.replace('\'', r"'\''")) }
-}
-
 /// Creates a file for reading and writing, with mode 600.
 ///
 /// # Errors

@@ -7,6 +7,7 @@
 pub mod files;
 pub mod happy_eyeballs;
 pub mod process;
+pub mod shell;
 mod system;
 pub mod telemetry;
 pub mod tls_client;

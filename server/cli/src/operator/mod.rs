@@ -12,6 +12,7 @@ mod arguments;
 mod backup;
 mod client;
 mod confirmation;
+mod diagnosis_text;
 pub(super) mod directory;
 mod execute;
 mod protocol;

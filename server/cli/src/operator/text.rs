@@ -4,24 +4,25 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use itertools::Itertools;
 use postern_admin::{
-    AccountSummary, AccountView, AdminTokenView, Diagnosis, DisabledBy, EventView, FactorView, HardwareTokenView,
-    Invitation, IssuedRecoveryLink, Reason,
+    AccountSummary, AccountView, AdminTokenView, DisabledBy, EventView, FactorView, HardwareTokenView, Invitation,
+    IssuedRecoveryLink,
 };
 use postern_backup::{OLD_KEY_GRACE_PERIOD, RotationCounts};
 use postern_core::factor::security_key;
 use postern_core::model::typed_text::is_invisible;
-use postern_core::model::{ApiKey, BrowserName, DisplayAddress, EventSource, GroupName, Role, Secret, SendLimit};
+use postern_core::model::{
+    ApiKey, BrowserName, DisplayAddress, EmailAddress, EventSource, GroupName, Role, Secret, UserName,
+};
 use postern_directory::{LinkStatus, LinkView};
-use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
 use postern_identity::audit::Verification;
 use postern_mfa_api::ClientSummary;
-use postern_platform::files::quote_for_shell;
+use postern_platform::shell;
 use postern_setup::IssuedSetupLink;
 use postern_sso::oidc::DeviceView;
 use serde::Serialize;
 use unicode_width::UnicodeWidthStr as _;
 
-const UNBLOCK: &str = "Run `postern accounts unblock ACCOUNT`.";
+pub const UNBLOCK: &str = "Run `postern accounts unblock ACCOUNT`.";
 
 pub fn json_line(value: &impl Serialize) -> String {
     // Only maps with keys other than strings fail to encode.
@@ -31,7 +32,16 @@ pub fn json_line(value: &impl Serialize) -> String {
 pub fn invitation(invitation: &Invitation) -> String {
     let created: String = invitation.created_groups.iter().map(created_group).collect();
     let end = invitation.ends_at.as_ref().map(|at| format!("Access ends at {at}.\n")).unwrap_or_default();
-    format!("{created}{} is invited until {}.\n{end}", address(&invitation.address), invitation.until)
+    let Invitation { until, user_name, .. } = invitation;
+    format!("{created}{} is invited until {until}, as {user_name}.\n{end}", address(&invitation.address))
+}
+
+pub fn proposed_user_name(address: &EmailAddress, name: &UserName) -> String {
+    format!(
+        "The first sign-in makes this random user name permanent. To send a new invitation with another:\n\n  \
+         postern accounts invite {} --username {name}\n",
+        shell::quote(&address.to_punycode())
+    )
 }
 
 pub fn created_group(name: &GroupName) -> String {
@@ -42,6 +52,7 @@ pub fn invitations(invitations: &[Invitation]) -> String {
     let row = |invitation: &Invitation| {
         [
             address(&invitation.address),
+            invitation.user_name.clone(),
             sanitize(invitation.display_name.as_deref().unwrap_or("-")),
             list(&invitation.groups),
             match invitation {
@@ -51,7 +62,7 @@ pub fn invitations(invitations: &[Invitation]) -> String {
             },
         ]
     };
-    table(["ADDRESS", "NAME", "GROUPS", "VALID UNTIL"], invitations.iter().map(row))
+    table(["ADDRESS", "USER NAME", "NAME", "GROUPS", "VALID UNTIL"], invitations.iter().map(row))
 }
 
 pub fn hardware_tokens(tokens: &[HardwareTokenView]) -> String {
@@ -156,7 +167,7 @@ pub fn sanitize(text: &str) -> String {
 }
 
 /// Formats an email address. For non-ASCII addresses, appends the Punycode domain to expose homographs.
-fn address(DisplayAddress { address, ascii_address }: &DisplayAddress) -> String {
+pub fn address(DisplayAddress { address, ascii_address }: &DisplayAddress) -> String {
     match ascii_address.rsplit_once('@') {
         Some((_, domain)) if !address.is_ascii() => sanitize(&format!("{address} ({domain})")),
         _ => sanitize(address),
@@ -383,117 +394,6 @@ fn split_camel_case(name: &str) -> String {
     words
 }
 
-pub fn diagnosis(diagnosis: &Diagnosis) -> String {
-    let address = address(&diagnosis.address);
-    let mut findings: Vec<_> = diagnosis.reasons.iter().map(reason_text).collect();
-    if findings.is_empty() {
-        findings.push("nothing prevents sign-in. If no code arrives, check /readyz and the mail server.".to_owned());
-    }
-    let refused = diagnosis.applications.iter().filter(|application| !application.access.is_allowed());
-    findings.extend(refused.map(refused_application));
-
-    let account = quote_for_shell(&diagnosis.address.ascii_address);
-    lines(findings.iter().map(|finding| format!("{address}: {}", finding.replace("ACCOUNT", &account))))
-}
-
-fn refused_application(ApplicationVerdict { name, access, .. }: &ApplicationVerdict) -> String {
-    let finding = format!("{name}: {}", access.describe());
-    if *access == AccessVerdict::Locked { format!("{finding} {UNBLOCK}") } else { finding }
-}
-
-fn reason_text(reason: &Reason) -> String {
-    match reason {
-        Reason::Disabled => "the account is disabled. Run `postern accounts enable ACCOUNT`.".to_owned(),
-        Reason::Ended { at } => {
-            format!("access ended at {at}. Run `postern accounts set-end-date ACCOUNT DATE`, then `postern accounts enable ACCOUNT`.")
-        }
-        Reason::AwaitsEnabling => {
-            "the entry is back in the directory. If the person has returned, run `postern accounts enable ACCOUNT`.".to_owned()
-        }
-        Reason::DisabledByDirectory => {
-            "the directory has disabled the account. Enable the person there, or unlink the account first.".to_owned()
-        }
-        Reason::NoAccount => "no account has this address. Signing in with it creates one.".to_owned(),
-        Reason::SignUpClosed => {
-            "no account has this address, and sign-up is closed for it. Invite it to allow sign-up.".to_owned()
-        }
-        Reason::Invited { until } => {
-            format!("the account has not signed in yet. Its invitation is valid until {until}.")
-        }
-        Reason::InvitationNotSent => "no invitation has been sent yet. Run `postern accounts invite ACCOUNT`.".to_owned(),
-        Reason::InvitationExpired => "the invitation has expired. Run `postern accounts invite ACCOUNT`.".to_owned(),
-        Reason::InvitationRevoked => "the invitation was revoked. Run `postern accounts invite ACCOUNT`.".to_owned(),
-        Reason::MailboxDisabled => "this is a subaddress of a disabled account, so it cannot sign up.".to_owned(),
-        Reason::FactorWaits { factor, until } => {
-            format!(
-                "{factor}: too many failed attempts; the next attempt is allowed at {until}. Unblocking ends the wait."
-            )
-        }
-        Reason::FactorBlocked { factor } => format!(
-            "{factor}: locked after 50 failed attempts, until another method or a recovery code is verified. Unblocking unlocks it."
-        ),
-        Reason::ApplicationWaits { application, until } => format!(
-            "{application}: too many wrong codes; the next attempt is allowed at {until}. Unblocking ends the wait."
-        ),
-        Reason::RecoveryLinkNeeded => {
-            "the account has no usable second factor. Run `postern accounts recovery-link ACCOUNT`.".to_owned()
-        }
-        Reason::FactorsSuspended => {
-            "methods are suspended after a report. The owner reviews them on the Security page.".to_owned()
-        }
-        Reason::EnrolmentMissed => {
-            "no second factor was added in time. Run `postern accounts recovery-link ACCOUNT` or `open-enrolment`.".to_owned()
-        }
-        Reason::FirstKeyNeedsApproval => {
-            "a first passkey would need approval for level 3, unless you run `postern accounts open-enrolment ACCOUNT`.".to_owned()
-        }
-        Reason::ApprovedKeyNeeded => {
-            "level 3 needs a passkey. Run `postern accounts approve-key ACCOUNT APPROVAL_CODE` once the owner has added one.".to_owned()
-        }
-        Reason::AddressReserved => {
-            "the address that you gave is a reserved former address. To free it, run `postern accounts release-address ADDRESS`.".to_owned()
-        }
-        Reason::SendsUsedUp { limit, until } => {
-            let limit = match limit {
-                SendLimit::Address => "too many codes were sent to this address",
-                SendLimit::Network => "too many codes were sent for that network",
-                SendLimit::Site => "too many codes were sent for the site of that network (its IPv6 /48)",
-                SendLimit::AddressAndNetwork => "too many codes were sent to this address for that network",
-                SendLimit::AddressAndDevice => "too many codes were sent to this address for one browser",
-                SendLimit::Portal => "the portal's email limit is reached (limits.emails_per_hour)",
-            };
-            format!("{limit} within the hour; the next can be sent at {until}.")
-        }
-        Reason::LongerCodes => {
-            "after many failed attempts its email codes have 8 digits. Sign-in still works; unblocking resets this."
-                .to_owned()
-        }
-        Reason::SecondFactorNeeded => {
-            "a second factor is required and the account has none. The user must add one after signing in.".to_owned()
-        }
-        Reason::NoRecoveryCodeLeft => "all its recovery codes are used.".to_owned(),
-        Reason::RecoveryLinkIssued { until } => format!("a recovery link is valid until {until}."),
-        Reason::FactorUnsupported { name } => format!("this build does not support the method {name:?}."),
-        Reason::FactorDamaged { name } => {
-            format!("the stored state of the method {name:?} is corrupt. Run `postern accounts remove-factor ACCOUNT ID`.")
-        }
-        Reason::KeyForOtherHost { name, host } => format!("the passkey {name:?} works only at the former host {host}."),
-        Reason::KeyCloned => "a passkey was refused because there may be a copy of it. Replace it.".to_owned(),
-        Reason::AddressNotVerified => {
-            "an administrator has set this address. No application opens until an email code is verified.".to_owned()
-        }
-        Reason::RoleKeyNeeded => "its role needs a console passkey. Run `postern accounts approve-key ACCOUNT APPROVAL_CODE`.".to_owned(),
-        Reason::MailServerDown { reply } => format!("no email can be sent: {reply}"),
-        Reason::EmailRejected { reply } => format!("the mail server rejected the last email: {reply}"),
-        Reason::EmailDelayed { reply } => format!("the last email could not be sent yet: {reply}"),
-        Reason::EmailExpired => "the last email expired before it could be sent.".to_owned(),
-        Reason::TooManySessions { until } => {
-            format!("that network has started too many sessions; the next is allowed at {until}.")
-        }
-        Reason::StoreUnhealthy { problem } => format!("sign-ins can fail because of the store: {problem}"),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use postern_core::model::EmailAddress;
@@ -624,47 +524,6 @@ mod tests {
         assert!(output.contains("Z, by the directory") && output.contains("  status     missing"), "{output}");
         assert!(output.contains("and 8 older events"), "{output}");
         assert!(output.contains("  totp: ") && output.contains("Z in Firefox on Linux, never used"), "{output}");
-    }
-
-    #[test]
-    fn diagnosis_output_explains_each_sign_in_problem() {
-        let until = || "2027-01-15T08:00:00Z".to_owned();
-        let factor = || "totp".to_owned();
-        for (reason, part) in [
-            (Reason::Disabled, "accounts enable"),
-            (Reason::DisabledByDirectory, "Enable the person there"),
-            (Reason::InvitationNotSent, "accounts invite"),
-            (Reason::NoAccount, "creates one"),
-            (Reason::SignUpClosed, "Invite it"),
-            (Reason::Invited { until: until() }, "2027-01-15"),
-            (Reason::FactorWaits { factor: factor(), until: until() }, "totp: too many failed attempts"),
-            (Reason::FactorBlocked { factor: factor() }, "Unblocking unlocks it"),
-            (Reason::ApplicationWaits { application: "SSH".to_owned(), until: until() }, "SSH: too many wrong codes"),
-            (Reason::RecoveryLinkNeeded, "recovery-link"),
-            (Reason::SendsUsedUp { limit: SendLimit::Network, until: until() }, "that network"),
-            (Reason::LongerCodes, "8 digits"),
-            (Reason::EmailRejected { reply: "550 no such user".to_owned() }, "550 no such user"),
-            (Reason::SecondFactorNeeded, "add one"),
-            (Reason::NoRecoveryCodeLeft, "all its recovery codes"),
-        ] {
-            let report = Diagnosis {
-                sign_in_methods: Vec::new(),
-                address: display_address("ada@example.org"),
-                reasons: vec![reason],
-                applications: Vec::new(),
-                applications_without_logout: Vec::new(),
-            };
-            let output = diagnosis(&report);
-            assert!(output.starts_with("ada@example.org: ") && output.contains(part), "{output}");
-        }
-        let no_reasons = Diagnosis {
-            address: display_address("ada@example.org"),
-            sign_in_methods: Vec::new(),
-            reasons: Vec::new(),
-            applications: Vec::new(),
-            applications_without_logout: Vec::new(),
-        };
-        assert!(diagnosis(&no_reasons).contains("nothing prevents sign-in"));
     }
 
     #[test]

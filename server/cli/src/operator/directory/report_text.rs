@@ -7,7 +7,7 @@ use postern_checks::directory::hold_text;
 use postern_directory::{
     ChangeCounts, ChangeKind, Conflict, EntryProblem, Person, PlannedChange, Proposal, ReadSummary, Report,
 };
-use postern_platform::files::quote_for_shell;
+use postern_platform::shell;
 
 use crate::operator::text::{lines, list};
 
@@ -162,7 +162,7 @@ fn person(Person { address, dn, .. }: &Person) -> String {
 fn conflict(Conflict { kind, person: who }: &Conflict) -> Vec<String> {
     let mut lines = vec![person(who), format!("  {}", kind.message())];
     if let Some(address) = who.address.as_ref().filter(|_| kind.is_resolvable()) {
-        lines.push(format!("  postern directory link {}", arguments([&who.entry, address])));
+        lines.push(format!("  postern directory link {}", shell::positional([&who.entry, address])));
     }
     lines
 }
@@ -180,15 +180,9 @@ fn problems(problems: &[EntryProblem]) -> Vec<String> {
 fn proposal(Proposal { person: who, address }: &Proposal) -> Vec<String> {
     let mut lines = vec![format!("{}: {address}. Its owner can confirm it, or you can:", person(who))];
     if let Some(account) = &who.account {
-        lines.push(format!("  postern accounts set-address {}", arguments([account, address])));
+        lines.push(format!("  postern accounts set-address {}", shell::positional([account, address])));
     }
     lines
-}
-
-/// Formats positional arguments, so that neither the shell nor the command takes them for anything else.
-fn arguments(values: [&str; 2]) -> String {
-    let separator = if values.iter().any(|value| value.starts_with('-')) { "-- " } else { "" };
-    format!("{separator}{}", values.map(quote_for_shell).join(" "))
 }
 
 fn next_step(report: &Report) -> Vec<String> {

@@ -35,7 +35,7 @@ use super::protocol::{
     AccountsCommand, ApiKeysCommand, AuditCommand, Failure, GateCommand, GroupCommand, HardwareTokensCommand,
     InvitationsCommand, InviteArgs, Output, Reply, Request, RoleCommand,
 };
-use super::{apps_text, recipes, text};
+use super::{apps_text, diagnosis_text, recipes, text};
 use crate::portal::OperatorServices;
 use crate::start_conditions::StartConditions;
 
@@ -212,9 +212,10 @@ async fn accounts(
             Output::done()
         }
         Command::Show(account) => Output::new(&admin.inspection().account(&account.name).await?, text::account),
-        Command::Why { account, from } => {
-            Output::new(&admin.diagnosis().diagnose(&account.name, from, mail_failure).await?, text::diagnosis)
-        }
+        Command::Why { account, from } => Output::new(
+            &admin.diagnosis().diagnose(&account.name, from, mail_failure).await?,
+            diagnosis_text::diagnosis,
+        ),
         Command::Action(command) => Box::pin(apply(admin, &command.account.name, &command.operation)).await?,
         Command::ReleaseAddress { former_address } => done(admin.accounts().release_address(&former_address).await?),
         Command::Invite(args) => invite(admin, args).await?,
@@ -276,20 +277,26 @@ fn account_state(state: LifecycleState, remedy: &str) -> Output {
 }
 
 async fn invite(admin: &Administration, args: InviteArgs) -> postern_admin::Result<Output> {
-    let InviteArgs { addresses, file, mut groups, language, until } = args;
+    let InviteArgs { addresses, file, username: user_name, mut groups, language, until } = args;
     let ends_at = until.map(|text| parse_end_date(&text, admin.time_zone())).transpose()?;
     groups.sort();
     groups.dedup();
     let default_language = language.unwrap_or_default();
 
     if let [address] = addresses.as_slice() {
-        let invitee = Invitee { groups, language, ends_at, ..Invitee::new(address.clone(), default_language) };
-        return Ok(Output::new(&admin.invitations().invite(invitee).await?, text::invitation));
+        let invitee =
+            Invitee { user_name, groups, language, ends_at, ..Invitee::new(address.clone(), default_language) };
+        let proposal = admin.invitations().propose_user_names(std::slice::from_ref(&invitee)).await?.pop();
+        let advice = proposal.map(|(address, name)| text::proposed_user_name(&address, &name)).unwrap_or_default();
+        let invitation = admin.invitations().invite(invitee).await?;
+        return Ok(Output::new(&invitation, |invitation| text::invitation(invitation) + &advice));
     }
 
-    // Several addresses are validated as a whole, like a file.
+    // Several addresses are validated as a whole, like a file. That refuses one user name for all of them.
     let tag = language.map(Language::tag).unwrap_or_default();
-    let rows = addresses.iter().fold("address,language\n".to_owned(), |csv, address| format!("{csv}{address},{tag}\n"));
+    let name = user_name.map(String::from).unwrap_or_default();
+    let header = "address,language,username\n".to_owned();
+    let rows = addresses.iter().fold(header, |csv, address| format!("{csv}{address},{tag},{name}\n"));
     let csv = file.map_or(rows, |file| file.expose().clone());
     let report = admin.invitations().import(&csv, &groups, default_language, ends_at).await?;
     Ok(Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines())))

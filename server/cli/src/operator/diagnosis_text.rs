@@ -1,0 +1,169 @@
+//! Formats the reply of `accounts why`: what keeps a person from signing in, and the command that helps.
+
+use postern_admin::{Diagnosis, Reason};
+use postern_core::model::SendLimit;
+use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
+use postern_platform::shell;
+
+use super::text::{UNBLOCK, address, lines};
+
+pub fn diagnosis(diagnosis: &Diagnosis) -> String {
+    let address = address(&diagnosis.address);
+    let mut findings: Vec<_> = diagnosis.reasons.iter().map(reason_text).collect();
+    if findings.is_empty() {
+        findings.push("nothing prevents sign-in. If no code arrives, check /readyz and the mail server.".to_owned());
+    }
+    let refused = diagnosis.applications.iter().filter(|application| !application.access.is_allowed());
+    findings.extend(refused.map(refused_application));
+
+    let account = shell::positional([&diagnosis.address.ascii_address]);
+    lines(findings.iter().map(|finding| format!("{address}: {}", finding.replace("ACCOUNT", &account))))
+}
+
+fn refused_application(ApplicationVerdict { name, access, .. }: &ApplicationVerdict) -> String {
+    let finding = format!("{name}: {}", access.describe());
+    if *access == AccessVerdict::Locked { format!("{finding} {UNBLOCK}") } else { finding }
+}
+
+fn reason_text(reason: &Reason) -> String {
+    match reason {
+        Reason::Disabled => "the account is disabled. Run `postern accounts enable ACCOUNT`.".to_owned(),
+        Reason::Ended { at } => {
+            format!("access ended at {at}. Run `postern accounts set-end-date ACCOUNT DATE`, then `postern accounts enable ACCOUNT`.")
+        }
+        Reason::AwaitsEnabling => {
+            "the entry is back in the directory. If the person has returned, run `postern accounts enable ACCOUNT`.".to_owned()
+        }
+        Reason::DisabledByDirectory => {
+            "the directory has disabled the account. Enable the person there, or unlink the account first.".to_owned()
+        }
+        Reason::NoAccount => "no account has this address. Signing in with it creates one.".to_owned(),
+        Reason::SignUpClosed => {
+            "no account has this address, and sign-up is closed for it. Invite it to allow sign-up.".to_owned()
+        }
+        Reason::Invited { until } => {
+            format!("the account has not signed in yet. Its invitation is valid until {until}.")
+        }
+        Reason::InvitationNotSent => "no invitation has been sent yet. Run `postern accounts invite ACCOUNT`.".to_owned(),
+        Reason::InvitationExpired => "the invitation has expired. Run `postern accounts invite ACCOUNT`.".to_owned(),
+        Reason::InvitationRevoked => "the invitation was revoked. Run `postern accounts invite ACCOUNT`.".to_owned(),
+        Reason::MailboxDisabled => "this is a subaddress of a disabled account, so it cannot sign up.".to_owned(),
+        Reason::FactorWaits { factor, until } => {
+            format!(
+                "{factor}: too many failed attempts; the next attempt is allowed at {until}. Unblocking ends the wait."
+            )
+        }
+        Reason::FactorBlocked { factor } => format!(
+            "{factor}: locked after 50 failed attempts, until another method or a recovery code is verified. Unblocking unlocks it."
+        ),
+        Reason::ApplicationWaits { application, until } => format!(
+            "{application}: too many wrong codes; the next attempt is allowed at {until}. Unblocking ends the wait."
+        ),
+        Reason::RecoveryLinkNeeded => {
+            "the account has no usable second factor. Run `postern accounts recovery-link ACCOUNT`.".to_owned()
+        }
+        Reason::FactorsSuspended => {
+            "methods are suspended after a report. The owner reviews them on the Security page.".to_owned()
+        }
+        Reason::EnrolmentMissed => {
+            "no second factor was added in time. Run `postern accounts recovery-link ACCOUNT` or `open-enrolment`.".to_owned()
+        }
+        Reason::FirstKeyNeedsApproval => {
+            "a first passkey would need approval for level 3, unless you run `postern accounts open-enrolment ACCOUNT`.".to_owned()
+        }
+        Reason::ApprovedKeyNeeded => {
+            "level 3 needs a passkey. Run `postern accounts approve-key ACCOUNT APPROVAL_CODE` once the owner has added one.".to_owned()
+        }
+        Reason::AddressReserved => {
+            "the address that you gave is a reserved former address. To free it, run `postern accounts release-address ADDRESS`.".to_owned()
+        }
+        Reason::SendsUsedUp { limit, until } => {
+            let limit = match limit {
+                SendLimit::Address => "too many codes were sent to this address",
+                SendLimit::Network => "too many codes were sent for that network",
+                SendLimit::Site => "too many codes were sent for the site of that network (its IPv6 /48)",
+                SendLimit::AddressAndNetwork => "too many codes were sent to this address for that network",
+                SendLimit::AddressAndDevice => "too many codes were sent to this address for one browser",
+                SendLimit::Portal => "the portal's email limit is reached (limits.emails_per_hour)",
+            };
+            format!("{limit} within the hour; the next can be sent at {until}.")
+        }
+        Reason::LongerCodes => {
+            "after many failed attempts its email codes have 8 digits. Sign-in still works; unblocking resets this."
+                .to_owned()
+        }
+        Reason::SecondFactorNeeded => {
+            "a second factor is required and the account has none. The user must add one after signing in.".to_owned()
+        }
+        Reason::NoRecoveryCodeLeft => "all its recovery codes are used.".to_owned(),
+        Reason::RecoveryLinkIssued { until } => format!("a recovery link is valid until {until}."),
+        Reason::FactorUnsupported { name } => format!("this build does not support the method {name:?}."),
+        Reason::FactorDamaged { name } => {
+            format!("the stored state of the method {name:?} is corrupt. Run `postern accounts remove-factor ACCOUNT ID`.")
+        }
+        Reason::KeyForOtherHost { name, host } => format!("the passkey {name:?} works only at the former host {host}."),
+        Reason::KeyCloned => "a passkey was refused because there may be a copy of it. Replace it.".to_owned(),
+        Reason::AddressNotVerified => {
+            "an administrator has set this address. No application opens until an email code is verified.".to_owned()
+        }
+        Reason::RoleKeyNeeded => "its role needs a console passkey. Run `postern accounts approve-key ACCOUNT APPROVAL_CODE`.".to_owned(),
+        Reason::MailServerDown { reply } => format!("no email can be sent: {reply}"),
+        Reason::EmailRejected { reply } => format!("the mail server rejected the last email: {reply}"),
+        Reason::EmailDelayed { reply } => format!("the last email could not be sent yet: {reply}"),
+        Reason::EmailExpired => "the last email expired before it could be sent.".to_owned(),
+        Reason::TooManySessions { until } => {
+            format!("that network has started too many sessions; the next is allowed at {until}.")
+        }
+        Reason::StoreUnhealthy { problem } => format!("sign-ins can fail because of the store: {problem}"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use postern_core::model::EmailAddress;
+
+    use super::*;
+
+    fn explain(address: &str, reasons: Vec<Reason>) -> String {
+        diagnosis(&Diagnosis {
+            address: (&address.parse::<EmailAddress>().expect("an address")).into(),
+            sign_in_methods: Vec::new(),
+            reasons,
+            applications: Vec::new(),
+            applications_without_logout: Vec::new(),
+        })
+    }
+
+    #[test]
+    fn diagnosis_output_explains_each_sign_in_problem() {
+        let until = || "2027-01-15T08:00:00Z".to_owned();
+        let factor = || "totp".to_owned();
+        for (reason, part) in [
+            (Reason::Disabled, "accounts enable"),
+            (Reason::DisabledByDirectory, "Enable the person there"),
+            (Reason::InvitationNotSent, "accounts invite"),
+            (Reason::NoAccount, "creates one"),
+            (Reason::SignUpClosed, "Invite it"),
+            (Reason::Invited { until: until() }, "2027-01-15"),
+            (Reason::FactorWaits { factor: factor(), until: until() }, "totp: too many failed attempts"),
+            (Reason::FactorBlocked { factor: factor() }, "Unblocking unlocks it"),
+            (Reason::ApplicationWaits { application: "SSH".to_owned(), until: until() }, "SSH: too many wrong codes"),
+            (Reason::RecoveryLinkNeeded, "recovery-link"),
+            (Reason::SendsUsedUp { limit: SendLimit::Network, until: until() }, "that network"),
+            (Reason::LongerCodes, "8 digits"),
+            (Reason::EmailRejected { reply: "550 no such user".to_owned() }, "550 no such user"),
+            (Reason::SecondFactorNeeded, "add one"),
+            (Reason::NoRecoveryCodeLeft, "all its recovery codes"),
+        ] {
+            let output = explain("ada@example.org", vec![reason]);
+            assert!(output.starts_with("ada@example.org: ") && output.contains(part), "{output}");
+        }
+        assert!(explain("ada@example.org", Vec::new()).contains("nothing prevents sign-in"));
+    }
+
+    #[test]
+    fn address_in_a_command_is_never_taken_for_an_option() {
+        let output = explain("-ada@example.org", vec![Reason::Disabled]);
+        assert!(output.contains("`postern accounts enable -- -ada@example.org`"), "{output}");
+    }
+}
