@@ -77,7 +77,7 @@ export class QuorumSessionPage extends BasePage {
   }
 
   get share() {
-    return this.page.getByLabel(t("Your share for group"));
+    return this.page.getByLabel(t("Your share for"));
   }
 
   get agreed() {

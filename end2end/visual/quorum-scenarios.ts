@@ -74,7 +74,7 @@ export const quorumScenarios: Record<string, Scenario> = {
     await page.context().clearCookies();
     await page.goto(request);
     await checkpoint("quorum-redeal-agree");
-    await page.getByLabel(t("Your share for group")).fill(shares[1] ?? "");
+    await page.getByLabel(t("Your share for")).fill(shares[1] ?? "");
     await quorum.press("Approve with this share");
     if (cookie) await page.context().addCookies([cookie]);
     await page.goto(request);

@@ -74,7 +74,7 @@ async function split() {
   if (names.length > size || names.some((name) => [...name].length > MAX_NAME)) throw new InputError("names");
   const purpose = field("purpose");
   if ([...purpose].length > MAX_NAME) throw new InputError("purpose");
-  const { prefix, shares } = await deal(secret, { threshold, size });
+  const { prefix, shares } = await deal(secret, { threshold, size, purpose });
   await show({ prefix, threshold, size, purpose }, names, shares);
 }
 

@@ -10,6 +10,7 @@ import { split } from "./shamir.js";
  */
 
 const VERSION = 1;
+const VERSION_WITH_PURPOSE = 2;
 
 /** In a secret, an algorithm is the position in this list, counted from 1. */
 const ALGORITHMS = ["SHA1", "SHA256", "SHA512"];
@@ -19,7 +20,7 @@ const HEAD = 52;
 const CHECKSUM = 4;
 
 /** The maximum length of the data that is read, in characters. */
-const MAX_LENGTH = 400;
+const MAX_LENGTH = 612;
 
 const utf8 = new TextEncoder();
 
@@ -35,18 +36,20 @@ const sha256 = async (bytes) => new Uint8Array(await crypto.subtle.digest("SHA-2
 /**
  * Splits a secret into shares.
  * @param {Secret} secret
- * @param {{ threshold: number, size: number }} numbers
+ * @param {{ threshold: number, size: number, purpose?: string }} group the purpose has at most 255 bytes
  * @param {import("./shamir.js").Random} [random]
  * @returns {Promise<{ prefix: string, shares: string[] }>} the prefix of all shares, and a line for each
  */
-export async function deal({ key, algorithm, digits, period }, { threshold, size }, random = randomBytes) {
+export async function deal({ key, algorithm, digits, period }, { threshold, size, purpose = "" }, random = randomBytes) {
   const id = random(16);
   const salt = random(16);
   const payload = concat(salt, [ALGORITHMS.indexOf(algorithm) + 1, digits, period], key);
   const commitment = await sha256(concat(utf8.encode("postern quorum v1"), payload));
   const prefix = base32.encode(id.subarray(0, 5));
+  const text = utf8.encode(purpose);
+  const [version, purposeField] = purpose ? [VERSION_WITH_PURPOSE, [text.length, ...text]] : [VERSION, []];
   const line = async (/** @type {Uint8Array} */ bytes, /** @type {number} */ i) => {
-    const body = concat([VERSION], id, [threshold, size, i + 1], commitment, bytes);
+    const body = concat([version], id, [threshold, size, i + 1], commitment, purposeField, bytes);
     return `${prefix}$${i + 1}$${base64url.encode(concat(body, await checksum(prefix, body)))}`;
   };
   return { prefix, shares: await Promise.all(split(payload, { threshold, size }, random).map(line)) };
@@ -73,7 +76,8 @@ export async function read(text) {
       const body = bytes.slice(0, -CHECKSUM);
       const sum = bytes.slice(-CHECKSUM);
       const expected = await checksum(prefix.toUpperCase(), body);
-      if (sum.every((byte, i) => byte === expected[i])) return { group: body.slice(1, 17), bytes: body.slice(HEAD) };
+      const purposeBytes = body[0] === VERSION_WITH_PURPOSE ? 1 + (body[HEAD] ?? 0) : 0;
+      if (sum.every((byte, i) => byte === expected[i])) return { group: body.slice(1, 17), bytes: body.slice(HEAD + purposeBytes) };
     }
   }
   return null;

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { publicKeyOf, sign } from "../quorum/drill-key.js";
-import { read } from "../quorum/share.js";
+import { deal, read } from "../quorum/share.js";
 
 const { prefix, shares, drill } = JSON.parse(readFileSync(new URL("../../app/tests/mfa/quorum/shares.json", import.meta.url), "utf8"));
 
@@ -30,4 +30,15 @@ test("pasted share is parsed, and a corrupt one is rejected", async () => {
   for (const damaged of ["", "It costs $5.", line.slice(0, -1), line.replace("$3$AS", "$3$AT"), line.replace(prefix, shares[0].slice(1, 9))]) {
     assert.equal(await read(damaged), null, damaged);
   }
+});
+
+test("longest purpose is skipped when a share is read", async () => {
+  const secret = /** @type {const} */ ({ key: new Uint8Array(128), algorithm: "SHA1", digits: 6, period: 30 });
+  const firstShare = async (/** @type {string} */ purpose) => {
+    const dealt = await deal(secret, { threshold: 2, size: 2, purpose }, (length) => new Uint8Array(length).fill(7));
+    return read(dealt.shares[0] ?? "");
+  };
+  const named = await firstShare("\u{1f511}".repeat(60));
+  assert.ok(named);
+  assert.deepEqual(named, await firstShare(""));
 });

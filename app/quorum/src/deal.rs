@@ -15,7 +15,7 @@ use super::shared_secret::SharedSecret;
 pub(super) const MAX_NAME_CHARS: usize = 60;
 
 /// Parameters for splitting a TOTP secret into shares.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Deal {
     /// A key in base32, or an `otpauth://totp/` URI.
     pub secret: Secret<String>,
@@ -25,6 +25,8 @@ pub struct Deal {
     pub threshold: u64,
     /// One age or SSH public key per custodian, or empty for unencrypted shares.
     pub recipients: Vec<String>,
+    /// What the key is for, or empty. Each share carries it, unless it has more than 255 bytes.
+    pub purpose: String,
 }
 
 /// The result of splitting a secret.
@@ -45,7 +47,7 @@ impl Deal {
     /// Fails if the secret, threshold, share count or a recipient is invalid.
     pub fn split(&self, entropy: &dyn Entropy) -> Result<ShareSet, QuorumRefusal> {
         let secret = self.secret.expose().parse()?;
-        create_shares(&secret, validate_threshold(self.threshold, self.size)?, &self.recipients, entropy)
+        create_shares(&secret, validate_threshold(self.threshold, self.size)?, &self.purpose, &self.recipients, entropy)
     }
 }
 
@@ -53,11 +55,12 @@ impl Deal {
 pub(super) fn create_shares(
     secret: &SharedSecret,
     (threshold, size): (u8, u8),
+    purpose: &str,
     recipients: &[String],
     entropy: &dyn Entropy,
 ) -> Result<ShareSet, QuorumRefusal> {
     let recipients = parse_recipients(recipients, size)?;
-    let shares = shamir::split(secret, (threshold, size), entropy.id(), &entropy.id());
+    let shares = shamir::split(secret, (threshold, size), purpose, entropy.id(), &entropy.id());
     let prefix = shares.first().map(|share| share.group.prefix()).unwrap_or_default();
     let public_keys = shares.iter().map(|share| DrillKey::from_share(share).public_key()).collect();
     let shares = shares.iter().enumerate().map(|(i, share)| match recipients.get(i) {

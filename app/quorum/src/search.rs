@@ -156,7 +156,7 @@ mod tests {
 
     fn make_shares(threshold: u8, size: u8) -> Vec<Share> {
         let secret: SharedSecret = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ".parse().expect("valid secret");
-        split(&secret, (threshold, size), [5; 16], &[6; 16])
+        split(&secret, (threshold, size), "", [5; 16], &[6; 16])
     }
 
     /// Returns a forged share with the same index. The corruption is non-linear over GF(256), so that several forgeries

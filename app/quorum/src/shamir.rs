@@ -18,9 +18,15 @@ pub enum CombineError {
 }
 
 /// Splits a secret into `size` shares (2 to 255), any `threshold` of which can reconstruct it.
-pub fn split(secret: &SharedSecret, (threshold, size): (u8, u8), id: [u8; 16], salt: &[u8; 16]) -> Vec<Share> {
+pub fn split(
+    secret: &SharedSecret,
+    (threshold, size): (u8, u8),
+    purpose: &str,
+    id: [u8; 16],
+    salt: &[u8; 16],
+) -> Vec<Share> {
     let payload = secret.payload(salt);
-    let group = Group { id, threshold, size, commitment: commitment(&payload) };
+    let group = Group { id, threshold, size, commitment: commitment(&payload), purpose: purpose.to_owned() };
     let parts = Sharks(threshold).dealer(&payload).take(size.into());
     parts
         .map(|part| {
@@ -74,7 +80,7 @@ mod tests {
     }
 
     fn make_shares(threshold: u8, size: u8) -> Vec<Share> {
-        split(&secret(), (threshold, size), [5; 16], &[6; 16])
+        split(&secret(), (threshold, size), "", [5; 16], &[6; 16])
     }
 
     #[test]
@@ -114,7 +120,7 @@ mod tests {
             forged[2].bytes = Secret::new(bytes);
             assert_eq!(combine(&group, &forged[..3]).map(drop), Err(CombineError::Forged), "byte {i}");
         }
-        let other = split(&secret(), (3, 5), [5; 16], &[7; 16]);
+        let other = split(&secret(), (3, 5), "", [5; 16], &[7; 16]);
         let mixed = [shares[0].clone(), shares[1].clone(), other[2].clone()];
         assert_eq!(combine(&group, &mixed).map(drop), Err(CombineError::TooFew));
     }
@@ -160,7 +166,8 @@ mod tests {
     #[test]
     fn shares_from_reference_implementation_combine() {
         let payload = secret().payload(&[6; 16]);
-        let group = Group { id: [5; 16], threshold: 3, size: 5, commitment: commitment(&payload) };
+        let group =
+            Group { id: [5; 16], threshold: 3, size: 5, commitment: commitment(&payload), purpose: String::new() };
         let share = |index: u8| {
             let value = |(i, byte): (usize, &u8)| {
                 let linear = i.to_le_bytes()[0].wrapping_mul(37);
@@ -185,7 +192,7 @@ mod tests {
         // The shares of one split depend on each other, so each split contributes only one. Among 12,800 uniform bytes,
         // some value is missing with a probability below 2^-63.
         for _ in 0..400 {
-            let shares = split(&secret, (2, 3), [5; 16], &[6; 16]);
+            let shares = split(&secret, (2, 3), "", [5; 16], &[6; 16]);
             seen.extend(shares[0].bytes.expose()[19..].iter().copied());
         }
         assert_eq!(seen.len(), 256, "every byte value occurs, the secret's included");

@@ -10,6 +10,8 @@ use sha2::{Digest, Sha256};
 use super::pasted::clean_pasted;
 
 const VERSION: u8 = 1;
+/// Like version 1, but the header is followed by the purpose: one byte with its length, and then UTF-8.
+const VERSION_WITH_PURPOSE: u8 = 2;
 /// The number of bytes of the group id in the prefix.
 const PREFIX_BYTES: usize = 5;
 /// The length of the prefix, in characters.
@@ -17,11 +19,11 @@ const PREFIX_CHARS: usize = 8;
 /// The length of version, group id, threshold, size, index and commitment, in bytes.
 const HEADER_BYTES: usize = 1 + 16 + 3 + 32;
 const CHECKSUM_BYTES: usize = 4;
-/// Share size in bytes, excluding the TOTP key. The 19 bytes are the salt, algorithm, digit count and period.
+/// Share size in bytes, without key and purpose. The 19 bytes are the salt, algorithm, digit count and period.
 const OVERHEAD_BYTES: usize = HEADER_BYTES + 19 + CHECKSUM_BYTES;
 
-/// Maximum length of a share's `DATA` part. The largest TOTP key (128 bytes) needs 271 characters.
-const MAX_DATA_CHARS: usize = 400;
+/// Maximum length of a share's `DATA` part. The largest TOTP key (128 bytes) and purpose need 612 characters.
+const MAX_DATA_CHARS: usize = 612;
 
 /// Common TOTP key lengths, in bytes.
 const COMMON_KEY_BYTES: [usize; 5] = [10, 16, 20, 32, 64];
@@ -37,6 +39,9 @@ pub struct Group {
     /// Salted hash used to verify the reconstructed secret. The salt prevents offline guessing.
     #[serde(with = "serde_bytes")]
     pub commitment: [u8; 32],
+    /// What the key is for, or empty. A requester who alters it gets no approval, as the other shares no longer match.
+    #[serde(default)]
+    pub purpose: String,
 }
 
 impl Group {
@@ -83,8 +88,12 @@ impl Share {
     /// Encodes the share as `PREFIX$INDEX$DATA`.
     pub fn encode(&self) -> Secret<String> {
         let prefix = self.group.prefix();
-        let Group { id, threshold, size, commitment } = &self.group;
-        let body = [&[VERSION][..], id, &[*threshold, *size, self.index], commitment, self.bytes.expose()];
+        let Group { id, threshold, size, commitment, purpose } = &self.group;
+        let (version, purpose) = match u8::try_from(purpose.len()) {
+            Ok(length @ 1..) => (VERSION_WITH_PURPOSE, [&[length], purpose.as_bytes()].concat()),
+            _ => (VERSION, Vec::new()),
+        };
+        let body = [&[version][..], id, &[*threshold, *size, self.index], commitment, &purpose, self.bytes.expose()];
         let body = zeroize::Zeroizing::new(body.concat());
         let data = zeroize::Zeroizing::new([body.as_slice(), &checksum(&prefix, &body)].concat());
         Secret::new(format!("{prefix}${}${}", self.index, BASE64URL_NOPAD.encode(&data)))
@@ -132,11 +141,18 @@ fn parse_parts(before: &str, index: &str, rest: &str) -> Result<Share, ShareErro
         parse_data(&prefix, index, &data)
     };
     (0..=length).rev().find_map(parse_length).unwrap_or_else(|| {
-        let is_common_length =
-            COMMON_KEY_BYTES.iter().any(|key| BASE64URL_NOPAD.encode_len(OVERHEAD_BYTES + key) == length);
+        let overhead = OVERHEAD_BYTES + purpose_bytes(rest).unwrap_or_default();
+        let is_common_length = COMMON_KEY_BYTES.iter().any(|key| BASE64URL_NOPAD.encode_len(overhead + key) == length);
         // Truncation cannot be detected if other text follows the share.
         Err(if is_common_length || length < rest.len() { ShareError::Damaged } else { ShareError::Truncated })
     })
+}
+
+/// Returns how many bytes the purpose takes in a `DATA` part whose end may be missing.
+fn purpose_bytes(data: &str) -> Option<usize> {
+    let chars = BASE64URL_NOPAD.encode_len(HEADER_BYTES + 1).next_multiple_of(4);
+    let start = BASE64URL_NOPAD.decode(data.as_bytes().get(..chars)?).ok()?;
+    (start[0] == VERSION_WITH_PURPOSE).then(|| 1 + usize::from(start[HEADER_BYTES]))
 }
 
 /// Parses a share's decoded `DATA` part. Returns `None` if the checksum does not match.
@@ -145,16 +161,20 @@ fn parse_data(prefix: &str, index: u8, data: &[u8]) -> Option<Result<Share, Shar
     if body.len() <= HEADER_BYTES || checksum(prefix, body) != *stored_checksum {
         return None;
     }
-    if body[0] != VERSION {
-        return Some(Err(ShareError::Version));
-    }
 
-    let (header, bytes) = body.split_at(HEADER_BYTES);
+    let (header, rest) = body.split_at(HEADER_BYTES);
+    let (purpose, bytes) = match header[0] {
+        VERSION => (&[][..], rest),
+        VERSION_WITH_PURPOSE => rest[1..].split_at_checked(rest[0].into()).filter(|(_, bytes)| !bytes.is_empty())?,
+        _ => return Some(Err(ShareError::Version)),
+    };
+    let purpose = String::from_utf8(purpose.to_vec()).ok()?;
+
     let mut id = [0; 16];
     let mut commitment = [0; 32];
     id.copy_from_slice(&header[1..17]);
     commitment.copy_from_slice(&header[20..]);
-    let group = Group { id, threshold: header[17], size: header[18], commitment };
+    let group = Group { id, threshold: header[17], size: header[18], commitment, purpose };
 
     let is_consistent = header[19] == index
         && (1..=group.size).contains(&index)
@@ -174,7 +194,7 @@ mod tests {
     use super::*;
 
     fn share() -> Share {
-        let group = Group { id: [0x5a; 16], threshold: 3, size: 5, commitment: [7; 32] };
+        let group = Group { id: [0x5a; 16], threshold: 3, size: 5, commitment: [7; 32], purpose: String::new() };
         Share { group, index: 2, bytes: Secret::new(vec![1; 39]) }
     }
 
@@ -253,7 +273,8 @@ mod tests {
 
     #[test]
     fn damaged_truncated_and_unrelated_text_have_distinct_errors() {
-        let share = Share { bytes: Secret::new(vec![1; 19 + 20]), ..share() };
+        let group = Group { purpose: "Registrar".to_owned(), ..share().group };
+        let share = Share { group, bytes: Secret::new(vec![1; 19 + 20]), ..share() };
         let line = share.encode().expose().clone();
         let changed = |position: usize, to: &str| format!("{}{to}{}", &line[..position], &line[position + 1..]);
         for (text, error) in [
@@ -303,10 +324,10 @@ mod tests {
 
     fn any_share() -> impl Strategy<Value = Share> {
         let numbers = (2..=u8::MAX).prop_flat_map(|size| (Just(size), 2..=size, 1..=size));
-        let bytes = proptest::collection::vec(any::<u8>(), 1..200);
-        (any::<[u8; 16]>(), any::<[u8; 32]>(), numbers, bytes).prop_map(
-            |(id, commitment, (size, threshold, index), bytes)| {
-                let group = Group { id, threshold, size, commitment };
+        let bytes = proptest::collection::vec(any::<u8>(), 1..=19 + 128);
+        (any::<[u8; 16]>(), any::<[u8; 32]>(), numbers, bytes, "(.{1,60})?").prop_map(
+            |(id, commitment, (size, threshold, index), bytes, purpose)| {
+                let group = Group { id, threshold, size, commitment, purpose };
                 Share { group, index, bytes: Secret::new(bytes) }
             },
         )

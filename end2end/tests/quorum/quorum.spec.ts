@@ -52,6 +52,8 @@ for (const javaScriptEnabled of [true, false]) {
       await quorumRequest.ask(shares[4] ?? "", "The domain expires tonight");
       const dealer = at(visitor, visitor.page.url());
       await dealer.expectHeading("Waiting for 2 more approvals");
+      await visitor.page.goto("/quorum");
+      await visitor.page.getByRole("link", { name: "Your open request for Registrar" }).click();
       const link = await dealer.link.innerText();
       expect(link).toBe(visitor.page.url());
       await expect(dealer.code).toHaveCount(0);
@@ -63,6 +65,7 @@ for (const javaScriptEnabled of [true, false]) {
         await custodian.open();
         await custodian.expectHeading("Approve a code request");
         await expect(custodian.page.getByText("The domain expires tonight")).toBeVisible();
+        await expect(custodian.page.getByLabel("Your share for Registrar")).toBeVisible();
         await expect(custodian.page.getByText("Not verified")).toBeVisible();
       }
       // From the link, approving takes one paste and one click.
@@ -92,6 +95,8 @@ for (const javaScriptEnabled of [true, false]) {
       }
       await dealer.press("End request");
       await dealer.expectHeading("You ended this request");
+      await visitor.page.goto("/quorum");
+      await expect(visitor.page.getByText("Your open request")).toHaveCount(0);
       await dealer.open();
       await dealer.expectClosed("This request has ended");
       for (const one of [first, stranger]) {
@@ -123,6 +128,11 @@ test("live updates keep a custodian's input, and an expired code is replaced", {
   await charles.open();
   await byron.approve("half a share");
   await byron.expectMessage("That’s not a share.");
+  for (const error of [byron.page.locator(".note.refused"), byron.page.locator("[aria-invalid]")]) {
+    await byron.page.keyboard.press("Tab");
+    await error.focus();
+    await expect(error).toHaveCSS("outline-color", await error.evaluate((element) => getComputedStyle(element).borderLeftColor));
+  }
   await charles.approve(shares[2] ?? "");
   await expect(byron.agreed).toHaveText("2 of 2");
   await expect(byron.share).toHaveValue("half a share");

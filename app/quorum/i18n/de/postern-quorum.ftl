@@ -150,7 +150,9 @@ quorum-agreed-count =
     }
 quorum-expires-in = Endet in { $time }
     .elapsed = Abgelaufen
-quorum-share-to-give = Ihr Anteil der Gruppe { $prefix }
+quorum-share-to-give = Ihr Anteil für { $group }
+quorum-unnamed-group = Gruppe { $prefix }
+quorum-own-request = Ihre offene Anfrage für { $group }
 quorum-agree = Mit diesem Anteil zustimmen
 quorum-encrypt = Anteil verschlüsselt senden
 quorum-encrypt-text = Führen Sie diesen Befehl dort aus, wo Ihr Anteil gespeichert ist, und fügen Sie das Ergebnis oben in das Feld ein:

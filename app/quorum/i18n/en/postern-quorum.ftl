@@ -150,7 +150,9 @@ quorum-agreed-count =
     }
 quorum-expires-in = Expires in { $time }
     .elapsed = Expired
-quorum-share-to-give = Your share for group { $prefix }
+quorum-share-to-give = Your share for { $group }
+quorum-unnamed-group = group { $prefix }
+quorum-own-request = Your open request for { $group }
 quorum-agree = Approve with this share
 quorum-encrypt = Send your share encrypted
 quorum-encrypt-text = Run this command where your share is stored, and paste the result into the field above:

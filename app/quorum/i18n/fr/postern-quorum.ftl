@@ -150,7 +150,9 @@ quorum-agreed-count =
     }
 quorum-expires-in = Expire dans { $time }
     .elapsed = Expirée
-quorum-share-to-give = Votre part pour le groupe { $prefix }
+quorum-share-to-give = Votre part pour { $group }
+quorum-unnamed-group = le groupe { $prefix }
+quorum-own-request = Votre demande en cours pour { $group }
 quorum-agree = Approuver avec cette part
 quorum-encrypt = Envoyer votre part chiffrée
 quorum-encrypt-text = Exécutez cette commande là où se trouve votre part et collez le résultat dans le champ ci-dessus :

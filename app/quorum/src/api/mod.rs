@@ -146,8 +146,9 @@ async fn deal(
         return Err(QuorumRefusal::InvalidNote.into());
     }
     let recipients = recipients.unwrap_or_default();
-    let ShareSet { prefix, shares, public_keys } =
-        quorum.deal(network, requester.as_ref(), Deal { secret, size, threshold, recipients }).await?;
+    let ShareSet { prefix, shares, public_keys } = quorum
+        .deal(network, requester.as_ref(), Deal { secret, size, threshold, recipients, ..Deal::default() })
+        .await?;
     Ok(Json(DealtShares { prefix, shares: shares.into_iter().map(QuorumShare).collect(), public_keys }))
 }
 

@@ -6,6 +6,7 @@ use postern_identity::i18n::Message;
 use postern_web::ui::prelude::*;
 
 use crate::error::QuorumRefusal;
+use crate::service::Progress;
 
 /// Returns the URL path of a script in `public/`.
 pub fn script_path(name: &str) -> Option<String> {
@@ -30,6 +31,11 @@ impl SiteInfo {
 /// Returns the name, or "Custodian 3" if it is empty.
 pub fn custodian_name(name: String, index: usize) -> String {
     if name.is_empty() { t!("quorum-unnamed", index = index) } else { name }
+}
+
+/// Returns "Registrar (UF6FKOEX)", or "group UF6FKOEX". The prefix tells replaced shares from their successors.
+pub fn group_name(Progress { purpose, prefix, .. }: &Progress) -> String {
+    if purpose.is_empty() { t!("quorum-unnamed-group", prefix = prefix) } else { format!("{purpose} ({prefix})") }
 }
 
 /// Shows the invitation link for other custodians, as text and as a QR code.

@@ -69,7 +69,8 @@ async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
         return Ok(reply(form, Some(FormError::invalid_purpose()), None));
     };
 
-    let deal = Deal { secret: form.key.text().to_owned().into(), size, threshold, recipients: parse_lines(&form.ages) };
+    let secret = form.key.text().to_owned().into();
+    let deal = Deal { secret, size, threshold, recipients: parse_lines(&form.ages), purpose: purpose.clone() };
     let requester = current_requester().await?;
     Ok(match quorum.deal(network, requester.as_ref(), deal).await {
         Ok(share_set) => SharesView::new(share_set, threshold, names, None).with_purpose(purpose).reply(),

@@ -7,9 +7,11 @@ use postern_web::ui::resume_sign_in;
 use url::Url;
 
 use super::form::{Field, FormError, current_requester, quorum_context};
+use super::own_requests::{self, OwnRequests};
 use super::session::redirect_to_new_session;
 use super::trial::Trial;
 use crate::paths;
+use crate::service::{Progress, Quorum};
 
 pub fn routes() -> Routes {
     Routes::new().public_page(Page::QUORUM, || reply(None)).public_form::<OpenRequest>().public_form::<TrySample>()
@@ -44,18 +46,20 @@ async fn try_sample() -> UiResult {
 
 async fn reply(error: Option<FormError>) -> UiResult {
     resume_sign_in().await?;
+    let requests = own_requests::load(&expect_context::<Quorum>()).await?;
     let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
-    Ok(Reply::page(t!("quorum-title"), &["countdown.js"], view! { <HomePage error /> }).status(status))
+    Ok(Reply::page(t!("quorum-title"), &["countdown.js"], view! { <HomePage requests error /> }).status(status))
 }
 
 #[component]
-pub fn HomePage(error: Option<FormError>) -> impl IntoView {
+pub fn HomePage(requests: Vec<(QuorumId, Progress)>, error: Option<FormError>) -> impl IntoView {
     let refused = error.as_ref().is_some_and(|error| error.field == Some(Field::Link));
 
     view! {
         <SingleColumn class="wide">
             <Heading title=t!("quorum-title") lede=t!("quorum-intro") />
             <Note note=error.map(|error| error.note) />
+            <OwnRequests requests />
             <div class="tasks">
                 <TaskCard icon=IconName::Users words=message!("quorum-task-split") needs=t!("quorum-needs-key")>
                     <ButtonLink label=t!("quorum-task-split") href=paths::SPLIT.path() kind=Kind::Outlined />

@@ -8,6 +8,7 @@ mod drill;
 pub(super) mod events;
 mod form;
 mod home;
+mod own_requests;
 mod request;
 #[cfg(debug_assertions)]
 pub mod samples;

@@ -50,8 +50,10 @@ fn error(refusal: impl Into<QuorumRefusal>) -> FormError {
 
 fn home(samples: &mut Samples) {
     for (name, error) in [("quorum-home", None), ("quorum-home-bad-link", Some(FormError::invalid_link()))] {
-        samples.add(name, Page::QUORUM, || view! { <HomePage error /> });
+        samples.add(name, Page::QUORUM, || view! { <HomePage requests=Vec::new() error /> });
     }
+    let requests = Vec::from_iter(ID.parse().ok().map(|id| (id, progress(1, 0, Vec::new()))));
+    samples.add("quorum-home-own-request", Page::QUORUM, || view! { <HomePage requests error=None /> });
 }
 
 fn deals(samples: &mut Samples) {
@@ -145,6 +147,7 @@ fn drills(samples: &mut Samples) {
 fn progress(provided: usize, waiting: usize, dropped: Vec<QuorumRefusal>) -> Progress {
     Progress {
         prefix: "K7QV3MZP".to_owned(),
+        purpose: "Domain registrar".to_owned(),
         requested_by: None,
         started_at: Some(Timestamp::from_secs(1_789_999_520)),
         reason: if waiting == 2 { String::new() } else { "The domain has to be renewed today".to_owned() },

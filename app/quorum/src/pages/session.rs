@@ -10,8 +10,9 @@ use postern_web::ui::prelude::*;
 use postern_web::ui::resume_sign_in;
 use serde::{Deserialize, Serialize};
 
-use super::components::{InviteLink, Missing, QrUpload, RequestedBy, SiteInfo, custodian_name};
+use super::components::{InviteLink, Missing, QrUpload, RequestedBy, SiteInfo, custodian_name, group_name};
 use super::form::{FormError, path_id, quorum_context};
+use super::own_requests;
 use super::shares::SharesView;
 use super::trial::{Trial, trial_guide};
 use crate::error::{QuorumRefusal, UseCaseError};
@@ -55,7 +56,8 @@ fn private_key() -> Option<Secret<String>> {
 pub fn redirect_to_new_session(session: &NewSession) -> Reply {
     let path = path(session.id);
     let max_age = Duration::from_secs(site().now().secs_until(session.expires_at));
-    Reply::redirect_to(&path).page_cookie(PRIVATE_KEY_COOKIE, session.private_key.expose(), &path, max_age)
+    let reply = Reply::redirect_to(&path).page_cookie(PRIVATE_KEY_COOKIE, session.private_key.expose(), &path, max_age);
+    own_requests::remember(session.id, reply)
 }
 
 async fn load_page() -> UiResult {
@@ -74,11 +76,12 @@ async fn load_page() -> UiResult {
         Ok(Progress {
             redeal: Some(Redeal { threshold, custodians, new_shares: Some(share_set) }),
             expires_at,
+            purpose,
             ..
         }) => {
             resume_sign_in().await?;
             let names = custodians.into_iter().map(|custodian| custodian.name).collect();
-            SharesView::new(share_set, threshold.into(), names, Some(expires_at)).reply()
+            SharesView::new(share_set, threshold.into(), names, Some(expires_at)).with_purpose(purpose).reply()
         }
         Ok(progress) => reply(id, progress, viewer, note),
         Err(error) => match error.into_refusal()? {
@@ -173,6 +176,7 @@ pub fn SessionPage(
 ) -> impl IntoView {
     let is_requester = !matches!(viewer, Viewer::Custodian(_));
     let title = heading(&viewer, &progress);
+    let lede = t!("quorum-share-for", purpose = group_name(&progress));
     let guide = is_trial.then(|| trial_guide(id, &progress, is_requester));
     let events = format!("{}/events", path(id));
     let shown = progress.to_json();
@@ -195,7 +199,7 @@ pub fn SessionPage(
 
     view! {
         <CardPage class="quorum-card">
-            <Heading title />
+            <Heading title lede />
             <Note note />
             <div id="live" class="stack" data-events=events data-shown=shown data-whole=is_requester.then_some("")>
                 {summary}
@@ -304,7 +308,7 @@ fn custodian_task(id: QuorumId, progress: &Progress, share: Input, note: Option<
     }
 
     let refused = note.is_some();
-    let label = t!("quorum-share-to-give", prefix = progress.prefix.clone());
+    let label = t!("quorum-share-to-give", group = group_name(progress));
     let upload = site.qr_reader.map(|reader| view! { <QrUpload field=field!(SubmitShare.share) reader /> });
     let warning = is_redeal.then(|| view! { <p class="unverified">{t!("quorum-redeal-custodian-intro")}</p> });
     let advice = progress.requested_by.is_some().then(|| view! { <p class="footnote">{t!("quorum-unexpected")}</p> });

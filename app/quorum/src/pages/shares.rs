@@ -151,7 +151,7 @@ fn ShareCard(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoVie
 
     view! {
         <article class="card share" id=sheet aria-labelledby=labelled_by>
-            <div class="share-head">
+            <div class="custodian-head">
                 <Mark />
                 <div>
                     <h2 id=name_id data-line=line>{name}</h2>
@@ -165,12 +165,12 @@ fn ShareCard(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoVie
                 <Fact name=t!("quorum-portal")>{site.origin}</Fact>
                 <Fact name=t!("quorum-dealt")>{time::day(site.now)}</Fact>
             </Facts>
-            <div class="share-body">
+            <div class="custodian-body">
                 <QrCode text=text.expose().clone() label=t!("quorum-qr-label") />
                 <div class="key-box">
                     <p class="label" id=label.clone()>{t!("quorum-share")}</p>
                     <p class="key one-piece" class:file=encrypted>
-                        <code id=id.clone() aria-labelledby=label role="group" data-as-is="">{lines.collect_view()}</code>
+                        <code id=id.clone() translate="no" aria-labelledby=label role="group" data-as-is="">{lines.collect_view()}</code>
                     </p>
                     <div class="keeping">
                         <CopyButton of=id copy=t!("quorum-copy") copied=t!("quorum-copied") not_copied=t!("quorum-not-copied") />

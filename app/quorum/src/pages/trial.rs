@@ -33,7 +33,7 @@ pub struct Trial(Vec<Secret<String>>);
 impl Trial {
     /// Splits the sample key, and requests a code with the first share.
     pub async fn begin(quorum: &Quorum, network: Network, requester: Option<&Requester>) -> Result<(Self, NewSession)> {
-        let deal = Deal { secret: KEY.to_owned().into(), size: SIZE, threshold: THRESHOLD, recipients: Vec::new() };
+        let deal = Deal { secret: KEY.to_owned().into(), size: SIZE, threshold: THRESHOLD, ..Deal::default() };
         let shares = quorum.deal(network, requester, deal).await?.shares;
 
         let reason = t!("quorum-sample-reason");

@@ -14,7 +14,7 @@ use postern_core::port::{Count, Window, WorkOrder, WorkPriority};
 use postern_identity::Backend;
 use postern_identity::audit::{Action, Actor, AuditLog};
 
-use super::deal::{Deal, ShareSet, parse_label};
+use super::deal::{Deal, MAX_NAME_CHARS, ShareSet, parse_label};
 use super::error::{QuorumRefusal, Result};
 use super::pasted::normalize_armor;
 use super::records::{Redeal, Session};
@@ -110,6 +110,8 @@ pub enum ShareStatus {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
     pub prefix: String,
+    /// What the key is for, or empty.
+    pub purpose: String,
     /// The verified address of the requester.
     pub requested_by: Option<EmailAddress>,
     /// `None` if version 0.2.0 has started the session.
@@ -342,6 +344,7 @@ impl Quorum {
 
         Ok(Progress {
             prefix: group.prefix(),
+            purpose: parse_label(&group.purpose, MAX_NAME_CHARS).unwrap_or_default(),
             requested_by: requester.and_then(|requester| requester.address),
             started_at,
             reason,

@@ -81,7 +81,8 @@ impl Quorum {
             let order = WorkOrder::new(WorkPriority::Creation, network);
             let keys: Vec<_> = redeal.custodians.into_iter().map(|custodian| custodian.recipient).collect();
             let threshold_and_size = validate_threshold(redeal.threshold.into(), keys.len())?;
-            let split = move || create_shares(&secret, threshold_and_size, &keys, &*entropy);
+            let purpose = session.group.purpose.clone();
+            let split = move || create_shares(&secret, threshold_and_size, &purpose, &keys, &*entropy);
             let new_shares = self.backend.blocking_pool.execute(order, split).await??;
 
             let expires_at = self.backend.time_bounds().latest + NEW_SHARES_RETENTION;

@@ -134,7 +134,7 @@ async fn resharing_forged_group_with_same_id_does_not_retire_real_shares() {
     let custodians = Custodians::new(2);
     let shares = app.deal_shares(3, 5).await;
     let genuine_share: Share = shares[4].parse().expect("a share");
-    let forged = Deal { secret: Secret::new(SECRET.to_owned()), size: 2, threshold: 2, recipients: Vec::new() };
+    let forged = Deal { secret: Secret::new(SECRET.to_owned()), size: 2, threshold: 2, ..Deal::default() };
     let forged = forged.split(&FixedEntropy(genuine_share.group.id)).expect("a deal").shares;
     let redeal = app.request_redeal(forged[0].expose(), &custodians).await.expect("a session");
     app.approve(&redeal, forged[1].expose()).await.expect("agreed");
@@ -150,4 +150,24 @@ async fn duplicate_custodian_public_key_is_rejected() {
     let first = custodians.0[0].clone();
     custodians.0.push(first);
     assert_eq!(app.request_redeal(&shares[0], &custodians).await.map(drop), Err(QuorumRefusal::DuplicateRecipient(3)));
+}
+
+#[tokio::test]
+async fn purpose_cannot_be_altered_by_the_requester_and_passes_to_new_shares() {
+    let app = TestApp::open().await;
+    let custodians = Custodians::new(2);
+    let deal =
+        Deal { secret: SECRET.to_owned().into(), size: 2, threshold: 2, purpose: "Bank".into(), ..Deal::default() };
+    let shares = app.quorum.deal(network(1), None, deal).await.expect("a deal").shares;
+
+    let mut altered: Share = shares[0].expose().parse().expect("a share");
+    altered.group.purpose = "Wiki".into();
+    let misnamed = app.begin(altered.encode().expose()).await;
+    assert_eq!(app.submit(&misnamed.id, shares[1].expose()).await, Err(QuorumRefusal::OtherGroup));
+
+    let redeal = app.request_redeal(shares[0].expose(), &custodians).await.expect("a session");
+    app.approve(&redeal, shares[1].expose()).await.expect("an approval");
+    app.redeal(&redeal).await.expect("new shares");
+    let new_shares = custodians.open(&app.new_shares(&redeal).await.expect("new shares"));
+    assert_eq!(app.begin(&new_shares[0]).await.group.purpose, "Bank");
 }

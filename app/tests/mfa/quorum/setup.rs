@@ -17,7 +17,13 @@ impl TestApp {
         (threshold, size): (u64, u64),
         recipients: &[String],
     ) -> Result<ShareSet, QuorumRefusal> {
-        let deal = Deal { secret: Secret::new(SECRET.to_owned()), size, threshold, recipients: recipients.to_vec() };
+        let deal = Deal {
+            secret: Secret::new(SECRET.to_owned()),
+            size,
+            threshold,
+            recipients: recipients.to_vec(),
+            ..Deal::default()
+        };
         self.quorum.deal(network(1), None, deal).await.or_refusal()
     }
 

@@ -16,7 +16,7 @@ use postern_config::{Config, ConfigSources, PublicOrigin};
 use postern_core::model::Secret;
 use postern_platform::SystemEntropy;
 use postern_platform::files::create_private_file;
-use postern_platform::files::quote_for_shell;
+use postern_platform::shell;
 use postern_quorum::api::{QuorumCode, QuorumDrill, QuorumDrillCustodian, QuorumProgress, QuorumSession};
 use postern_quorum::{Deal, DrillKey, MAX_SHARES, Share, ShareSet, is_armored, share_file_name};
 use reqwest::Method;
@@ -128,7 +128,7 @@ fn create_shares(args: &DealArgs, portal: Option<&PortalClient>) -> Result<Share
         return portal.fetch(Method::POST, "/shares", Some(&body));
     }
 
-    let share_set = Deal { secret, size, threshold, recipients }.split(&SystemEntropy)?;
+    let share_set = Deal { secret, size, threshold, recipients, ..Deal::default() }.split(&SystemEntropy)?;
     if size > u64::from(MAX_SHARES) {
         eprintln!(
             "postern: a portal accepts groups of up to {MAX_SHARES} shares. For this one, its operator must raise \
@@ -148,7 +148,7 @@ fn start_session(args: &AskArgs, portal: &PortalClient) -> Result<CommandOutput>
     let next_step = if let Some(file) = &args.private_file {
         write_secret(file, &session.private)?;
         json.as_object_mut().and_then(|members| members.remove("private"));
-        format!("Then create codes with `{command} --private-file {}`", quote_for_shell(&file.to_string_lossy()))
+        format!("Then create codes with `{command} --private-file {}`", shell::quote(&file.to_string_lossy()))
     } else {
         format!(
             "Then create codes with `{command}` and this private key, which must stay secret:\n  {}",

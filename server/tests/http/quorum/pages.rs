@@ -260,7 +260,8 @@ async fn private_key_is_only_in_path_scoped_cookie() {
     let page = ada.get("/quorum/ask").await;
     let created = ada.post(&page, "/quorum/ask", &[("share", &shares[0]), ("lifetime", "600")]).await;
     let path = created.location().expect("a redirect");
-    let [cookie] = &created.cookies()[..] else { panic!("{created:?}") };
+    let [cookie, requests] = &created.cookies()[..] else { panic!("{created:?}") };
+    assert!(requests.starts_with("__Secure-postern-quorum-requests=") && !requests.contains("AGE-"), "{requests}");
     let (pair, attributes) = cookie.split_once("; ").expect("rules");
     assert!(pair.starts_with("__Secure-postern-quorum=AGE-SECRET-KEY-1"), "{pair}");
     assert_eq!(attributes, format!("HttpOnly; SameSite=Lax; Secure; Path={path}; Max-Age=600"));
