@@ -4,12 +4,12 @@ use postern_identity::IdentityServices;
 use postern_identity::i18n::Message;
 use postern_identity::sessions::SessionState;
 use postern_sign_in::factors::email::EmailCodes;
+use postern_sign_in::factors::webauthn::SecurityKeys;
 use postern_web::ui::prelude::*;
 
 use crate::attacks::{Attack, AttackLog, AttackOutcome, AttackState, FAKE_SITE, Target, copied_answer};
 use crate::company::CompanyViews;
 use crate::comparison::Comparison;
-use crate::devices::demo_key::DemoKey;
 use crate::paths::RESULTS;
 use crate::progress::{Door, Step, StepState};
 use crate::session_card::SessionCard;
@@ -20,6 +20,7 @@ pub fn routes(identity: &IdentityServices) -> Routes {
         .page_with(SessionPolicy::StartWithoutCookie, RESULTS, load_page)
         .form::<RunAttacks>(RESULTS, &[])
         .provide(EmailCodes::new(identity))
+        .provide(SecurityKeys::new(identity))
         .provide(identity.backend.clone())
 }
 
@@ -29,10 +30,10 @@ struct Row {
     target: Option<Target>,
 }
 
-async fn load_rows(request: &RequestContext, state: &SessionState, log: &AttackLog) -> UiResult<Vec<Row>> {
+fn load_rows(request: &RequestContext, state: &SessionState, log: &AttackLog) -> UiResult<Vec<Row>> {
     let mut rows = Vec::new();
     for step in Step::all() {
-        let target = Target::from_log(request, state, &step.kind, log).await?;
+        let target = Target::from_log(request, state, &step.kind, log)?;
         rows.push(Row { step, target });
     }
     Ok(rows)
@@ -48,7 +49,7 @@ async fn load_page() -> UiResult {
     let flash = request.flash(RESULTS).await?;
     let note = flash.note(state.now, &DefaultWording);
     let log = AttackLog::load(&request).await?;
-    let rows = load_rows(&request, &state, &log).await?;
+    let rows = load_rows(&request, &state, &log)?;
     let session = SessionCard::load(&request, &state, &log).await?;
 
     Ok(Reply::page(t!("results-title"), &["countdown.js"], page_view(rows, note, session, use_context())))
@@ -61,7 +62,7 @@ async fn run_attacks() -> UiResult {
     let state = request.state().await?;
 
     let log = AttackLog::load(&request).await?;
-    for row in load_rows(&request, &state, &log).await? {
+    for row in load_rows(&request, &state, &log)? {
         let Some(target) = row.target else { continue };
         for attack in Attack::ALL {
             target.run(&request, &state, attack).await?;
@@ -81,13 +82,7 @@ fn page_view(rows: Vec<Row>, note: Option<NoteView>, session: SessionCard, compa
         (t!("results-heading", verified = targets.len(), total = rows.len()), t!("results-intro"))
     } else {
         let has_passkey = targets.iter().any(|target| target.is_passkey());
-        let lesson = if company.is_none() {
-            t!("results-worked", "replay-only")
-        } else if has_passkey {
-            t!("results-worked", "passkey")
-        } else {
-            t!("results-worked", "codes")
-        };
+        let lesson = if has_passkey { t!("results-worked", "passkey") } else { t!("results-worked", "codes") };
         (t!("results-worked", worked = worked, total = done), lesson)
     };
     let banner = match ready {
@@ -159,11 +154,8 @@ fn step_row(Row { step, target }: Row) -> AnyView {
 }
 
 fn attack_cell(target: &Target, attack: Attack, page: Page) -> AnyView {
-    let not_run = |text: String| view! { <p class="not-run">{text}</p> }.into_any();
     let content = match target.state(attack) {
-        AttackState::Ready => not_run(t!("results-not-run")),
-        AttackState::NeedsDevice if target.is_email() => not_run(t!("results-not-run", "mailbox")),
-        AttackState::NeedsDevice => not_run(t!("results-not-run", "device")),
+        AttackState::Ready => view! { <p class="not-run">{t!("results-not-run")}</p> }.into_any(),
         AttackState::NothingToReplay => step_link(page),
         AttackState::Done(outcome) => evidence(target, attack, outcome),
     };
@@ -175,20 +167,17 @@ fn attack_cell(target: &Target, attack: Attack, page: Page) -> AnyView {
 fn evidence(target: &Target, attack: Attack, outcome: AttackOutcome) -> AnyView {
     let Message { title, text } = outcome.reason(&target.kind);
     let fake_site = view! { <code class="fake-site" dir="ltr">{FAKE_SITE}</code> }.into_any();
-    let portal = |origin: &str| view! { <code dir="ltr">{origin.to_owned()}</code> }.into_any();
+    let portal = view! { <code dir="ltr">{target.origin.clone()}</code> }.into_any();
 
-    let facts = match (attack, use_context::<DemoKey>()) {
-        (Attack::Replay, _) => [
+    let facts = match attack {
+        Attack::Replay => [
             (t!("attack-replay", "arrow"), copied_answer(target)),
             (t!("manage-last-used"), view! { <TimeOfDay at=target.used_at /> }.into_any()),
         ],
-        (Attack::Phishing, Some(key)) if target.is_passkey() => [
-            (t!("attack-wrong-site", "signed-for"), fake_site),
-            (t!("attack-wrong-site", "expected"), portal(key.origin())),
-        ],
-        (Attack::Phishing, _) => {
-            [(t!("attack-relayed", "entered"), fake_site), (t!("attack-portal"), portal(&target.origin))]
+        Attack::Phishing if target.is_passkey() => {
+            [(t!("attack-wrong-site", "signed-for"), fake_site), (t!("attack-wrong-site", "expected"), portal)]
         }
+        Attack::Phishing => [(t!("attack-relayed", "entered"), fake_site), (t!("attack-portal"), portal)],
     };
     let facts = facts.map(|(name, value)| view! { <Fact name>{value}</Fact> });
 
@@ -226,7 +215,7 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples, company: Company
         ("results-organisation", None, vec![]),
     ] {
         let rows = Step::all().into_iter().enumerate().map(|(index, step)| {
-            let target = (index < 2).then(|| Target::sample(step.kind.clone(), company.is_some(), &outcomes));
+            let target = (index < 2).then(|| Target::sample(step.kind.clone(), &outcomes));
             Row { step, target }
         });
 

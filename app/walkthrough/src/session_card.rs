@@ -1,9 +1,11 @@
 //! The card beside the results: what a visitor's session holds, in which store, and when it ends.
 
+use postern_core::factor::email_code::Purpose;
 use postern_identity::sessions::SessionState;
+use postern_sign_in::factors::email::EmailCodes;
 use postern_web::ui::prelude::*;
 
-use crate::attacks::{AttackLog, has_pending_code};
+use crate::attacks::AttackLog;
 use crate::devices::mailbox::DemoEmails;
 use crate::progress::{SessionBar, SessionView, end_session_button};
 
@@ -27,7 +29,8 @@ pub struct SessionCard {
 impl SessionCard {
     pub async fn load(request: &RequestContext, state: &SessionState, log: &AttackLog) -> UiResult<Self> {
         let can_save = state.address()?.is_some();
-        let has_address = can_save || has_pending_code(request).await?;
+        let codes = expect_context::<EmailCodes>();
+        let has_address = can_save || codes.pending(&request.context, Purpose::Prove).await?.is_some();
 
         let contents = contents(state, log, has_address);
         Ok(Self { session: SessionView::new(state)?, store: expect_context(), contents, can_save })

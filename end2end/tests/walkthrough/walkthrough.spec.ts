@@ -109,8 +109,8 @@ test("the steps and the time come before the form on a phone", { tag: "@slow" },
 test.describe("outside the demo", () => {
   test.use({ mailDelivery: "mail server" });
 
-  test("walkthrough with SMTP, scanned QR codes and a U2F key reaches level 3 and can be restarted", { tag: "@redis" }, async ({ visitor, mail }) => {
-    const { overview, emailCode, totp, hotp, securityKeys: keys, page } = visitor;
+  test("walkthrough with SMTP, scanned QR codes and a U2F key ends on the demo's table", { tag: "@redis" }, async ({ visitor, mail, portal }) => {
+    const { overview, emailCode, totp, hotp, securityKeys: keys, results, page } = visitor;
     await SecurityKey.plugIn(page, { protocol: "u2f" });
     await overview.open();
     await expect(page.getByRole("complementary", { name: "Demo" })).toHaveCount(0);
@@ -131,6 +131,14 @@ test.describe("outside the demo", () => {
     await hotp.followLink(texts.next);
     await keys.register();
     await keys.verify();
+
+    portal.clock.advance(50 * 60);
+    await clickThrough(visitor, [RESULTS_CLICK, ATTACKS_CLICK]);
+    await results.expectHeading("3 of 8 attacks worked");
+    await expect(results.cells("Replay")).toContainText(METHODS.map(() => "works only once"));
+    await expect(results.cells("Phishing")).toContainText(["worked", "worked", "worked", "signed for a different site"]);
+    expect(mail?.emails).toHaveLength(1);
+
     await overview.open();
     await isComplete(visitor);
     await expectRestart(visitor);

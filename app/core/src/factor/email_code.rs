@@ -91,6 +91,11 @@ pub struct PendingEmailCode {
 }
 
 impl PendingEmailCode {
+    /// Returns whether `now` is within the code's lifetime.
+    pub fn is_live(&self, now: Timestamp) -> bool {
+        now < self.expires_at && self.sent_at <= now + limits::CLOCK_SKEW
+    }
+
     /// Compares `hash` with the stored hash in constant time.
     pub fn matches(&self, hash: &[u8]) -> bool {
         self.hash.expose().as_slice().ct_eq(hash).into()

@@ -8,20 +8,17 @@ use postern_web::ui::prelude::*;
 use super::outcome::{Attack, FAKE_SITE};
 use super::target::{AttackState, Target};
 
-/// Stands for an email code, which exists only while the attack runs.
-const HIDDEN_CODE: &str = "••••••";
-
 /// Context with the attack that a form runs, the kind of factor, and its step.
 #[derive(Clone)]
 struct FormScope(Attack, FactorKind, Page);
 
-/// Returns the forms of a step. Only the demo has a fake site.
-pub fn routes(kind: FactorKind, page: Page, is_demo: bool) -> Routes {
+/// Returns the forms of a step.
+pub fn routes(kind: FactorKind, page: Page) -> Routes {
     let form = |attack| {
         let routes = Routes::new().form_at::<RunAttack>(scope(&kind, attack), page, &[]);
         routes.provide(FormScope(attack, kind.clone(), page))
     };
-    Attack::ALL.into_iter().filter(|attack| is_demo || *attack == Attack::Replay).map(form).collect()
+    Attack::ALL.into_iter().map(form).collect()
 }
 
 fn scope(kind: &FactorKind, attack: Attack) -> String {
@@ -46,7 +43,7 @@ pub fn attack_cards(target: &Target) -> AnyView {
 
 fn card(target: &Target, attack: Attack) -> Option<AnyView> {
     let result = match target.state(attack) {
-        AttackState::NothingToReplay | AttackState::NeedsDevice => return None,
+        AttackState::NothingToReplay => return None,
         AttackState::Ready => {
             let action = action::<RunAttack>(scope(&target.kind, attack));
             let label = match attack {
@@ -110,19 +107,20 @@ pub fn copied_answer(target: &Target) -> AnyView {
     if target.is_passkey() {
         return t!("attack-copy", "passkey").into_any();
     }
-    view! { <Digits code=target.used_answer.as_deref().unwrap_or(HIDDEN_CODE) /> }.into_any()
+    view! { <Digits code=target.used_answer.as_deref().unwrap_or_default() /> }.into_any()
 }
 
 /// Draws the fake site. It is one image to a screen reader, and has nothing to focus.
 fn fake_site(target: &Target) -> AnyView {
     let form = if target.is_passkey() {
-        view! { <p class="drawn-button"><Icon name=IconName::Key />{t!("demo-key", "use")}</p> }.into_any()
+        view! { <p class="drawn-button"><Icon name=IconName::Key />{t!("webauthn-verify")}</p> }.into_any()
     } else {
+        let (_, code) = target.stand_in.enrol(&target.kind);
         let label = if target.is_email() { t!("step-email") } else { code_label(&target.kind) };
         view! {
             <div class="drawn-form">
                 <b>{label}</b>
-                <p class="drawn-field"><Digits code=target.next_code.as_deref().unwrap_or(HIDDEN_CODE) /></p>
+                <p class="drawn-field"><Digits code=code.as_str() /></p>
                 <p class="drawn-button">{t!("oath-verify")}</p>
             </div>
         }

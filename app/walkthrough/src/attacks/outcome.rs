@@ -1,6 +1,7 @@
 //! The kinds of attack, and what the verifier can make of them.
 
-use postern_core::engine::Result;
+use postern_core::engine::{Result, UseCaseError};
+use postern_core::factor::security_key::{Assertion, KeyVerificationError};
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::{FactorKind, KeyResponseError, Refusal};
 use postern_identity::i18n::Message;
@@ -50,16 +51,12 @@ pub enum AttackOutcome {
 }
 
 impl AttackOutcome {
-    /// Classifies the result of a verification. An error that is no verdict on the answer is passed on.
-    pub(super) fn of(verification: Result<()>) -> Result<Self> {
-        let Err(error) = verification else { return Ok(Self::Worked) };
-        match error.into_refusal()? {
-            Refusal::Replayed { .. } | Refusal::NoPendingCode | Refusal::BadAssertion(KeyResponseError::NoCeremony) => {
-                Ok(Self::AlreadyUsed)
-            }
+    /// Classifies the verdict on an assertion. An internal error is passed on.
+    pub(super) fn of_assertion(verdict: Result<Assertion, KeyVerificationError>) -> Result<Self> {
+        let Err(error) = verdict else { return Ok(Self::Worked) };
+        match UseCaseError::from_key_error(error, Refusal::BadAssertion).into_refusal()? {
             Refusal::BadAssertion(KeyResponseError::OriginMismatch) => Ok(Self::WrongSite),
-            Refusal::Wrong { .. } | Refusal::BadAssertion(_) => Ok(Self::Invalid),
-            other => Err(other.into()),
+            _ => Ok(Self::Invalid),
         }
     }
 

@@ -1,16 +1,20 @@
 //! A visitor's verified method, and the attacks on it.
 
 use std::collections::HashMap;
+use std::sync::Arc;
 
 use postern_core::engine::Result;
-use postern_core::factor::{email_code, hotp, security_key, totp};
+use postern_core::factor::{email_code, security_key};
 use postern_core::model::{FactorKind, Refusal, Timestamp};
+use postern_identity::Backend;
 use postern_identity::sessions::SessionState;
+use postern_sign_in::factors::webauthn::SecurityKeys;
 use postern_web::ui::prelude::*;
 
 use super::log::{AttackLog, record_outcome};
 use super::outcome::{Attack, AttackOutcome};
-use super::{email, oath, passkey};
+use super::phishing::StandIn;
+use super::{codes, replay};
 use crate::progress::last_used_factor;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -19,21 +23,17 @@ pub enum AttackState {
     Done(AttackOutcome),
     /// The visitor has to verify the method on its page first.
     NothingToReplay,
-    /// The attack needs a fresh answer from the visitor's device or mailbox, which only the demo simulates.
-    NeedsDevice,
 }
 
 #[derive(Clone)]
 pub struct Target {
     pub kind: FactorKind,
-    /// The origin of this portal.
+    /// The origin at which this portal expects the method's answers.
     pub origin: String,
     pub used_at: Timestamp,
     /// The code or assertion that was accepted last, if it can be replayed.
     pub used_answer: Option<String>,
-    /// The code that an app or a token shows next. Present only in the demo.
-    pub next_code: Option<String>,
-    is_demo: bool,
+    pub(super) stand_in: StandIn,
     outcomes: HashMap<Attack, AttackOutcome>,
 }
 
@@ -43,11 +43,11 @@ impl Target {
         if state.account().is_some() || last_used_factor(state, kind).is_none() {
             return Ok(None);
         }
-        Self::from_log(request, state, kind, &AttackLog::load(request).await?).await
+        Self::from_log(request, state, kind, &AttackLog::load(request).await?)
     }
 
     /// Like [`Self::load`], for a page that has loaded the log already.
-    pub async fn from_log(
+    pub fn from_log(
         request: &RequestContext,
         state: &SessionState,
         kind: &FactorKind,
@@ -55,21 +55,18 @@ impl Target {
     ) -> Result<Option<Self>> {
         let verified = last_used_factor(state, kind).filter(|_| state.account().is_none());
         let Some((factor, used_at)) = verified else { return Ok(None) };
-        let is_demo = request.app.demo;
+        let used_answer = replay::last_answer(factor, log)?;
 
-        let (used_answer, next_code) = if [totp::KIND, hotp::KIND].contains(kind) {
-            let (next_code, _) = oath::next_code(factor, state.now)?;
-            (oath::last_code(factor)?, is_demo.then_some(next_code))
-        } else if *kind == email_code::KIND && email::has_pending_code(request).await? {
-            // The old code would cost the new one an attempt.
-            (None, None)
+        // The secret is derived, so that the card can show the code that the attack will send.
+        let secret = expect_context::<Arc<Backend>>().lookup.hash("stand-in victim", &[factor.id.as_bytes()]);
+        let stand_in = StandIn { secret, at: used_at };
+
+        let origin = if *kind == security_key::KIND {
+            expect_context::<SecurityKeys>().relying_party().origin
         } else {
-            (log.last_answer(kind).map(str::to_owned), None)
+            request.app.origin()
         };
-
-        let origin = request.app.origin();
-        let outcomes = log.outcomes(kind);
-        Ok(Some(Self { kind: kind.clone(), origin, used_at, used_answer, next_code, is_demo, outcomes }))
+        Ok(Some(Self { kind: kind.clone(), origin, used_at, used_answer, stand_in, outcomes: log.outcomes(kind) }))
     }
 
     pub fn is_email(&self) -> bool {
@@ -84,7 +81,6 @@ impl Target {
         match (self.outcomes.get(&attack), attack) {
             (Some(&outcome), _) => AttackState::Done(outcome),
             (None, Attack::Replay) if self.used_answer.is_none() => AttackState::NothingToReplay,
-            (None, Attack::Phishing) if !self.is_demo => AttackState::NeedsDevice,
             (None, _) => AttackState::Ready,
         }
     }
@@ -98,28 +94,27 @@ impl Target {
 
         let (factor, _) = last_used_factor(state, &self.kind).ok_or(Refusal::NotEnrolled)?;
         let copy = self.used_answer.as_deref().unwrap_or_default();
-        let verification = match attack {
-            Attack::Replay if self.is_email() => email::submit(&request.context, copy).await,
-            Attack::Replay if self.is_passkey() => passkey::submit(request, copy).await,
-            Attack::Replay => oath::verify(factor, copy, state.now),
-            Attack::Phishing if self.is_email() => email::relay(request).await,
-            Attack::Phishing if self.is_passkey() => Box::pin(passkey::relay(request)).await,
-            Attack::Phishing => oath::relay(factor, state.now),
+        let outcome = match attack {
+            Attack::Replay if self.is_email() => replay::email(request, factor, copy, self.used_at).await?,
+            Attack::Replay if self.is_passkey() => replay::passkey(request, factor, copy).await?,
+            Attack::Replay => codes::verify_oath(&self.kind, &factor.state, copy, self.used_at)?,
+            Attack::Phishing if self.is_email() => self.stand_in.relay_email()?,
+            Attack::Phishing if self.is_passkey() => self.stand_in.relay_passkey(&self.origin)?,
+            Attack::Phishing => self.stand_in.relay_oath(&self.kind)?,
         };
 
-        Ok(record_outcome(request, &self.kind, attack, AttackOutcome::of(verification)?).await?)
+        Ok(record_outcome(request, &self.kind, attack, outcome).await?)
     }
 
     /// Returns fixture data. `outcomes` are in the order of [`Attack::ALL`].
     #[cfg(debug_assertions)]
-    pub fn sample(kind: FactorKind, is_demo: bool, outcomes: &[AttackOutcome]) -> Self {
+    pub fn sample(kind: FactorKind, outcomes: &[AttackOutcome]) -> Self {
         Self {
             kind,
             origin: "http://localhost:3000".to_owned(),
             used_at: postern_web::ui::samples::at(),
             used_answer: Some("287082".to_owned()),
-            next_code: None,
-            is_demo,
+            stand_in: StandIn { secret: [1; 32], at: postern_web::ui::samples::at() },
             outcomes: Attack::ALL.into_iter().zip(outcomes.iter().copied()).collect(),
         }
     }

@@ -27,6 +27,7 @@ pub fn routes(identity: &IdentityServices, totp_skew: u8) -> Routes {
         oath::hotp::routes(identity),
         passkey::page::routes(identity),
     ])
+    .provide(identity.backend.clone())
     .provide(identity.verifier.clone())
 }
 

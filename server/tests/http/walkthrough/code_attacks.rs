@@ -27,18 +27,18 @@ async fn expect_shown_code_to_pass(browser: &mut Browser, path: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn totp_code_that_is_replayed_later_is_refused_as_expired() {
+async fn totp_code_that_is_replayed_later_is_still_refused_as_used() {
     let app = TestApp::demo(Backend::Embedded).await;
     let mut browser = visitor(&app).await;
     enrol(&mut browser, "/totp").await;
 
-    app.advance(60);
-    expect_attack(&mut browser, "/totp", "replay", "The copy is no longer valid.").await;
+    app.advance(50 * 60);
+    expect_attack(&mut browser, "/totp", "replay", USED).await;
     expect_attack(&mut browser, "/totp", "phishing", RELAYED).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn fake_site_shows_the_next_code_and_does_not_use_it_up() {
+async fn fake_site_neither_shows_nor_uses_up_the_visitors_next_code() {
     let app = TestApp::demo(Backend::Embedded).await;
     let mut browser = visitor(&app).await;
     for path in ["/totp", "/hotp"] {
@@ -48,13 +48,13 @@ async fn fake_site_shows_the_next_code_and_does_not_use_it_up() {
         expect_attack(&mut browser, path, "replay", USED).await;
 
         app.advance(30);
-        assert_eq!(browser.open(path).await.texts(".demo-panel .digits"), relayed);
+        assert_ne!(browser.open(path).await.texts(".demo-panel .digits"), relayed);
         expect_shown_code_to_pass(&mut browser, path).await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn email_code_is_not_replayed_while_a_new_one_is_pending() {
+async fn attacks_on_the_email_code_run_while_a_new_one_is_pending_and_leave_it_valid() {
     let app = TestApp::demo(Backend::Embedded).await;
     let mut browser = visitor(&app).await;
     let page = verify_email(&mut browser, "/email-code").await;
@@ -65,5 +65,6 @@ async fn email_code_is_not_replayed_while_a_new_one_is_pending() {
     browser.submit(&page, "/forms/try/email/replay", &[]).await;
 
     expect_shown_code_to_pass(&mut browser, "/email-code").await;
-    expect_attack(&mut browser, "/email-code", "replay", USED).await;
+    let reasons = browser.open("/email-code").await.texts(".attack-outcome strong + p");
+    assert_eq!(reasons, [USED, "The fake site requested this code itself."]);
 }

@@ -105,7 +105,7 @@ async fn visitor_sees_only_the_consumed_code_outside_the_demo() {
     assert_eq!(values[3], token.hotp_code(3));
     assert_eq!(page.texts(".window .used"), ["-1"]);
     assert_eq!(page.texts(".window .accepted").len(), 11);
-    assert!(page.texts(".demo-panel, #phishing").is_empty() && !page.text().contains(&token.hotp_code(4)));
+    assert!(page.texts(".demo-panel").is_empty() && !page.text().contains(&token.hotp_code(4)));
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -70,7 +70,7 @@ async fn tools_are_in_the_navigation_only_where_the_walkthrough_is_the_front_pag
 async fn demo_front_page_describes_postern_and_offers_walkthrough_and_sample_company() {
     let app = TestApp::demo(Backend::Embedded).await;
     let page = app.browser().get("/").await;
-    assert!(page.texts(".lede").concat().starts_with("Postern is a self-hosted portal"), "{}", page.text());
+    assert!(page.texts(".lede").concat().ends_with("then attack it."), "{}", page.text());
     assert_eq!(page.texts(".nav-row a"), ["Walkthrough", "Vault", "Quorum", "API", "Install"]);
     assert_eq!(page.texts(".next-step button"), ["Start the walkthrough"]);
     assert_eq!(page.texts(".door-step"), ["Start here", "Step 2", "Step 3", "Step 4"]);

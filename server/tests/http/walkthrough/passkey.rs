@@ -18,7 +18,7 @@ const PHISHING: &str = "/forms/try/security-key/phishing";
 const KEEP: &str = "/forms/account/keep";
 
 const ALREADY_USED: &str = "A challenge works only once.";
-const WRONG_SITE: &str = "The demo key signed for a different site.";
+const WRONG_SITE: &str = "The stand-in’s passkey signed for a different site.";
 
 async fn press(browser: &mut Browser, action: &str) -> TestResponse {
     let page = browser.open(PAGE).await;
@@ -72,8 +72,8 @@ async fn demo_key_in_a_second_tab_signs_again_with_the_same_key() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn attacks_leave_a_real_key_usable() {
-    let app = TestApp::demo(Backend::Embedded).await;
+async fn attacks_leave_a_real_key_usable_and_add_none() {
+    let app = TestApp::open(Backend::Embedded).await;
     let mut browser = visitor(&app).await;
     let mut key = Authenticator::new(1);
     add_key(&mut browser, &mut key).await;
@@ -83,6 +83,7 @@ async fn attacks_leave_a_real_key_usable() {
         page = browser.submit(&page, action, &[]).await;
     }
     assert_eq!(outcomes(&page), [ALREADY_USED, WRONG_SITE]);
+    assert_eq!(factors(&mut browser).await.len(), 1);
 
     let (page, _) = verify(&mut browser, &mut key).await;
     assert_eq!(page.texts(".found-value")[4], key.count.to_string());
@@ -105,7 +106,7 @@ async fn real_portal_explains_the_assertion_and_has_no_demo_key() {
     assert_eq!(values[2..5], ["Yes", "No", "0"]);
     assert!(values[5].starts_with("ES256 6ff03b94"), "{values:?}");
     assert!(page.text().contains("This passkey has no counter") && !page.text().contains("simulated"));
-    assert!(page.has_form(REPLAY) && !page.has_form(PHISHING));
+    assert!(page.has_form(REPLAY) && page.has_form(PHISHING));
 }
 
 #[tokio::test(flavor = "multi_thread")]

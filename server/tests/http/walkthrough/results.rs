@@ -1,8 +1,12 @@
 //! The order of the walkthrough's steps, and the page on which every path ends.
 
+use std::sync::Arc;
+
+use postern_testing::MemoryStore;
 use testkit::app::{Backend, TestApp};
 use testkit::on_each_store;
-use testkit::visit::{forms, request_email_code, visitor};
+use testkit::portal::TestPortal;
+use testkit::visit::{ADDRESS, begin_totp, forms, verify_totp, visitor};
 
 use super::devices::{enrol, verify_email};
 
@@ -80,17 +84,24 @@ async fn later_steps_and_results_say_that_the_session_has_ended() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn results_of_a_real_portal_offer_nothing_that_needs_the_demo() {
-    let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = visitor(&app).await;
-    let code = request_email_code(&app, &mut browser, 1).await;
-    browser.post_form(forms::CHECK, &[("code", &code)]).await;
+async fn attacks_on_a_real_portal_store_only_their_outcomes() {
+    let store = Arc::new(MemoryStore::default());
+    let portal = TestPortal::new(store.clone(), false).await;
+    let mut browser = portal.browser().await;
+    let page = browser.open("/email-code").await;
+    let page = browser.submit(&page, "/forms/email-code/send", &[("address", ADDRESS)]).await;
+    browser.submit(&page, forms::CHECK, &[("code", &portal.next_code().await)]).await;
+    let phone = begin_totp(&mut browser).await;
+    verify_totp(&mut browser, &phone.code_at(portal.now())).await.expect(200);
+    let before = store.records();
 
-    assert_eq!(browser.post_form("/forms/try/email/phishing", &[]).await.status, 404);
     browser.post_form(RUN_ATTACKS, &[]).await;
-    assert_eq!(browser.open(RESULTS).await.texts(".lede"), ["The fake site runs only in the demo."]);
+
+    let written = store.records().into_iter().filter(|record| !before.contains(record));
+    let keys: Vec<_> = written.map(|(key, _)| key.to_string()).collect();
+    assert!(keys.iter().all(|key| key.contains("attack-log")), "{keys:?}");
 
     let page = browser.open(RESULTS).await;
-    assert_eq!(page.texts("[data-attack=Phishing]"), ["Not run: needs your mailbox"]);
+    page.page(200, "2 of 4 attacks worked");
     assert!(!page.body.contains("sample-company") && !page.body.contains("/install"));
 }

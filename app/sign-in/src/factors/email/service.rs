@@ -11,8 +11,8 @@ use postern_core::model::{
     SessionHandle, Timestamp,
 };
 use postern_core::port::{Lane, LoadedRecord, Window};
+use postern_core::rules::SignUp;
 use postern_core::rules::throttle::Attempt;
-use postern_core::rules::{SignUp, limits};
 use postern_identity::accounts::{
     AccountEditor, AuthEvent, Privileges, UserRepository, address_of, has_address, log_result, set_address,
 };
@@ -132,10 +132,7 @@ impl EmailCodes {
     }
 
     /// Returns a random code, and the record against which this session can verify it.
-    ///
-    /// # Errors
-    /// Fails if the failed attempts for the address, which decide the code's length, cannot be read.
-    pub async fn new_code(
+    async fn new_code(
         &self,
         context: &SessionContext,
         purpose: Purpose,
@@ -154,10 +151,7 @@ impl EmailCodes {
     }
 
     /// Returns a transaction that replaces the session's code and resets its attempt counter.
-    ///
-    /// # Errors
-    /// Fails if the record exceeds its size limit.
-    pub fn stage_code(
+    fn stage_code(
         &self,
         context: &SessionContext,
         purpose: Purpose,
@@ -271,7 +265,7 @@ impl EmailCodes {
         let records = &self.backend.records;
         let key = tables::email_code(handle, purpose);
         let (pending, revision) = records.decrypt_stored(&key, &stored)?;
-        if now >= pending.expires_at || pending.sent_at > now + limits::CLOCK_SKEW {
+        if !pending.is_live(now) {
             return Err(Refusal::NoPendingCode.into());
         }
 
@@ -352,7 +346,8 @@ impl EmailCodes {
         if has_address(&user, to)? { Ok(()) } else { Err(Refusal::AddressOfAccount.into()) }
     }
 
-    fn code_hash(&self, handle: SessionHandle, purpose: Purpose, digits: &str) -> Vec<u8> {
+    /// Returns the keyed hash that binds a code to its session and purpose.
+    pub fn code_hash(&self, handle: SessionHandle, purpose: Purpose, digits: &str) -> Vec<u8> {
         let parts = [handle.as_bytes().as_slice(), purpose.name().as_bytes(), digits.as_bytes()];
         self.backend.lookup.hash("mail code", &parts).to_vec()
     }

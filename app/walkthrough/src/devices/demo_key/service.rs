@@ -35,7 +35,7 @@ impl DemoKey {
     }
 
     /// Returns the origin for which the key signs.
-    pub fn origin(&self) -> &str {
+    fn origin(&self) -> &str {
         &self.backend.settings.origin
     }
 
@@ -59,7 +59,12 @@ impl DemoKey {
     /// # Errors
     /// [`Refusal::NotEnrolled`] unless the key is registered; [`Refusal::TooManyChallenges`].
     pub async fn answer(&self, context: &SessionContext) -> Result<String> {
-        self.answer_at(self.origin(), context).await
+        let key = self.key(context.session.user)?;
+        let count = self.stored_count(context, &key).await?.ok_or(Refusal::NotEnrolled)?;
+        let options = self.keys.begin_authentication(context).await?;
+
+        let count = if context.is_signed_in() { NO_COUNTER } else { count.saturating_add(1) };
+        key.get(&options, self.origin(), count)
     }
 
     /// Like [`Self::answer`], with the key of the account whose sign-in is pending.
@@ -80,16 +85,6 @@ impl DemoKey {
         let response = AuthenticationResponse::parse(&answer).map_err(Refusal::BadAssertion)?;
         self.keys.finish_authentication(context, &response).await?;
         Ok(answer)
-    }
-
-    /// Like [`Self::answer`], on a page of another origin.
-    pub(crate) async fn answer_at(&self, origin: &str, context: &SessionContext) -> Result<String> {
-        let key = self.key(context.session.user)?;
-        let count = self.stored_count(context, &key).await?.ok_or(Refusal::NotEnrolled)?;
-        let options = self.keys.begin_authentication(context).await?;
-
-        let count = if context.is_signed_in() { NO_COUNTER } else { count.saturating_add(1) };
-        key.get(&options, origin, count)
     }
 
     /// Returns the signature counter of the key, if it is registered.

@@ -1,4 +1,4 @@
-//! A software authenticator, for the demo key and the passkeys of the sample company.
+//! A software authenticator, for the demo key, the stand-in victim of phishing, and the passkeys of the sample company.
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, Result};

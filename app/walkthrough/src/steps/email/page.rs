@@ -25,14 +25,12 @@ const SCRIPTS: &[&str] = &["countdown.js", "submit-code.js"];
 const SCOPE: &str = "email-code";
 
 pub fn routes(identity: &IdentityServices) -> Routes {
-    let is_demo = identity.backend.settings.is_demo;
     let routes = Routes::new()
         .page(PAGE, load_page)
         .merge(email::forms(SCOPE, PAGE, CodeForm::ConfirmAddress))
-        .merge(attacks::routes(KIND, PAGE, is_demo))
-        .provide(EmailCodes::new(identity))
-        .provide(identity.backend.clone());
-    if !is_demo {
+        .merge(attacks::routes(KIND, PAGE))
+        .provide(EmailCodes::new(identity));
+    if !identity.backend.settings.is_demo {
         return routes;
     }
 

@@ -42,7 +42,7 @@ pub fn samples(samples: &mut Samples) {
         let verified = name.starts_with("proved").then(|| Verified {
             address: address(),
             at: at(),
-            target: (name == "proved").then(|| Target::sample(KIND, true, &[])),
+            target: (name == "proved").then(|| Target::sample(KIND, &[])),
         });
         let mut steps =
             if verified.is_some() { steps_with(Passed(at()), Next, Closed) } else { steps_with(Next, Closed, Closed) };

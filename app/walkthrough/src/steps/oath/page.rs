@@ -40,7 +40,7 @@ pub fn routes<S: OathStep>(forms: Routes, identity: &IdentityServices) -> Routes
         .provide(FormScope::new(S::KIND, S::PAGE, identity))
         .provide(OathService::<S>::new(identity))
         .provide(identity.factor_editor.clone());
-    Routes::from_iter([page, attacks::routes(S::KIND, S::PAGE, identity.backend.settings.is_demo)])
+    Routes::from_iter([page, attacks::routes(S::KIND, S::PAGE)])
 }
 
 /// View state shared by the TOTP and HOTP pages.

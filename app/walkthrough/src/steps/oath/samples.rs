@@ -137,7 +137,7 @@ fn add<S: OathStep>(samples: &mut Samples, name: &str, setting: S, flash: FlashM
     };
     let next_step = NextStep::find(&steps, S::PAGE, true).filter(|_| is_enrolled);
     let explanation = (name.ends_with("-confirmed") && !is_account).then(|| explanation(setting));
-    let target = explanation.is_some().then(|| Target::sample(S::KIND, true, &[AlreadyUsed, Worked]));
+    let target = explanation.is_some().then(|| Target::sample(S::KIND, &[AlreadyUsed, Worked]));
     let page = PageState { kind: S::KIND, flash, next_attempt, now: after(0), next_step, explanation, target };
 
     samples.add(name, S::PAGE, || layout(steps, session, S::PAGE, S::view(status, page)));

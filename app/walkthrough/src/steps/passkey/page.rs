@@ -24,7 +24,6 @@ use crate::progress::{NextStep, NextStepButton, with_rail};
 const SCRIPTS: &[&str] = &["countdown.js", "security-key.js", PASSKEYS_SCRIPT];
 
 pub fn routes(identity: &IdentityServices) -> Routes {
-    let is_demo = identity.backend.settings.is_demo;
     let routes = Routes::new()
         .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
         .form::<Register>(PAGE, &[field!(Register.name)])
@@ -33,11 +32,11 @@ pub fn routes(identity: &IdentityServices) -> Routes {
         .form::<Rename>(PAGE, &[field!(Rename.key), field!(Rename.name)])
         .with_summary(summarize_rename)
         .form::<Remove>(PAGE, &[])
-        .merge(attacks::routes(KIND, PAGE, is_demo))
+        .merge(attacks::routes(KIND, PAGE))
         .provide(SecurityKeys::new(identity))
         .provide(RecoveryCodeService::new(identity))
         .provide(identity.policy.clone());
-    if !is_demo {
+    if !identity.backend.settings.is_demo {
         return routes;
     }
 

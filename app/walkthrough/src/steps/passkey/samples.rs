@@ -107,7 +107,7 @@ fn visitor_pages(samples: &mut Samples) {
                 offers_demo_key: is_demo,
                 allows_webauthn: name != "demo-insecure",
                 explanation: Some(explanation(is_demo)),
-                target: Some(Target::sample(KIND, is_demo, outcomes)),
+                target: Some(Target::sample(KIND, outcomes)),
             };
             layout(steps, session, PAGE, step.render())
         });

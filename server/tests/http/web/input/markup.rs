@@ -98,7 +98,7 @@ const ADMIN_FORMS: [(&str, &[&str]); 33] = [
 ];
 
 /// Forms without user-editable fields.
-const BUTTON_ONLY_FORMS: [&str; 30] = [
+const BUTTON_ONLY_FORMS: [&str; 31] = [
     "/forms/account/totp/begin",
     "/forms/account/hotp/begin",
     "/forms/admin/applications/rotate-keys",
@@ -128,6 +128,7 @@ const BUTTON_ONLY_FORMS: [&str; 30] = [
     "/forms/clients/disable/send",
     "/forms/try/attacks",
     "/forms/try/email/replay",
+    "/forms/try/security-key/phishing",
     "/forms/try/security-key/replay",
 ];
 

@@ -1,0 +1,77 @@
+//! Passes a fresh answer through the fake site. The victim is a stand-in, because the portal cannot operate the
+//! visitor's mailbox or device. Nothing here uses the store.
+
+use postern_core::engine::{Result, UseCaseError};
+use postern_core::factor::email_code::{self, PendingEmailCode, Purpose};
+use postern_core::factor::security_key::{
+    self, AuthenticationCeremony, AuthenticationResponse, RegistrationCeremony, RelyingParty, UserEntity,
+};
+use postern_core::factor::{hotp, totp};
+use postern_core::model::{Code, FactorKind, FactorState, Refusal, Secret, SessionHandle, Timestamp};
+use postern_sign_in::factors::email::EmailCodes;
+use postern_web::ui::prelude::*;
+
+use super::codes;
+use super::outcome::{AttackOutcome, FAKE_SITE};
+use crate::devices::demo_key::{KeyModel, SoftwareKey};
+
+const ADDRESS: &str = "stand-in@example.org";
+
+/// The victim of one attack. Its secret is enrolled for nobody, so its answers open nothing.
+#[derive(Clone)]
+pub struct StandIn {
+    pub secret: [u8; 32],
+    /// When the victim visits the fake site.
+    pub at: Timestamp,
+}
+
+impl StandIn {
+    /// Returns a new authenticator, and the code that the victim enters. An email contains the first HOTP code.
+    pub fn enrol(&self, kind: &FactorKind) -> (FactorState, String) {
+        let secret = Secret::new(self.secret.to_vec());
+        if *kind == totp::KIND {
+            let app = totp::State::new(totp::Setting::default(), secret, ADDRESS.to_owned());
+            (app.write(), app.code_at(self.at).expose().clone())
+        } else {
+            let token = hotp::State::new(hotp::Setting::default(), secret, ADDRESS.to_owned());
+            (token.write(), token.code().expose().clone())
+        }
+    }
+
+    pub fn relay_oath(&self, kind: &FactorKind) -> Result<AttackOutcome> {
+        let (state, code) = self.enrol(kind);
+        codes::verify_oath(kind, &state, &code, self.at)
+    }
+
+    /// An email code works only in the session that requested it, so the fake site requests it.
+    pub fn relay_email(&self) -> Result<AttackOutcome> {
+        let fake_site = SessionHandle::from([0; 16]);
+        let (_, code) = self.enrol(&email_code::KIND);
+        let pending = PendingEmailCode {
+            address: ADDRESS.parse().map_err(Refusal::from)?,
+            stored_spelling: None,
+            hash: Secret::new(expect_context::<EmailCodes>().code_hash(fake_site, Purpose::Prove, &code)),
+            digits: Code::SHORT,
+            sent_at: self.at,
+            expires_at: self.at + email_code::LIFETIME,
+        };
+
+        Ok(codes::verify_email(&pending, fake_site, &code, self.at))
+    }
+
+    /// Registers a key at `origin`, and signs its challenge on the fake site, which no browser would allow.
+    pub fn relay_passkey(&self, origin: &str) -> Result<AttackOutcome> {
+        let portal = RelyingParty::from_origin("Postern", origin);
+        let user = UserEntity { handle: ADDRESS.into(), name: ADDRESS.into(), display_name: ADDRESS.into() };
+        let device = SoftwareKey::new(KeyModel::Demo, &self.secret, user.handle.clone())?;
+
+        let (ceremony, options) = RegistrationCeremony::begin(portal.clone(), user, &[])?;
+        let key = security_key::verify_registration(&ceremony, &device.create(&options, origin)?)
+            .map_err(|error| UseCaseError::from_key_error(error, Refusal::BadRegistration))?;
+
+        let (ceremony, options) = AuthenticationCeremony::begin(portal, std::slice::from_ref(&key))?;
+        let answer = device.get(&options, FAKE_SITE, 1)?;
+        let response = AuthenticationResponse::parse(&answer).map_err(Refusal::BadAssertion)?;
+        AttackOutcome::of_assertion(security_key::verify_assertion(&ceremony, &key, &response))
+    }
+}
