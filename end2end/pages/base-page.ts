@@ -29,16 +29,7 @@ export class BasePage {
     await this.navigate(() => this.page.getByRole("button", { name: t(name) }).click());
   }
 
-  /**
-   * Enters a code. With scripts, a complete code must submit its form by itself, as it does by default. In all other
-   * cases the button is pressed.
-   */
   protected async submitCode(field: Locator, code: string) {
-    // Until the page's scripts have run, a form that will submit itself looks like one that will not.
-    await this.page.waitForLoadState();
-    const digits = code.replace(/\D/gu, "");
-    const automatic = this.page.locator(`[aria-describedby$="-auto-submit"][data-digits="${digits.length}"]`);
-    if ((await field.and(automatic).count()) > 0) return this.navigate(() => field.fill(code));
     await field.fill(code);
     await this.press(/^(Confirm|Verify)$/);
   }

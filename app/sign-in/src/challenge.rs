@@ -12,7 +12,7 @@ use super::enter_code::remember_return_address;
 use super::service::SignIn;
 
 /// The scripts loaded by challenge pages.
-pub const SCRIPTS: &[&str] = &["countdown.js", "security-key.js", "submit-code.js"];
+pub const SCRIPTS: &[&str] = &["countdown.js", "security-key.js"];
 
 /// The query parameter and flash field that select the factor kind.
 pub const FACTOR_PARAM: &str = "with";
@@ -81,7 +81,6 @@ impl<'a> Challenge<'a> {
             let href = format!("{}?{FACTOR_PARAM}={}", Page::SIGN_IN, AccessCode::KIND);
             view! { <ButtonLink label=t!("access-code-use") href kind=Kind::Outlined /> }
         });
-        let auto_submit = current.digits.is_some().then(|| view! { <AutoSubmit /> });
 
         view! {
             {form}
@@ -91,7 +90,6 @@ impl<'a> Challenge<'a> {
                 <p class="quiet">{t!("challenge-no-factor-text", contact = contact)}</p>
                 {lost_device}
                 {access_code}
-                {auto_submit}
             </Disclosure>
         }
         .into_any()

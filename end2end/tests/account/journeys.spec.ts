@@ -85,8 +85,7 @@ for (const javaScriptEnabled of [true, false]) {
     const figures = await acceptInvitation(company, zoe, async (journey) => {
       await journey.click(zoe.button("Use an authenticator app"));
       await journey.type(zoe.addMethod.code, (await zoe.scanQrCode()).now());
-      // With scripts, a complete code submits itself.
-      if (!javaScriptEnabled) await zoe.page.keyboard.press("Enter");
+      await zoe.page.keyboard.press("Enter");
     });
     expect(figures.clicks).toBeLessThanOrEqual(6);
     expect(figures.words).toBeLessThanOrEqual(300);
@@ -171,6 +170,7 @@ test("stricter level with a start date is asked for once a day, and can be skipp
     await signIn.requestCode(BRUNO.address);
     await signIn.type(await bruno.readCode(BRUNO.address));
     await signIn.second.code.fill(app.ahead(total));
+    await signIn.second.code.press("Enter");
   };
   company.announcePasskeys("Wiki");
 

@@ -63,6 +63,7 @@ test("a new portal's administrator gets Grafana's settings and its admin role in
   await page.goto(`${setting("auth_url")}?${new URLSearchParams({ ...client, response_type: "code", scope: setting("scopes") })}`);
   await main.getByRole("button", { name: /^Send/ }).click();
   await stepUp.code.fill(await visitor.readCode());
+  await stepUp.code.press("Enter");
 
   const code = new URL((await callback).url()).searchParams.get("code") ?? "";
   const form = { ...client, client_secret: setting("client_secret"), grant_type: "authorization_code", code };

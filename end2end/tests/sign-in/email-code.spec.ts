@@ -23,6 +23,32 @@ test("invalid address is rejected and stays in the field", { tag: "@slow" }, asy
   }
 });
 
+test("password manager that fills in its TOTP code uses no attempt, and Enter submits the email code once", async ({ visitor }) => {
+  const { signIn, page } = visitor;
+  await page.addInitScript(() => {
+    addEventListener("load", () => {
+      const field = document.querySelector<HTMLInputElement>("[autocomplete~=one-time-code]");
+      if (!field) return;
+
+      field.value = "135790";
+      field.dispatchEvent(new Event("input", { bubbles: true }));
+    });
+  });
+  let attempts = 0;
+  page.on("request", (request) => {
+    if (request.url().endsWith("/forms/sign-in/check")) attempts++;
+  });
+
+  await signIn.open();
+  await signIn.requestCode("ada@example.org");
+  await expect(signIn.code).toHaveValue("135790");
+
+  await signIn.code.fill(await visitor.readCode());
+  await signIn.navigate(() => signIn.code.press("Enter"));
+  await visitor.account.expectHome();
+  expect(attempts).toBe(1);
+});
+
 test("wrong code uses an attempt, a malformed one does not, and the correct one is accepted", async ({ visitor }) => {
   const { emailCode } = visitor;
   const code = await visitor.requestEmailCode();

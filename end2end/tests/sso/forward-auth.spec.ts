@@ -25,6 +25,7 @@ async function signedInBrowser(browser: Browser, portal: Postern, mail: MailServ
     const visitor = new Visitor(page, new Monitor(portal.origin), mail);
     await visitor.signIn.requestCode("ada@example.org");
     await visitor.signIn.code.fill(await visitor.readCode());
+    await visitor.signIn.code.press("Enter");
   };
   const portalTab = await open("/sign-in");
   await signIn(portalTab);

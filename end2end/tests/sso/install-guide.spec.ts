@@ -142,6 +142,7 @@ async function openFirstApplication(page: Page, mail: MailServer, proxy: Reverse
   await page.goto(pageUrl(proxy, application));
   await page.getByRole("button", { name: "Send code" }).click();
   await page.getByLabel(texts.emailCode).fill(await mail.code(ADA));
+  await page.getByLabel(texts.emailCode).press("Enter");
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(application.greeting);
   expect(page.url()).toBe(pageUrl(proxy, application));
 }

@@ -86,6 +86,7 @@ class Notes {
     await signIn.address.fill(ADA);
     await signIn.address.press("Enter");
     await signIn.code.fill(await this.mail.code(ADA));
+    await signIn.code.press("Enter");
     await expect(page.getByRole("heading", { level: 1 })).toHaveText("Notes");
   }
 

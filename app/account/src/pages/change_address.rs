@@ -31,7 +31,7 @@ async fn load_page() -> UiResult {
     let flash = request.flash(PAGE).await?;
     let pending = accounts.email_codes.pending(&request.context, Purpose::ChangeAddress).await?;
     let page = view! { <ChangeAddressPage current pending flash now=state.now /> };
-    Ok(Reply::page(t!("account-change-address"), &["countdown.js", "submit-code.js"], page))
+    Ok(Reply::page(t!("account-change-address"), &["countdown.js"], page))
 }
 
 #[server(prefix = "/forms", endpoint = "account/address/send", protocol = HtmlForm)]

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::error::ClientRefusal;
 use crate::service::Clients;
 
-pub const SCRIPTS: &[&str] = &["countdown.js", "submit-code.js"];
+pub const SCRIPTS: &[&str] = &["countdown.js"];
 
 /// Flash message for the API key list.
 #[derive(PartialEq, Eq, Serialize, Deserialize)]

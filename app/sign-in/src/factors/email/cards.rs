@@ -191,7 +191,7 @@ pub fn CodeEntryCard(
     let inbox = hooks().and_then(|hooks| hooks.inbox_panel(sent.expires_at, &verify));
     let form = view! {
         <PostForm once=true action=verify>
-            <CodeField label digits=sent.digits refused=sent.is_invalid autofocus=true hint>
+            <CodeField label emailed=true refused=sent.is_invalid autofocus=true hint>
                 <Submit label=t!("challenge-verify") />
             </CodeField>
         </PostForm>
@@ -210,7 +210,6 @@ pub fn CodeEntryCard(
                 </p>
                 {spam}
                 {recipients}
-                <AutoSubmit />
             </Disclosure>
         </Card>
     }

@@ -15,7 +15,7 @@ use crate::factors::naming::unused_name;
 use crate::paths;
 
 /// The scripts of a page with a QR code and a code form.
-pub const SCRIPTS: &[&str] = &["countdown.js", "copy.js", "submit-code.js"];
+pub const SCRIPTS: &[&str] = &["countdown.js", "copy.js"];
 
 /// Returns the page on which an account adds this kind.
 fn add_page<S: OathSetting>() -> Page {
@@ -96,7 +96,6 @@ fn scan_card<S: OathSetting>(enrolment: &Enrolment<S>, answer: AnswerState) -> A
     let manual = manual_entry(&enrolment.provisioning, None);
     let action = action::<Check>(scope(&S::KIND));
     let kind = S::KIND;
-    let digits = Some(enrolment.setting.format().digits);
     let resync = (S::KIND == hotp::KIND)
         .then(|| view! { <ButtonLink label=t!("hotp-resync") href=Page::RESYNC_TOKEN.path() kind=Kind::Quiet /> });
 
@@ -105,7 +104,7 @@ fn scan_card<S: OathSetting>(enrolment: &Enrolment<S>, answer: AnswerState) -> A
             <Heading title lede=text />
             <Note note />
             <div class="scan-card">{qr_code}</div>
-            <CodeForm action kind digits answer hint=None><Submit label=t!("oath-confirm") /></CodeForm>
+            <CodeForm action kind answer hint=None><Submit label=t!("oath-confirm") /></CodeForm>
             {manual}
             <div class="links">{resync}{other_methods()}</div>
         </CardPage>

@@ -13,15 +13,15 @@ use crate::hooks::hooks;
 /// Renders the OTP challenge form. `wrong` is the error message for an incorrect code.
 pub fn challenge_form(request: ChallengeRequest<'_>, label: String, wrong: Message) -> ChallengeForm {
     // Only the code length is disclosed here; the other parameters are placeholders.
-    let digits = request.choice.digits;
-    let format = CodeFormat { algorithm: Algorithm::default(), digits: digits.unwrap_or(6), period: None };
+    let digits = request.choice.digits.unwrap_or(6);
+    let format = CodeFormat { algorithm: Algorithm::default(), digits, period: None };
     let kind = request.choice.kind.clone();
     let answer = request.state(&CodeWording { kind, format, wrong });
 
     let hint = code_hint(&answer);
     let panel = hooks().and_then(|hooks| hooks.authenticator_panel(&request.choice.kind));
     let field = view! {
-        <CodeField label=label digits=digits refused=answer.is_invalid autofocus=true hint=hint>
+        <CodeField label=label refused=answer.is_invalid autofocus=true hint=hint>
             <Submit label=t!("challenge-verify") />
         </CodeField>
     };

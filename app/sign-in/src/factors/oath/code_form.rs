@@ -69,7 +69,6 @@ pub async fn after_verification(passed: Passed, outcome: Outcome) -> UiResult {
 pub fn CodeForm(
     action: String,
     kind: FactorKind,
-    digits: Option<u8>,
     answer: AnswerState,
     hint: Option<AnyView>,
     children: Children,
@@ -78,7 +77,7 @@ pub fn CodeForm(
     let refused = answer.is_invalid;
     let autofocus = answer.note.is_some();
     let hint = code_hint(&answer).or(hint);
-    let field = view! { <CodeField label digits refused autofocus hint>{children()}</CodeField> };
+    let field = view! { <CodeField label refused autofocus hint>{children()}</CodeField> };
     let panel = hooks().and_then(|hooks| hooks.authenticator_panel(&kind));
 
     view! { <PostForm once=true action>{with_demo_panel(field, panel)}</PostForm> }

@@ -21,7 +21,7 @@ use crate::progress::{NextStep, with_rail};
 use crate::steps::layout::{StepHeading, VerifiedStep};
 
 const PAGE: Page = Page::EMAIL_CODE;
-const SCRIPTS: &[&str] = &["countdown.js", "submit-code.js"];
+const SCRIPTS: &[&str] = &["countdown.js"];
 const SCOPE: &str = "email-code";
 
 pub fn routes(identity: &IdentityServices) -> Routes {

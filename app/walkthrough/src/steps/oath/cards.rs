@@ -107,9 +107,8 @@ pub fn EnrolmentCard<S: OathSetting>(
 
     let check = action::<Check>(S::KIND);
     let kind = S::KIND;
-    let digits = Some(enrolment.setting.format().digits);
     let form = view! {
-        <CodeForm action=check kind digits answer hint=Some(hint)><Submit label=t!("oath-confirm") /></CodeForm>
+        <CodeForm action=check kind answer hint=Some(hint)><Submit label=t!("oath-confirm") /></CodeForm>
     };
 
     // If the authenticator app ignored an OTP parameter, the user must restart with the defaults.
@@ -155,8 +154,6 @@ pub fn ConfirmedCard(
     page: PageState,
     /// The name of the factor, unless there are several.
     name: Option<String>,
-    /// The length of a code, if it is the same for all factors.
-    digits: Option<u8>,
     answer: AnswerState,
     hint: AnyView,
     remove_label: String,
@@ -166,7 +163,7 @@ pub fn ConfirmedCard(
     let kind = if page.next_step.is_some() { Kind::Outlined } else { Kind::Filled };
     let check = action::<Check>(&page.kind);
     let form = view! {
-        <CodeForm action=check kind=page.kind.clone() digits answer hint=Some(hint)>
+        <CodeForm action=check kind=page.kind.clone() answer hint=Some(hint)>
             <Submit label=t!("oath-verify") kind />
         </CodeForm>
     };

@@ -87,7 +87,7 @@ impl OathStep for Setting {
                 let look_ahead = setting.resync_threshold;
                 let setting = t!("hotp-setting", algorithm = algorithm, digits = digits, look_ahead = look_ahead);
                 let card = view! {
-                    <ConfirmedCard page name digits=Some(digits) answer hint remove_label=t!("hotp-remove-now")>
+                    <ConfirmedCard page name answer hint remove_label=t!("hotp-remove-now")>
                         <FactorFacts record setting><Fact name=t!("hotp-counter-next")>{counter}</Fact></FactorFacts>
                         <ResyncForm answer=resync_answer open autofocus=was_resync />
                     </ConfirmedCard>

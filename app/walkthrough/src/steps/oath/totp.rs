@@ -72,10 +72,9 @@ impl OathStep for Setting {
                     [(record, _)] => (t!("totp-confirmed-heading"), Some(record.name.clone())),
                     _ => (t!("totp-several-heading"), None),
                 };
-                let digits = apps.iter().all(|(_, app)| app.digits == setting.digits).then_some(setting.digits);
                 let facts = apps.into_iter().map(|(record, app)| view! { <FactorFacts record setting=summary(app) /> });
                 let card = view! {
-                    <ConfirmedCard page name digits answer hint=hint() remove_label=t!("totp-remove-now")>
+                    <ConfirmedCard page name answer hint=hint() remove_label=t!("totp-remove-now")>
                         {facts.collect_view()}
                     </ConfirmedCard>
                 };

@@ -160,9 +160,9 @@ pub fn CodeField(
     #[prop(into)] label: String,
     #[prop(optional, into)] id: Option<String>,
     #[prop(default = "code")] name: &'static str,
-    /// The expected code length. If set, the form is submitted after the last digit, unless [`AutoSubmit`] is off.
-    #[prop(optional_no_strip, into)]
-    digits: Option<u8>,
+    /// Whether the code comes by email, so that password managers should not fill in a TOTP code.
+    #[prop(optional)]
+    emailed: bool,
     /// Whether to mark the field as invalid.
     #[prop(optional)]
     refused: bool,
@@ -177,10 +177,11 @@ pub fn CodeField(
     let id = id.unwrap_or_else(|| "code".to_owned());
     let hint_id = format!("{id}-hint");
     let described_by = described_by(hint.is_some(), &hint_id, refused);
-    // The script adds this to the field's description while it applies.
-    let auto_submit_hint = digits.is_some().then(|| {
-        view! { <span id=format!("{id}-auto-submit") hidden=true>{t!("layout-auto-submit", "hint")}</span> }
-    });
+
+    // Safari needs `one-time-code` to offer a code from Mail. KeePassXC has no attribute for ignoring a field, but
+    // recognises that token only if it stands alone.
+    let autocomplete = if emailed { "section-inbox one-time-code" } else { "one-time-code" };
+    let ignore = emailed.then_some("true");
 
     view! {
         <div class="field">
@@ -189,12 +190,16 @@ pub fn CodeField(
                 <input
                     class="input code"
                     dir="ltr"
-                    data-digits=digits.map(|digits| digits.to_string())
                     id=id
                     name=name
                     type="text"
                     inputmode="numeric"
-                    autocomplete="one-time-code"
+                    autocomplete=autocomplete
+                    data-1p-ignore=ignore
+                    data-bwignore=ignore
+                    data-lpignore=ignore
+                    data-protonpass-ignore=ignore
+                    data-form-type=emailed.then_some("other")
                     autocapitalize="off"
                     spellcheck="false"
                     maxlength=MAX_PASTED_CHARS.to_string()
@@ -206,19 +211,7 @@ pub fn CodeField(
                 {children.map(|children| children())}
             </div>
             {hint.map(|hint| view! { <p class="hint" id=hint_id>{hint}</p> })}
-            {auto_submit_hint}
         </div>
-    }
-}
-
-/// The option to submit every code after its last digit. `public/submit-code.js` shows it and remembers the choice.
-#[component]
-pub fn AutoSubmit() -> impl IntoView {
-    view! {
-        <label class="tick hint" hidden=true data-auto-submit="">
-            <input type="checkbox" />
-            <span>{t!("layout-auto-submit")}</span>
-        </label>
     }
 }
 
@@ -360,7 +353,7 @@ pub fn escape_textarea(text: &str) -> String {
 pub const TRUST_FIELD: &str = "trust";
 
 /// The "trust this browser" checkbox. Renders nothing if `days` is `None`. It belongs at the top of its form, because a
-/// code field submits the form after the last digit.
+/// USB token presses Enter after its code.
 #[component]
 pub fn TrustBrowser(
     /// Trust duration in days.
