@@ -43,11 +43,6 @@ export const accountScenarios: Record<string, Scenario> = {
     await checkpoint("sign-in-signed-out");
   },
 
-  async "button in an email, in another browser"(visitor, checkpoint) {
-    await visitor.at("/enter-code?form=sign-in").open();
-    await checkpoint("enter-code");
-  },
-
   async "application that uses RADIUS"(visitor, checkpoint, portal) {
     const { account, page } = visitor;
     const tile = page.getByRole("link", { name: "Office VPN" });

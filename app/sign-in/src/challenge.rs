@@ -8,7 +8,6 @@ use postern_identity::i18n::{Message, support_contact};
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog, FactorModule};
 use postern_web::ui::prelude::*;
 
-use super::enter_code::remember_return_address;
 use super::service::SignIn;
 
 /// The scripts loaded by challenge pages.
@@ -263,11 +262,7 @@ async fn send_challenge() -> UiResult {
     let (request, sign_in) = context::<SignIn>()?;
     let page = expect_context::<Page>();
     let kind = expect_context::<FactorKind>();
-    let sent = sign_in.send_challenge(&request.context, &kind).await;
-    if sent.is_ok() {
-        remember_return_address(&request, &sign_in, page).await;
-    }
-    let reply = match sent {
+    let reply = match sign_in.send_challenge(&request.context, &kind).await {
         Ok(true) => Reply::done(Outcome::CodeResent, page),
         Ok(false) => Reply::redirect(page),
         Err(UseCaseError::Refused(refusal)) => Reply::flash(refusal, page),

@@ -9,7 +9,7 @@
 //! | `service` | the use cases |
 //! | `challenge` | the request for a factor, which sign-in and step-up share |
 //! | `access_code` | the request for a temporary access code, in place of a factor |
-//! | `page`, `enter_code`, `step_up`, `recovery_link`, `help` | one page each, with its forms |
+//! | `page`, `step_up`, `recovery_link`, `help` | one page each, with its forms |
 //! | `insufficient_proof` | why a step-up follows an accepted proof |
 //! | `session` | the sign-out page, and the forms that begin and end sessions |
 //! | `api` | passkeys and security key options as JSON |
@@ -25,7 +25,6 @@ extern crate postern_identity;
 mod access_code;
 mod api;
 mod challenge;
-mod enter_code;
 pub mod factors;
 mod help;
 pub mod hooks;
@@ -56,14 +55,9 @@ translations!();
 
 pub fn routes(sign_in: SignIn, keys: SecurityKeys, factors: &FactorCatalog) -> Routes {
     let with_keys = page::routes(factors).provide(keys.clone());
-    let with_service = Routes::from_iter([
-        with_keys,
-        access_code::routes(),
-        enter_code::routes(),
-        step_up::routes(factors),
-        recovery_link::routes(),
-    ])
-    .provide(sign_in);
+    let with_service =
+        Routes::from_iter([with_keys, access_code::routes(), step_up::routes(factors), recovery_link::routes()])
+            .provide(sign_in);
 
     Routes::from_iter([with_service, session::routes(), help::routes(), api::routes(keys)])
 }

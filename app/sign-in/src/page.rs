@@ -19,7 +19,6 @@ use postern_web::ui::{Destination, ReturnAddress, ReturnApplication, return_appl
 use super::access_code;
 use super::api::KEY_OPTIONS;
 use super::challenge::{Challenge, Flow, SCRIPTS, read_challenge_response, verification_routes};
-use super::enter_code::remember_return_address;
 use super::service::{SignIn, SignInOutcome};
 use crate::factors::email::SendReceipt;
 use crate::factors::email::cards::{AddressForm, CodeEntryCard, SentCodeView};
@@ -86,6 +85,10 @@ async fn load_later_step(
     flash: &FlashMessage,
 ) -> UiResult<Option<AnyView>> {
     if let Some(pending) = sign_in.pending(&request.context).await? {
+        // Another tab may have passed the email code while this one still asked for it.
+        let is_outdated = flash.is_from(VerifyCode::PATH) || flash.is_from(ResendCode::PATH);
+        let flash = if is_outdated { &FlashMessage::default() } else { flash };
+
         let mut challenge = Challenge::new(request, FLOW, &pending.choices, flash);
         if access_code::is_selected(&pending, &challenge) {
             return Ok(Some(access_code_step(&pending.address.to_string(), &challenge)));
@@ -167,7 +170,6 @@ async fn request_code(
         None => sign_in.email_codes.resend(&context, CodeForm::SignIn).await?,
     };
     request.session.update(&context.session).await?;
-    remember_return_address(request, sign_in, PAGE).await;
     Ok(receipt)
 }
 

@@ -1,8 +1,6 @@
 //! The paths of the pages that no other crate links to.
 
 postern_web::pages! {
-    /// Target of the button in emails with a code.
-    ENTER_CODE = "/enter-code";
     /// What to do if a code does not arrive or a device is lost.
     HELP = "/sign-in/help";
     ADD_TOKEN = "/account/add/token";

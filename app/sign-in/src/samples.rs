@@ -4,14 +4,12 @@ use std::time::Duration;
 
 use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
 use postern_core::model::{AddressError, FactorId, FactorKind, KeyResponseError, NextAttempt, Refusal, SendLimit};
-use postern_identity::email::CodeForm;
 use postern_identity::factor_method::{Choice, Delivery, SentCode};
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 use postern_web::ui::{RefusedForm, ReturnApplication, SignOutPage};
 
 use super::challenge::{Challenge, Flow};
-use super::enter_code::OtherBrowserPage;
 use super::help::HelpPage;
 use super::insufficient_proof::InsufficientProof;
 use super::page::{self, FirstStep, SignInPage, code_step, second_factor_step};
@@ -34,7 +32,6 @@ pub fn samples(samples: &mut Samples) {
     recovery_steps(samples);
     step_ups(samples);
     samples.add("sign-in-help", paths::HELP, || view! { <HelpPage contact="it@example.org".to_owned() /> });
-    samples.add("enter-code", paths::ENTER_CODE, || view! { <OtherBrowserPage form=CodeForm::SignIn /> });
     samples.add("sign-out", Page::SIGN_OUT, || view! { <SignOutPage address=Some(ADDRESS.to_owned()) /> });
     samples.add("sign-out-done", Page::SIGN_OUT, || view! { <SignOutPage address=None /> });
 

@@ -82,7 +82,7 @@ struct EmailSignIn<'a> {
 /// Handles sign-in, step-up, recovery links and the links in invitations.
 #[derive(Clone)]
 pub struct SignIn {
-    pub(super) backend: Arc<Backend>,
+    backend: Arc<Backend>,
     editor: Arc<AccountEditor>,
     pub(super) policy: Arc<AccountPolicy>,
     pub(super) sessions: Arc<UserSessions>,

@@ -3,7 +3,7 @@
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
-use postern_core::model::{FactorId, FactorKind, FactorLevel};
+use postern_core::model::{FactorId, FactorKind, FactorLevel, Refusal};
 use postern_identity::factor_method::FactorAnswer;
 use postern_identity::sessions::{SessionState, UserSessions};
 use postern_web::ui::factor::FactorCatalog;
@@ -114,6 +114,14 @@ pub async fn answer_step_up(kind: &FactorKind, answer: UiResult<FactorAnswer>) -
             Ok(reply.unwrap_or_else(continue_without_form))
         }
         Err(UiError::Refused(FormRefusal::Shared(refusal))) => {
+            // Another tab may have used the email code, so the application's page decides again what this tab needs.
+            if matches!(refusal, Refusal::NoPendingCode)
+                && let Some(pending) = PendingStepUp::load(&request).await?
+                && pending.form.page.opens_application()
+                && let Some(application) = return_application()
+            {
+                return Ok(Reply::redirect(application.page));
+            }
             Ok(Reply::flash(refusal, PAGE).with(FACTOR_PARAM, kind.as_str()))
         }
         Err(error) => Err(error),

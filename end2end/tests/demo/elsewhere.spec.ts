@@ -3,9 +3,10 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { pipeline } from "node:stream";
 import { LAN_HOST } from "../../fixtures/browser.ts";
+import { Monitor } from "../../fixtures/monitor.ts";
 import { SecurityKey } from "../../fixtures/security-key.ts";
 import { type Page, expect, test } from "../../fixtures/test.ts";
-import { texts } from "../../pages/texts.ts";
+import { Visitor } from "../../pages/visitor.ts";
 
 test("passkey, outbox and sample applications work through a forwarded port", { tag: "@redis" }, async ({ browser, portal }) => {
   const forwarder = createServer((socket) => pipeline(socket, connect(Number(new URL(portal.origin).port), "127.0.0.1"), socket, () => {}));
@@ -22,9 +23,11 @@ test("passkey, outbox and sample applications work through a forwarded port", { 
   await page.getByRole("button", { name: "Try it now" }).click();
   await expect(page.getByRole("heading", { name: "Your passkey works" })).toBeVisible();
 
-  await page.goto("/email-code");
-  await page.getByRole("button", { name: "Send code" }).click();
-  await expect(page.getByRole("button", { name: texts.useCode })).toBeVisible();
+  const visitor = new Visitor(page, new Monitor(origin));
+  await visitor.confirmAddress();
+  await visitor.clients.open();
+  await visitor.clients.press("Email me a key");
+  await visitor.readKey();
   await page.goto("/outbox");
   await expect(page.getByRole("link", { name: origin })).toBeVisible();
 

@@ -19,7 +19,8 @@ test.describe("mail server", () => {
     expect(email?.text?.split(/\r?\n/)).toContain(code);
     expect(email?.html).toContain(code);
     for (const part of [email?.text, email?.html]) {
-      expect(part).toContain(`${portal.origin}/enter-code?form=confirm-address`);
+      expect(part).not.toContain(portal.origin);
+      expect(part).toContain("only in the browser where you requested it");
       expect(part).toContain("Don’t share it with anyone.");
       expect(part).toContain("5 minutes");
     }

@@ -60,6 +60,34 @@ test("each tab returns to its own URL, with its fragment and a long query", asyn
   await expectApplication(third, urls[2]);
 });
 
+test("restored tab finds the waiting code, and ends at its URL also after 11 minutes", { tag: "@slow" }, async ({ browser, portal, mail }) => {
+  const { open, signOut } = await signedInBrowser(browser, portal, mail);
+  const openSignIn = async (url: string) => {
+    const page = await open(url);
+    await page.waitForURL(/\/sign-in/);
+    return new Visitor(page, new Monitor(portal.origin), mail);
+  };
+  await signOut();
+  const url = `${CALENDAR}/app#/board/7`;
+  const discarded = await openSignIn(url);
+  await discarded.signIn.requestCode("ada@example.org");
+  await discarded.readCode();
+  await discarded.page.close();
+
+  const other = await openSignIn(`${CALENDAR}/two`);
+  await expect(other.signIn.code).toBeVisible();
+
+  portal.clock.advance(11 * 60);
+  const restored = await openSignIn(discarded.page.url());
+  await restored.signIn.press("Send a new code");
+  await restored.signIn.code.fill(await restored.readCode());
+  await restored.signIn.code.press("Enter");
+  await expectApplication(restored.page, url);
+
+  await other.page.getByRole("button", { name: "Verify" }).click();
+  await expectApplication(other.page, `${CALENDAR}/two`);
+});
+
 test("five pages that open at once all reach the application", { tag: "@slow" }, async ({ browser, portal, mail }) => {
   const { open } = await signedInBrowser(browser, portal, mail);
   const urls = [1, 2, 3, 4, 5].map((page) => `${CALENDAR}/${page}`);

@@ -24,14 +24,4 @@ test.describe("on a phone", () => {
     await restored.emailCode.type(code);
     await restored.emailCode.expectHeading(texts.addressConfirmed);
   });
-
-  test("link in the email opens the code page", { tag: "@slow" }, async ({ visitor }) => {
-    const { emailCode, outbox, page } = visitor;
-    await emailCode.open();
-    await emailCode.requestCode("ada@example.org");
-    await outbox.open();
-    await outbox.navigate(() => outbox.emails.getByRole("link").click());
-    await expect(page).toHaveURL(/\/email-code$/);
-    await emailCode.expectHeading(texts.checkDemoInbox);
-  });
 });

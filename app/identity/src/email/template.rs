@@ -5,15 +5,14 @@ use std::time::Duration;
 use postern_core::factor::email_code::Purpose;
 use postern_core::model::typed_text::defang;
 use postern_core::model::{ApiKey, Email, EmailAddress, EmailKind, Secret, Timestamp};
-use strum::{EnumIter, IntoStaticStr};
+use strum::EnumIter;
 
 use super::layout::{Advice, Content, Envelope, Panel, Sender};
 use super::person::Person;
 use crate::i18n::Message;
 
 /// A form that requests an email code.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, EnumIter)]
-#[strum(serialize_all = "kebab-case")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter)]
 pub enum CodeForm {
     ConfirmAddress,
     SignIn,
@@ -33,28 +32,6 @@ impl CodeForm {
         }
     }
 
-    /// Returns the name by which [`Self::link`] identifies the form.
-    pub fn name(self) -> &'static str {
-        self.into()
-    }
-
-    /// Returns the path and query of the email's button. It leads to the form in the browser that requested the code.
-    pub fn link(self) -> String {
-        format!("/enter-code?form={}", self.name())
-    }
-
-    /// Returns the URL path of the form's page.
-    pub const fn path(self) -> &'static str {
-        match self {
-            Self::ConfirmAddress => "/email-code",
-            Self::SignIn => "/sign-in",
-            Self::StepUp => "/step-up",
-            Self::ChangeAddress => "/account/address",
-            Self::ApiKeys => "/clients",
-            Self::DisableApiKey => "/clients/disable",
-        }
-    }
-
     fn heading(self) -> String {
         match self {
             Self::ConfirmAddress => t!("mail-code-confirm-address"),
@@ -68,6 +45,8 @@ impl CodeForm {
 }
 
 /// Renders the email with a one-time code, which expires together with the email.
+///
+/// It has no link, because a link often opens in another browser, where the code does not work.
 pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &str) -> Email {
     let duration = t!("duration-minutes", count = envelope.ttl.as_secs().div_ceil(60));
     Content {
@@ -76,7 +55,6 @@ pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &s
         heading: form.heading(),
         text: t!("mail-code"),
         code: Some(Secret::new(code.to_owned())),
-        button: Some(from.link(t!("mail-continue"), &form.link())),
         notes: vec![t!("mail-code", "validity", duration = duration)],
         if_unexpected: Some(Advice::new(t!("mail-code", "unexpected"))),
         ..Content::default()

@@ -166,7 +166,7 @@ fn samples() -> Vec<Sample> {
     let codes = CodeForm::iter().map(|form| Sample {
         name: format!("Code{form:?}"),
         email: email_code(sender(), envelope(Duration::from_mins(5)), form, "042917"),
-        link: Some(format!("{ORIGIN}{}", form.link())),
+        link: None,
         code: Some("042917".to_owned()),
     });
     let key = ApiKey::from([0xab; 20]);
@@ -334,7 +334,8 @@ fn code_follows_the_first_colon_and_no_link_is_labelled_as_a_code() {
         let (_, rest) = text.split_once(':').expect("a colon");
         assert!(rest.trim_start().starts_with(code), "{name} in {language:?}");
 
-        let label = text.lines().take_while(|line| !line.starts_with(ORIGIN)).last().expect("a label");
+        let Some((before_link, _)) = text.split_once(ORIGIN) else { return };
+        let label = before_link.lines().last().expect("a label");
         assert!(!["code", "key", "schlüssel", "clé"].iter().any(|word| label.contains(word)), "{label}");
     });
 }

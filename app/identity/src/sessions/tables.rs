@@ -26,11 +26,6 @@ pub fn email_code_attempts(session: SessionHandle, purpose: Purpose) -> Key {
     Key::new(session, format_args!("tries/mail-code/{}", purpose.name()))
 }
 
-/// Where the tab was going that last requested a code on `page`. The pages define the type. A new code deletes it.
-pub fn return_address<T>(session: SessionHandle, page: &str) -> RecordKey<T> {
-    RecordKey::new(session, format_args!("note/{page}/return-address"), 48 * KIB)
-}
-
 /// The window of the email codes that a session has requested.
 pub fn email_code_sends(session: SessionHandle) -> Key {
     Key::new(session, "sends")

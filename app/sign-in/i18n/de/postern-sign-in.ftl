@@ -262,9 +262,6 @@ sign-in-signed-out = Sie sind abgemeldet.
 sign-in-account-deleted = Ihr Konto und alle seine Daten wurden gelöscht.
 sign-in-unknown-passkey = Kein Konto hat diesen Passkey.
     .text = Melden Sie sich per E-Mail an oder verwenden Sie einen anderen. Wenn dieser bisher funktioniert hat, behalten Sie ihn und wenden Sie sich an { $contact }.
-enter-code-heading = Geben Sie den Code dort ein, wo Sie ihn angefordert haben
-enter-code-intro = Ein Code gilt nur in jenem Browser oder jener App. Um hier fortzufahren, brauchen Sie einen neuen.
-enter-code-continue = In diesem Browser fortfahren
 sign-in-address-taken = Für diese Adresse wird gerade ein Konto angelegt.
     .text = Sind Sie das selbst, machen Sie im anderen Fenster weiter. Sonst warten Sie 10 Minuten und fordern Sie einen neuen Code an.
 

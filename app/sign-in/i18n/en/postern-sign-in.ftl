@@ -262,9 +262,6 @@ sign-in-signed-out = You are signed out.
 sign-in-account-deleted = Your account and all its data have been deleted.
 sign-in-unknown-passkey = No account has this passkey.
     .text = Sign in by email, or use another passkey. If this one worked before, keep it and contact { $contact }.
-enter-code-heading = Enter the code where you requested it
-enter-code-intro = A code works only in that browser or app. To continue here, you need a new one.
-enter-code-continue = Continue in this browser
 sign-in-address-taken = An account for this address is being created.
     .text = If that is you, continue in the other window. Otherwise, wait 10 minutes and request a new code.
 

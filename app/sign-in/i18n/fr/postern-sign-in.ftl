@@ -262,9 +262,6 @@ sign-in-signed-out = Votre session est fermée.
 sign-in-account-deleted = Votre compte et toutes ses données ont été supprimés.
 sign-in-unknown-passkey = Aucun compte ne correspond à cette clé d’accès.
     .text = Connectez-vous par e-mail ou utilisez une autre clé d’accès. Si celle-ci fonctionnait auparavant, conservez-la et contactez { $contact }.
-enter-code-heading = Saisissez le code là où vous l’avez demandé
-enter-code-intro = Un code ne fonctionne que dans le navigateur ou l’application d’origine. Pour continuer ici, il vous en faut un nouveau.
-enter-code-continue = Continuer dans ce navigateur
 sign-in-address-taken = Un compte est en cours de création pour cette adresse.
     .text = Si c’est vous, continuez dans l’autre fenêtre. Sinon, patientez 10 minutes et demandez un nouveau code.
 

@@ -5,12 +5,10 @@ use std::fmt::Debug;
 use postern_core::engine::Result;
 use postern_core::factor::{recovery_codes, security_key, totp as app};
 use postern_core::model::{BrowserName, Email, Language, Refusal, Role, Secret};
-use postern_identity::email::CodeForm;
 use postern_identity::i18n;
 use postern_identity::i18n::Locale;
 use postern_testing::Authenticator;
 use postern_web::ui::path::Page;
-use strum::IntoEnumIterator as _;
 
 use crate::harness::accounts::{
     BOB, MINUTE, email_account, link_token_sent_to, plain_codes, recovery, report, totp, with_key, with_recovery_codes,
@@ -430,17 +428,4 @@ async fn code_is_sent_in_the_language_of_the_request() {
     i18n::scope(locale, visitor.request_sign_in(ADA)).await.done();
     let email = app.emails().await.pop().expect("an email");
     assert!(email.text.expose().contains("Geben Sie diesen Code ein:"));
-}
-
-#[test]
-fn code_form_paths_match_page_routes() {
-    let pages = [
-        Page::EMAIL_CODE,
-        Page::SIGN_IN,
-        Page::STEP_UP,
-        Page::CHANGE_ADDRESS,
-        Page::CLIENTS,
-        postern_mfa_api::paths::DISABLE_CLIENT,
-    ];
-    assert_eq!(CodeForm::iter().map(CodeForm::path).collect::<Vec<_>>(), pages.map(Page::path));
 }

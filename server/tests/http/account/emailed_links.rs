@@ -1,8 +1,6 @@
 //! Emailed links and public pages work with a missing, valid, expired or revoked session cookie.
 
 use postern_core::model::Network;
-use postern_identity::email::CodeForm;
-use strum::IntoEnumIterator as _;
 use testkit::account::{ADA, GRACE, Owner, emailed_link, forms, signed_in, wait_for_code};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
@@ -34,10 +32,8 @@ async fn public_pages_and_not_me_link_work_in_any_session_state() {
         let app = TestApp::open(Backend::Embedded).await;
         let browser = with_cookie(&app, &Owner::sign_up(&app, ADA).await, ADA, cookie).await;
         let link = emailed_link(&app, ADA, "Welcome").await;
-        let buttons: Vec<_> = CodeForm::iter().map(CodeForm::link).collect();
-        let forms: Vec<&str> = CodeForm::iter().map(CodeForm::path).collect();
-        let pages = ["/", "/vault", "/recover", &link].into_iter().chain(forms);
-        for path in pages.chain(buttons.iter().map(String::as_str)) {
+        let forms = ["/email-code", "/sign-in", "/step-up", "/account/address", "/clients", "/clients/disable"];
+        for path in ["/", "/vault", "/recover", &link].into_iter().chain(forms) {
             let page = browser.clone().open(path).await;
             let needs_account = path.starts_with("/account") || path == "/step-up";
             let offers_sign_in = needs_account && page.has_form("/forms/session/begin");

@@ -42,10 +42,7 @@ async fn verify_email(app: &TestApp, browser: &mut Browser, address: &str) -> Te
     let page = browser.open("/clients").await;
     browser.submit(&page, forms::SEND, &[("address", address)]).await;
     let code = wait_for_code(app, address, before).await;
-    let email = app.mail.received().into_iter().rfind(|email| email.text.contains(&code)).expect("an email");
-    let link = format!("{}/enter-code?form=api-keys", app.origin);
-    assert!(email.text.lines().any(|line| line == link), "the email leads to this page: {}", email.text);
-    let page = browser.open(&link[app.origin.len()..]).await;
+    let page = browser.open("/clients").await;
     browser.submit(&page, forms::CHECK, &[("code", &code)]).await
 }
 

@@ -114,7 +114,6 @@ impl EmailCodes {
 
         // The code and its rate limits reach the disk with the next write.
         let mut tx = self.stage_code(context, purpose, &pending, now)?;
-        tx.delete(&tables::return_address::<()>(handle, form.path()));
         tx.defer();
         tx.commit_once().await?;
 

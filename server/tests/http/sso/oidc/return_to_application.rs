@@ -1,12 +1,9 @@
 //! A sign-in ends in the application, whichever method is used and however long it takes.
 
 use postern_identity::applications::ApplicationFields;
-use postern_identity::email::CodeForm;
 use postern_testing::Authenticator;
 use serde_json::json;
-use testkit::account::{
-    ADA, Owner, codes_sent_to, emailed_link, forms, pass_email_step_on, pass_totp_step, wait_for_code,
-};
+use testkit::account::{ADA, Owner, codes_sent_to, forms, pass_email_step_on, pass_totp_step, wait_for_code};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::redis::RedisServer;
@@ -18,6 +15,7 @@ use super::client::{
 };
 use crate::sign_in::step_up::add_key;
 
+const LOGIN: (&str, &str) = ("prompt", "login");
 const START_PAGE: &str = "https://wiki.example.org/";
 
 /// Submits a form that sends a code to Ada. Returns the next page and the code.
@@ -34,43 +32,55 @@ fn address_of(page: &TestResponse) -> String {
 }
 
 #[tokio::test]
-async fn button_in_email_leads_to_the_code_form_and_then_to_the_application() {
-    let (app, client, _) = portal().await;
-    let button = emailed_link(&app, ADA, "is your code").await;
+async fn each_application_finds_the_waiting_code_of_a_sign_in_or_step_up() {
+    let (app, wiki, _) = portal().await;
+    let notes = Client::register(&app, settings("Notes")).await;
     let mut browser = app.browser();
-    let page = client.authorize(&mut browser, &[]).await;
-    let (_, code) = request_code(&app, &mut browser, &page, forms::SEND).await;
+    for (send, check) in [(forms::SEND, forms::CHECK), (forms::STEP_UP_SEND, forms::STEP_UP_CHECK)] {
+        app.advance(MINUTE);
+        let page = wiki.authorize(&mut browser, &[LOGIN]).await;
+        let (_, code) = request_code(&app, &mut browser, &page, send).await;
 
-    let elsewhere = app.browser().open(&button).await;
-    elsewhere.page(200, "Enter the code where you requested it");
-    assert!(!elsewhere.has_form(forms::SEND) && !elsewhere.has_form(forms::CHECK));
-
-    let page = browser.open(&button).await;
-    client.finish(&browser.submit(&page, forms::CHECK, &[("code", &code)]).await).await;
-    browser.open(&button).await.page(200, "You are signed in");
+        let wiki_tab = wiki.authorize(&mut browser, &[LOGIN]).await;
+        let notes_tab = notes.authorize(&mut browser, &[LOGIN]).await;
+        app.advance(MINUTE);
+        wiki.finish(&browser.submit(&wiki_tab, check, &[("code", &code)]).await).await;
+        notes.finish(&browser.submit(&notes_tab, check, &[("code", &code)]).await).await;
+    }
 }
 
 #[tokio::test]
-async fn button_in_email_follows_the_tab_that_requested_the_newest_code() {
+async fn tab_that_is_restored_after_11_minutes_offers_a_new_code_and_keeps_the_application() {
     let (app, client, _) = portal().await;
     let mut browser = app.browser();
-    let portal_tab = browser.open("/sign-in").await;
-    let page = client.authorize(&mut browser, &[]).await;
-    request_code(&app, &mut browser, &page, forms::SEND).await;
-    app.advance(MINUTE);
-    let (_, code) = request_code(&app, &mut browser, &portal_tab, forms::SEND).await;
-    let page = browser.open(&CodeForm::SignIn.link()).await;
-    browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Your applications");
+    for (send, resend, check) in
+        [(forms::SEND, forms::RESEND, forms::CHECK), (forms::STEP_UP_SEND, forms::STEP_UP_SEND, forms::STEP_UP_CHECK)]
+    {
+        app.advance(MINUTE);
+        let page = client.authorize(&mut browser, &[LOGIN]).await;
+        let (page, _) = request_code(&app, &mut browser, &page, send).await;
+
+        app.advance(11 * MINUTE);
+        let restored = browser.open(&address_of(&page)).await;
+        let (page, code) = request_code(&app, &mut browser, &restored, resend).await;
+        client.finish(&browser.submit(&page, check, &[("code", &code)]).await).await;
+    }
 }
 
 #[tokio::test]
-async fn button_in_step_up_email_keeps_the_application() {
-    let (app, client, mut browser) = portal().await;
-    app.advance(MINUTE);
-    let page = client.authorize(&mut browser, &[("prompt", "login")]).await;
-    let (_, code) = request_code(&app, &mut browser, &page, forms::STEP_UP_SEND).await;
-    let page = browser.open(&CodeForm::StepUp.link()).await;
-    client.finish(&browser.submit(&page, forms::STEP_UP_CHECK, &[("code", &code)]).await).await;
+async fn email_code_that_another_tab_has_passed_leads_to_the_second_factor_without_an_error() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let client = Client::register(&app, settings("Wiki")).await;
+    let owner = Owner::sign_up(&app, ADA).await;
+    let mut browser = app.browser();
+    let page = client.authorize(&mut browser, &[]).await;
+    let (first_tab, code) = request_code(&app, &mut browser, &page, forms::SEND).await;
+    let second_tab = client.authorize(&mut browser, &[]).await;
+    let second_step = browser.submit(&second_tab, forms::CHECK, &[("code", &code)]).await;
+
+    let page = browser.submit(&first_tab, forms::CHECK, &[("code", &code)]).await;
+    assert_eq!(page.text(), second_step.text());
+    client.finish(&pass_totp_step(&mut browser, &page, &owner.next_code(&app)).await).await;
 }
 
 #[tokio::test]
