@@ -105,6 +105,7 @@ report-check-account = Melden Sie sich an und prüfen Sie Ihre Methoden und die 
 ## Emails
 
 mail-greeting = Guten Tag, { $name }!
+    .unnamed = Guten Tag!
 mail-footer = Von { $host } an { $address } gesendet.
 mail-help = Brauchen Sie Hilfe? Wenden Sie sich an { $contact }.
 mail-unexpected = Haben Sie das nicht erwartet?
@@ -147,9 +148,9 @@ mail-api-key = Ihr MFA-API-Schlüssel
 mail-invitation = Sie sind eingeladen
     .subject = { $inviter } hat Sie zu { $portal } eingeladen
     .subject-unnamed = Ein Administrator hat Sie zu { $portal } eingeladen
-    .text = { $inviter } hat Sie zu { $portal } eingeladen. Mit einem Konto melden Sie sich bei allen Anwendungen für Ihre Arbeit an.
-    .help-desk = { $inviter } vom Helpdesk hat Sie zu { $portal } eingeladen. Mit einem Konto melden Sie sich bei allen Anwendungen für Ihre Arbeit an.
-    .unnamed = Ein Administrator hat Sie zu { $portal } eingeladen. Mit einem Konto melden Sie sich bei allen Anwendungen für Ihre Arbeit an.
+    .text = { $inviter } hat Sie zu { $portal } eingeladen. Mit einem Konto melden Sie sich bei allen Ihren Anwendungen an.
+    .help-desk = { $inviter } vom Helpdesk hat Sie zu { $portal } eingeladen. Mit einem Konto melden Sie sich bei allen Ihren Anwendungen an.
+    .unnamed = Ein Administrator hat Sie zu { $portal } eingeladen. Mit einem Konto melden Sie sich bei allen Ihren Anwendungen an.
     .button = Einladung annehmen
     .validity = Der Link gilt einmal, bis { $time }. Leiten Sie diese E-Mail nicht weiter: Wer den Link hat, kann sich in Ihrem Namen anmelden.
 mail-note = Nachricht von { $author }

@@ -108,6 +108,7 @@ report-check-account = Sign in, then review your methods and recent activity.
 ## Emails
 
 mail-greeting = Hello { $name },
+    .unnamed = Hello,
 mail-footer = Sent to { $address } by { $host }.
 mail-help = Need help? Contact { $contact }.
 mail-unexpected = Not expecting this?
@@ -151,9 +152,9 @@ mail-api-key = Your MFA API key
 mail-invitation = You are invited
     .subject = { $inviter } invited you to { $portal }
     .subject-unnamed = An administrator invited you to { $portal }
-    .text = { $inviter } has invited you to { $portal }. One account signs you in to all your work applications.
-    .help-desk = { $inviter } from the help desk has invited you to { $portal }. One account signs you in to all your work applications.
-    .unnamed = An administrator has invited you to { $portal }. One account signs you in to all your work applications.
+    .text = { $inviter } has invited you to { $portal }. One account signs you in to all your applications.
+    .help-desk = { $inviter } from the help desk has invited you to { $portal }. One account signs you in to all your applications.
+    .unnamed = An administrator has invited you to { $portal }. One account signs you in to all your applications.
     .button = Accept invitation
     .validity = The link works once, until { $time }. Do not forward this email: anyone with the link can sign in as you.
 mail-note = Note from { $author }

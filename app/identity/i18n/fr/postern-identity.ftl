@@ -113,6 +113,7 @@ report-check-account = Connectez-vous, puis vérifiez vos méthodes et votre act
 ## Emails
 
 mail-greeting = Bonjour { $name },
+    .unnamed = Bonjour,
 mail-footer = Envoyé à { $address } par { $host }.
 mail-help = Besoin d’aide ? Contactez { $contact }.
 mail-unexpected = Cela vous surprend ?
@@ -155,9 +156,9 @@ mail-api-key = Votre clé d’API MFA
 mail-invitation = Votre invitation
     .subject = { $inviter } vous invite à rejoindre { $portal }
     .subject-unnamed = Un administrateur vous invite à rejoindre { $portal }
-    .text = { $inviter } vous invite à rejoindre { $portal }. Un seul compte vous connecte à toutes vos applications de travail.
-    .help-desk = { $inviter } de l’assistance vous invite à rejoindre { $portal }. Un seul compte vous connecte à toutes vos applications de travail.
-    .unnamed = Un administrateur vous invite à rejoindre { $portal }. Un seul compte vous connecte à toutes vos applications de travail.
+    .text = { $inviter } vous invite à rejoindre { $portal }. Un seul compte vous connecte à toutes vos applications.
+    .help-desk = { $inviter } de l’assistance vous invite à rejoindre { $portal }. Un seul compte vous connecte à toutes vos applications.
+    .unnamed = Un administrateur vous invite à rejoindre { $portal }. Un seul compte vous connecte à toutes vos applications.
     .button = Accepter l’invitation
     .validity = Le lien fonctionne une fois, jusqu’au { $time }. Ne transférez pas cet e-mail : quiconque a le lien peut se connecter en votre nom.
 mail-note = Message de { $author }

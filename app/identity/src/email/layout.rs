@@ -81,7 +81,7 @@ pub(super) struct Content {
     /// Defaults to the portal's name and the heading.
     pub subject: Option<String>,
     pub heading: String,
-    pub greeting: Option<String>,
+    pub recipient_name: Option<String>,
     pub text: String,
     pub highlight: Option<Highlight>,
     /// A code or an API key, on a line of its own.
@@ -213,6 +213,13 @@ impl Html<'_> {
 }
 
 impl Content {
+    fn greeting(&self) -> String {
+        match &self.recipient_name {
+            Some(name) => t!("mail-greeting", name = name),
+            None => t!("mail-greeting", "unnamed"),
+        }
+    }
+
     /// Returns whether the email has a code or a single-use link, which a reply would quote.
     fn has_secret(&self) -> bool {
         let has_report_link = self.if_unexpected.as_ref().is_some_and(|advice| advice.report_link.is_some());

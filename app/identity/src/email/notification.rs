@@ -409,7 +409,7 @@ impl NotificationDraft {
             Some(url) => Some(report_advice(url.clone(), Some(kind))),
             None => support_advice(from, kind),
         };
-        let content = Content { greeting: to.greeting(), if_unexpected, ..describe_change(from, change, &origin) };
+        let content = Content { recipient_name: to.name, if_unexpected, ..describe_change(from, change, &origin) };
 
         Self { kind, to: to.address, has_several_changes, origin, report_link, language: i18n::current(), content }
     }

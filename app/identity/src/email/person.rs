@@ -25,10 +25,6 @@ impl Person {
         self.role == Some(Role::HelpDesk)
     }
 
-    pub(super) fn greeting(&self) -> Option<String> {
-        self.name.as_ref().map(|name| t!("mail-greeting", name = name))
-    }
-
     pub(super) fn name_or_address(&self) -> String {
         self.name.clone().unwrap_or_else(|| without_url(self.address.to_string()))
     }

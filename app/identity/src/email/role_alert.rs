@@ -48,7 +48,7 @@ pub(crate) fn role_alert(from: Sender<'_>, to: Person, alert: &RoleAlert<'_>) ->
     let path = format!("/admin/people/person?id={}", alert.account);
     Content {
         heading: t!("mail-role-alert"),
-        greeting: to.greeting(),
+        recipient_name: to.name,
         text,
         panel: Panel { details, ..Panel::default() },
         button: Some(from.link(t!("mail-role-alert", "button"), &path)),

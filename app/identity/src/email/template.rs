@@ -82,7 +82,7 @@ pub fn orphaned_api_keys(from: Sender<'_>, to: Person, keys: &[ApiKey], now: Tim
     let items = keys.iter().map(|key| format!("{}…", key.prefix()).into()).collect();
     Content {
         heading: t!("mail-orphaned-api-keys"),
-        greeting: to.greeting(),
+        recipient_name: to.name,
         text: t!("mail-orphaned-api-keys", "text"),
         panel: Panel { items, ..Panel::default() },
         notes: vec![t!("mail-orphaned-api-keys", "note", contact = from.contact())],
@@ -121,7 +121,7 @@ pub fn reminder(
     Content {
         kind: EmailKind::Reminder,
         heading: heading.clone(),
-        greeting: to.greeting(),
+        recipient_name: to.name,
         text,
         button: Some(from.link(heading, path)),
         notes: from.help().into_iter().collect(),
@@ -162,7 +162,7 @@ pub fn expiry_notice(
     let details = vec![t!("mail-expires", time = from.day_and_time(expires_at))];
     Content {
         heading: title,
-        greeting: to.greeting(),
+        recipient_name: to.name,
         text,
         panel: Panel { details, ..Panel::default() },
         button: Some(from.link(button, path)),
@@ -176,7 +176,7 @@ pub fn expiry_notice(
 pub fn restored(from: Sender<'_>, to: Person, as_of: Timestamp, now: Timestamp) -> Email {
     Content {
         heading: t!("mail-restored"),
-        greeting: to.greeting(),
+        recipient_name: to.name,
         text: t!("mail-restored", "text", as_of = from.day_and_time(as_of)),
         button: Some(from.link(t!("notification-sign-in"), "/sign-in")),
         notes: vec![t!("mail-restored", "note")],
