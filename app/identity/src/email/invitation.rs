@@ -54,7 +54,7 @@ impl InvitationEmail<'_> {
             kind: EmailKind::Invitation,
             subject: Some(subject),
             heading: t!("mail-invitation"),
-            recipient_name: self.to.name,
+            recipient_name: self.to.name.clone(),
             text,
             highlight: inviter.map(Person::highlight),
             quote: self.note.map(|note| Quote { caption: self.note_caption(), text: note.to_owned() }),
