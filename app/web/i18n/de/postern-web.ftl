@@ -32,7 +32,7 @@ layout-created = Erstellt bei { $origin } am { $day }
 layout-task-needs = Sie brauchen { $what }
 layout-demo = Demo
 layout-demo-company = Beispielfirma
-layout-demo-text = Demo: Codes erscheinen neben jedem Formular, außerdem im { $outbox } und im { $authenticator }. Es wird keine E-Mail gesendet.
+layout-demo-text = Demo: Codes erscheinen im { $outbox } und im { $authenticator }. Es wird keine E-Mail gesendet.
     .outbox = Postausgang
     .authenticator = Demo-Authenticator
 

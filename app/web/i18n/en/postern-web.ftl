@@ -32,7 +32,7 @@ layout-created = Created at { $origin } on { $day }
 layout-task-needs = You need { $what }
 layout-demo = Demo
 layout-demo-company = Sample company
-layout-demo-text = Demo: codes appear beside each form, in the { $outbox } and in the { $authenticator }. No email is sent.
+layout-demo-text = Demo: codes appear in the { $outbox } and the { $authenticator }. No email is sent.
     .outbox = outbox
     .authenticator = demo authenticator
 

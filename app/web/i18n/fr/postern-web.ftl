@@ -32,9 +32,9 @@ layout-created = Créé sur { $origin } le { $day }
 layout-task-needs = Il vous faut { $what }
 layout-demo = Démo
 layout-demo-company = Entreprise fictive
-layout-demo-text = Démo : les codes s’affichent à côté de chaque formulaire, ainsi que dans la { $outbox } et l’{ $authenticator }. Aucun e-mail n’est envoyé.
+layout-demo-text = Démo : les codes sont dans la { $outbox } et l’{ $authenticator }. Aucun e-mail n’est envoyé.
     .outbox = boîte d’envoi
-    .authenticator = authentificateur de démonstration
+    .authenticator = authentificateur de démo
 
 ## Error pages
 
