@@ -29,7 +29,7 @@ export class Hotp extends BasePage {
   }
 
   async link(): Promise<string> {
-    return (await this.page.getByRole("link", { name: t("Open in an app"), includeHidden: true }).getAttribute("href")) ?? "";
+    return (await this.page.getByRole("link", { name: t(texts.openInApp), includeHidden: true }).first().getAttribute("href")) ?? "";
   }
 
   async type(code: string) {

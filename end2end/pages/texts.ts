@@ -56,5 +56,6 @@ export const texts = {
   codeHelp: "Need a new code or help?",
   outOfSync: "Token out of sync?",
   secondCode: "Second code",
+  openInApp: "Open in your authenticator app",
   copyKey: "Copy key",
 } as const;

@@ -40,7 +40,7 @@ export class Totp extends BasePage {
   }
 
   async link(): Promise<string> {
-    return (await this.page.getByRole("link", { name: t("Open in an app"), includeHidden: true }).getAttribute("href")) ?? "";
+    return (await this.page.getByRole("link", { name: t(texts.openInApp), includeHidden: true }).first().getAttribute("href")) ?? "";
   }
 
   async type(code: string) {

@@ -12,8 +12,9 @@ test("TOTP key appears only on the enrolment page, and in no other response, URL
   const app = TotpApp.fromUri(await totp.link());
   const shown = visitor.monitor.document(page);
   expect(await scan(await page.screenshot({ fullPage: true }))).toContain(app.key);
-  expect(count(shown.body, app.key)).toBe(1);
-  expect(count(shown.body, `?secret=${app.key}&amp;`)).toBe(1);
+  // One link is for touch screens, and one is under "Can’t scan it?".
+  expect(count(shown.body, app.key)).toBe(2);
+  expect(count(shown.body, `?secret=${app.key}&amp;`)).toBe(2);
   expect(count(text(shown.body), grouped(app.key))).toBe(1);
 
   const before = visitor.monitor.responses.length;

@@ -166,7 +166,7 @@ fn texts_have_no_exclamation_mark_or_please() {
 fn otp_secret_appears_only_in_otpauth_uri_and_manual_entry_box() {
     for (name, html) in all_pages() {
         let expected = usize::from(name.contains("totp-scan") || name.contains("hotp-scan"));
-        assert_eq!(count(&html, "JBSWY3DPEHPK3PXP"), 2 * expected, "{name}: in the link");
+        assert_eq!(count(&html, "JBSWY3DPEHPK3PXP"), 4 * expected, "{name}: in the links");
         assert_eq!(count(&html, ">JBSW<"), 2 * expected, "{name}: in groups");
     }
 }

@@ -183,7 +183,6 @@ email-code-already-used = Dieser Code wurde schon verwendet.
 ## Steps: TOTP and HOTP
 
 oath-show = QR-Code anzeigen
-oath-apps = Noch keine App? Probieren Sie Google Authenticator, 2FAS oder FreeOTP.
 oath-advanced-warning = Manche Apps unterstützen nur die Standardwerte. Prüfen Sie Ihre App, bevor Sie sie ändern.
 oath-algorithm = Algorithmus
 oath-digits = Ziffern

@@ -186,7 +186,6 @@ email-code-already-used = This code has already been used.
 ## Steps: TOTP and HOTP
 
 oath-show = Show QR code
-oath-apps = No app yet? Try Google Authenticator, 2FAS or FreeOTP.
 oath-advanced-warning = Some apps support only the defaults. Check yours before you change them.
 oath-algorithm = Algorithm
 oath-digits = Digits

@@ -183,7 +183,6 @@ email-code-already-used = Ce code a déjà été utilisé.
 ## Steps: TOTP and HOTP
 
 oath-show = Afficher le code QR
-oath-apps = Pas encore d’application ? Essayez Google Authenticator, 2FAS ou FreeOTP.
 oath-advanced-warning = Certaines applications n’acceptent que les valeurs par défaut. Vérifiez la vôtre avant de les modifier.
 oath-algorithm = Algorithme
 oath-digits = Chiffres

@@ -9,7 +9,7 @@ use postern_web::ui::prelude::*;
 
 use super::code_form::{Check, CodeForm, FormScope};
 use super::messages::{CodeWording, scan_message};
-use super::qr_code::{enrolment_qr_code, manual_entry};
+use super::qr_code::{app_links, enrolment_qr_code, manual_entry};
 use super::service::{Enrolment, OathService, OathSetting, Status};
 use crate::factors::naming::unused_name;
 use crate::paths;
@@ -92,6 +92,7 @@ async fn load_page<S: OathSetting>() -> UiResult {
 fn scan_card<S: OathSetting>(enrolment: &Enrolment<S>, answer: AnswerState) -> AnyView {
     let Message { title, text } = scan_message(&S::KIND);
     let note = answer.note.clone();
+    let links = app_links(&enrolment.provisioning, &S::KIND);
     let qr_code = enrolment_qr_code(&enrolment.provisioning);
     let manual = manual_entry(&enrolment.provisioning, None);
     let action = action::<Check>(scope(&S::KIND));
@@ -103,8 +104,13 @@ fn scan_card<S: OathSetting>(enrolment: &Enrolment<S>, answer: AnswerState) -> A
         <CardPage>
             <Heading title lede=text />
             <Note note />
-            <div class="scan-card">{qr_code}</div>
-            <CodeForm action kind answer hint=None><Submit label=t!("oath-confirm") /></CodeForm>
+            <div class="scan-card">
+                {links}
+                {qr_code}
+                <div class="scan-side">
+                    <CodeForm action kind answer hint=None><Submit label=t!("oath-confirm") /></CodeForm>
+                </div>
+            </div>
             {manual}
             <div class="links">{resync}{other_methods()}</div>
         </CardPage>

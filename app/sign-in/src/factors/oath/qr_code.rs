@@ -1,12 +1,32 @@
 //! The QR code of an enrolment, and the same key as a link and as text.
 
+use postern_core::factor::hotp;
 use postern_core::factor::otpauth::Provisioning;
+use postern_core::model::FactorKind;
 use postern_web::ui::prelude::*;
 
 /// Renders the `otpauth:` URI for an authenticator app to scan.
 pub fn enrolment_qr_code(provisioning: &Provisioning) -> AnyView {
     let text = provisioning.uri.expose().clone();
     view! { <QrCode text label=t!("oath-qr") /> }.into_any()
+}
+
+/// Renders the first choices on a touch screen, which cannot scan itself. The page also needs [`manual_entry`].
+///
+/// iOS opens `otpauth:` links in one app, by default Passwords, which has no HOTP. So the key can also be copied. The
+/// suggested apps support TOTP and HOTP, on Android and iOS.
+pub fn app_links(provisioning: &Provisioning, kind: &FactorKind) -> AnyView {
+    let uri = provisioning.uri.expose().clone();
+    let hint = if *kind == hotp::KIND { t!("oath-open-in-app", "hotp") } else { t!("oath-open-in-app", "totp") };
+    view! {
+        <div class="app-links">
+            <ButtonLink label=t!("oath-open-in-app") href=uri kind=Kind::Outlined />
+            <CopyButton of="key" copy=t!("oath-copy") copied=t!("oath-copied") not_copied=t!("oath-not-copied") />
+            <p class="hint">{hint}</p>
+        </div>
+        <p class="hint app-names">{t!("oath-apps")}</p>
+    }
+    .into_any()
 }
 
 /// Renders the ways to enrol without a camera. `setting` is a summary of the OTP parameters.

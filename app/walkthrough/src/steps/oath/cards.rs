@@ -2,7 +2,9 @@
 
 use postern_core::factor::oath::Algorithm;
 use postern_core::model::{FactorKind, FactorRecord, Hint};
-use postern_sign_in::factors::oath::{Check, CodeForm, Enrolment, OathSetting, enrolment_qr_code, manual_entry};
+use postern_sign_in::factors::oath::{
+    Check, CodeForm, Enrolment, OathSetting, app_links, enrolment_qr_code, manual_entry,
+};
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;
@@ -61,7 +63,6 @@ pub fn SettingsCard(
         <Card>
             <PostForm action=action class="stack">
                 <Submit label=t!("oath-show") />
-                <p class="quiet">{t!("oath-apps")}</p>
                 <Disclosure summary=summary open=is_open>
                     <p class="quiet">{t!("oath-advanced-warning")}</p>
                     <div class="settings">
@@ -101,6 +102,7 @@ pub fn EnrolmentCard<S: OathSetting>(
     hint: AnyView,
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
+    let links = app_links(&enrolment.provisioning, &S::KIND);
     let qr_code = enrolment_qr_code(&enrolment.provisioning);
     let manual = manual_entry(&enrolment.provisioning, Some(setting));
     let expires_in_secs = page.now.secs_until(enrolment.expires_at);
@@ -120,6 +122,7 @@ pub fn EnrolmentCard<S: OathSetting>(
     view! {
         <Card>
             <div class="scan-card">
+                {links}
                 <Enlarge>{qr_code}</Enlarge>
                 <div class="scan-side">{form}</div>
             </div>
