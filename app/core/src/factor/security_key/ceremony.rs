@@ -453,7 +453,8 @@ fn exclude_descriptor(key: &State) -> PublicKeyCredentialDescriptor {
 }
 
 fn allow_descriptor(key: &State) -> AllowCredentials {
-    let known: Vec<AuthenticatorTransport> = key.transports.iter().filter_map(|name| name.parse().ok()).collect();
+    let known: Vec<AuthenticatorTransport> =
+        key.transport_hints().iter().filter_map(|name| name.parse().ok()).collect();
     let transports = (!known.is_empty()).then_some(known);
     AllowCredentials { type_: PUBLIC_KEY.to_owned(), id: key.credential_id.clone(), transports }
 }

@@ -92,6 +92,12 @@ impl State {
         }
     }
 
+    /// Returns the transports to which a browser may limit its search. There are none for a synced passkey, because
+    /// each device reaches it in its own way.
+    pub fn transport_hints(&self) -> &[String] {
+        if self.backup_eligible { &[] } else { &self.transports }
+    }
+
     /// Returns whether the transports suggest a USB or NFC security key, rather than a computer or a phone.
     pub fn is_hardware_key(&self) -> bool {
         let has = |name: &str| self.transports.iter().any(|transport| transport == name);

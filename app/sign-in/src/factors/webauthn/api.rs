@@ -268,8 +268,8 @@ async fn list_vault_keys(
     ActiveSession { context, .. }: ActiveSession,
 ) -> ApiResult<impl IntoResponse> {
     let keys = keys.vault_keys(&context).await?.into_iter().map(|key| VaultKey {
+        transports: key.transport_hints().to_vec(),
         credential_id: Bytes(key.credential_id),
-        transports: key.transports,
         wrapped_vault_id: key.wrapped_vault_id.map(|wrapped| Bytes(wrapped.to_vec())),
     });
     Ok(Json(VaultKeys { keys: keys.collect() }))

@@ -52,6 +52,18 @@ async fn allow_credentials_lists_only_current_users_keys() {
 }
 
 #[tokio::test]
+async fn synced_passkey_is_not_limited_to_its_stored_transports() {
+    let visitor = Visitor::start().await;
+    let mut key = Authenticator { transports: vec!["hybrid"], backup: BACKUP_ELIGIBLE, ..Authenticator::new(1) };
+    visitor.register(&mut key).await;
+
+    let options = visitor.start_authentication().await;
+
+    let id = data_encoding::BASE64URL_NOPAD.encode(&key.id);
+    assert_eq!(options["publicKey"]["allowCredentials"], json!([{ "type": "public-key", "id": id }]));
+}
+
+#[tokio::test]
 async fn authentication_without_key_is_rejected() {
     let visitor = Visitor::start().await;
     let result = visitor.app.portal.security_keys.begin_authentication(&visitor.context).await.map(|_| ());
