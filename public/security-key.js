@@ -77,6 +77,19 @@ export function withPrf(publicKey) {
 }
 
 /**
+ * Reads an optional part of a credential. Password managers imitate the browser's object, and a part that they leave out
+ * is missing or throws "Illegal invocation".
+ * @param {() => any} read
+ */
+function optional(read) {
+  try {
+    return read() ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
  * Converts a browser's answer into RegistrationResponseJSON or AuthenticationResponseJSON.
  * @param {any} credential
  */
@@ -84,12 +97,12 @@ export function serialize(credential) {
   // Some extensions return neither a credential nor an error when the user closes their window.
   if (!credential?.response) throw new DOMException("The ceremony gave nothing.", "NotAllowedError");
   const { response } = credential;
-  const { credProps } = credential.getClientExtensionResults();
+  const credProps = optional(() => credential.getClientExtensionResults().credProps);
   const result = {
     id: credential.id,
     rawId: encode(credential.rawId),
     type: credential.type,
-    authenticatorAttachment: credential.authenticatorAttachment ?? undefined,
+    authenticatorAttachment: optional(() => credential.authenticatorAttachment),
     // Other extension results are omitted: they can contain the PRF secret.
     clientExtensionResults: credProps ? { credProps } : {},
     response: { clientDataJSON: encode(response.clientDataJSON) },
@@ -98,11 +111,11 @@ export function serialize(credential) {
   const fields = result.response;
   if (response.attestationObject) {
     fields.attestationObject = encode(response.attestationObject);
-    fields.transports = response.getTransports?.() ?? [];
+    fields.transports = optional(() => response.getTransports()) ?? [];
   } else {
     fields.authenticatorData = encode(response.authenticatorData);
     fields.signature = encode(response.signature);
-    fields.userHandle = response.userHandle?.byteLength ? encode(response.userHandle) : null;
+    fields.userHandle = optional(() => encode(response.userHandle)) || null;
   }
   return result;
 }
@@ -190,6 +203,10 @@ function start() {
   const forms = /** @type {NodeListOf<HTMLFormElement>} */ (document.querySelectorAll("form[data-ceremony]"));
   /** Aborts passkey autofill. @type {AbortController | undefined} */
   let autofill;
+  /** Aborts the request that the last press started. @type {AbortController | undefined} */
+  let request;
+  /** Presses are ignored while this is set, because a second challenge would replace the one in transit. */
+  let isWaitingForPortal = false;
 
   /** @param {string} key */
   function notify(key) {
@@ -197,35 +214,39 @@ function start() {
     if (root && template instanceof HTMLTemplateElement) root.replaceChildren(template.content.cloneNode(true));
   }
 
-  /** @param {boolean} busy */
-  function setBusy(busy) {
-    for (const form of forms) for (const button of form.querySelectorAll("button")) button.disabled = busy;
-  }
-
-  /** @param {HTMLFormElement} form @param {any} publicKey */
-  function create(form, publicKey) {
+  /** @param {HTMLFormElement} form @param {any} publicKey @param {AbortSignal} signal */
+  function create(form, publicKey, signal) {
     const plain = /** @type {HTMLInputElement | null} */ (form.querySelector("[data-without-passkey] input"))?.checked;
     const located = "hybrid" in form.dataset ? onAnotherDevice(publicKey) : publicKey;
-    return navigator.credentials.create({ publicKey: withPrf(plain ? withoutPasskey(located) : located) });
+    return navigator.credentials.create({ publicKey: withPrf(plain ? withoutPasskey(located) : located), signal });
   }
 
-  /** @param {HTMLFormElement} form */
+  /**
+   * Abandons any earlier request, because a password manager whose window was closed may never answer it.
+   * @param {HTMLFormElement} form
+   */
   async function ceremony(form) {
     const name = /** @type {HTMLInputElement | null} */ (form.elements.namedItem("name"))?.value.trim() || undefined;
     const isCreate = form.dataset.ceremony === "create";
     autofill?.abort();
-    setBusy(true);
+    request?.abort();
+    request = new AbortController();
+    const { signal } = request;
+
+    isWaitingForPortal = true;
     notify("waiting");
     try {
       const publicKey = withCredential(await fetchOptions(form.dataset.options ?? "", name), form.dataset.credential);
-      const credential = isCreate ? await create(form, publicKey) : await navigator.credentials.get({ publicKey });
-      send(form, credential);
+      isWaitingForPortal = false;
+      const credential = await (isCreate ? create(form, publicKey, signal) : navigator.credentials.get({ publicKey, signal }));
+      if (!signal.aborted) send(form, credential);
     } catch (error) {
+      if (signal.aborted) return;
       // The server's response to the form names the factor that must be passed first.
       if (error instanceof HttpError && error.status === 403) return form.submit();
       const key = messageKey(error);
       if (key === null) return location.reload();
-      setBusy(false);
+      isWaitingForPortal = false;
       if (isCreate && key === "cancelled") {
         notify("cancelled-new");
         form.querySelector("[data-without-passkey]")?.removeAttribute("hidden");
@@ -241,6 +262,7 @@ function start() {
   function send(form, credential) {
     const field = /** @type {HTMLInputElement} */ (form.elements.namedItem("answer"));
     field.value = JSON.stringify(serialize(credential));
+    isWaitingForPortal = true;
     form.submit();
   }
 
@@ -270,7 +292,7 @@ function start() {
   for (const form of forms) {
     form.addEventListener("submit", (event) => {
       event.preventDefault();
-      void ceremony(form);
+      if (!isWaitingForPortal) void ceremony(form);
     });
     form.hidden = false;
   }

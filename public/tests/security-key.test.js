@@ -73,6 +73,16 @@ test("attestation includes transports if the browser reports them", () => {
   assert.deepEqual(serialize({ ...credential, response }).response.transports, []);
 });
 
+test("password manager's credential may have arrays, and lack the optional parts", () => {
+  const illegal = () => { throw new TypeError("Illegal invocation"); };
+  const imitate = (response) => ({ id: "AQ", rawId: [1], response, toJSON: illegal, get authenticatorAttachment() { return illegal(); } });
+
+  const created = serialize(imitate({ clientDataJSON: [2], attestationObject: [3], getTransports: illegal }));
+  assert.deepEqual(created.response, { clientDataJSON: "Ag", attestationObject: "Aw", transports: [] });
+  const asserted = serialize(imitate({ clientDataJSON: [2], authenticatorData: [3], signature: [4], userHandle: [5] }));
+  assert.equal(asserted.response.userHandle, "BQ");
+});
+
 test("assertion never has an empty user handle", () => {
   const response = { clientDataJSON: bytes(2), authenticatorData: bytes(3), signature: bytes(4) };
   const handle = (userHandle) => serialize({ ...credential, response: { ...response, userHandle } }).response.userHandle;

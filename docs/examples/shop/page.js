@@ -8,6 +8,15 @@ async function post(path, body = {}) {
   return result;
 }
 
+/** Replaces `toJSON()`, which fails for the credentials of some password managers. */
+function serialize({ id, type, response }) {
+  const base64 = (bytes) => btoa(String.fromCharCode(...new Uint8Array(bytes)));
+  const base64url = (bytes) => base64(bytes).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  const names = response.attestationObject ? ["attestationObject"] : ["authenticatorData", "signature"];
+  const fields = ["clientDataJSON", ...names].map((name) => [name, base64url(response[name])]);
+  return { id, rawId: id, type, response: Object.fromEntries(fields) };
+}
+
 /** What each form does, by its id. */
 const actions = {
   "sign-in": (fields) => post("/sign-in", fields),
@@ -22,11 +31,11 @@ const actions = {
   "verify-totp": (fields) => post("/verify/totp", fields),
   async "add-key"() {
     const publicKey = PublicKeyCredential.parseCreationOptionsFromJSON((await post("/enrol/key/begin")).publicKey);
-    await post("/enrol/key/finish", await navigator.credentials.create({ publicKey }));
+    await post("/enrol/key/finish", serialize(await navigator.credentials.create({ publicKey })));
   },
   async "verify-key"() {
     const publicKey = PublicKeyCredential.parseRequestOptionsFromJSON((await post("/verify/key/begin")).publicKey);
-    await post("/verify/key/finish", await navigator.credentials.get({ publicKey }));
+    await post("/verify/key/finish", serialize(await navigator.credentials.get({ publicKey })));
   },
   "remove-key": (fields) => post("/enrol/key/remove", fields),
 };

@@ -28,7 +28,8 @@ const MAX_SKEW = 5;
 /** @type {Vault | null} */
 let vault = null;
 let server = new Server();
-let busy = false;
+/** The action in progress. @type {Promise<void> | null} */
+let running = null;
 /** The last deletion that got no clear response. A refresh can show that it was done. @type {{ entry: Entry, name: string } | null} */
 let unconfirmed = null;
 
@@ -43,12 +44,21 @@ function clock() {
 }
 
 /**
- * Runs one action at a time, and shows its errors, unless the vault is closed meanwhile.
+ * Runs one action at a time. An action that waits for a passkey gives way, because the answer may never come.
  * @param {() => unknown} fn
  */
 async function run(fn) {
-  if (busy) return;
-  busy = true;
+  if (securityKey.abandonRequest()) await running;
+  if (running) return;
+  running = perform(fn).finally(() => (running = null));
+  await running;
+}
+
+/**
+ * Runs an action and shows its errors, unless the vault is closed meanwhile.
+ * @param {() => unknown} fn
+ */
+async function perform(fn) {
   const before = vault;
   clearMessages();
   try {
@@ -56,7 +66,6 @@ async function run(fn) {
   } catch (error) {
     showError(error);
   } finally {
-    busy = false;
     if (vault) render();
     else if (before) clearMessages();
   }

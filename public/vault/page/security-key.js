@@ -19,6 +19,17 @@ const PATH = "/api/v1/security-keys/vault-ids";
 /** The PRF input: the same for all keys, and used only here. */
 const SALT = new TextEncoder().encode("postern vault id");
 
+const PRF_BYTES = 32;
+
+/** Aborts the request that waits for a key. @type {AbortController | null} */
+let pending = null;
+
+/** Stops waiting for a key. Returns whether a request was waiting. */
+export function abandonRequest() {
+  pending?.abort();
+  return pending !== null;
+}
+
 /** Returns the ID of the vault that a security key opens. */
 export async function vaultId() {
   const keys = (await load()).filter(({ wrapped_vault_id }) => wrapped_vault_id);
@@ -92,11 +103,31 @@ async function callApi(request) {
  */
 async function getPrf(keys) {
   notify("key-waiting");
-  const credential = await navigator.credentials.get({ publicKey: requestFor(keys) }).catch(() => null);
-  if (!(credential instanceof PublicKeyCredential)) throw new InputError("key-cancelled");
-  const secret = credential.getClientExtensionResults().prf?.results?.first;
-  if (!(secret instanceof ArrayBuffer)) throw new InputError("key-unsuitable");
-  return { id: credential.id, secret: new Uint8Array(secret) };
+  const credential = await getCredential(requestFor(keys));
+  if (!credential?.id) throw new InputError("key-cancelled");
+
+  // Password managers return objects of their own, with an array in place of the buffer.
+  const secret = new Uint8Array(credential.getClientExtensionResults?.().prf?.results?.first);
+  if (secret.length !== PRF_BYTES) throw new InputError("key-unsuitable");
+  return { id: credential.id, secret };
+}
+
+/**
+ * Returns `null` if the request fails or is abandoned, even if a password manager ignores the signal.
+ * @param {PublicKeyCredentialRequestOptions} publicKey
+ * @returns {Promise<any>}
+ */
+async function getCredential(publicKey) {
+  pending = new AbortController();
+  const { signal } = pending;
+  const abandoned = new Promise((_, reject) => signal.addEventListener("abort", reject));
+  try {
+    return await Promise.race([navigator.credentials.get({ publicKey, signal }), abandoned]);
+  } catch {
+    return null;
+  } finally {
+    pending = null;
+  }
 }
 
 /**
