@@ -204,7 +204,7 @@ fn code_block(step: usize, code: AnyView) -> AnyView {
     let button = view! { <CopyIconButton of=id.clone() name=t!("console-recipe-step", number = step) /> };
 
     view! {
-        <div class="copy-value"><div><code id=id dir="ltr" tabindex="0" data-as-is="">{code}</code>{button}</div></div>
+        <div class="copy-value"><div><code id=id translate="no" dir="ltr" tabindex="0" data-as-is="">{code}</code>{button}</div></div>
     }
     .into_any()
 }

@@ -155,7 +155,7 @@ pub fn ShareBar(shares: Vec<Share>) -> impl IntoView {
     });
 
     view! {
-        <svg class="share-bar" viewBox=format!("0 0 {} 1", total.max(1)) preserveAspectRatio="none" aria-hidden="true">
+        <svg class="ratio-bar" viewBox=format!("0 0 {} 1", total.max(1)) preserveAspectRatio="none" aria-hidden="true">
             {parts}
         </svg>
         <ul class="legend">{legend.collect_view()}</ul>

@@ -155,6 +155,28 @@ fn ids_are_unique_and_aria_describedby_targets_exist() {
 }
 
 #[test]
+fn values_to_copy_are_hidden_from_translators() {
+    for (name, html) in all_pages() {
+        for id in attributes(&html, " data-copy=\"") {
+            let attribute = format!(" id=\"{id}\"");
+            let tag = html.split('<').find(|tag| tag.contains(&attribute)).expect(id);
+            assert!(tag.contains(" translate=\"no\""), "{name}: {tag}");
+        }
+    }
+}
+
+/// Filter lists hide classes such as `share-body` on every site.
+#[test]
+fn no_class_looks_like_a_target_of_content_blockers() {
+    const PREFIXES: [&str; 6] = ["ad-", "consent-", "cookie-", "promo-", "share-", "social-"];
+    for (name, html) in all_pages() {
+        for class in attributes(&html, " class=\"").into_iter().flat_map(str::split_whitespace) {
+            assert!(!PREFIXES.iter().any(|prefix| class.starts_with(prefix)), "{name}: {class}");
+        }
+    }
+}
+
+#[test]
 fn texts_have_no_exclamation_mark_or_please() {
     for (name, html) in all_pages() {
         let text = strip_tags(&html).to_lowercase();

@@ -130,7 +130,7 @@ pub fn ImportExportDialog() -> impl IntoView {
                 </p>
                 <div class="taken-out" data-out="" hidden=true>
                     <p class="label" id="out-label">{t!("vault-exported")}</p>
-                    <div class="key" id="out" tabindex="0" role="group" aria-labelledby="out-label"></div>
+                    <div class="key" id="out" translate="no" tabindex="0" role="group" aria-labelledby="out-label"></div>
                     <div class="keeping">
                         <CopyButton of="out" copy=t!("vault-copy-all") copied=t!("vault-copied") not_copied=t!("vault-not-copied") />
                         <p hidden=true data-download=t!("vault-export-file") data-of="out">

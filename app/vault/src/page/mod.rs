@@ -187,7 +187,7 @@ fn NewVaultId(title: String, origin: String, now: Timestamp) -> impl IntoView {
                     <div class="key-box">
                         <p class="label" id="vault-id-label">{t!("vault-id")}</p>
                         <p class="key one-piece">
-                            <code id="vault-id" aria-labelledby="vault-id-label" role="group" data-line=""></code>
+                            <code id="vault-id" translate="no" aria-labelledby="vault-id-label" role="group" data-line=""></code>
                         </p>
                         <p class="sheet-for" data-line="">{t!("vault-sheet-for")}</p>
                         <div class="keeping">
@@ -292,7 +292,7 @@ fn QrCodes() -> impl IntoView {
             <template data-code-of="">
                 <Card>
                     <svg class="qr" role="img" aria-label=t!("vault-entry-qr") width="200" height="200" shape-rendering="crispEdges"></svg>
-                    <div>
+                    <div translate="no">
                         <h3 class="vault-name" data-name=""></h3>
                         <p class="vault-name quiet" data-account=""></p>
                     </div>

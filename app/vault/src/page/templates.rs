@@ -27,7 +27,7 @@ pub fn RowTemplate() -> impl IntoView {
             data-no-name=t!("vault-no-name")
             data-broken=t!("vault-broken")
         >
-            <li class="vault-row">
+            <li class="vault-row" translate="no">
                 <div class="vault-label">
                     <span class="monogram wash" data-initials="" aria-hidden="true"></span>
                     <div>

@@ -131,7 +131,7 @@ pub fn RecoverySheet(set: NewRecoveryCodes, portal: String, origin: String, addr
                     <Created origin=origin on=created_at />
                 </div>
             </div>
-            <ol class="codes" id="codes" aria-label=t!("recovery-codes-list")>{items}</ol>
+            <ol class="codes" id="codes" translate="no" aria-label=t!("recovery-codes-list")>{items}</ol>
             <p class="sheet-for" data-line="">{t!("recovery-codes-purpose")}</p>
             <div class="keeping">
                 <CopyButton of="codes" copy=t!("recovery-codes-copy") copied not_copied />

@@ -36,7 +36,7 @@ pub fn CopyValue(
         <div class="copy-value">
             <p class="hint">{label}{children.map(|children| (" ", children()))}</p>
             <div>
-                <code id=id dir="ltr" tabindex=tabindex data-as-is="">{value}</code>
+                <code id=id translate="no" dir="ltr" tabindex=tabindex data-as-is="">{value}</code>
                 {button}
             </div>
         </div>
@@ -66,7 +66,7 @@ pub fn ShellSnippet(
     view! {
         <figure class="snippet">
             <figcaption><span>{title}</span>{button}</figcaption>
-            <pre dir="ltr"><code id=id data-as-is="">{code}</code></pre>
+            <pre dir="ltr"><code id=id translate="no" data-as-is="">{code}</code></pre>
         </figure>
     }
     .into_any()

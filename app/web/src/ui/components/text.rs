@@ -60,7 +60,7 @@ pub fn Address(#[prop(into)] address: String) -> impl IntoView {
 /// A code to be read aloud or typed, in large digits and two groups.
 #[component]
 pub fn Digits(#[prop(into)] code: String) -> impl IntoView {
-    view! { <span class="digits" dir="ltr">{split_in_halves(&code)}</span> }
+    view! { <span class="digits" dir="ltr" translate="no">{split_in_halves(&code)}</span> }
 }
 
 /// Splits a code into two halves that stay on one line, as in `482 913` and `1234 5678`.
@@ -104,7 +104,7 @@ pub fn CopyBox(
         <div class="key-box">
             <p class="label" id=label_id.clone()>{label}</p>
             <p class="key one-piece" dir="ltr">
-                <code id=id aria-labelledby=label_id role="group">{text}</code>
+                <code id=id translate="no" aria-labelledby=label_id role="group">{text}</code>
             </p>
             <CopyButton of=id copy=copy copied=copied not_copied=not_copied />
         </div>
@@ -130,7 +130,7 @@ pub fn KeyBox(
         <div class="key-box">
             <p class="label" id="key-label">{label}</p>
             <p class="key" dir="ltr">
-                <code id="key" aria-labelledby="key-label" role="group">{groups}</code>
+                <code id="key" translate="no" aria-labelledby="key-label" role="group">{groups}</code>
             </p>
             <CopyButton of="key" copy=copy copied=copied not_copied=not_copied />
         </div>
