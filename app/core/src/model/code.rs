@@ -14,6 +14,9 @@ pub struct Code(Secret<String>);
 /// The maximum input length, in characters.
 const MAX_INPUT_CHARS: usize = 64;
 
+/// What the keys 0 to 9 of an AZERTY keyboard type without Shift. Belgian and Apple keyboards differ at 6 and 8.
+const AZERTY_DIGITS: [&str; 10] = ["à", "&", "é", "\"", "'", "(", "-§", "è", "_!", "ç"];
+
 impl Code {
     /// The usual number of digits.
     pub const SHORT: u8 = 6;
@@ -28,6 +31,15 @@ impl Code {
         text.parse()
             .or_else(|_| parse_number(text, Self::SHORT.into()))
             .or_else(|_| parse_number(text, Self::LONG.into()))
+            .or_else(|_| Self::from_azerty(text))
+    }
+
+    /// Parses what a USB token types on a French computer. It presses the keys of a US keyboard.
+    fn from_azerty(text: &str) -> Result<Self, Refusal> {
+        let to_digit =
+            |c: char| ('0'..='9').zip(AZERTY_DIGITS).find_map(|(digit, key)| key.contains(c).then_some(digit));
+        let digits: String = text.chars().map(to_digit).collect::<Option<_>>().ok_or(Refusal::NotACode)?;
+        Secret::new(digits).expose().parse()
     }
 
     /// Returns the 6 or 8 ASCII digits.
@@ -105,6 +117,14 @@ mod tests {
             assert_eq!(Code::from_pasted(text).expect(text).digits(), "493813");
         }
         assert_eq!(Code::from_pasted("2026-12-31: 4938-1300.").expect("eight").digits(), "49381300");
+    }
+
+    #[test]
+    fn code_that_a_token_types_on_an_azerty_keyboard_is_read() {
+        for (text, digits) in [("à&é\"'(", "012345"), ("-è_ç§è!ç", "67896789")] {
+            assert_eq!(Code::from_pasted(text).expect(text).digits(), digits);
+        }
+        assert_eq!(Code::from_pasted("493-81").err(), Some(Refusal::NotACode));
     }
 
     #[test]
