@@ -93,10 +93,11 @@ test-extended: setup-test-slow build ## Repeats tests on Redis, and checks acces
 setup-%:
 	$(call step,set-up for $*,.ci/setup $*)
 
-lint: setup-lint ## Checks formatting, clippy's lints and the types of scripts
+lint: setup-lint ## Checks formatting, clippy's lints and the types and browser support of scripts
 	$(call step,format,cargo fmt --all --check)
 	$(call step,clippy,cargo clippy --locked --workspace --lib --bins --tests --test system --bench requests --examples -- -Dwarnings)
 	$(call step,types,cd end2end; npm run --silent lint)
+	$(call step,browser support,cd end2end/compat; npm run --silent lint)
 
 build:
 	$(call step,build,cargo build --locked --workspace --bins --tests)
