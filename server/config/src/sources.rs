@@ -4,6 +4,7 @@ use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 
 use postern_core::model::Secret;
+use postern_core::rules::AllowListEntry;
 use postern_identity::settings::{ParseResult, Reader, Secrecy, Setting, Source, VARIABLE_PREFIX};
 use toml::de::{DeTable, DeValue};
 
@@ -128,7 +129,18 @@ pub(super) fn merge(sources: &ConfigSources) -> (Reader, Option<TomlFile>) {
             reader.values.insert("portal.front", ("walkthrough".to_owned().into(), Source::Default));
         }
     }
+    warn_of_mail_providers(&mut reader);
     (reader, config_file)
+}
+
+/// A public mail provider in `accounts.domains` is no error, because `postern init` wrote it there up to 0.4.0.
+fn warn_of_mail_providers(reader: &mut Reader) {
+    let domains = reader.text("accounts.domains").unwrap_or_default().to_owned();
+    for domain in domains.split(',').map(str::trim) {
+        if AllowListEntry::parse(domain).is_ok_and(|entry| entry.is_public_provider()) {
+            reader.warnings.push(format!("{domain} is a public mail provider, and is ignored in accounts.domains"));
+        }
+    }
 }
 
 struct Merger {

@@ -116,9 +116,8 @@ impl InvitationService {
     }
 
     fn is_external(&self, address: &EmailAddress) -> bool {
-        let settings = &self.backend.settings;
         let mailbox = address.without_subaddress();
-        let mut domains = settings.sign_up.domains().chain(&settings.domains).peekable();
+        let mut domains = self.backend.settings.own_domains().peekable();
         domains.peek().is_some() && !domains.any(|domain| domain.matches(&mailbox))
     }
 

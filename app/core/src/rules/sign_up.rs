@@ -4,6 +4,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::{AddressError, EmailAddress};
 
+/// The domains of widely used public mail providers. The list catches a common mistake, and cannot be complete. The
+/// published lists are longer, but include domains of companies, which could then not use their own.
+const MAIL_PROVIDERS: &str = include_str!("mail_providers.txt");
+
 /// The sign-up policy (setting `sign_up`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SignUp {
@@ -42,6 +46,11 @@ impl AllowListEntry {
         }
         let placeholder: EmailAddress = format!("anybody@{domain}").parse()?;
         Ok(Self::Domain(domain_of(&placeholder.normalized()).to_owned()))
+    }
+
+    /// Returns whether this is a whole domain at which anybody can get an address, such as `gmail.com`.
+    pub fn is_public_provider(&self) -> bool {
+        matches!(self, Self::Domain(domain) if MAIL_PROVIDERS.lines().any(|provider| provider == domain))
     }
 
     /// Returns whether the entry matches a normalised email address.

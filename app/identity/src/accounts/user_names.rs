@@ -34,7 +34,7 @@ pub async fn generate(
 ) -> Result<UserName, InternalError> {
     let is_vouched_for = backend.settings.is_demo || is_at_own_domain(backend, address);
     let name = |suffix| if is_vouched_for { UserName::derive(address, suffix) } else { random(backend) };
-    first_available(backend, tx, id, name).await
+    first_available(backend, tx, id, &[], name).await
 }
 
 /// Returns an available name that is derived from `wanted`, or a random one without it.
@@ -48,18 +48,37 @@ pub async fn generate_from(
     wanted: Option<&str>,
 ) -> Result<UserName, InternalError> {
     let name = |suffix| wanted.map_or_else(|| random(backend), |wanted| UserName::derive_from(wanted, suffix));
-    first_available(backend, tx, id, name).await
+    first_available(backend, tx, id, &[], name).await
+}
+
+/// Returns an available name that is not `taken`, for an administrator to confirm. It comes from the display name,
+/// unless that would lose letters.
+///
+/// # Errors
+/// As [`generate`].
+pub async fn propose(
+    backend: &Backend,
+    address: &EmailAddress,
+    display_name: Option<&str>,
+    taken: &[UserName],
+) -> Result<UserName, InternalError> {
+    let name = |suffix| match display_name.map(crate::search::fold) {
+        Some(text) if text.is_ascii() => UserName::derive_from(&text, suffix),
+        _ => UserName::derive(address, suffix),
+    };
+    first_available(backend, &mut backend.begin(), backend.entropy.id(), taken, name).await
 }
 
 async fn first_available(
     backend: &Backend,
     tx: &mut Transaction<'_>,
     id: UserId,
+    taken: &[UserName],
     name_with_suffix: impl Fn(Option<u32>) -> UserName,
 ) -> Result<UserName, InternalError> {
     for attempt in 1..MAX_WRITE_ATTEMPTS {
         let name = name_with_suffix(suffix(backend, attempt));
-        if is_available(backend, tx, &name, id).await? {
+        if !taken.contains(&name) && is_available(backend, tx, &name, id).await? {
             return Ok(name);
         }
     }
@@ -68,8 +87,7 @@ async fn first_available(
 
 /// Returns whether an address is at one of the organisation's domains. A subaddress never is.
 pub fn is_at_own_domain(backend: &Backend, address: &EmailAddress) -> bool {
-    let settings = &backend.settings;
-    settings.sign_up.domains().chain(&settings.domains).any(|domain| domain.matches(&address.normalized()))
+    backend.settings.own_domains().any(|domain| domain.matches(&address.normalized()))
 }
 
 pub(super) fn random(backend: &Backend) -> UserName {

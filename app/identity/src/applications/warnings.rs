@@ -13,7 +13,7 @@ use crate::backend::Settings;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "warning", rename_all = "kebab-case")]
 pub enum Warning {
-    /// It admits every account, and anybody can create one.
+    /// Anybody can create an account that it admits.
     AdmitsStrangers,
     AdmitsNobody,
     /// Self-service sign-up makes its level 3 no stronger than a mailbox.
@@ -75,6 +75,14 @@ impl Warning {
     }
 }
 
+fn is_open_to_anybody(member: &Member) -> bool {
+    match member {
+        Member::Everyone => true,
+        Member::Listed(entry) => entry.is_public_provider(),
+        Member::Group(_) | Member::Account(_) => false,
+    }
+}
+
 impl Catalog {
     /// Returns the warnings for an application, which need not be in the catalog yet.
     pub fn warnings(&self, application: &Application, settings: &Settings) -> Vec<Warning> {
@@ -82,7 +90,7 @@ impl Catalog {
         let mut members = requirements.iter().flat_map(|requirement| &requirement.members).peekable();
         let mut paths = application.proxy().into_iter().flat_map(|proxy| &proxy.paths);
         let admits_nobody = members.peek().is_none() && paths.all(|rule| rule.access != PathAccess::Public);
-        let admits_strangers = settings.sign_up == SignUp::Open && members.any(|it| *it == Member::Everyone);
+        let admits_strangers = settings.sign_up == SignUp::Open && members.any(is_open_to_anybody);
         let has_weak_level_3 =
             settings.sign_up != SignUp::Closed && requirements.iter().any(Requirement::has_level_3_without_groups);
         let lacks_proxy = application.proxy().is_some() && settings.lacks_trusted_proxy && !settings.is_demo;

@@ -83,6 +83,13 @@ crate::settings! {
     }
 }
 
+impl Settings {
+    /// Returns the organisation's email domains. A public mail provider is never one of them.
+    pub fn own_domains(&self) -> impl Iterator<Item = &AllowListEntry> {
+        self.sign_up.domains().chain(&self.domains).filter(|domain| !domain.is_public_provider())
+    }
+}
+
 impl Default for Settings {
     /// Returns the defaults of a portal that only this machine can reach.
     fn default() -> Self {

@@ -128,6 +128,9 @@ pub(super) fn sign_up(text: &str) -> ParseResult<SignUp> {
     let entry = |item: &str| {
         // A single word is more likely a misspelt keyword than a domain.
         let entry = AllowListEntry::parse(item).ok().filter(|_| item.contains('.'));
+        if entry.as_ref().is_some_and(AllowListEntry::is_public_provider) {
+            return Err(format!("anybody can get an address at {item}; list whole addresses, or invite people"));
+        }
         entry.ok_or_else(|| {
             expected("open, closed, or a list of email addresses and domains, such as example.org", item)
         })

@@ -119,7 +119,7 @@ async fn sighup_logs_a_shared_gate_cookie_and_an_application_that_admits_strange
     send("-HUP", process.pid());
 
     process.wait_for_line("every host in example.org receives a cookie");
-    process.wait_for_line("Everyone with an account is allowed");
+    process.wait_for_line("Anyone can create an account");
     process.stop();
 }
 

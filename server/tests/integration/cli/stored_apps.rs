@@ -39,7 +39,7 @@ pub fn expect(postern: &Postern, line: &str, status: i32, parts: &[&str]) -> Str
 async fn application_with_path_rules_is_added_to_a_running_portal() {
     let postern = portal().await.running();
     let add = "apps add Wiki --host wiki.example.org --path '/assets public' --path '/admin level=3 fresh=10m'";
-    expect(&postern, add, 0, &["Warning: Everyone with an account is allowed"]);
+    expect(&postern, add, 0, &["Warning: Anyone can create an account"]);
     let settings = [
         "connection reverse proxy",
         "last request never",
