@@ -16,17 +16,19 @@ use super::prompt;
 const SUBMISSIONS_PORT: u16 = 465;
 
 /// Asks for the missing mail settings until the server accepts the login and the sender. Sends no email.
-pub(super) async fn configure(draft: &mut Draft, domain: &str) -> Result<()> {
+pub(super) async fn configure(draft: &mut Draft, domain: Option<&str>) -> Result<()> {
     if draft.has("smtp.url") {
         ask_sender(draft, domain, None)?;
         return probe(draft).await.context("cannot send emails (--smtp-url, --mail-from)");
     }
 
-    let mut server = format!("smtp.{domain}:587");
+    let mut server = domain.map(|domain| format!("smtp.{domain}:587"));
     loop {
         let mut attempt = draft.clone();
-        let mut url;
-        (server, url) = prompt::ask("Mail server", Some(&server), |text| Ok((text.to_owned(), server_url(text)?)))?;
+        let question = if server.is_some() { "Mail server" } else { "Mail server, such as smtp.example.org:587" };
+        let (answer, mut url) =
+            prompt::ask(question, server.as_deref(), |text| Ok((text.to_owned(), server_url(text)?)))?;
+        server = Some(answer);
         let user = ask_login(&mut url)?;
         attempt.set("smtp.url", url.as_str());
         ask_sender(&mut attempt, domain, user.as_deref())?;
@@ -81,8 +83,8 @@ fn set_login(url: &mut Url, user: &str, password: &str) -> Result<()> {
 }
 
 /// Suggests the user name if it is an address, because many providers accept no other sender.
-fn ask_sender(draft: &mut Draft, domain: &str, user: Option<&str>) -> Result<()> {
-    let address = user.and_then(|user| user.parse().ok()).or_else(|| Address::new("mfa", domain).ok());
+fn ask_sender(draft: &mut Draft, domain: Option<&str>, user: Option<&str>) -> Result<()> {
+    let address = user.and_then(|user| user.parse().ok()).or_else(|| Address::new("mfa", domain?).ok());
     let name = draft.get("portal.name").map(str::to_owned);
     let default = address.map(|address| Mailbox::new(name, address).to_string());
     draft.ask("mail.from", "Sender", default.as_deref())

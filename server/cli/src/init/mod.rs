@@ -48,7 +48,7 @@ pub struct InitArgs {
     /// The organisation's name, shown on pages and in emails
     #[arg(long)]
     name: Option<String>,
-    /// The domain of its email addresses
+    /// The domain of its email addresses, if it has its own
     #[arg(long)]
     domain: Option<String>,
     /// What terminates TLS [default without a terminal: proxy]
@@ -65,7 +65,7 @@ pub struct InitArgs {
 
 /// Returns the end of the command's help.
 pub(super) fn after_help() -> String {
-    let text = "On a terminal, it asks for what is missing. Without one, it needs --name, --domain, --public-origin, \
+    let text = "On a terminal, it asks for what is missing. Without one, it needs --name, --public-origin, \
                 --smtp-url (or --smtp-url-file) and --mail-from. Every other setting that you pass is also written to \
                 the configuration, such as --support-contact, --tls-acme-contact or --trusted-proxies.";
     format!("{text}\n\n{}", examples(&["init", "init --name Example --domain example.org --tls proxy"]))
@@ -98,10 +98,10 @@ async fn initialise(args: &InitArgs, sources: &ConfigSources) -> Result<Report> 
 
     organisation::set_name(&mut draft, args.name.as_deref())?;
     let domain = organisation::set_domain(&mut draft, args.domain.as_deref())?;
-    organisation::set_contact(&mut draft, &domain)?;
+    organisation::set_contact(&mut draft, domain.as_deref())?;
     organisation::set_time_zone(&mut draft);
-    let origin = organisation::set_origin(&mut draft, &domain)?;
-    mail::configure(&mut draft, &domain).await?;
+    let origin = organisation::set_origin(&mut draft, domain.as_deref())?;
+    mail::configure(&mut draft, domain.as_deref()).await?;
     let termination = tls::choose(&draft, args.tls, &origin)?;
     tls::configure(&mut draft, termination, &origin, &layout)?;
     for (name, value) in CLOSED_DEFAULTS {
@@ -134,7 +134,6 @@ fn exit_on_interrupt() -> Result<()> {
 fn check_required_flags(args: &InitArgs, draft: &Draft) -> Result<()> {
     let flags = [
         ("--name", args.name.is_some() || draft.has("portal.name")),
-        ("--domain", args.domain.is_some()),
         ("--public-origin", draft.has("public_origin")),
         ("--smtp-url", draft.has("smtp.url")),
         ("--mail-from", draft.has("mail.from")),

@@ -14,16 +14,28 @@ pub(super) fn set_name(draft: &mut Draft, flag: Option<&str>) -> Result<()> {
     draft.try_set("portal.name", name).context("--name")
 }
 
-/// Uses the domain for email addresses, unless `accounts.domains` is set. Returns it in Punycode.
-pub(super) fn set_domain(draft: &mut Draft, flag: Option<&str>) -> Result<String> {
-    let domain = if let Some(text) = flag {
-        parse_domain(text.trim()).context("--domain")?
-    } else {
-        eprintln!("Which domain are your email addresses in?");
-        prompt::ask("Domain, such as example.org", None, parse_domain)?
+/// Returns the organisation's domain in Punycode, if it has one, and makes it the default of `accounts.domains`.
+pub(super) fn set_domain(draft: &mut Draft, flag: Option<&str>) -> Result<Option<String>> {
+    let domain = match flag {
+        Some(text) => parse_own_domain(text.trim()).context("--domain")?,
+        None if prompt::is_interactive() => {
+            eprintln!("Do you have your own domain for email addresses, such as example.org?");
+            prompt::ask("Domain (empty for none)", None, parse_own_domain)?
+        }
+        None => None,
     };
-    draft.set_default("accounts.domains", &domain);
+    if let Some(domain) = &domain {
+        draft.set_default("accounts.domains", domain);
+    }
     Ok(domain)
+}
+
+fn parse_own_domain(text: &str) -> Result<Option<String>> {
+    if AllowListEntry::parse(text).is_ok_and(|entry| entry.is_public_provider()) {
+        eprintln!("Anybody can get an address at {text}, so Postern is set up without a domain.");
+        return Ok(None);
+    }
+    (!text.is_empty()).then(|| parse_domain(text)).transpose()
 }
 
 fn parse_domain(text: &str) -> Result<String> {
@@ -35,13 +47,14 @@ fn parse_domain(text: &str) -> Result<String> {
 }
 
 /// Asks whom pages and emails name when somebody needs help. Scripts may leave it out.
-pub(super) fn set_contact(draft: &mut Draft, domain: &str) -> Result<()> {
+pub(super) fn set_contact(draft: &mut Draft, domain: Option<&str>) -> Result<()> {
     if draft.has("support.contact") || !prompt::is_interactive() {
         return Ok(());
     }
 
     eprintln!("Whom should people contact when they cannot sign in? Anyone who opens the portal can read this.");
-    draft.ask("support.contact", &format!("Contact, such as it@{domain} or a phone number"), None)
+    let example = domain.map_or_else(|| "an email address".to_owned(), |domain| format!("it@{domain}"));
+    draft.ask("support.contact", &format!("Contact, such as {example} or a phone number"), None)
 }
 
 /// Uses the time zone of this machine, unless `portal.time_zone` is set.
@@ -50,12 +63,14 @@ pub(super) fn set_time_zone(draft: &mut Draft) {
     draft.set_default("portal.time_zone", &zone.to_string());
 }
 
-pub(super) fn set_origin(draft: &mut Draft, domain: &str) -> Result<PublicOrigin> {
+pub(super) fn set_origin(draft: &mut Draft, domain: Option<&str>) -> Result<PublicOrigin> {
     if let Some(text) = draft.get("public_origin").map(str::to_owned) {
         return try_set_origin(draft, &text).context("--public-origin");
     }
     eprintln!("Passkeys are bound to the host of the public address, and stop working if it changes.");
-    prompt::ask("Public address", Some(&format!("https://mfa.{domain}")), |answer| try_set_origin(draft, answer))
+    let default = domain.map(|domain| format!("https://mfa.{domain}"));
+    let question = if default.is_some() { "Public address" } else { "Public address, such as https://mfa.example.org" };
+    prompt::ask(question, default.as_deref(), |answer| try_set_origin(draft, answer))
 }
 
 fn try_set_origin(draft: &mut Draft, text: &str) -> Result<PublicOrigin> {

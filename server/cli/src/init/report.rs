@@ -4,8 +4,9 @@ use std::net::{Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
 
 use postern_config::{Config, ConfigSources, FORMER_SETTINGS, SETTINGS, Secrecy, Setting};
+use postern_core::rules::Availability;
 use postern_listener::bind;
-use postern_platform::files::quote_for_shell;
+use postern_platform::shell;
 use serde::Serialize;
 use tokio::net::lookup_host;
 
@@ -24,6 +25,7 @@ pub(super) struct Report {
     tls: Termination,
     /// The URL that the reverse proxy must forward to, if one is needed.
     proxy_target: Option<String>,
+    is_walkthrough_off: bool,
     warnings: Vec<String>,
     /// Starts Postern, then prints the set-up link.
     next_commands: [String; 2],
@@ -49,6 +51,7 @@ impl Report {
             address: config.address,
             tls,
             proxy_target: needs_proxy(config).then(|| format!("http://{target}")),
+            is_walkthrough_off: config.settings.features.walkthrough == Availability::Off,
             warnings,
             next_commands: next_commands(layout),
         }
@@ -62,6 +65,10 @@ impl Report {
         let age = if self.is_master_key_new { "new" } else { "existing" };
         outln!("The {age} master key is in {}.", self.master_key_file.display());
         outln!("Keep a copy in a safe place, separately from your backups. Without it, all data is lost.\n");
+        if self.is_walkthrough_off {
+            outln!("The walkthrough is turned off. To keep it at {}/try,", self.public_origin);
+            outln!("change features.walkthrough to \"accounts\" or \"everyone\" in postern.toml.\n");
+        }
         if let Some(target) = &self.proxy_target {
             outln!("Your reverse proxy must forward {} to {target},", self.public_origin);
             outln!("keep the Host header, and set X-Forwarded-For.\n");
@@ -82,7 +89,7 @@ fn next_commands(layout: &Layout) -> [String; 2] {
     } else if service::is_container() {
         ["docker compose up --detach --wait", "docker compose exec postern postern setup-link"].map(str::to_owned)
     } else {
-        let file = quote_for_shell(&layout.config_path().display().to_string());
+        let file = shell::quote(&layout.config_path().display().to_string());
         ["serve", "setup-link"].map(|command| format!("{} --config {file} {command}", pasteable::program()))
     }
 }

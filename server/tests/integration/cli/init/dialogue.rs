@@ -14,7 +14,7 @@ async fn defaults_follow_from_earlier_answers_and_the_password_is_not_shown() {
     let installation = Installation::new().await;
     let mut terminal = Terminal::start(&installation.process.command(&["init"]));
     terminal.answer("Organisation name: ", "Example, Inc.");
-    terminal.answer("Domain, such as example.org: ", "example.org");
+    terminal.answer("Domain (empty for none): ", "example.org");
     terminal.answer(CONTACT_QUESTION, "IT, extension 42");
     terminal.answer("Public address [https://mfa.example.org]: ", "");
     terminal.answer("Mail server [smtp.example.org:587]: ", &installation.smtp.address.to_string());
@@ -34,6 +34,22 @@ async fn defaults_follow_from_earlier_answers_and_the_password_is_not_shown() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn nothing_is_proposed_without_a_domain_or_for_a_public_mail_provider() {
+    for domain in ["", "GMail.com"] {
+        let mut installation = Installation::new().await;
+        installation.flags.retain(|flag, _| matches!(*flag, "--name" | "--smtp-url"));
+        let mut terminal = Terminal::start(&installation.command(&[("--tls", "proxy")]));
+        terminal.answer("Domain (empty for none): ", domain);
+        terminal.answer("Contact, such as an email address or a phone number: ", "Jonas");
+        terminal.answer("Public address, such as https://mfa.example.org: ", "https://berg.example.net");
+        terminal.answer("Sender: ", "jonas@gmail.com");
+        terminal.finish();
+
+        assert_eq!(installation.config().settings.domains, []);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn bad_answers_are_explained_and_asked_again() {
     let installation = Installation::new().await;
     installation.create_certificate("mfa.example.org");
@@ -41,8 +57,8 @@ async fn bad_answers_are_explained_and_asked_again() {
     let mut terminal = Terminal::start(&installation.process.command(&["init"]));
     terminal.answer("Organisation name: ", "");
     assert!(terminal.answer("Organisation name: ", "Example").contains("expected a value"));
-    terminal.answer("Domain, such as example.org: ", "org");
-    assert!(terminal.answer("Domain, such as example.org: ", "example.org").contains("top-level domain"));
+    terminal.answer("Domain (empty for none): ", "org");
+    assert!(terminal.answer("Domain (empty for none): ", "example.org").contains("top-level domain"));
     terminal.answer(CONTACT_QUESTION, "");
     assert!(terminal.answer(CONTACT_QUESTION, "it@example.org").contains("expected a value"));
     terminal.answer("Public address [", "https://example.org/auth");

@@ -3,7 +3,7 @@
 use std::net::TcpListener;
 
 use postern_core::rules::{Availability, SignUp};
-use postern_platform::files::quote_for_shell;
+use postern_platform::shell;
 use serde_json::{Value, json};
 use testkit::smtp::{SmtpBehavior, SmtpEncryption, SmtpServer};
 
@@ -16,10 +16,7 @@ async fn required_flags_write_a_commented_configuration() {
     let dir = installation.process.data_dir().display().to_string();
     insta::assert_snapshot!("configuration", installation.read("postern.toml").replace(&dir, "/srv/postern"));
     let binary = installation.process.binary.display().to_string();
-    insta::assert_snapshot!(
-        "summary",
-        output.replace(&quote_for_shell(&binary), "postern").replace(&dir, "/srv/postern")
-    );
+    insta::assert_snapshot!("summary", output.replace(&shell::quote(&binary), "postern").replace(&dir, "/srv/postern"));
     assert_eq!(installation.read("smtp-url").trim(), installation.smtp.url());
     assert_eq!(installation.files().into_keys().collect::<Vec<_>>(), ["master.key", "postern.toml", "smtp-url"]);
 }
@@ -46,9 +43,10 @@ async fn result_starts_on_the_port_of_a_localhost_origin_and_is_closed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn contact_is_optional_and_a_flag_replaces_the_time_zone_of_the_machine() {
+async fn contact_and_domain_are_optional_and_a_flag_replaces_the_time_zone_of_the_machine() {
     let mut installation = Installation::new().await;
     installation.flags.remove("--support-contact");
+    installation.flags.remove("--domain");
     installation.init(&[("--portal-time-zone", "Asia/Tokyo")]);
 
     let settings = installation.config().settings;
@@ -110,11 +108,11 @@ async fn other_flags_and_variables_are_kept_with_absolute_paths() {
 async fn all_missing_flags_are_named() {
     let mut installation = Installation::new().await;
     installation.flags.clear();
-    let message = installation.failure(&[("--domain", "example.org")]);
+    let message = installation.failure(&[]);
     assert!(message.contains("missing --name, --public-origin, --smtp-url, --mail-from;"), "{message}");
     let output = installation.command(&[]).arg("--json").output().expect("the binary is built");
     let report: Value = serde_json::from_slice(&output.stdout).expect("JSON");
-    assert!(report["error"].as_str().expect("a message").contains("--domain"), "{report}");
+    assert!(report["error"].as_str().expect("a message").contains("--name"), "{report}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -126,6 +124,7 @@ async fn invalid_flag_is_named_and_nothing_is_written() {
         ("--name", " ", "expected a value"),
         ("--portal-name", "Other", "conflicts"),
         ("--domain", "org", "top-level domain"),
+        ("--sign-up", "mia@gmx.de,@GMX.de", "anybody can get an address at @GMX.de"),
         ("--public-origin", "https://example.org/auth", "Postern needs a host of its own"),
         ("--public-origin", "http://mfa.example.org", "expected https://mfa.example.org"),
         ("--smtp-url", "smtp://mail.example.org", "unencrypted"),
