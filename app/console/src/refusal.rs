@@ -90,7 +90,7 @@ pub fn invalid_field(name: &str) -> String {
         "since" => t!("console-audit-since"),
         "until" => t!("console-audit-until"),
         "url" => t!("console-app-check", "url"),
-        "username" => t!("account-user-name"),
+        "username" => return t!("console-invite-user-name", "invalid"),
         _ => name.to_owned(),
     };
     postern_identity::import::invalid(&label)

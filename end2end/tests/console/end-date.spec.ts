@@ -21,6 +21,8 @@ test("invite a contractor until a date, and extend it", { tag: "@slow" }, async 
 
     await endDate.fill("2099-03-31");
     await admin.click(admin.button("Send invitation"));
+    await expect(admin.main.getByLabel("User name for")).toHaveValue("kim.sato");
+    await admin.click(admin.button("Send invitation"));
   });
   await expect(admin.rows).toContainText([/Kim Sato.*until 31 March 2099/]);
 

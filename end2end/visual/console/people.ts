@@ -45,6 +45,8 @@ export const peopleScenarios: Record<string, ConsoleScenario> = {
     await checkpoint("invite");
     await admin.submit("invitations/invite", { address: "mia", name: "Mia Novak", groups: ["sales"] });
     await checkpoint("invite refused");
+    await admin.submit("invitations/invite", { address: "mia@example.net" });
+    await checkpoint("user name proposed");
     await admin.submit("invitations/invite", { address: "mia@example.org" });
     await checkpoint("invited");
     await admin.go("/people/release");

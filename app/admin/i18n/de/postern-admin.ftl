@@ -13,6 +13,7 @@ import-groups-given = Vergebene Gruppen: { $groups }
 import-groups-created = Neue Gruppen, die erstellt wurden: { $groups }
 import-groups-removed = Aus früheren Einladungen entfernte Gruppen: { $groups }
 import-external = Nicht in den Domains Ihrer Organisation. Prüfen Sie die Schreibweise: { $addresses }
+import-random-user-names = Zufällige Benutzernamen: { $count }. Wählen Sie andere vor der ersten Anmeldung auf der Seite der Person oder in der Spalte username.
 import-ignored-columns = Ignorierte Spalten: { $columns }
 import-more-entries = und { $count } weitere
 import-duplicate = Ein früherer Eintrag hat dieselbe Seriennummer oder denselben Seed.

@@ -13,6 +13,7 @@ import-groups-given = Groups given: { $groups }
 import-groups-created = New groups, which were created: { $groups }
 import-groups-removed = Groups removed from earlier invitations: { $groups }
 import-external = Not at your organisation’s domains, so check the spelling: { $addresses }
+import-random-user-names = People with a random user name: { $count }. Change it on their page before they sign in, or fill in the “username” column.
 import-ignored-columns = Ignored columns: { $columns }
 import-more-entries = and { $count } more
 import-duplicate = An earlier entry has the same serial number or seed.

@@ -13,6 +13,7 @@ import-groups-given = Groupes attribués : { $groups }
 import-groups-created = Nouveaux groupes, qui ont été créés : { $groups }
 import-groups-removed = Groupes retirés d’invitations antérieures : { $groups }
 import-external = Hors des domaines de votre organisation. Vérifiez l’orthographe : { $addresses }
+import-random-user-names = Noms d’utilisateur aléatoires : { $count }. Choisissez-en d’autres sur la page de chaque personne avant sa première connexion, ou dans la colonne username.
 import-ignored-columns = Colonnes ignorées : { $columns }
 import-more-entries = et { $count } de plus
 import-duplicate = Une entrée précédente a le même numéro de série ou la même clé secrète.

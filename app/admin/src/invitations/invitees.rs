@@ -49,7 +49,8 @@ pub struct InviteeFields {
     /// The name of the person, up to 64 characters.
     #[schema(example = "Ada Lovelace")]
     pub name: Option<String>,
-    /// The user name, up to 20 characters. Needs `accounts:manage`.
+    /// The user name, up to 20 characters. Needs `accounts:manage`. Outside the organisation's domains, the default
+    /// is random.
     #[schema(example = "ada")]
     pub username: Option<String>,
     /// The groups of the new account, separated by commas or semicolons. Those that do not exist are created.

@@ -105,6 +105,39 @@ impl InvitationService {
         Ok(self.commit_invitation(&invitee, EarlierGroups::KeepUnlessGiven).await?.invitation)
     }
 
+    /// Proposes a user name for each person whose invitation would give a random one, and changes nothing.
+    ///
+    /// An administrator must confirm each proposal, because a stranger could otherwise pick a user name by picking an
+    /// address. The help desk gets no proposals.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not invite these people.
+    pub async fn propose_user_names(&self, invitees: &[Invitee]) -> Result<Vec<(EmailAddress, UserName)>> {
+        let mut proposals = Vec::new();
+        if !self.operator.has(ManageAccounts) {
+            return Ok(proposals);
+        }
+
+        let mut taken: Vec<UserName> = invitees.iter().filter_map(|invitee| invitee.user_name.clone()).collect();
+        for invitee in invitees.iter().filter(|invitee| invitee.user_name.is_none()) {
+            self.require_for(invitee)?;
+            let trial = self.stage_invitation(&mut self.backend.begin(), invitee, EarlierGroups::KeepUnlessGiven).await;
+            let invitation = match trial {
+                Ok(planned) if UserName::is_random(&planned.invitation.user_name) => planned.invitation,
+                // Sending the invitation reports the refusal.
+                Ok(_) | Err(AdminError::Refused(_)) => continue,
+                Err(error) => return Err(error),
+            };
+
+            let display_name = invitation.display_name.as_deref();
+            let name = user_names::propose(&self.backend, &invitee.address, display_name, &taken).await?;
+            taken.push(name.clone());
+            proposals.push((invitee.address.clone(), name));
+        }
+        Ok(proposals)
+    }
+
     /// Sends an invitation again with a new link, even an expired one, and extends it. Nothing else changes, not even
     /// who vouches for it. The extension ends with the operator's role.
     ///

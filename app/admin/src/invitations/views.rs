@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use postern_core::model::{DisplayAddress, GroupName, Timestamp, User};
+use postern_core::model::{DisplayAddress, GroupName, Timestamp, User, UserName};
 use postern_core::rules::limits::INVITATION_LIFETIME;
 use postern_identity::accounts::address_of;
 use postern_identity::applications::Groups;
@@ -84,12 +84,15 @@ pub struct InvitationReport {
     pub ignored_columns: Vec<String>,
     /// The invited addresses that are at none of the organisation's domains, if it has configured any.
     pub external_addresses: Vec<String>,
+    /// The number of invited people whose user name is random.
+    pub random_user_names: usize,
 }
 
 impl InvitationReport {
     /// Counts an invitation that was sent. `earlier_groups` are those of the invitation that it has replaced.
     pub(super) fn add(&mut self, invitation: &Invitation, earlier_groups: &[GroupName]) {
         self.invited += 1;
+        self.random_user_names += usize::from(UserName::is_random(&invitation.user_name));
         for group in &invitation.created_groups {
             // In a preview, each invitation with a new group would create it.
             if !self.created_groups.iter().any(|known| known.eq_ignore_ascii_case(group.as_str())) {
@@ -108,6 +111,11 @@ impl InvitationReport {
     pub fn external_warning(&self, max_listed: usize) -> Option<String> {
         let addresses = first_entries(self.external_addresses.iter().cloned(), max_listed);
         (!addresses.is_empty()).then(|| t!("import-external", addresses = addresses.join(", ")))
+    }
+
+    /// Warns of random user names, if there are any.
+    pub fn user_name_warning(&self) -> Option<String> {
+        (self.random_user_names > 0).then(|| t!("import-random-user-names", count = self.random_user_names))
     }
 
     /// Returns a summary in the current language: a line with the numbers, then the groups, the ignored columns and a
@@ -132,6 +140,7 @@ impl InvitationReport {
 
         let mut lines = vec![numbers.join(" ")];
         lines.extend(self.external_warning(max_listed));
+        lines.extend(self.user_name_warning());
         if !groups.is_empty() {
             lines.push(t!("import-groups-given", groups = list(groups)));
         }

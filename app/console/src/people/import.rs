@@ -146,10 +146,10 @@ pub fn preview_view(frame: Frame, preview: ImportPreview, hidden: Vec<(&'static 
     }
     .into_any();
 
-    let warning = report.external_warning(IMPORT_SUMMARY_LIMIT);
-    let warning = warning.map(warning_banner);
+    let notes = [report.external_warning(IMPORT_SUMMARY_LIMIT), report.user_name_warning()];
+    let notes = notes.map(|text| text.map(warning_banner));
     let table = planned_people(people);
-    view! { <ConsolePage frame title parents lede actions>{warning}<Columns side=facts>{table}</Columns></ConsolePage> }
+    view! { <ConsolePage frame title parents lede actions>{notes}<Columns side=facts>{table}</Columns></ConsolePage> }
         .into_any()
 }
 

@@ -1,14 +1,19 @@
 //! Invites one person, or a pasted list of people.
+//!
+//! If somebody would get a random user name, the form comes back with a proposal, which the administrator confirms by
+//! submitting it again.
 
 use postern_admin::{
     AdminRefusal, Administration, GroupView, Invitation, InvitationRefusal, InviteeFields, RequestRefusal, Result,
+    parse,
 };
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
-use postern_core::model::{Language, Refusal};
+use postern_core::model::{EmailAddress, Language, Refusal, UserName};
+use postern_identity::admission::Invitee;
 use postern_identity::i18n;
 use postern_web::ui::prelude::*;
 
-use crate::components::{Columns, ConsolePage, Form, GroupPicker, Section, Select, page_reply};
+use crate::components::{Columns, ConsolePage, Form, GroupPicker, Hidden, Section, Select, page_reply, warning_banner};
 use crate::end_date::{end_date_field, last_moment};
 use crate::{ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, authorize, done, paths};
 
@@ -17,18 +22,31 @@ const PAGE: Page = paths::INVITE;
 /// Browsers cut off a longer text without a word. This is above the limit for lists, so the rest is then refused.
 const LIST_MAXLENGTH: usize = 10_000;
 
+/// The query parameter of the page with proposals. It outlasts the flash message that holds them.
+const CONFIRM: &str = "confirm";
+
 pub fn routes() -> Routes {
-    let echoed = fields!(Invite { address, name, username, language, groups, end_date, note });
+    let echoed =
+        fields!(Invite { address, name, username, language, groups, end_date, note, named_addresses, user_names });
     Routes::new().console_page(PAGE, load_page).form::<Invite>(PAGE, &echoed).with_summary(summarize)
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
     admin.operator().require(SupportAccounts)?;
+    if let Some(id) = query("id") {
+        let account = admin.inspection().account(&id).await?;
+        frame.flash = FlashMessage::default()
+            .with(field!(Invite.address), account.address.address)
+            .with(field!(Invite.language), "");
+    }
+
     let groups = admin.groups().list().await?;
     Ok(page_reply(t!("console-invite"), view(frame, groups)))
 }
 
+/// `user_names` has a name for each of the `named_addresses`, which are separated by spaces.
 #[server(prefix = "/forms", endpoint = "admin/invitations/invite", protocol = HtmlForm)]
+#[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn invite(
     address: Input,
     name: Input,
@@ -37,6 +55,8 @@ async fn invite(
     end_date: Input,
     note: Input,
     #[server(default)] groups: Vec<String>,
+    named_addresses: Input,
+    #[server(default)] user_names: Vec<String>,
 ) -> UiResult {
     let admin = authorize().await?;
     admin.operator().require(SupportAccounts)?;
@@ -49,13 +69,52 @@ async fn invite(
         language: Some(language.text().to_owned()),
         note: Some(note.text().to_owned()),
     };
-    let invitees = fields.parse_list(i18n::current(), admin.time_zone())?;
+    let mut invitees = fields.parse_list(i18n::current(), admin.time_zone())?;
+    for (address, user_name) in confirmed_names(&named_addresses, &user_names) {
+        if let Some(invitee) = invitees.iter_mut().find(|invitee| invitee.address.to_punycode() == address) {
+            invitee.user_name = Some(parse(user_name, "username")?);
+        }
+    }
+
+    let proposals = admin.invitations().propose_user_names(&invitees).await?;
+    if !proposals.is_empty() {
+        return Ok(ask_to_confirm(fields, groups, invitees, proposals));
+    }
 
     let message = match invitees.as_slice() {
         [invitee] => describe(admin.invitations().invite(invitee.clone()).await?),
         _ => admin.invitations().invite_all(invitees).await?.describe(IMPORT_SUMMARY_LIMIT),
     };
     Ok(done(paths::PEOPLE, message).with_query("status=invited&sort=newest"))
+}
+
+/// Pairs addresses with user names. A step-up drops empty fields, after which no name can be matched to its address.
+fn confirmed_names<'a>(addresses: &'a Input, names: &'a [String]) -> Vec<(&'a str, &'a String)> {
+    let addresses = addresses.text().split_whitespace();
+    if addresses.clone().count() == names.len() { addresses.zip(names).collect() } else { Vec::new() }
+}
+
+/// Shows the form again, with the user names that were confirmed before and the `proposals`.
+fn ask_to_confirm(
+    fields: InviteeFields,
+    groups: Vec<String>,
+    invitees: Vec<Invitee>,
+    proposals: Vec<(EmailAddress, UserName)>,
+) -> Reply {
+    let confirmed = invitees.into_iter().filter_map(|invitee| Some((invitee.address, invitee.user_name?)));
+    let (addresses, names): (Vec<String>, Vec<UserName>) =
+        confirmed.chain(proposals).map(|(address, name)| (address.to_punycode(), name)).unzip();
+
+    let flash = FlashMessage::default()
+        .with(field!(Invite.address), fields.address)
+        .with(field!(Invite.name), fields.name.unwrap_or_default())
+        .with(field!(Invite.language), fields.language.unwrap_or_default())
+        .with(field!(Invite.end_date), fields.end_date.unwrap_or_default())
+        .with(field!(Invite.note), fields.note.unwrap_or_default())
+        .with(field!(Invite.named_addresses), addresses.join(" "));
+    let flash = groups.into_iter().fold(flash, |flash, group| flash.with(field!(Invite.groups), group));
+    let flash = names.into_iter().fold(flash, |flash, name| flash.with(field!(Invite.user_names), name));
+    Reply::flash(flash, PAGE).with_query(&format!("{CONFIRM}=1"))
 }
 
 fn describe(invitation: Invitation) -> String {
@@ -74,23 +133,29 @@ fn describe(invitation: Invitation) -> String {
 }
 
 async fn summarize(form: Invite) -> UiResult<ActionSummary> {
+    let confirmed = confirmed_names(&form.named_addresses, &form.user_names);
+    let names: Vec<String> = confirmed.iter().map(|(address, name)| format!("{name} ({address})")).collect();
+
     Ok(ActionSummary::new(t!("console-invite", "button"))
         .detail(t!("console-email-address"), form.address.text())
         .detail(t!("console-name"), form.name.text())
         .detail(t!("account-user-name"), form.username.text())
+        .detail(t!("account-user-name"), names.join(", "))
         .detail(t!("console-end-date"), form.end_date.text())
         .detail(t!("console-groups"), form.groups.join(", "))
         .detail(t!("console-invite-note"), form.note.text()))
 }
 
 pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
+    let expired = || query(CONFIRM).map(|_| warning_banner(t!("console-invite-user-name", "expired")));
+    let proposals = proposal_fields(&frame).or_else(expired);
     let people = address_and_name_fields(&frame);
     let grants = frame.has(ManageAccounts).then(|| group_and_user_name_fields(&frame, groups));
 
     let hint = t!("console-invite-note", "hint");
     let note = optional_field(&frame, field!(Invite.note), t!("console-invite-note", "label"), Some(hint));
     let language = language_field(&frame);
-    let last_day = frame.entered(Invite::PATH, field!(Invite.end_date), "");
+    let last_day = entered(&frame, field!(Invite.end_date));
     let end_date = end_date_field(&frame, field!(Invite.end_date), last_day, Presence::Optional);
     let label = t!("console-invite", "button");
     let side = alternatives(&frame);
@@ -99,12 +164,40 @@ pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
         <ConsolePage frame title=t!("console-invite")>
             <Columns side>
                 <Form action=Invite::PATH label cancel=paths::PEOPLE.path() validated_by=ValidatedBy::Browser>
-                    {[Some(people), grants, Some(end_date), Some(note), Some(language)]}
+                    {[proposals, Some(people), grants, Some(end_date), Some(note), Some(language)]}
                 </Form>
             </Columns>
         </ConsolePage>
     }
     .into_any()
+}
+
+fn entered(frame: &Frame, field: &str) -> String {
+    frame.flash.echoed(field).unwrap_or_default().to_owned()
+}
+
+/// Returns a field for each user name that waits to be confirmed, if there are any.
+fn proposal_fields(frame: &Frame) -> Option<AnyView> {
+    let addresses = frame.flash.echoed(field!(Invite.named_addresses)).filter(|text| !text.is_empty())?;
+    let name = field!(Invite.user_names);
+    let mut values = frame.flash.echoed_values(name);
+
+    let field = |(index, address): (usize, &str)| {
+        let id = format!("user-name-{index}");
+        let label = t!("console-invite-user-name", "of", address = address);
+        let value = values.next().unwrap_or_default().trim().to_owned();
+        let refused = match frame.flash.refusal_as() {
+            Some(AdminRefusal::Invitation(InvitationRefusal::UserNameTaken)) => true,
+            Some(AdminRefusal::Invitation(refusal)) => refusal.details().iter().any(|line| line.starts_with(address)),
+            _ => value.parse::<UserName>().is_err(),
+        };
+        view! { <TextField name id label value refused autocomplete="off" /> }.into_any()
+    };
+    let inputs: Vec<AnyView> = addresses.split_whitespace().enumerate().map(field).collect();
+
+    let fields = vec![(field!(Invite.named_addresses), addresses.to_owned())];
+    let banner = warning_banner(t!("console-invite-user-name", "confirm"));
+    Some(view! { <Hidden fields />{banner}{inputs} }.into_any())
 }
 
 /// Returns whether the form was refused because of a field.
@@ -126,7 +219,7 @@ fn address_and_name_fields(frame: &Frame) -> AnyView {
             name=field!(Invite.address)
             label=t!("console-invite-addresses")
             hint=t!("console-invite-addresses", "hint")
-            value=frame.entered(Invite::PATH, field!(Invite.address), "")
+            value=entered(frame, field!(Invite.address))
             maxlength=LIST_MAXLENGTH
             refused=is_refused(frame, field!(Invite.address))
         />
@@ -141,11 +234,12 @@ fn group_and_user_name_fields(frame: &Frame, groups: Vec<GroupView>) -> AnyView 
     let picker = view! { <GroupPicker name=field!(Invite.groups) legend=t!("console-groups") groups chosen /> };
     let hint = t!("console-invite-user-name", "hint");
     let user_name = optional_field(frame, field!(Invite.username), t!("console-invite-user-name"), Some(hint));
-    (picker, user_name).into_any()
+    let has_proposals = !entered(frame, field!(Invite.named_addresses)).is_empty();
+    (picker, (!has_proposals).then_some(user_name)).into_any()
 }
 
 fn optional_field(frame: &Frame, name: &'static str, label: String, hint: Option<String>) -> AnyView {
-    let value = frame.entered(Invite::PATH, name, "");
+    let value = entered(frame, name);
     let refused = is_refused(frame, name);
     view! { <TextField name label nostrip:hint=hint value presence=Presence::Optional refused autocomplete="off" /> }
         .into_any()
@@ -153,8 +247,12 @@ fn optional_field(frame: &Frame, name: &'static str, label: String, hint: Option
 
 fn language_field(frame: &Frame) -> AnyView {
     let name = field!(Invite.language);
-    let options = Language::ALL.map(|language| (language.tag().to_owned(), language.name().to_owned())).into();
-    let chosen = frame.entered(Invite::PATH, name, i18n::current().tag());
+    let mut options: Vec<_> =
+        Language::ALL.map(|language| (language.tag().to_owned(), language.name().to_owned())).into();
+    let chosen = frame.flash.echoed(name).unwrap_or_else(|| i18n::current().tag()).to_owned();
+    if chosen.is_empty() {
+        options.insert(0, (String::new(), t!("console-invite-language", "unchanged")));
+    }
     view! { <Select name label=t!("console-invite-language") options chosen /> }.into_any()
 }
 

@@ -43,6 +43,10 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     });
 
     add("-invite", paths::INVITE, admin, &|frame| invite::view(frame, groups()));
+    add("-invite-user-names", paths::INVITE, admin, &|frame| {
+        let flash = FlashMessage::default().with("named_addresses", "mia@example.net").with("user_names", "mia");
+        invite::view(Frame { flash, ..frame }, Vec::new())
+    });
     add("-release", paths::RELEASE_ADDRESS, admin, &release::view);
     add("-import-refused", paths::IMPORT, admin, &|frame| {
         let flash = AdminRefusal::Invitation(vec![FileProblem::new("7", invalid("address"))].into()).into();
@@ -186,6 +190,7 @@ fn preview() -> ImportPreview {
         created_groups: vec!["sales".to_owned()],
         ignored_columns: vec!["Office".to_owned()],
         external_addresses: vec!["bruno@example.org".to_owned()],
+        random_user_names: 0,
     };
 
     let people = vec![PlannedInvitation {

@@ -2,6 +2,7 @@
 
 use postern_admin::{AccountAction, Administration, Result};
 use postern_core::model::Permission::{ManageAccounts, ManageRoles, SupportAccounts};
+use postern_core::model::UserName;
 use postern_identity::i18n::{self, SLOT};
 use postern_identity::people::LifecycleState;
 use postern_web::ui::factor::FactorCatalog;
@@ -149,7 +150,7 @@ fn details(context: &PersonContext) -> AnyView {
     let end_date = last_moment(account.ends_at.as_deref()).map(|at| i18n::time::full(at).into_any());
 
     let facts = [
-        (t!("account-user-name"), Some(account.user_name.clone().into_any())),
+        (t!("account-user-name"), Some(user_name(context))),
         (t!("console-person-role"), Some(role.into_any())),
         (t!("console-person-details", "created"), day(&account.created_at)),
         (t!("console-person-details", "inviter"), context.person.inviter.as_deref().map(with_addresses)),
@@ -161,6 +162,15 @@ fn details(context: &PersonContext) -> AnyView {
     let facts = fact_list(facts);
 
     view! { <Section title actions=edit.into_any()>{facts}</Section> }.into_any()
+}
+
+/// Offers to replace a random user name, which a new invitation can do until the first sign-in.
+fn user_name(context: &PersonContext) -> AnyView {
+    let name = context.account().user_name.clone();
+    let is_open = context.account().state == LifecycleState::Invited && UserName::is_random(&name);
+    let link = (is_open && context.may(ManageAccounts))
+        .then(|| view! { <br /><a href=context.url(paths::INVITE)>{t!("console-invite-user-name", "choose")}</a> });
+    (name, link).into_any()
 }
 
 fn groups(context: &PersonContext) -> AnyView {

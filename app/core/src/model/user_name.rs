@@ -50,6 +50,11 @@ impl UserName {
         Self(format!("user-{}", HEXLOWER.encode(&bytes)))
     }
 
+    /// Returns whether a name has the form that [`Self::random`] gives.
+    pub fn is_random(name: &str) -> bool {
+        name.strip_prefix("user-").is_some_and(|hex| hex.len() == 12 && HEXLOWER.decode(hex.as_bytes()).is_ok())
+    }
+
     /// Returns whether applications give rights to a name, given in lower case.
     pub fn is_privileged(name: &str) -> bool {
         PRIVILEGED.contains(&name)

@@ -40,8 +40,8 @@ async fn help_desk(app: &TestApp) -> Administration {
 
 #[tokio::test]
 async fn only_addresses_at_the_organisations_domains_give_short_names() {
-    let app = portal_with_domains(&["example.org"]).await;
-    for address in [GRACE, "grace+x@example.org", "grace@sub.example.org"] {
+    let app = portal_with_domains(&["example.org", "gmail.com"]).await;
+    for address in [GRACE, "grace@gmail.com", "grace+x@example.org", "grace@sub.example.org"] {
         assert!(is_random(&sign_up(&app, address).await), "{address}");
     }
     assert_eq!(sign_up(&app, "grace@example.org").await, "grace");
@@ -60,6 +60,22 @@ async fn guest_whom_an_administrator_invites_does_not_get_the_name_of_a_colleagu
 
     assert!(is_random(&guest.user_name), "{}", guest.user_name);
     assert_eq!(sign_up(&app, "grace@example.org").await, "grace");
+}
+
+#[tokio::test]
+async fn administrator_gets_a_free_and_distinct_proposal_for_each_random_name() {
+    let app = portal_with_domains(&["example.net"]).await;
+    sign_up(&app, BOB).await;
+    let named = |name: &str, address| Invitee { display_name: Some(name.to_owned()), ..invitee(address) };
+    let mut people = [BOB, "kim@example.net", "bob@gmail.com", "bob@gmx.de", "root@gmx.de"].map(invitee).to_vec();
+    people.extend([named("Zoë Berg", "mimi09@gmx.de"), named("Юрий", "yuri@gmx.de")]);
+
+    let proposals = app.portal.admin.invitations().propose_user_names(&people).await.done();
+
+    let names: Vec<&str> = proposals.iter().map(|(_, name)| name.as_str()).collect();
+    assert_eq!(names, ["bob2", "bob3", "user", "zoe.berg", "yuri"]);
+    assert_eq!(app.portal.admin.invitations().list(None).await.done().items, []);
+    assert_eq!(app.portal.admin.invitations().invite_all(people).await.done().random_user_names, 5);
 }
 
 #[tokio::test]

@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 use postern_admin::{AccountSummary, DirectoryRequest, RunResult};
-use postern_core::model::{ApiKey, EmailAddress, GroupName, Language, Role, Secret};
+use postern_core::model::{ApiKey, EmailAddress, GroupName, Language, Role, Secret, UserName};
 use postern_directory::{EntryProblem, Progress};
 use postern_identity::settings::parse::from_str;
 use postern_mfa_api::{PortableClient, PortableUser};
@@ -138,6 +138,10 @@ pub struct InviteArgs {
     /// A file with the column address, and optionally name, username, groups, language and until
     #[arg(long, value_name = "CSV", value_parser = read_text)]
     pub file: Option<Secret<String>>,
+    /// The user name, for one address. Outside your organisation's domains, the default is random
+    #[arg(long, value_name = "NAME", conflicts_with = "file")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub username: Option<UserName>,
     /// A group for the new accounts, which is created if necessary. Can be repeated
     #[arg(long = "group", value_name = "GROUP")]
     #[serde(default)]

@@ -125,3 +125,40 @@ async fn invitation_list_with_a_mistake_is_shown_again_after_a_step_up() {
     assert_eq!(page.attributes("[aria-invalid]", "name"), ["address"]);
     assert!(page.body.contains("zed@example.org"));
 }
+
+#[tokio::test]
+async fn proposed_user_names_wait_for_confirmation_through_a_mistake_and_a_step_up() {
+    const INVITE: &str = "/forms/admin/invitations/invite";
+    let app = TestApp::open(Backend::Embedded).await;
+    let invitations = app.services().admin.invitations();
+    let (mut browser, mut key) = operator_with_key(&app, Some(Role::Administrator)).await;
+    let list = ("address", "mia@gmail.com, mia@gmx.de, zed@example.org");
+    let confirm = |name| [list, ("user_names", name)];
+
+    let page = browser.open("/admin/people/invite").await;
+    let page = browser.submit(&page, INVITE, &[list, ("note", "Welcome")]).await;
+    assert_eq!(page.attributes("[name=user_names], [name=note]", "value"), ["mia", "mia2", "Welcome"]);
+
+    let page = browser.submit(&page, INVITE, &confirm("mia2")).await;
+    assert_eq!(page.attributes("input[aria-invalid]", "id"), ["user-name-1"]);
+    assert_eq!(invitations.list(None).await.expect("a list").items, []);
+
+    app.advance(STALE_SECS);
+    let interrupted = browser.post(&page, INVITE, &confirm("granny")).await;
+    verify_key(&mut browser, &mut key, interrupted).await;
+
+    let invited = invitations.list(None).await.expect("a list").items;
+    assert_eq!(invited.iter().map(|it| it.user_name.as_str()).collect::<Vec<_>>(), ["granny", "mia2", "zed"]);
+}
+
+#[tokio::test]
+async fn restored_tab_says_that_nobody_was_invited() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let (mut browser, _) = operator_with_key(&app, Some(Role::Administrator)).await;
+    let page = browser.open("/admin/people/invite").await;
+    let asked = browser.post(&page, "/forms/admin/invitations/invite", &[("address", "mia@gmx.de")]).await;
+
+    app.advance(STALE_SECS);
+    let restored = browser.get(asked.location().expect("a redirect")).await;
+    assert!(restored.body.contains("Nobody is invited"));
+}

@@ -38,8 +38,10 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     std::fs::write(&ansi, b"email;name\njuergen@example.org;J\xfcrgen").expect("a file");
     expect(&format!("accounts invite --file {ansi}"), 1, "Line 2: The text is not UTF-8");
     expect(&format!("accounts invite {ADA} eve@example.org --json"), 0, r#""have_account":1"#);
+    expect("accounts invite mia@gmx.de", 0, " --username mia\n");
+    expect("accounts invite mia@gmx.de --username mia", 0, ", as mia.");
     expect("invitations revoke eve@example.org", 0, "Done.");
-    assert!(!expect("invitations list", 0, "bob@example.org  Bob   staff").contains("eve@"));
+    assert!(!expect("invitations list", 0, "Bob   staff").contains("eve@"));
 
     expect("gate check ada wiki.example.org", 1, "one of these groups: admins, staff");
     expect(&format!("accounts why {ADA}"), 0, "wiki.example.org: Denied");
