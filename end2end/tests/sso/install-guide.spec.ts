@@ -5,6 +5,7 @@ import { readdirSync } from "node:fs";
 import { type Server, createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type APIRequestContext, type Browser, type Page, test as base, expect } from "@playwright/test";
+import { extract } from "../../fixtures/form-client.ts";
 import { codeBlocks, commands } from "../../fixtures/guides.ts";
 import "../../fixtures/localhost.ts";
 import { DOMAIN, Machine } from "../../fixtures/machine.ts";
@@ -24,6 +25,7 @@ const BEHIND_PROXY = "operate/https.md";
 const PORTAL = `mfa.${DOMAIN}`;
 const WIKI = `wiki.${DOMAIN}`;
 const NOTES = `notes.${DOMAIN}`;
+const NO_LOGIN = "";
 
 const PROXIES = [
   { title: "Debian's nginx", Kind: Nginx, program: () => "/usr/sbin/nginx" },
@@ -84,13 +86,16 @@ const withMachine = base.extend<Fixtures>({
 
 withMachine.use({ ignoreHTTPSErrors: true });
 
-/** Runs the commands of the installation guide, and returns the set-up link. `tls` are the last answers to `postern init`. */
-async function install(machine: Machine, mail: MailServer, origin: string, tls: string[]): Promise<string> {
+/** Installs Postern for a company, and returns the set-up link. `tls` are the last answers to `postern init`. */
+function install(machine: Machine, mail: MailServer, origin: string, tls: string[]): Promise<string> {
+  const defaultSender = "";
+  return installWith(machine, origin, ["Example", DOMAIN, `it@${DOMAIN}`, origin, new URL(mail.url).host, NO_LOGIN, defaultSender, ...tls]);
+}
+
+/** Runs the commands of the installation guide, and returns the set-up link. */
+async function installWith(machine: Machine, origin: string, answers: string[]): Promise<string> {
   const steps = commands(INSTALL, "Steps");
   expect(steps.length, steps.join("\n")).toBeLessThanOrEqual(4);
-  const noLogin = "";
-  const defaultSender = "";
-  const answers = ["Example", DOMAIN, `it@${DOMAIN}`, origin, new URL(mail.url).host, noLogin, defaultSender, ...tls];
   let output = "";
   for (const command of steps) output = await machine.run(command, command.endsWith(" init") ? answers : []);
   const link = output.split(/\s+/).find((word) => word.startsWith(`${origin}/`));
@@ -118,11 +123,12 @@ async function addApplication(page: Page, origin: string, application: Applicati
   await expect(main).toContainText(`${application.name} was added.`);
 }
 
-/** Copies the one block from the Connection tab into the proxy, with the application's own address. */
+/** Copies the configuration from the Connection tab into the proxy, with the application's own address. */
 async function pasteConfiguration(page: Page, proxy: ReverseProxy, application: Application) {
   await page.getByRole("link", { name: proxy.name, exact: true }).click();
   await page.waitForURL(/proxy=/);
-  const block = await page.locator(".proxy-files code").innerText();
+  const [block, shared] = await page.locator(".proxy-files code").allInnerTexts();
+  if (shared) proxy.saveOnce("postern-gate", shared);
   await proxy.paste(block.replace("127.0.0.1:8080", application.address));
 }
 
@@ -234,3 +240,34 @@ for (const { title, Kind, program } of PROXIES) {
     await expectProtection(page, request, origin, proxy, wiki, notes);
   });
 }
+
+withMachine("a family without a domain gets from the package to a relative's user name in an application", { tag: "@slow" }, async ({ browser, page, request, machine, mail, wiki }) => {
+  const origin = `http://localhost:${await freePort()}`;
+  const link = await installWith(machine, origin, ["Berg", "gmail.com", "Jonas", origin, new URL(mail.url).host, NO_LOGIN, "berg@gmail.com"]);
+  await SecurityKey.plugIn(page, KINDS["this device"]);
+  await new SetupPage(page, new Monitor(origin)).complete(link, "Jonas Berg", "jonas@gmail.com");
+  const redirect_uri = `http://${wiki.address}/callback`;
+  const { client_id, client_secret } = JSON.parse(await machine.run(`sudo postern-admin apps add Wiki --redirect-uri ${redirect_uri} --json`));
+
+  await page.goto(`${origin}/admin/people/invite`);
+  await page.getByLabel("Email addresses").fill("Mia Berg <mimi09@gmx.de>");
+  await page.getByRole("button", { name: "Send invitation" }).click();
+  await expect(page.getByLabel("User name for")).toHaveValue("mia.berg");
+  await page.getByRole("button", { name: "Send invitation" }).click();
+
+  const mia = await browser.newPage();
+  await SecurityKey.plugIn(mia, KINDS["a synced passkey"]);
+  const { text } = await mail.read("mimi09@gmx.de", /invited/);
+  await mia.goto(extract(text ?? "", /(\S+\/invitation\?\S+)/));
+  await mia.getByRole("button", { name: "Accept invitation" }).click();
+  await mia.getByRole("button", { name: "Add a passkey" }).click();
+  await mia.getByRole("link", { name: "I’ve saved them" }).click();
+
+  const provider = await (await request.get(`${origin}/.well-known/openid-configuration`)).json();
+  await mia.goto(`${provider.authorization_endpoint}?${new URLSearchParams({ client_id, redirect_uri, response_type: "code", scope: "openid profile" })}`);
+  await mia.waitForURL(`${redirect_uri}?*`);
+  const form = { grant_type: "authorization_code", code: extract(mia.url(), /code=([^&]+)/), redirect_uri, client_id, client_secret };
+  const { access_token } = await (await request.post(provider.token_endpoint, { form })).json();
+  const claims = await request.get(provider.userinfo_endpoint, { headers: { authorization: `Bearer ${access_token}` } });
+  expect(await claims.json()).toMatchObject({ preferred_username: "mia.berg" });
+});

@@ -1,7 +1,7 @@
 //! The configuration of each reverse proxy, made from the files in `deploy/gate`, which the system tests run.
 //!
-//! nginx and Caddy get one block for each application. It has its own copy of those files, so that it needs no other
-//! file and can stand beside the blocks of other applications.
+//! nginx gets one block for each application. It has its own copy of those files, so that it needs no other file and
+//! can stand beside the blocks of other applications. Caddy's sites all import one file.
 
 use askama::Template;
 use postern_admin::PortalAddress;
@@ -71,7 +71,7 @@ impl Proxy {
         }
         match (self, portal) {
             (Self::Nginx, _) => vec![nginx_site(portal, &hosts)],
-            (Self::Caddy, _) => vec![caddy_site(portal, &hosts)],
+            (Self::Caddy, _) => vec![caddy_site(&hosts), caddy_gate(portal)],
             (Self::Traefik | Self::Haproxy, PortalAddress::Https { .. }) => Vec::new(),
             (Self::Traefik, PortalAddress::Http(_)) => {
                 vec![ProxyFile::new("traefik.yml", with_address(TRAEFIK, portal))]
@@ -145,10 +145,12 @@ fn nginx_gate_locations(portal: &PortalAddress, upstream: &str) -> String {
 
 #[derive(Template)]
 #[template(path = "caddy-site.txt", escape = "none")]
-struct CaddySite<'a> {
-    name: &'a str,
+struct CaddySite {
     hosts: String,
-    gate: String,
+}
+
+fn caddy_site(hosts: &[&str]) -> ProxyFile {
+    ProxyFile::new("/etc/caddy/Caddyfile", CaddySite { hosts: hosts.join(", ") }.to_string())
 }
 
 /// Returns the body of the first snippet, which protects a whole site.
@@ -157,8 +159,8 @@ fn caddy_directives() -> &'static str {
     rest.split_once("\n}").map_or(rest, |(body, _)| body).trim()
 }
 
-/// `hosts` must not be empty.
-fn caddy_site(portal: &PortalAddress, hosts: &[&str]) -> ProxyFile {
+/// Returns the file that sites import. It has the name of the snippet, so that a site works with either.
+fn caddy_gate(portal: &PortalAddress) -> ProxyFile {
     let forward_auth = match portal {
         PortalAddress::Http(_) => format!("{portal} {{"),
         PortalAddress::Https { host, .. } => format!(
@@ -171,8 +173,7 @@ fn caddy_site(portal: &PortalAddress, hosts: &[&str]) -> ProxyFile {
         ),
     };
     let gate = caddy_directives().replace(&format!("{EXAMPLE_ADDRESS} {{"), &forward_auth);
-    let site = CaddySite { name: hosts[0], hosts: hosts.join(", "), gate };
-    ProxyFile::new("/etc/caddy/Caddyfile", site.to_string())
+    ProxyFile::new("/etc/caddy/postern-gate", gate.replace("\n\t", "\n"))
 }
 
 #[cfg(test)]
@@ -211,7 +212,7 @@ mod tests {
             (Proxy::Nginx, NGINX_HTTP),
             (Proxy::Nginx, NGINX_SERVER),
             (Proxy::Nginx, NGINX_LOCATION),
-            (Proxy::Caddy, CADDYFILE.split_once("(postern-gate-pass)").expect("a second snippet").0),
+            (Proxy::Caddy, CADDYFILE.split_once("\n}").expect("the end of the first snippet").0),
         ] {
             for portal in [behind_proxy(), with_tls()] {
                 let block = text(proxy, &portal, &["notes.example.org"]);
@@ -265,7 +266,7 @@ mod tests {
         for (proxy, expected) in [
             (Proxy::Nginx, "server_name a.example.org b.example.org;"),
             (Proxy::Nginx, r"if ($host !~ ^(a\.example\.org|b\.example\.org)$) {"),
-            (Proxy::Caddy, "\na.example.org, b.example.org {\n"),
+            (Proxy::Caddy, "a.example.org, b.example.org {\n\timport postern-gate\n"),
             (Proxy::Haproxy, "-i a.example.org b.example.org }"),
         ] {
             let text = text(proxy, &behind_proxy(), &["a.example.org", "*.example.net", "b.example.org"]);
