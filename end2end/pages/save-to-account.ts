@@ -1,9 +1,9 @@
 import type { Page } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
-import { BasePage } from "./base-page.ts";
+import { Challenge } from "./challenge.ts";
 import { t } from "./i18n.ts";
 
-export class SaveToAccount extends BasePage {
+export class SaveToAccount extends Challenge {
   constructor(page: Page, monitor: Monitor) {
     super(page, monitor, "/account/keep");
   }

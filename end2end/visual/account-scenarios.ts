@@ -201,6 +201,8 @@ export const accountScenarios: Record<string, Scenario> = {
     await overview.open();
     await checkpoint("overview-keep");
     await saveToAccount.open();
+    await checkpoint("keep-proof");
+    await saveToAccount.touch();
     await checkpoint("keep");
     await saveToAccount.save();
     await checkpoint("account-kept");
@@ -212,7 +214,6 @@ export const accountScenarios: Record<string, Scenario> = {
     await account.signOut();
     await visitor.confirmAddress();
     await saveToAccount.open();
-    await saveToAccount.save();
     await checkpoint("keep-exists");
   },
 };

@@ -69,6 +69,12 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
             services.gate.clone(),
             services.radius.clone(),
         ),
+        postern_account::save_session_routes(
+            services.accounts.clone(),
+            services.sign_in.clone(),
+            services.notes.clone(),
+            factors,
+        ),
         postern_account::invitation_routes(services.accounts.clone(), services.sign_in.clone()),
         postern_account::hardware_token_routes(services.hardware_tokens.clone(), services.recovery_codes.clone()),
         application_icons::routes(),

@@ -2,8 +2,8 @@
 
 use postern_core::assurance;
 use postern_core::engine::Result;
-use postern_core::factor::email_code;
 use postern_core::factor::security_key::is_demo_key;
+use postern_core::factor::{email_code, is_second_factor};
 use postern_core::model::{
     Account, EmailAddress, FactorId, FactorRecord, Refusal, SessionContext, SessionEntry, Timestamp, User,
 };
@@ -19,7 +19,6 @@ use super::service::Accounts;
 #[derive(Clone, Debug)]
 pub struct ClaimableFactor {
     pub record: FactorRecord,
-    pub verified_at: Option<Timestamp>,
     /// Whether the factor was verified in the last 10 minutes, which is required to carry it over.
     pub is_fresh: bool,
 }
@@ -27,29 +26,45 @@ pub struct ClaimableFactor {
 impl ClaimableFactor {
     /// Returns the factors that an account can keep, email first.
     pub fn list(state: &SessionState) -> Vec<Self> {
-        let claimable = |record: &FactorRecord| {
-            let verified_at = state.verified_at(record.id);
-            Self {
-                record: record.clone(),
-                verified_at,
-                is_fresh: verified_at.is_some_and(|at| state.now <= at + MAX_PROOF_AGE),
-            }
+        let claimable = |record: &FactorRecord| Self {
+            record: record.clone(),
+            is_fresh: state.verified_at(record.id).is_some_and(|at| state.now <= at + MAX_PROOF_AGE),
         };
         state.enrolled().filter(|factor| is_claimable(factor)).map(claimable).collect()
     }
 }
 
 impl Accounts {
-    /// Creates an account from the session's verified email address and `selected` factors. Other factors are removed.
+    /// Creates an account from the session's verified email address and `selected` factors, without the `skipped` ones.
     ///
     /// # Errors
-    /// Fails if the email address or a security key is taken, sign-up is closed, or a verification is stale.
-    pub async fn create_from_session(&self, context: &SessionContext, selected: &[FactorId]) -> Result<SignedIn> {
-        let outcome = self.convert_visitor(context, selected).await;
+    /// Fails if the email address or a security key is taken, sign-up is closed, or a verification is stale. Also
+    /// fails if a second factor is in neither list, as when another tab has just added it.
+    pub async fn create_from_session(
+        &self,
+        context: &SessionContext,
+        selected: &[FactorId],
+        skipped: &[FactorId],
+    ) -> Result<SignedIn> {
+        let outcome = self.convert_visitor(context, selected, skipped).await;
         log_result(context, &email_code::KIND, AuthEvent::SavedToAccount, outcome)
     }
 
-    async fn convert_visitor(&self, context: &SessionContext, selected: &[FactorId]) -> Result<SignedIn> {
+    /// Refuses an address that is taken or may not sign up. Only somebody who has verified it may learn which.
+    pub(crate) async fn check_can_sign_up(&self, address: &EmailAddress) -> Result<()> {
+        // Checked first, so that somebody who has an account or an invitation is told to sign in.
+        if self.repository.find_by_address(address, self.backend.now()).await?.is_some() {
+            return Err(Refusal::AddressTaken.into());
+        }
+        if self.backend.settings.sign_up.allows(address) { Ok(()) } else { Err(Refusal::SignUpClosed.into()) }
+    }
+
+    async fn convert_visitor(
+        &self,
+        context: &SessionContext,
+        selected: &[FactorId],
+        skipped: &[FactorId],
+    ) -> Result<SignedIn> {
         let now = self.backend.now();
         if context.is_signed_in() {
             return Err(Refusal::AddressOfAccount.into());
@@ -62,10 +77,8 @@ impl Accounts {
         let address = loop {
             let mut edit = self.editor.edit_own(&mut tx, context).await?;
             let address = check_fresh(context, &edit.user, selected, now)?;
-            // Checked before `sign_up`, so that somebody who has an account or an invitation is told to sign in.
-            if self.repository.find_by_address(&address, now).await?.is_some() {
-                return Err(Refusal::AddressTaken.into());
-            }
+            self.check_can_sign_up(&address).await?;
+            check_all_chosen(&edit.user, selected, skipped)?;
 
             let account =
                 admit(&self.backend, &self.repository, &mut tx, id, &address, context.browser.language).await?;
@@ -102,6 +115,13 @@ fn check_fresh(context: &SessionContext, user: &User, selected: &[FactorId], now
     let is_verified = |id: &FactorId| is_enrolled(id) && is_fresh(user, context, *id, now);
     let all_fresh = email.iter().chain(selected).all(is_verified);
     if all_fresh { Ok(address) } else { Err(Refusal::NotConfirmed.into()) }
+}
+
+/// Checks that the visitor has made a choice for every second factor that an account could keep.
+fn check_all_chosen(user: &User, selected: &[FactorId], skipped: &[FactorId]) -> Result<()> {
+    let mut factors = user.factors.iter().filter(|factor| is_second_factor(factor) && is_claimable(factor));
+    let all_chosen = factors.all(|factor| selected.contains(&factor.id) || skipped.contains(&factor.id));
+    if all_chosen { Ok(()) } else { Err(Refusal::NotConfirmed.into()) }
 }
 
 /// Converts an anonymous user's record into a signed-in account, dropping unselected factors.

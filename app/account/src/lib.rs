@@ -32,6 +32,7 @@ pub use pages::home::HomeGuide;
 pub use pages::invitation::routes as invitation_routes;
 #[cfg(debug_assertions)]
 pub use pages::samples::samples;
+pub use pages::save_session::routes as save_session_routes;
 pub use reports::{ReportLinkDetails, Reports, RestoreRequirement};
 pub use service::Accounts;
 pub use suggestion::Suggestion;
@@ -52,7 +53,6 @@ pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, r
         .provide(accounts.security_keys.clone());
     let account = Routes::new()
         .merge(security)
-        .merge(pages::save_session::routes())
         .merge(pages::remove_factor::routes())
         .merge(pages::end_sessions::routes())
         .merge(pages::change_address::routes())

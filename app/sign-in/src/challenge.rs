@@ -151,6 +151,7 @@ impl<'a> Challenge<'a> {
             now: self.now,
             action: (self.flow.action)(choice.kind.clone()),
             key_options: self.flow.key_options,
+            credential: None,
             origin: &self.origin,
             has_alternatives,
             is_sign_in: self.flow.page == Page::SIGN_IN,
@@ -272,6 +273,10 @@ async fn send_challenge() -> UiResult {
 }
 
 /// Reads the challenge response from `answer` (set by a script or the demo authenticator), or else the typed `code`.
+/// The route must provide the [`FactorKind`].
+///
+/// # Errors
+/// [`Refusal::Missing`] if both are empty.
 pub fn read_challenge_response(code: &Input, answer: &Input) -> Result<FactorAnswer, Refusal> {
     let text = answer.or(code).optional().ok_or(Refusal::Missing)?;
     Ok(FactorAnswer::new(expect_context(), text))

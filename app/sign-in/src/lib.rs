@@ -45,11 +45,12 @@ use postern_web::ui::factor::FactorCatalog;
 use crate::factors::webauthn::SecurityKeys;
 
 pub use api::IDENTIFICATION_OPTIONS;
+pub use challenge::read_challenge_response;
 pub use page::answer_sign_in;
 #[cfg(debug_assertions)]
 pub use samples::samples;
 pub use service::{InvitationOffer, PendingSignInState, SignIn, SignInOutcome};
-pub use step_up::answer_step_up;
+pub use step_up::{STEP_UP_OPTIONS, answer_step_up};
 
 translations!();
 

@@ -78,6 +78,15 @@ async fn load_first_step(request: &RequestContext, sign_in: &SignIn, flash: Flas
     Ok(Reply::page(t!("sign-in-title"), scripts, step.view(&request.app.origin(), request.app.now())))
 }
 
+/// Returns whether signing in would delete second factors that the visitor can still save.
+async fn has_unsaved_factors(request: &RequestContext, sign_in: &SignIn) -> UiResult<bool> {
+    // The page that saves them sends somebody who has an account here, to add them again.
+    Ok(sign_in.is_sign_up_open()
+        && next_page() != Page::ADD_FACTOR
+        && !request.session.is_new()
+        && request.state().await?.enrolled().any(is_second_factor))
+}
+
 /// Returns the step of a sign-in that has begun, if there is one.
 async fn load_later_step(
     request: &RequestContext,

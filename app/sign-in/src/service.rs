@@ -429,7 +429,12 @@ impl SignIn {
         Ok(choices)
     }
 
-    async fn choice(
+    /// Returns what a challenge for one kind of factor needs, or `None` if the user has no such factor.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a factor cannot be decoded.
+    pub async fn choice(
         &self,
         context: &SessionContext,
         account: UserId,

@@ -19,11 +19,10 @@ use super::service::SignIn;
 
 const PAGE: Page = Page::STEP_UP;
 
-pub const FLOW: Flow = Flow {
-    page: PAGE,
-    action: |kind| action::<VerifyFactor>(kind),
-    key_options: "/api/v1/security-keys/authentication",
-};
+/// The path of the WebAuthn options with which a session verifies one of its own keys.
+pub const STEP_UP_OPTIONS: &str = "/api/v1/security-keys/authentication";
+
+pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: STEP_UP_OPTIONS };
 
 pub fn routes(factors: &FactorCatalog) -> Routes {
     let forms = verification_routes::<VerifyFactor>(factors, FactorLevel::Mail, SessionPolicy::Required, PAGE);

@@ -3,32 +3,43 @@ import { hotpCode } from "../../fixtures/authenticator.ts";
 import { SecurityKey } from "../../fixtures/security-key.ts";
 import { expect, test } from "../../fixtures/test.ts";
 import { ADA } from "../../pages/visitor.ts";
-import { texts } from "../../pages/texts.ts";
 
 test.use({ mailDelivery: "mail server" });
 
-test("saving a session creates an account that accepts its TOTP factor", async ({ visitor, mail }) => {
+test("saving all methods in minute 55, on one page, none lost", async ({ visitor, mail, portal }) => {
   const { overview, saveToAccount, account, signIn, securityKeys: keys, page } = visitor;
   await SecurityKey.plugIn(page);
   await visitor.confirmAddress();
   const app = await visitor.enrolTotp();
+  const token = await visitor.enrolHotp();
   await keys.open();
   await keys.register("Blue key");
   await keys.verify();
+  const elapsed = 55 * 60;
+  portal.clock.advance(elapsed);
   await overview.open();
   const before = (await page.context().cookies()).find(({ name }) => name === "postern");
   await overview.followLink("Save to an account");
-  await saveToAccount.expectHeading("Save to an account");
+
+  const visited = new Set<string>();
+  page.on("framenavigated", (frame) => visited.add(new URL(frame.url()).pathname));
+  await saveToAccount.press("Send code");
+  await saveToAccount.type(await visitor.readCode());
+  await saveToAccount.type(app.at(Date.now() / 1000 + elapsed));
+  await saveToAccount.reload();
+  await saveToAccount.type(hotpCode(token, 1));
+  await saveToAccount.touch();
+  expect([...visited]).toEqual([saveToAccount.path]);
   await expect(page.getByText(`Create an account for ${ADA}`)).toBeVisible();
-  await expect(saveToAccount.ticks).toHaveCount(2);
-  for (const name of [/^Authenticator app/, /^Blue key/]) await expect(saveToAccount.tick(name)).toBeChecked();
+  await expect(saveToAccount.ticks).toHaveCount(3);
+  for (const name of [/^Authenticator app/, /^Hardware token/, /^Blue key/]) await expect(saveToAccount.tick(name)).toBeChecked();
   await saveToAccount.save();
 
   await account.expectMessage("Your account has been created.");
   await account.expectAddress(ADA);
   await expect(account.offer).toContainText("Get recovery codes");
   await account.expectSignedInWith("a key");
-  await expect(account.factorNames).toHaveText(["Authenticator app", "Blue key"]);
+  await expect(account.factorNames).toHaveText(["Authenticator app", "Hardware token", "Blue key"]);
   const after = await page.context().cookies();
   expect(after.find(({ name }) => name === "postern")?.value).not.toBe(before?.value);
   await mail?.read(ADA, /: Your account was created$/);
@@ -38,16 +49,23 @@ test("saving a session creates an account that accepts its TOTP factor", async (
   await visitor.signInByEmail();
   await signIn.expectSecondFactor();
   await signIn.second.chooseMethod("Authenticator app");
-  await signIn.second.type(app.next());
+  await signIn.second.type(app.at(Date.now() / 1000 + elapsed + 30));
   await account.expectAddress(ADA);
   await account.expectSignedInWith("a code");
 });
 
-test("saving without a confirmed address links to email confirmation", { tag: "@slow" }, async ({ visitor: { saveToAccount, emailCode } }) => {
+test("visitor who has an account is led to add methods there, not back to saving", { tag: "@slow" }, async ({ visitor }) => {
+  const { saveToAccount, account, page } = visitor;
+  await visitor.signInByEmail();
+  await account.signOut();
+  await visitor.enrolTotp();
   await saveToAccount.open();
-  await saveToAccount.expectMessage("You have not confirmed an email address yet.");
-  await saveToAccount.followLink(texts.askForAddress);
-  await emailCode.expectHeading(texts.askForAddress);
+  await page.getByLabel("Email address").fill(ADA);
+  await saveToAccount.press("Send code");
+  await saveToAccount.type(await visitor.readCode());
+  await saveToAccount.expectMessage("already exists", "Signing in deletes the methods of this session.");
+  await saveToAccount.followLink("Sign in", page.getByRole("main"));
+  await expect(page.getByRole("link", { name: "Save to an account" })).toHaveCount(0);
 });
 
 test.describe("without scripts", () => {

@@ -30,8 +30,9 @@ const VAULT_CSP: HeaderValue = HeaderValue::from_static(
 ///
 /// The list is central on purpose: each entry lets scripts call the API with the visitor's session, so all of them are
 /// reviewed in one place, beside the policy that they relax.
-const FETCH_PATHS: [&str; 12] = [
+const FETCH_PATHS: [&str; 13] = [
     Page::SECURITY_KEYS.path(),
+    Page::SAVE_SESSION.path(),
     Page::SECURITY.path(),
     Page::ADD_FACTOR.path(),
     Page::ADD_PASSKEY.path(),

@@ -11,29 +11,26 @@ error-support = Wenn Sie Hilfe brauchen, wenden Sie sich an { $contact }.
 
 save-account-heading = In einem Konto speichern
 save-account-intro = Legen Sie ein Konto für { $address } an und behalten Sie die Methoden, die Sie eingerichtet haben.
-    .no-address = Legen Sie ein Konto an und behalten Sie die Methoden, die Sie eingerichtet haben.
+    .proofs = Bestätigen Sie zuerst jede Methode, die Sie in den letzten 10 Minuten nicht verwendet haben.
+save-account-address = Mit dieser Adresse melden Sie sich künftig an.
+save-account-left = Noch { $count } zu bestätigen
+save-account-skip = Diese Methode nicht speichern
+save-account-demo-key = Der Demo-Schlüssel lässt sich nicht speichern.
 save-account-factors = Diese zweiten Faktoren speichern
 save-account-none = Bis Sie einen zweiten Faktor hinzufügen, kann sich jeder anmelden, der Ihr Postfach lesen kann.
-save-account-none-selected = Wählen Sie keinen aus, kann sich jeder anmelden, der Ihre E-Mails lesen kann, bis Sie einen hinzufügen.
-save-account-confirmed = bestätigt: { $time }
-save-account-not-confirmed = noch nicht bestätigt
-save-account-confirm-again = Zuerst erneut bestätigen
+save-account-none-selected = Nicht ausgewählte Methoden werden gelöscht. Wählen Sie keine aus, kann sich jeder anmelden, der Ihre E-Mails lesen kann, bis Sie eine hinzufügen.
 save-account-keep = Konto anlegen
 save-account-back = Nicht jetzt
-save-account-sign-in = Anmelden
-save-account-confirm-address-again = E-Mail-Adresse erneut bestätigen
-save-account-confirm-address = E-Mail-Adresse bestätigen
 save-account-exists = Für diese E-Mail-Adresse gibt es schon ein Konto.
-    .text = Melden Sie sich dort an und richten Sie Ihre Methoden dann neu ein.
-save-account-no-address = Sie haben noch keine E-Mail-Adresse bestätigt.
-    .text = Bestätigen Sie sie und kommen Sie dann zurück.
-save-account-address-stale = Sie haben Ihre E-Mail-Adresse vor mehr als 10 Minuten bestätigt.
-    .text = Bestätigen Sie sie erneut, um das Konto anzulegen.
-save-account-factor-stale = Eine dieser Methoden haben Sie vor mehr als 10 Minuten bestätigt.
-    .text = Bestätigen Sie sie erneut, oder legen Sie das Konto ohne sie an.
+    .text = Beim Anmelden werden die Methoden dieser Sitzung gelöscht. Richten Sie sie in Ihrem Konto neu ein.
+save-account-not-yet = Ihr Konto wurde noch nicht angelegt.
+    .text = Eine Methode ist neu oder muss bestätigt werden.
+session-ends = Sitzung endet in { $time }
+    .elapsed = Diese Sitzung ist beendet.
 
 ## Email code
 
+email-code-another = Andere Adresse verwenden
 email-code-no-address = Geben Sie Ihre E-Mail-Adresse ein.
     .text = Zum Beispiel: ada@example.org.
 

@@ -11,29 +11,26 @@ error-support = If you need help, contact { $contact }.
 
 save-account-heading = Save to an account
 save-account-intro = Create an account for { $address } and keep the methods you have set up.
-    .no-address = Create an account and keep the methods you have set up.
+    .proofs = First confirm each method that you have not used in the last 10 minutes.
+save-account-address = You will sign in with this address.
+save-account-left = { $count } left to confirm
+save-account-skip = Do not save this method
+save-account-demo-key = The demo key cannot be saved.
 save-account-factors = Second factors to save
 save-account-none = Until you add a second factor, anyone who can read your mailbox can sign in.
-save-account-none-selected = If you select none, anyone who can read your mailbox can sign in until you add one.
-save-account-confirmed = confirmed { $time }
-save-account-not-confirmed = not confirmed yet
-save-account-confirm-again = Confirm again first
+save-account-none-selected = Unselected methods are deleted. If you select none, anyone who can read your mailbox can sign in until you add one.
 save-account-keep = Create account
 save-account-back = Not now
-save-account-sign-in = Sign in
-save-account-confirm-address-again = Confirm your email address again
-save-account-confirm-address = Confirm your email address
 save-account-exists = An account with this email address already exists.
-    .text = Sign in to it, then set up your methods again there.
-save-account-no-address = You have not confirmed an email address yet.
-    .text = Confirm it, then come back.
-save-account-address-stale = You confirmed your email address more than 10 minutes ago.
-    .text = Confirm it again to create the account.
-save-account-factor-stale = You confirmed one of these methods more than 10 minutes ago.
-    .text = Confirm it again, or create the account without it.
+    .text = Signing in deletes the methods of this session. Set them up again in your account.
+save-account-not-yet = Your account has not been created yet.
+    .text = A method is new, or needs to be confirmed.
+session-ends = Session ends in { $time }
+    .elapsed = This session has ended.
 
 ## Email code
 
+email-code-another = Use a different address
 email-code-no-address = Enter your email address.
     .text = For example: ada@example.org.
 

@@ -11,29 +11,26 @@ error-support = Si vous avez besoin d’aide, contactez { $contact }.
 
 save-account-heading = Enregistrer dans un compte
 save-account-intro = Créez un compte pour { $address } et conservez les méthodes que vous avez configurées.
-    .no-address = Créez un compte et conservez les méthodes que vous avez configurées.
+    .proofs = Confirmez d’abord chaque méthode que vous n’avez pas utilisée depuis 10 minutes.
+save-account-address = Vous vous connecterez avec cette adresse.
+save-account-left = Encore { $count } à confirmer
+save-account-skip = Ne pas enregistrer cette méthode
+save-account-demo-key = La clé de démonstration ne peut pas être enregistrée.
 save-account-factors = Seconds facteurs à enregistrer
 save-account-none = Sans second facteur, toute personne qui peut lire vos e-mails peut se connecter.
-save-account-none-selected = Si vous n’en sélectionnez aucun, quiconque a accès à votre messagerie pourra se connecter jusqu’à ce que vous en ajoutiez un.
-save-account-confirmed = confirmation : { $time }
-save-account-not-confirmed = pas encore confirmé
-save-account-confirm-again = Reconfirmer d’abord
+save-account-none-selected = Les méthodes non sélectionnées sont supprimées. Si vous n’en sélectionnez aucune, quiconque a accès à votre messagerie pourra se connecter jusqu’à ce que vous en ajoutiez une.
 save-account-keep = Créer le compte
 save-account-back = Plus tard
-save-account-sign-in = Se connecter
-save-account-confirm-address-again = Reconfirmer votre adresse e-mail
-save-account-confirm-address = Confirmer votre adresse e-mail
 save-account-exists = Un compte existe déjà avec cette adresse e-mail.
-    .text = Connectez-vous à ce compte, puis configurez-y à nouveau vos méthodes.
-save-account-no-address = Vous n’avez pas encore confirmé d’adresse e-mail.
-    .text = Confirmez-la, puis revenez ici.
-save-account-address-stale = Vous avez confirmé votre adresse e-mail il y a plus de 10 minutes.
-    .text = Confirmez-la à nouveau pour créer le compte.
-save-account-factor-stale = Vous avez confirmé l’une de ces méthodes il y a plus de 10 minutes.
-    .text = Confirmez-la à nouveau ou créez le compte sans cette méthode.
+    .text = La connexion supprime les méthodes de cette session. Configurez-les à nouveau dans votre compte.
+save-account-not-yet = Votre compte n’a pas encore été créé.
+    .text = Une méthode est nouvelle ou doit être confirmée.
+session-ends = Fin de la session dans { $time }
+    .elapsed = Cette session est terminée.
 
 ## Email code
 
+email-code-another = Utiliser une autre adresse
 email-code-no-address = Saisissez votre adresse e-mail.
     .text = Par exemple : ada@example.org.
 

@@ -11,6 +11,7 @@ use postern_core::model::{
 use postern_core::rules::Features;
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict, UpcomingLevel};
 use postern_identity::email::ReportEffects;
+use postern_identity::factor_method::Choice;
 use postern_sign_in::InvitationOffer;
 use postern_sign_in::factors::built_in;
 use postern_sign_in::factors::email::EmailCode;
@@ -371,35 +372,34 @@ fn change_address(samples: &mut Samples) {
 }
 
 fn save_session(samples: &mut Samples) {
-    let factor = |id, kind, name, verified: Option<i64>| ClaimableFactor {
-        record: record(id, kind, name),
-        verified_at: verified.map(ago),
-        is_fresh: verified.is_some_and(|secs| secs <= 600),
+    let key = ClaimableFactor { record: record(1, security_key::KIND, "The blue key"), is_fresh: true };
+    let app = ClaimableFactor { record: record(2, totp::KIND, "Authenticator app"), is_fresh: false };
+    let choice =
+        Choice { kind: totp::KIND, name: None, digits: Some(6), delivery: None, next_attempt: NextAttempt::Left(5) };
+    let usual = || SaveSession {
+        address: Some(ADDRESS.to_owned()),
+        factors: vec![key.clone(), app.clone()],
+        skipped: Vec::new(),
+        has_demo_key: false,
+        flash: FlashMessage::default(),
+        catalog: built_in(1),
+        origin: "http://localhost:3000".to_owned(),
+        support: Some(SUPPORT.to_owned()),
+        back: Page::OVERVIEW,
+        expires_at: ago(-300),
+        now: at(),
     };
-    let all = [
-        factor(0, email_code::KIND, ADDRESS, Some(60)),
-        factor(1, security_key::KIND, "The blue key", Some(120)),
-        factor(2, totp::KIND, "Authenticator app", Some(500)),
-        factor(3, hotp::KIND, "The grey token", Some(2000)),
-        factor(4, security_key::KIND, "The other key", None),
-    ];
+    let without_factors = SaveSession { factors: Vec::new(), has_demo_key: true, ..usual() };
 
-    for (name, factors, refusal, support) in [
-        ("all", &all[..3], None, None),
-        ("some-first", &all[..], None, None),
-        ("mail-alone", &all[..1], None, None),
-        ("exists", &all[..], Some(Refusal::AddressTaken), None),
-        ("none-made", &all[..], Some(Refusal::SignUpClosed), Some(SUPPORT.to_owned())),
-        ("none-made-alone", &all[..], Some(Refusal::SignUpClosed), None),
-        ("address-stale", &[factor(0, email_code::KIND, ADDRESS, Some(2000))][..], None, None),
-        ("no-address", &all[1..], None, None),
-        ("factor-stale", &all[..], Some(Refusal::NotConfirmed), None),
+    for (name, step, page) in [
+        ("address", SaveStep::Address, SaveSession { flash: Refusal::NotConfirmed.into(), ..usual() }),
+        ("proof", SaveStep::Proof(Box::new(app.clone()), choice), usual()),
+        ("selection", SaveStep::Selection, SaveSession { skipped: vec![app.record.id], ..usual() }),
+        ("mail-alone", SaveStep::Selection, without_factors),
+        ("exists", SaveStep::SignIn, usual()),
+        ("closed", SaveStep::SignUpClosed, usual()),
     ] {
-        let factors = factors.to_vec();
-        let flash = refusal.map(FlashMessage::from).unwrap_or_default();
-        let page =
-            || view! { <SaveSessionPage factors flash catalog=built_in(1) support back=Page::OVERVIEW now=at() /> };
-        samples.add(format!("keep-{name}"), "/keep", page);
+        samples.add(format!("keep-{name}"), "/keep", || page.view(step));
     }
 }
 

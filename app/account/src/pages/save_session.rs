@@ -1,149 +1,329 @@
-//! `/account/keep`: creates an account from an anonymous session, keeping the selected factors.
+//! `/account/keep`: creates an account from an anonymous session.
+//!
+//! The page asks for one missing proof after another, and then lists what the account will keep. Each step follows from
+//! the session, so it survives a reload, another tab and a proof that goes stale.
 
-use postern_core::factor::email_code;
+use postern_core::engine::UseCaseError;
+use postern_core::factor::email_code::{self, Purpose};
+use postern_core::factor::security_key;
 use postern_core::model::{FactorId, Refusal, Timestamp};
-use postern_identity::i18n::SLOT;
-use postern_web::ui::factor::{FactorCatalog, FactorModule};
+use postern_core::rules::{Availability, SESSION_LIFETIME};
+use postern_identity::email::CodeForm;
+use postern_identity::factor_method::Choice;
+use postern_identity::i18n::Message;
+use postern_identity::sessions::SessionState;
+use postern_sign_in::factors::email::cards::{AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView};
+use postern_sign_in::factors::email::{self, EmailCode, ResendCode, SendCode, UseAnotherAddress, VerifyCode};
+use postern_sign_in::{STEP_UP_OPTIONS, SignIn, read_challenge_response};
+use postern_web::session::Notes;
+use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog};
 use postern_web::ui::prelude::*;
 use postern_web::ui::refusals::sign_up_closed;
 
-use super::items::embed_time;
 use crate::from_session::ClaimableFactor;
 use crate::service::Accounts;
 
 const PAGE: Page = Page::SAVE_SESSION;
+const SCOPE: &str = "account/keep";
 
-pub fn routes() -> Routes {
-    Routes::new().account_page(PAGE, load_page).form::<CreateAccount>(PAGE, &[])
+/// Returns the page that saves a visitor's factors to a new account.
+pub fn routes(accounts: Accounts, sign_in: SignIn, notes: Notes, factors: &FactorCatalog) -> Routes {
+    let kinds = factors.by_recommendation().filter(|factor| factor.page().is_some());
+    let proofs = kinds.map(|it| Routes::new().form_at::<ConfirmFactor>(it.kind(), PAGE, &[]).provide(it.kind()));
+
+    Routes::new()
+        .account_page(PAGE, load_page)
+        .form::<CreateAccount>(PAGE, &[])
+        .form::<SkipFactor>(PAGE, &[])
+        .merge(proofs.collect())
+        .merge(email::forms(SCOPE, PAGE, CodeForm::ConfirmAddress))
+        .provide(accounts.email_codes.clone())
+        .provide(accounts)
+        .provide(sign_in)
+        .provide(notes)
+}
+
+/// What the page asks for.
+pub(super) enum Step {
+    Address,
+    EmailCode(EmailCode),
+    /// Signing in, because the address has an account.
+    SignIn,
+    /// Another address, because this one may not sign up.
+    SignUpClosed,
+    Proof(Box<ClaimableFactor>, Choice),
+    Selection,
+}
+
+/// The view model of the page.
+pub(super) struct SaveSession {
+    pub address: Option<String>,
+    /// The second factors.
+    pub factors: Vec<ClaimableFactor>,
+    /// Those that the visitor has chosen not to keep.
+    pub skipped: Vec<FactorId>,
+    pub has_demo_key: bool,
+    pub flash: FlashMessage,
+    pub catalog: FactorCatalog,
+    pub origin: String,
+    pub support: Option<String>,
+    pub back: Page,
+    pub expires_at: Timestamp,
+    pub now: Timestamp,
 }
 
 async fn load_page() -> UiResult {
     let request = request()?;
-    if request.context.is_signed_in() {
+    let site = &request.app;
+    if request.context.is_signed_in() || site.features().walkthrough != Availability::Everyone {
         return Ok(Reply::redirect(Page::ACCOUNT));
     }
+
     let state = request.state().await?;
-    let flash = request.flash(PAGE).await?;
-    let site = &request.app;
-    let factors = ClaimableFactor::list(&state);
-    let catalog = catalog();
-    let support = site.support.clone();
-    let page = view! { <SaveSessionPage factors flash catalog support back=site.walkthrough() now=state.now /> };
-    Ok(Reply::page(t!("save-account-heading"), &[], page))
+    let mut factors = ClaimableFactor::list(&state);
+    let email = factors.extract_if(.., |factor| factor.record.kind == email_code::KIND).next();
+    let page = SaveSession {
+        address: state.address()?.map(|address| address.to_string()),
+        factors,
+        skipped: load_skipped(&request).await?,
+        has_demo_key: state.enrolled().any(security_key::is_demo_key),
+        flash: request.flash(PAGE).await?,
+        catalog: catalog(),
+        origin: site.origin(),
+        support: site.support.clone(),
+        back: site.walkthrough(),
+        expires_at: state.session.expires_at,
+        now: state.now,
+    };
+
+    let step = match address_step(&state, &page.flash, email.is_some_and(|email| email.is_fresh)).await? {
+        Some(step) => step,
+        None => factor_step(&state, &page).await?,
+    };
+    Ok(Reply::page(t!("save-account-heading"), &["countdown.js", "security-key.js"], page.view(step)))
 }
 
-#[server(prefix = "/forms", endpoint = "account/keep", protocol = HtmlForm)]
-async fn create_account(#[server(default)] keep: Vec<String>) -> UiResult {
+/// Returns `None` once the address is ready for an account. Nobody is asked for proofs that could not lead to one.
+async fn address_step(state: &SessionState, flash: &FlashMessage, is_fresh: bool) -> UiResult<Option<Step>> {
     let (request, accounts) = context::<Accounts>()?;
-    let selected: Result<Vec<FactorId>, _> = keep.iter().map(|id| id.parse()).collect();
-    let selected = selected.map_err(|_| Refusal::NotConfirmed)?;
-    request.session.sign_in(accounts.create_from_session(&request.context, &selected).await?).await?;
+    if flash.outcome() == Some(Outcome::AnotherAddress) || flash.echoed("address").is_some() {
+        return Ok(Some(Step::Address));
+    }
+
+    let pending = accounts.email_codes.pending(&request.context, Purpose::Prove).await?;
+    // A code that waits for another address is about to replace this one.
+    let address = state.address()?.filter(|address| pending.as_ref().is_none_or(|code| code.to == *address));
+    let proof = pending.map_or(Step::Address, Step::EmailCode);
+    let Some(address) = address else { return Ok(Some(proof)) };
+
+    match accounts.check_can_sign_up(&address).await {
+        Ok(()) => Ok((!is_fresh).then_some(proof)),
+        Err(UseCaseError::Refused(Refusal::AddressTaken)) => Ok(Some(Step::SignIn)),
+        Err(UseCaseError::Refused(_)) => Ok(Some(Step::SignUpClosed)),
+        Err(error) => Err(error.into()),
+    }
+}
+
+async fn factor_step(state: &SessionState, page: &SaveSession) -> UiResult<Step> {
+    let (request, sign_in) = context::<SignIn>()?;
+    let Some(factor) = page.unproved().next() else { return Ok(Step::Selection) };
+
+    let kind = factor.record.kind.clone();
+    let choice = sign_in.choice(&request.context, state.session.user, state.user(), kind, state.now).await?;
+    Ok(Step::Proof(Box::new(factor.clone()), choice.ok_or(Refusal::NotEnrolled)?))
+}
+
+async fn load_skipped(request: &RequestContext) -> UiResult<Vec<FactorId>> {
+    Ok(expect_context::<Notes>().get(&request.context, PAGE).await?.unwrap_or_default())
+}
+
+async fn save_skipped(request: &RequestContext, skipped: &[FactorId]) -> UiResult<()> {
+    let state = request.state().await?;
+    let enrolled: Vec<_> = state.enrolled().map(|factor| factor.id).filter(|id| skipped.contains(id)).collect();
+    Ok(expect_context::<Notes>().put_with_ttl(&request.context, PAGE, &enrolled, SESSION_LIFETIME).await?)
+}
+
+#[server(prefix = "/forms", endpoint = "account/keep/{kind}", protocol = HtmlForm)]
+async fn confirm_factor(code: Input, answer: Input) -> UiResult {
+    let (request, sign_in) = context::<SignIn>()?;
+    sign_in.step_up(&request.context, &read_challenge_response(&code, &answer)?).await?;
+    Ok(Reply::redirect(PAGE))
+}
+
+#[server(prefix = "/forms", endpoint = "account/keep/skip", protocol = HtmlForm)]
+async fn skip_factor(factor: Input) -> UiResult {
+    let request = request()?;
+    let mut skipped = load_skipped(&request).await?;
+    skipped.extend(factor.text().parse::<FactorId>());
+    save_skipped(&request, &skipped).await?;
+    Ok(Reply::redirect(PAGE))
+}
+
+/// `shown` names every checkbox, because a browser sends only the ticked ones.
+#[server(prefix = "/forms", endpoint = "account/keep", protocol = HtmlForm)]
+async fn create_account(#[server(default)] keep: Vec<String>, #[server(default)] shown: Vec<String>) -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    let selected = parse_ids(&keep)?;
+    let mut skipped = parse_ids(&shown)?;
+    skipped.retain(|id| !selected.contains(id));
+
+    let created = accounts.create_from_session(&request.context, &selected, &skipped).await;
+    if matches!(created, Err(UseCaseError::Refused(Refusal::NotConfirmed))) {
+        save_skipped(&request, &skipped).await?;
+    }
+    request.session.sign_in(created?).await?;
     Ok(Reply::done(Outcome::AccountCreated, Page::ACCOUNT))
 }
 
-#[component]
-pub(super) fn SaveSessionPage(
-    mut factors: Vec<ClaimableFactor>,
-    flash: FlashMessage,
-    catalog: FactorCatalog,
-    support: Option<String>,
-    back: Page,
-    now: Timestamp,
-) -> impl IntoView {
-    let email = factors.extract_if(.., |factor| factor.record.kind == email_code::KIND).next();
-    let back = view! { <ButtonLink label=t!("save-account-back") href=back.path() kind=Kind::Quiet /> };
+fn parse_ids(ids: &[String]) -> Result<Vec<FactorId>, Refusal> {
+    ids.iter().map(|id| id.parse().map_err(|_| Refusal::NotConfirmed)).collect()
+}
 
-    let content = if let Some((note, next)) = blocking_reason(flash.refusal(), email.as_ref(), support.as_deref()) {
-        let next = next.map(|(label, page)| view! { <ButtonLink label href=page.path() /> });
-        view! { <Note note /><div class="actions">{next}{back}</div> }.into_any()
-    } else {
-        let is_stale = flash.refusal() == Some(&Refusal::NotConfirmed);
+impl SaveSession {
+    fn unproved(&self) -> impl Iterator<Item = &ClaimableFactor> {
+        self.factors.iter().filter(|factor| !factor.is_fresh && !self.skipped.contains(&factor.record.id))
+    }
+
+    pub(super) fn view(mut self, step: Step) -> AnyView {
+        // This refusal is about the account, and not about the form of the step.
+        let not_yet = (self.flash.refusal() == Some(&Refusal::NotConfirmed)).then(|| {
+            self.flash = FlashMessage::default();
+            NoteView::info(message!("save-account-not-yet"))
+        });
+        let lede = match (&step, &self.address) {
+            (Step::Selection, Some(address)) => t!("save-account-intro", address = address),
+            (Step::SignIn | Step::SignUpClosed, Some(address)) => address.clone(),
+            _ => t!("save-account-intro", "proofs"),
+        };
+
+        let content = match step {
+            Step::Address => self.address_form(),
+            Step::EmailCode(code) => code_form(SentCodeView::new(&code, &self.flash, self.now)),
+            Step::SignIn => {
+                let href = returning_to(Page::SIGN_IN, Page::ADD_FACTOR);
+                let link = view! { <ButtonLink label=t!("layout-sign-in") href /> };
+                unusable_address(message!("save-account-exists"), Some(link.into_any()))
+            }
+            Step::SignUpClosed => unusable_address(sign_up_closed(self.support.as_deref()), None),
+            Step::Proof(factor, choice) => self.proof_form(&factor, &choice).into_any(),
+            Step::Selection => self.selection_form(),
+        };
+        let back = self.back.path();
+        let secs = self.now.secs_until(self.expires_at);
+
         view! {
-            {is_stale.then(|| view! { <Note note=NoteView::wait(message!("save-account-factor-stale")) /> })}
+            <SingleColumn class="keep">
+                <Heading title=t!("save-account-heading") lede />
+                <Note note=not_yet />
+                {content}
+                <p class="keep-these">
+                    <ButtonLink label=t!("save-account-back") href=back kind=Kind::Quiet />
+                    <span class="quiet"><Countdown text=countdown!("session-ends") secs /></span>
+                </p>
+            </SingleColumn>
+        }
+        .into_any()
+    }
+
+    fn address_form(&self) -> AnyView {
+        let mut form = AddressForm::new(&self.flash, self.now, &AddressWording);
+        if form.value.is_empty() {
+            form.value = self.address.clone().unwrap_or_default();
+        }
+
+        let note = form.note.clone();
+        let send = action::<SendCode>(SCOPE);
+        view! { <Note note /><AddressCard send form hint=t!("save-account-address") /> }.into_any()
+    }
+
+    fn proof_form(&self, factor: &ClaimableFactor, choice: &Choice) -> Option<AnyView> {
+        let record = &factor.record;
+        let ChallengeForm { note, form } = self.catalog.get(&record.kind)?.challenge(ChallengeRequest {
+            choice,
+            flash: &self.flash,
+            now: self.now,
+            action: action::<ConfirmFactor>(&record.kind),
+            key_options: STEP_UP_OPTIONS,
+            credential: security_key::State::of(record).map(|key| key.credential_id),
+            origin: &self.origin,
+            has_alternatives: false,
+            is_sign_in: false,
+            trust_days: None,
+        });
+        let name = record.name.clone();
+        let left = t!("save-account-left", count = self.unproved().count());
+        let hidden = vec![(field!(SkipFactor.factor), record.id.to_string())];
+
+        let card = view! {
+            <Card>
+                <div class="keep-these"><h2>{name}</h2><span class="quiet">{left}</span></div>
+                {form}
+                <ButtonForm action=SkipFactor::PATH label=t!("save-account-skip") kind=Kind::Quiet hidden />
+            </Card>
+        };
+        Some((note, card).into_any())
+    }
+
+    fn selection_form(&self) -> AnyView {
+        let note = self.flash.note(self.now, &DefaultWording);
+        let checkboxes: Vec<_> = self.factors.iter().map(|factor| self.checkbox(factor)).collect();
+        let list = if checkboxes.is_empty() {
+            view! { <p>{t!("save-account-none")}</p> }.into_any()
+        } else {
+            view! {
+                <fieldset class="ticks">
+                    <legend>{t!("save-account-factors")}</legend>
+                    {checkboxes}
+                    <p class="hint">{t!("save-account-none-selected")}</p>
+                </fieldset>
+            }
+            .into_any()
+        };
+        let demo_key = self.has_demo_key.then(|| view! { <p class="hint">{t!("save-account-demo-key")}</p> });
+
+        view! {
+            <Note note />
             <Card>
                 <PostForm once=true action=CreateAccount::PATH class="stack">
-                    {checkboxes(factors, &catalog, now)}
-                    <div class="actions"><Submit label=t!("save-account-keep") />{back}</div>
+                    {list}
+                    {demo_key}
+                    <Submit label=t!("save-account-keep") />
                 </PostForm>
             </Card>
         }
         .into_any()
-    };
+    }
 
-    let lede = match email {
-        Some(email) => t!("save-account-intro", address = email.record.name),
-        None => t!("save-account-intro", "no-address"),
-    };
-    view! { <SingleColumn class="keep"><Heading title=t!("save-account-heading") lede />{content}</SingleColumn> }
-}
+    fn checkbox(&self, ClaimableFactor { record, .. }: &ClaimableFactor) -> AnyView {
+        let name = record.name.clone();
+        let kind = self.catalog.label(&record.kind).name;
+        let kind = (kind != name).then(|| view! { <span class="quiet small">{kind}</span> });
+        let is_kept = !self.skipped.contains(&record.id);
 
-/// Returns the reason account creation is blocked, if any, with a link to the next step.
-fn blocking_reason(
-    refusal: Option<&Refusal>,
-    email: Option<&ClaimableFactor>,
-    support: Option<&str>,
-) -> Option<(NoteView, Option<(String, Page)>)> {
-    Some(match (refusal, email) {
-        (Some(Refusal::AddressTaken | Refusal::AddressReplaced { .. }), _) => {
-            (NoteView::info(message!("save-account-exists")), Some((t!("save-account-sign-in"), Page::SIGN_IN)))
+        view! {
+            <input type="hidden" name=field!(CreateAccount.shown) value=record.id.to_string() />
+            <label class="tick">
+                <input type="checkbox" name=field!(CreateAccount.keep) value=record.id.to_string() checked=is_kept />
+                <span class="tick-words"><span class="tick-name">{name}</span>{kind}</span>
+            </label>
         }
-        (Some(Refusal::SignUpClosed), _) => (NoteView::info(sign_up_closed(support)), None),
-        (_, None) => (
-            NoteView::info(message!("save-account-no-address")),
-            Some((t!("save-account-confirm-address"), Page::EMAIL_CODE)),
-        ),
-        (_, Some(email)) if !email.is_fresh => (
-            NoteView::wait(message!("save-account-address-stale")),
-            Some((t!("save-account-confirm-address-again"), Page::EMAIL_CODE)),
-        ),
-        _ => return None,
-    })
+        .into_any()
+    }
 }
 
-fn checkboxes(factors: Vec<ClaimableFactor>, catalog: &FactorCatalog, now: Timestamp) -> AnyView {
-    if factors.is_empty() {
-        return view! { <p>{t!("save-account-none")}</p> }.into_any();
-    }
-    view! {
-        <fieldset class="ticks">
-            <legend>{t!("save-account-factors")}</legend>
-            {factors.into_iter().map(|factor| checkbox(factor, catalog, now)).collect_view()}
-            <p class="hint">{t!("save-account-none-selected")}</p>
-        </fieldset>
-    }
-    .into_any()
+fn code_form(sent: SentCodeView) -> AnyView {
+    let recipient = sent.recipient(Some(&action::<UseAnotherAddress>(SCOPE)));
+    let note = sent.note.clone();
+    let verify = action::<VerifyCode>(SCOPE);
+    let resend = action::<ResendCode>(SCOPE);
+    view! { <Note note />{recipient}<CodeEntryCard sent verify resend /> }.into_any()
 }
 
-fn checkbox(factor: ClaimableFactor, catalog: &FactorCatalog, now: Timestamp) -> AnyView {
-    let ClaimableFactor { record, verified_at, is_fresh } = factor;
-    let kind_name = catalog.label(&record.kind).name;
-    let kind = (record.name != kind_name).then(|| format!("{kind_name}, "));
-    let verified = match verified_at {
-        Some(at) => embed_time(&t!("save-account-confirmed", time = SLOT), at, now),
-        None => t!("save-account-not-confirmed").into_any(),
-    };
-    let text = view! {
-        <span class="tick-words">
-            <span class="tick-name">{record.name}</span>
-            <span class="quiet small">{kind}{verified}</span>
-        </span>
-    };
-
-    if is_fresh {
-        let name = field!(CreateAccount.keep);
-        let id = record.id.to_string();
-        return view! { <label class="tick"><input type="checkbox" name=name value=id checked=true />{text}</label> }
-            .into_any();
-    }
-
-    let page = catalog.get(&record.kind).and_then(FactorModule::page).unwrap_or(Page::OVERVIEW);
-    let label = format!("{}: {kind_name}", t!("save-account-confirm-again"));
+fn unusable_address(reason: Message, link: Option<AnyView>) -> AnyView {
+    let action = action::<UseAnotherAddress>(SCOPE);
     view! {
-        <div class="tick not-yet">
-            <input type="checkbox" disabled=true aria-label=label />
-            {text}
-            <a href=page.path()>{t!("save-account-confirm-again")}</a>
-        </div>
+        <Note note=NoteView::info(reason) />
+        <div class="actions">{link}<ButtonForm action label=t!("email-code-another") kind=Kind::Outlined /></div>
     }
     .into_any()
 }

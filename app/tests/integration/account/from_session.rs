@@ -20,16 +20,20 @@ async fn enrolled_visitor(app: &TestApp) -> (Visitor, Phone, FactorId) {
 }
 
 async fn create_account(visitor: &Visitor, selected: &[FactorId]) -> Result<SignedIn> {
-    visitor.app.portal.accounts.create_from_session(&visitor.context, selected).await
+    visitor.app.portal.accounts.create_from_session(&visitor.context, selected, &[]).await
 }
 
 #[tokio::test]
-async fn account_gets_only_selected_factors() {
+async fn factor_is_dropped_only_if_the_visitor_skips_it() {
     let app = TestApp::open().await;
     let (visitor, _, id) = enrolled_visitor(&app).await;
     visitor.enrol_hotp().await;
     app.portal.security_keys.begin_registration(&visitor.context, None).await.done();
-    let ada = visitor.with_session(create_account(&visitor, &[id]).await.done());
+    assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::NotConfirmed);
+
+    let skipped = visitor.factor(&token::KIND).await.expect("a token");
+    let ada =
+        visitor.with_session(app.portal.accounts.create_from_session(&visitor.context, &[id], &[skipped]).await.done());
     assert_eq!(ada.enrolled().await, [email_code::KIND, app::KIND]);
     assert_eq!(ada.factor(&app::KIND).await, Some(id));
     assert_eq!((ada.level().await, ada.factor(&token::KIND).await), (2, None));
@@ -39,8 +43,8 @@ async fn account_gets_only_selected_factors() {
 #[tokio::test]
 async fn selecting_no_factors_creates_email_only_account() {
     let app = TestApp::open().await;
-    let (visitor, phone, _) = enrolled_visitor(&app).await;
-    let ada = visitor.with_session(create_account(&visitor, &[]).await.done());
+    let (visitor, phone, id) = enrolled_visitor(&app).await;
+    let ada = visitor.with_session(app.portal.accounts.create_from_session(&visitor.context, &[], &[id]).await.done());
     assert_eq!((ada.enrolled().await.len(), ada.level().await), (1, 1));
     assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
     assert_eq!(app.visitor().await.sign_in(ADA).await.level().await, 1);
@@ -82,7 +86,8 @@ async fn selected_factors_must_be_verified_within_ten_minutes() {
     let (visitor, phone, id) = enrolled_visitor(&app).await;
     // Enrolment advanced the clock 30 seconds past the email verification.
     app.advance_to_just_before(STEP_UP_WINDOW);
-    assert_eq!(create_account(&visitor, &[]).await.refusal(), Refusal::NotConfirmed);
+    let without_app = app.portal.accounts.create_from_session(&visitor.context, &[], &[id]).await;
+    assert_eq!(without_app.refusal(), Refusal::NotConfirmed);
     visitor.verify_address(ADA).await;
     app.advance(MINUTE);
     assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::NotConfirmed);
@@ -97,16 +102,15 @@ async fn selected_factors_must_be_verified_within_ten_minutes() {
 #[tokio::test]
 async fn unverified_factor_cannot_be_selected() {
     let app = TestApp::open().await;
-    let (visitor, _, _) = enrolled_visitor(&app).await;
+    let (visitor, _, id) = enrolled_visitor(&app).await;
     visitor.start_hotp().await;
     let unconfirmed = visitor.factor(&token::KIND).await.expect("a token");
-    assert_eq!(create_account(&visitor, &[unconfirmed]).await.refusal(), Refusal::NotConfirmed);
-    assert_eq!(create_account(&visitor, &[FactorId::from([9; 16])]).await.refusal(), Refusal::NotConfirmed);
+    assert_eq!(create_account(&visitor, &[id, unconfirmed]).await.refusal(), Refusal::NotConfirmed);
+    assert_eq!(create_account(&visitor, &[id, FactorId::from([9; 16])]).await.refusal(), Refusal::NotConfirmed);
     // Registering a security key does not count as verifying it.
     let key = visitor.register(&mut postern_testing::Authenticator::new(1)).await;
-    assert_eq!(create_account(&visitor, &[key]).await.refusal(), Refusal::NotConfirmed);
+    assert_eq!(create_account(&visitor, &[id, key]).await.refusal(), Refusal::NotConfirmed);
     let unverified = app.visitor().await;
-    unverified.enrol_totp().await;
     assert_eq!(create_account(&unverified, &[]).await.refusal(), Refusal::NotConfirmed);
 }
 

@@ -69,6 +69,8 @@ pub struct ChallengeRequest<'a> {
     pub action: String,
     /// The path from which a script loads the WebAuthn options.
     pub key_options: &'static str,
+    /// The id of the only WebAuthn credential to ask for.
+    pub credential: Option<Vec<u8>>,
     /// The portal's own origin.
     pub origin: &'a str,
     /// Whether another factor can be used instead.

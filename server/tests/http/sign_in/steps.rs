@@ -68,7 +68,7 @@ on_each_store! {
         let phone = enrol_totp(&app, &mut browser).await;
         let before = browser.session_id().to_owned();
         let page = browser.open("/account/keep").await;
-        let checked_count = page.form(forms::KEEP).iter().filter(|(name, _)| name != "submission").count();
+        let checked_count = page.form(forms::KEEP).iter().filter(|(name, _)| name == "keep").count();
         assert_eq!(checked_count, 1, "the app is ticked");
         let saved = browser.submit(&page, forms::KEEP, &[]).await;
         saved.page(200, "Your applications");
@@ -83,13 +83,23 @@ on_each_store! {
         assert_eq!(session_count(&mut second_browser).await, 2);
     }
 
-    async fn converting_visitor_to_account_drops_unselected_factors(backend: Backend) {
+    async fn saving_asks_for_proofs_that_went_stale_and_drops_only_a_skipped_factor(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         testkit::visit::verify_address(&app, &mut browser, 1).await;
         enrol_totp(&app, &mut browser).await;
-        let saved = browser.post_form(forms::KEEP, &[]).await;
-        browser.follow(saved).await.page(200, "Your applications");
+        let page = browser.open("/account/keep").await;
+        app.advance(660);
+
+        let page = browser.submit(&page, forms::KEEP, &[]).await;
+        assert!(page.text().contains("Your account has not been created yet."), "{}", page.text());
+        let page = browser.submit(&page, "/forms/account/keep/send", &[("address", GRACE)]).await;
+        let code = testkit::account::wait_for_code(&app, GRACE, 0).await;
+        let page = browser.submit(&page, "/forms/account/keep/check", &[("code", &code)]).await;
+        assert!(page.has_form("/forms/account/keep/totp") && !page.has_form(forms::KEEP));
+
+        let page = browser.submit(&page, "/forms/account/keep/skip", &[]).await;
+        browser.submit(&page, forms::KEEP, &[]).await.page(200, "Your applications");
         let kinds: Vec<_> = factors(&mut browser).await.iter().map(|factor| factor["kind"].clone()).collect();
         assert_eq!(kinds, [json!("email")]);
         assert_eq!(level(&mut browser).await, 1);

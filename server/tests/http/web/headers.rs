@@ -33,7 +33,7 @@ pub fn assert_headers(response: &TestResponse, context: &str) {
         .contains(&response.path.as_str())
         || ["/account/security", "/account/add", "/account/add/passkey", "/account/add/soon", "/setup/passkey"]
             .contains(&response.path.as_str())
-        || ["/account/add/device", "/account/role-key"].contains(&response.path.as_str())
+        || ["/account/add/device", "/account/role-key", "/account/keep"].contains(&response.path.as_str())
         || ["/quorum/", "/api/docs"].iter().any(|prefix| response.path.starts_with(prefix));
     let extra_directives = if ["/vault", "/vault/offline"].contains(&response.path.as_str()) {
         " blob:; connect-src 'self'; manifest-src 'self'; worker-src 'self'"

@@ -13,7 +13,8 @@ use crate::hooks::{DemoKeyPanel, hooks};
 /// Returns the form that asks for a key at sign-in and step-up.
 pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     let note = request.state(&KeyWording { key_name: request.choice.name.clone(), in_challenge: true }).note;
-    let demo_key = match hooks().and_then(|hooks| hooks.demo_key_panel(request.is_sign_in)) {
+    let hooks = hooks().filter(|_| request.credential.is_none());
+    let demo_key = match hooks.and_then(|hooks| hooks.demo_key_panel(request.is_sign_in)) {
         Some(DemoKeyPanel { view: panel, is_only_key: true }) => {
             let note = view! { <Note note /> }.into_any();
             return ChallengeForm { note, form: with_demo_panel((), Some(panel)) };
@@ -37,7 +38,7 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     };
 
     let form = view! {
-        <CeremonyForm action=request.action options=request.key_options ceremony="get">
+        <CeremonyForm action=request.action options=request.key_options ceremony="get" credential=request.credential>
             <TrustBrowser days=request.trust_days />
             <Submit label=t!("webauthn-challenge") icon=IconName::Key />
         </CeremonyForm>

@@ -29,7 +29,13 @@ const PAYLOADS: [&str; 5] = [
 ];
 
 /// Actions and field names of forms that the crawler cannot reach. These are posted directly.
-const UNLINKED_FORMS: [(&str, &[&str]); 27] = [
+const UNLINKED_FORMS: [(&str, &[&str]); 33] = [
+    ("/forms/account/keep", &["keep", "shown"]),
+    ("/forms/account/keep/send", &["address"]),
+    ("/forms/account/keep/check", &["code"]),
+    ("/forms/account/keep/totp", &["code"]),
+    ("/forms/account/keep/hotp", &["code"]),
+    ("/forms/account/keep/security-key", &["answer"]),
     ("/forms/account/add", &["answer"]),
     ("/forms/account/add/device", &["answer"]),
     ("/forms/account/role-key/verify", &["id", "answer"]),
@@ -98,7 +104,10 @@ const ADMIN_FORMS: [(&str, &[&str]); 33] = [
 ];
 
 /// Forms without user-editable fields.
-const BUTTON_ONLY_FORMS: [&str; 31] = [
+const BUTTON_ONLY_FORMS: [&str; 34] = [
+    "/forms/account/keep/another",
+    "/forms/account/keep/resend",
+    "/forms/account/keep/skip",
     "/forms/account/totp/begin",
     "/forms/account/hotp/begin",
     "/forms/admin/applications/rotate-keys",

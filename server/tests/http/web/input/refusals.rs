@@ -21,7 +21,9 @@ use crate::sso::oidc::client::{declare, settings};
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
 /// Forms that always succeed in a valid, recently verified session.
-const INFALLIBLE_FORMS: [&str; 25] = [
+const INFALLIBLE_FORMS: [&str; 27] = [
+    "/forms/account/keep/another",
+    "/forms/account/keep/skip",
     "/forms/account/address/another",
     "/forms/account/dismiss-suggestion",
     "/forms/account/distrust",
@@ -326,6 +328,12 @@ async fn check_new_visitor(app: &TestApp, collector: &mut ErrorCollector) {
                 ("/forms/sign-in/totp", "no sign-in", &[("code", "123456")]),
                 ("/forms/sign-in/hotp", "no sign-in", &[("code", "123456")]),
                 ("/forms/account/keep", "no address", &[("keep", "x")]),
+                ("/forms/account/keep/send", "missing", &[]),
+                ("/forms/account/keep/check", "no code", &[("code", "123456")]),
+                ("/forms/account/keep/resend", "no code", &[]),
+                ("/forms/account/keep/totp", "gone", &[("code", "123456")]),
+                ("/forms/account/keep/hotp", "gone", &[("code", "123456")]),
+                ("/forms/account/keep/security-key", "malformed", &[("answer", "{}")]),
                 ("/forms/clients/ask", "no address", &[]),
                 ("/forms/clients/create", "no account", &[("name", "Shop")]),
                 ("/forms/clients/activate", "no address", &[("key", "x")]),
