@@ -23,6 +23,9 @@ test.describe("without scripts", () => {
     expect(new Set(codes).size).toBe(10);
     for (const code of codes) expect(code).toMatch(CODE_PATTERN);
     await expect(page.getByText(`Account: ${ADA}`), "only the printout and the file name the account").toBeHidden();
+    const restored = await visitor.newTab();
+    await restored.at(page.url()).open();
+    await restored.account.expectHeading("Security");
     await recoveryCodes.confirmSaved();
     await expect(account.part("Recovery codes")).toContainText("10 of 10 codes left");
     await account.show("Applications");

@@ -316,6 +316,9 @@ account-recovery-used = Sie haben sich mit einem Wiederherstellungscode angemeld
         }
 account-account-created = Ihr Konto wurde angelegt.
 account-renamed = Der neue Name wurde gespeichert.
+account-codes-inactive = Ihre neuen Wiederherstellungscodes sind noch nicht aktiv.
+    .confirm = Sie haben sie { $time } erhalten. Ihre alten Codes gelten, bis Sie bestätigen.
+    .replace = Die neueren Codes vom { $time } wurden nicht bestätigt und gelten nicht. Wenn Sie nur diese haben, rufen Sie neue Codes ab.
 account-codes-renewed = Ihre neuen Wiederherstellungscodes sind aktiv.
     .text = Ihre alten Codes gelten nicht mehr.
 account-too-many-renewals = Sie haben zu oft neue Wiederherstellungscodes abgerufen.

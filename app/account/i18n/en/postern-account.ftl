@@ -316,6 +316,9 @@ account-recovery-used = You signed in with a recovery code.
         }
 account-account-created = Your account has been created.
 account-renamed = The new name has been saved.
+account-codes-inactive = Your new recovery codes are not active yet.
+    .confirm = You got them { $time }. Your old codes work until you confirm that you have saved the new ones.
+    .replace = The newer codes of { $time } were not confirmed, and do not work. If you kept only those, get new codes.
 account-codes-renewed = Your new recovery codes are active.
     .text = Your old codes no longer work.
 account-too-many-renewals = You have requested new recovery codes too often.

@@ -316,6 +316,9 @@ account-recovery-used = Vous avez utilisé un code de récupération pour vous c
         }
 account-account-created = Votre compte a été créé.
 account-renamed = Le nouveau nom a été enregistré.
+account-codes-inactive = Vos nouveaux codes de récupération ne sont pas encore actifs.
+    .confirm = Vous les avez obtenus { $time }. Vos anciens codes restent valables jusqu’à votre confirmation.
+    .replace = Les codes plus récents du { $time } n’ont pas été confirmés et ne fonctionnent pas. Si vous n’avez gardé que ceux-là, demandez-en de nouveaux.
 account-codes-renewed = Vos nouveaux codes de récupération sont actifs.
     .text = Vos anciens codes ne fonctionnent plus.
 account-too-many-renewals = Vous avez demandé de nouveaux codes de récupération trop souvent.

@@ -26,6 +26,7 @@ pub fn routes() -> Routes {
         Routes::new()
             .sign_in_step(SessionPolicy::StartWithoutCookie, page, load_page)
             .form_at::<CreatePasskey>(form_scope(page), page, &[])
+            .followed_by(Page::ACCOUNT)
             .with_summary(async |_: CreatePasskey| Ok(ActionSummary::add_factor()))
             .provide(page)
     });

@@ -40,9 +40,9 @@ use super::release_address::ReleaseAddressPage;
 use super::remove_factor::RemoveFactorPage;
 use super::rename_factor::RenameFactorPage;
 use super::report::{ReportPage, Stage};
-use super::save_session::SaveSessionPage;
+use super::save_session::{SaveSession, Step as SaveStep};
 use super::security::devices::{Access, ListedAppPassword};
-use super::security::{CodesLeft, Security, SecurityPage, SignInMethod};
+use super::security::{CodesLeft, InactiveCodes, Security, SecurityPage, SignInMethod};
 use crate::from_session::ClaimableFactor;
 use crate::paths;
 use crate::reports::{ReportLinkDetails, RestoreRequirement};
@@ -206,7 +206,7 @@ fn usual_account(flash: impl Into<FlashMessage>) -> Security {
         ],
         suspended: Vec::new(),
         tokens: Vec::new(),
-        codes: Some(CodesLeft { left: 8, total: 10, created_at: ago(39_000_000) }),
+        codes: Some(CodesLeft { left: 8, total: 10, created_at: ago(39_000_000), inactive: None }),
         access,
         admin_tokens: Vec::new(),
         passkeys: Some(PasskeyDetails {
@@ -221,6 +221,10 @@ fn security(samples: &mut Samples) {
     let usual = || usual_account(FlashMessage::default());
     let after = |outcome: AccountOutcome| usual_account(FlashMessage::custom(&outcome));
     let with_codes = |left| Security { codes: usual().codes.map(|all| CodesLeft { left, ..all }), ..usual() };
+    let with_inactive_codes = |set| {
+        let inactive = Some(InactiveCodes { created_at: ago(150), set });
+        Security { codes: usual().codes.map(|all| CodesLeft { inactive, ..all }), ..usual() }
+    };
     let with_methods =
         |methods, signed_in_with, level| Security { methods, signed_in_with, level, codes: None, ..usual() };
     let token = method(4, Authenticator::Token, "Hardware token", None);
@@ -245,6 +249,8 @@ fn security(samples: &mut Samples) {
         ("suspended", Security { suspended: vec![new_key()], ..usual() }),
         ("few-codes", with_codes(3)),
         ("no-codes", with_codes(0)),
+        ("codes-to-confirm", with_inactive_codes(Some([0; 16].into()))),
+        ("codes-not-confirmed", with_inactive_codes(None)),
         ("added", usual_account(added)),
         ("key-verified", after(AccountOutcome::KeyVerified([1; 16].into(), "iCloud Keychain".to_owned()))),
         ("removed", after(AccountOutcome::FactorRemoved("The old phone".to_owned()))),

@@ -146,6 +146,13 @@ pub struct NextSet {
     pub set: State,
 }
 
+impl NextSet {
+    /// Returns whether this session can still confirm the set.
+    pub fn can_be_activated(&self, session: SessionHandle, now: Timestamp) -> bool {
+        self.shown_to == session && now < self.set.created_at + crate::rules::limits::UNSAVED_CODES_LIFETIME
+    }
+}
+
 impl State {
     /// Deserialises the stored factor state.
     pub fn read(state: &FactorState) -> Result<Self, Unreadable> {

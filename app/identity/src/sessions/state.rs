@@ -38,6 +38,12 @@ impl SessionState {
         self.factors().filter(|factor| factor.confirmed_at.is_some())
     }
 
+    /// Returns whether an enrolment that this session began has expired. The next change to the user forgets it.
+    pub fn has_expired_enrolment(&self, kind: &FactorKind) -> bool {
+        let mut own = self.user.factors.iter().filter(|factor| factor.is_visible_to(self.session.handle));
+        own.any(|factor| factor.kind == *kind && factor.has_expired(self.now))
+    }
+
     /// Returns the first enrolled or pending factor of this kind.
     pub fn factor_by_kind(&self, kind: &FactorKind) -> Option<&FactorRecord> {
         self.factors().find(|factor| factor.kind == *kind)

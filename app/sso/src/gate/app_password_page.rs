@@ -18,7 +18,11 @@ const DEFAULT_LIFETIME: &str = "365";
 
 pub fn routes() -> Routes {
     let echoed = [field!(Create.name), field!(Create.host), field!(Create.protected), field!(Create.lifetime)];
-    Routes::new().account_page(PAGE, load_page).form::<Create>(PAGE, &echoed).with_summary(summarize)
+    Routes::new()
+        .account_page(PAGE, load_page)
+        .form::<Create>(PAGE, &echoed)
+        .with_summary(summarize)
+        .followed_by(Page::SECURITY)
 }
 
 async fn load_page() -> UiResult {

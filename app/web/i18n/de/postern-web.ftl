@@ -38,6 +38,7 @@ layout-demo-text = Demo: Codes erscheinen im { $outbox } und im { $authenticator
 
 ## Error pages
 
+error-continue = Weiter
 error-home = Zur Startseite
 error-begin = Neue Sitzung beginnen
 error-sign-in = Erneut anmelden
@@ -231,7 +232,6 @@ recovery-address-not-reserved = Das ist keine reservierte frühere Adresse Ihres
 
 ## Account
 
-account-renew = Neue Codes abrufen
 account-fixed-name = Diese Methode kann nicht umbenannt werden.
     .text = Ändern Sie stattdessen die E-Mail-Adresse Ihres Kontos.
 account-second-factor-needed = Dafür brauchen Sie einen zweiten Faktor.

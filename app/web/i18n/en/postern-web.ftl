@@ -38,6 +38,7 @@ layout-demo-text = Demo: codes appear in the { $outbox } and the { $authenticato
 
 ## Error pages
 
+error-continue = Continue
 error-home = Go to the home page
 error-begin = Start a new session
 error-sign-in = Sign in again
@@ -231,7 +232,6 @@ recovery-address-not-reserved = This is not a reserved former address of your ac
 
 ## Account
 
-account-renew = Get new codes
 account-fixed-name = You can’t rename this method.
     .text = Change the email address of your account instead.
 account-second-factor-needed = You need a second factor for this.

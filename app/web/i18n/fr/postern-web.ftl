@@ -38,6 +38,7 @@ layout-demo-text = Démo : les codes sont dans la { $outbox } et l’{ $authent
 
 ## Error pages
 
+error-continue = Continuer
 error-home = Aller à l’accueil
 error-begin = Ouvrir une nouvelle session
 error-sign-in = Se reconnecter
@@ -231,7 +232,6 @@ recovery-address-not-reserved = Ce n’est pas une ancienne adresse réservée d
 
 ## Account
 
-account-renew = Générer de nouveaux codes
 account-fixed-name = Vous ne pouvez pas renommer cette méthode.
     .text = Modifiez plutôt l’adresse e-mail de votre compte.
 account-second-factor-needed = Cette action nécessite un second facteur.

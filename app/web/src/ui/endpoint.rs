@@ -82,6 +82,8 @@ pub(super) struct FormHandler {
     pub run: fn(Bytes) -> BoxFuture<'static, UiResult>,
     /// The page to redirect to on error. `None` for sessionless forms.
     pub page: Option<Page>,
+    /// The step after the page with which the form answers, if it is not `page`.
+    pub next: Option<Page>,
     pub echoed: Vec<&'static str>,
     /// If set, the body may be large, and `multipart/form-data`.
     pub file: Option<FileKind>,
@@ -216,12 +218,14 @@ async fn has_role(request: &Parts) -> bool {
 }
 
 impl Endpoint<FormHandler> {
-    /// Builds the `POST` route, plus a `GET` redirect to the form's page or parent path, since the action URL can end
-    /// up in the address bar.
+    /// Builds the `POST` route, plus a `GET` redirect to the next step, the form's page or the parent path, since the
+    /// action URL can end up in the address bar.
     pub fn into_route(self, has_page: bool) -> MethodRouter<Site> {
+        let next = self.handler.next;
         let route = match self.handler.page {
             Some(page) => get(async move |State(site): State<Site>, uri: Uri| {
                 let address = ReturnAddress::from_query(&site, uri.query().unwrap_or_default());
+                let page = next.map_or(page, |next| address.as_ref().map_or(next, ReturnAddress::page));
                 Redirect::to(&address.map_or_else(|| page.to_string(), |address| address.append_to(page.path())))
             }),
             None if has_page || self.policy != SessionPolicy::Anonymous => MethodRouter::new(),

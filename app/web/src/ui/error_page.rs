@@ -9,7 +9,7 @@ use postern_identity::i18n::{Message, SLOT, time};
 
 use super::components::{ButtonForm, ButtonLink, CardPage, Emblem, Heading, IconName, Kind, embed};
 use super::document::render_document;
-use super::path::{BEGIN_SESSION, NEW_RECOVERY_CODES, Page};
+use super::path::{BEGIN_SESSION, Page};
 use super::reply::Reply;
 use super::return_address::{ReturnAddress, return_application};
 use super::site::Site;
@@ -140,7 +140,6 @@ impl ErrorPage {
     }
 
     fn button(&self, target: &str) -> AnyView {
-        let path = target.split_once('?').map_or(target, |(path, _)| path);
         let link = |label: String, href: &str| view! { <p><ButtonLink label href /></p> }.into_any();
         let begin = |label: String, hidden| view! { <ButtonForm action=BEGIN_SESSION label hidden /> }.into_any();
         match self {
@@ -154,12 +153,10 @@ impl ErrorPage {
                 <p><ButtonLink label=t!("error-use-passkey") href=Page::SIGN_IN.path() kind=Kind::Outlined /></p>
             }
             .into_any(),
-            // Recovery codes cannot be shown again, but the security page can create new ones.
-            Self::AlreadySubmitted if path == NEW_RECOVERY_CODES => {
-                link(t!("account-renew"), &format!("{}#codes", Page::SECURITY))
-            }
             _ => match return_application() {
                 Some(application) => link(t!("gate-open", host = application.name), application.page.path()),
+                // Some browsers restore a tab by posting its form again. The form's URL redirects to the current step.
+                None if matches!(self, Self::AlreadySubmitted) => link(t!("error-continue"), target),
                 None => link(t!("error-home"), Page::OVERVIEW.path()),
             },
         }

@@ -181,6 +181,16 @@ impl Routes {
         self
     }
 
+    /// Declares the step after the form that was added last, which shows a secret once. A phone may discard the tab
+    /// while its owner saves the secret. The restored tab then continues at its return address, or else on `next`.
+    ///
+    /// # Panics
+    /// If there is no form.
+    pub fn followed_by(mut self, next: Page) -> Self {
+        self.forms.last_mut().expect("a step follows a form").handler.next = Some(next);
+        self
+    }
+
     /// Adds a form without a session. It has no flash messages and renders errors itself.
     pub fn public_form<F: ServerForm>(self) -> Self {
         self.form_with::<F>(SessionPolicy::Anonymous, None, &[])
@@ -198,6 +208,7 @@ impl Routes {
             function: TypeId::of::<F>(),
             run,
             page,
+            next: None,
             echoed: echoed.to_vec(),
             file: None,
             summarize: None,

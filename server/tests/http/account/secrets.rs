@@ -85,6 +85,29 @@ on_each_store! {
         second_browser.submit(&page, forms::RECOVERY, &[("code", &codes[0])]).await.page(200, "Lost a phone or passkey?");
     }
 
+    async fn restored_tab_says_that_its_key_has_expired(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        for (mut browser, path) in [(signed_in(&app, ADA).await, "/account/add/app"), (visitor(&app).await, "/totp")] {
+            begin_totp(&mut browser).await;
+            app.advance(660);
+            let page = browser.open(path).await;
+            assert!(page.text().contains("delete the old entry from your app"), "{path}: {}", page.text());
+        }
+    }
+
+    async fn key_that_waits_for_a_step_up_is_not_reported_as_expired(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut browser = signed_in(&app, ADA).await;
+        app.advance(500);
+        let phone = begin_totp(&mut browser).await;
+        let page = browser.open("/account/add/app").await;
+        app.advance(150);
+
+        let wrong = phone.wrong_code_at(app.unix_time());
+        let page = browser.submit(&page, "/forms/account/totp/check", &[("code", &wrong)]).await;
+        assert!(page.text().contains("That code is not correct."), "{}", page.text());
+    }
+
     async fn used_or_replaced_recovery_code_is_rejected(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
@@ -123,8 +146,14 @@ on_each_store! {
         let mut browser = pending_sign_in(&app, ADA).await;
         let page = browser.open("/sign-in?with=recovery").await;
         browser.submit(&page, forms::RECOVERY, &[("code", &old[0])]).await.page(200, "Lost a phone or passkey?");
-        owner.refresh(&app).await;
-        let page = owner.browser.submit(&result_page, forms::KEEP_CODES, &[]).await;
+        let elsewhere = browser.open("/account/security").await;
+        assert!(elsewhere.text().contains("were not confirmed") && !elsewhere.has_form(forms::KEEP_CODES));
+
+        let restored = owner.browser.open(forms::NEW_CODES).await;
+        assert!(restored.text().contains("Your new recovery codes are not active yet."), "{}", restored.text());
+        let step_up = owner.browser.submit(&restored, forms::KEEP_CODES, &[]).await;
+        let code = owner.next_code(&app);
+        let page = owner.browser.submit(&step_up, forms::STEP_UP, &[("code", &code)]).await;
         assert!(page.flash_message().expect("a message").contains("Your new recovery codes are active."), "{}", page.text());
         let late = owner.browser.post_form(forms::KEEP_CODES, &[("set", "x")]).await;
         let page = owner.browser.follow(late).await;

@@ -211,7 +211,7 @@ on_each_store! {
         app.advance(120);
         let expired = owner.browser.post(&page, forms::NEW_CODES, &[]).await;
         expired.page(409, ALREADY_SUBMITTED);
-        assert!(expired.attributes("main a", "href").contains(&"/account/security#codes".to_owned()), "a way to new ones");
+        assert!(expired.attributes("main a", "href").contains(&forms::NEW_CODES.to_owned()), "a way to the next step");
         assert!(!codes.iter().any(|code| expired.body.contains(code)));
 
         let mut browser = verified_visitor(&app, GRACE).await;

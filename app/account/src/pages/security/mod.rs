@@ -4,11 +4,13 @@ pub(super) mod devices;
 mod methods;
 
 use postern_core::assurance;
+use postern_core::engine::InternalError;
 use postern_core::factor::{is_second_factor, recovery_codes, security_key};
-use postern_core::model::{AdminToken, FactorLevel, Timestamp};
+use postern_core::model::{AdminToken, FactorId, FactorLevel, Timestamp};
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::i18n::SLOT;
 use postern_identity::sessions::SessionState;
+use postern_sign_in::factors::recovery::activation_form;
 use postern_sign_in::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, ScriptNotes};
 use postern_sso::gate::Gate;
 use postern_web::ui::path::NEW_RECOVERY_CODES;
@@ -17,7 +19,7 @@ use postern_web::ui::prelude::*;
 use self::devices::{Access, AdminTokens, Devices, list_app_passwords};
 use self::methods::{Methods, SuspendedMethods};
 use super::flash::{AccountOutcome, flash_note};
-use super::items::embed_date;
+use super::items::{embed_date, embed_time};
 use super::method::Method;
 use crate::service::Accounts;
 use crate::suggestion::FEW_RECOVERY_CODES;
@@ -52,6 +54,32 @@ pub struct CodesLeft {
     pub left: usize,
     pub total: usize,
     pub created_at: Timestamp,
+    pub inactive: Option<InactiveCodes>,
+}
+
+/// Newer codes that were shown but not confirmed. Their owner may have saved them over the ones that work.
+#[derive(Clone, Copy)]
+pub struct InactiveCodes {
+    pub created_at: Timestamp,
+    /// Present while this session can activate them.
+    pub set: Option<FactorId>,
+}
+
+impl CodesLeft {
+    fn of(state: &SessionState) -> Result<Option<Self>, InternalError> {
+        let Some(record) = state.factor_by_kind(&recovery_codes::KIND) else { return Ok(None) };
+        let codes = recovery_codes::State::read(&record.state)?;
+
+        Ok(Some(Self {
+            left: codes.remaining(),
+            total: codes.entries.len(),
+            created_at: record.confirmed_at.unwrap_or(record.added_at),
+            inactive: codes.next.map(|next| InactiveCodes {
+                created_at: next.set.created_at,
+                set: next.can_be_activated(state.session.handle, state.now).then_some(next.id),
+            }),
+        }))
+    }
 }
 
 /// The strongest way in which a session has been authenticated, at its sign-in or later.
@@ -104,7 +132,6 @@ async fn load_page() -> UiResult {
     let state = request.state().await?;
     let account = state.require_account()?;
     let catalog = catalog();
-    let codes = state.recovery_codes_left()?.zip(state.factor_by_kind(&recovery_codes::KIND));
 
     let flash = request.flash(PAGE).await?;
     let mut suspended: Vec<_> = state.suspended().map(|record| Method::new(record, &state, &catalog)).collect();
@@ -125,11 +152,7 @@ async fn load_page() -> UiResult {
         methods: Method::usable(&state, &catalog),
         suspended,
         tokens: HardwareTokens::unconfirmed(state.user()).map(|token| token.serial.clone()).collect(),
-        codes: codes.map(|((left, total), record)| CodesLeft {
-            left,
-            total,
-            created_at: record.confirmed_at.unwrap_or(record.added_at),
-        }),
+        codes: CodesLeft::of(&state)?,
         access: Access {
             current: state.device(),
             expires_at: state.expires_at(),
@@ -175,6 +198,7 @@ pub(super) fn SecurityPage(security: Security, now: Timestamp) -> impl IntoView 
                 </p>
             </div>
             {note}
+            {codes.and_then(|codes| activation_prompt(codes.inactive?, now))}
             {(!suspended.is_empty()).then(|| view! { <SuspendedMethods methods=suspended has_approved_key now /> })}
             <Methods methods tokens address support flash now />
             <RecoveryCodes codes has_method />
@@ -185,15 +209,31 @@ pub(super) fn SecurityPage(security: Security, now: Timestamp) -> impl IntoView 
     }
 }
 
+fn activation_prompt(InactiveCodes { created_at, set }: InactiveCodes, now: Timestamp) -> Option<AnyView> {
+    let form = activation_form(set?);
+    let prompt = view! {
+        <div class="note wait" role="status">
+            <p class="note-title">{t!("account-codes-inactive")}</p>
+            <p>{embed_time(&t!("account-codes-inactive", "confirm", time = SLOT), created_at, now)}</p>
+            {form}
+        </div>
+    };
+    Some(prompt.into_any())
+}
+
 #[component]
 fn RecoveryCodes(codes: Option<CodesLeft>, has_method: bool) -> impl IntoView {
     let generate = |label| view! { <ButtonForm once=true action=NEW_RECOVERY_CODES label kind=Kind::Outlined /> };
 
-    let row = if let Some(CodesLeft { left, total, created_at }) = codes {
+    let row = if let Some(CodesLeft { left, total, created_at, inactive }) = codes {
         let name = t!("account-codes-left", count = left, total = total);
         let created = embed_date(&t!("account-codes-created", time = SLOT), created_at);
         let advice = (left <= FEW_RECOVERY_CODES).then(|| view! { <span class="few">{t!("account-few-codes")}</span> });
         let facts = std::iter::once(created).chain(advice.map(IntoAny::into_any)).collect();
+        let inactive = inactive.filter(|inactive| inactive.set.is_none()).map(|inactive| {
+            let text = embed_date(&t!("account-codes-inactive", "replace", time = SLOT), inactive.created_at);
+            view! { <p class="item-hint few">{text}</p> }
+        });
         let dots = (0..total).map(|n| view! { <span class="dot" class:spent={n >= left} /> });
         view! {
             <ItemLabel icon=IconName::FileText name facts />
@@ -201,6 +241,7 @@ fn RecoveryCodes(codes: Option<CodesLeft>, has_method: bool) -> impl IntoView {
                 <span class="dots" aria-hidden="true">{dots.collect_view()}</span>
                 {generate(t!("account-renew"))}
             </div>
+            {inactive}
         }
         .into_any()
     } else {

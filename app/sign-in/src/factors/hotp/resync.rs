@@ -17,6 +17,7 @@ pub(super) fn routes(identity: &IdentityServices) -> Routes {
     Routes::new()
         .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
         .form::<ResyncToken>(PAGE, &[])
+        .followed_by(Page::ACCOUNT)
         .provide(FormScope::new(KIND, Page::SECURITY, identity))
         .provide(HotpService::new(identity))
 }

@@ -27,6 +27,7 @@ pub fn routes<S: OathSetting>(identity: &IdentityServices) -> Routes {
     Routes::new()
         .sign_in_step(SessionPolicy::StartWithoutCookie, page, load_page::<S>)
         .form_at::<Check>(scope(&S::KIND), page, &[])
+        .followed_by(Page::ACCOUNT)
         .form_at::<BeginAdding>(scope(&S::KIND), page, &[])
         .with_summary(async |_: BeginAdding| Ok(ActionSummary::add_factor()))
         .provide(FormScope::new(S::KIND, page, identity))
@@ -82,7 +83,10 @@ async fn load_page<S: OathSetting>() -> UiResult {
     } else {
         // A code that was sent after the secret had expired is judged against the account's other factors.
         let has_expired = flash.is_from(&action::<Check>(scope(&S::KIND))) || flash.outcome().is_some();
-        let refusal = if has_expired { Some(&Refusal::NotEnrolled) } else { flash.refusal() };
+        // A secret that is only hidden until a step-up still works, so its owner must not be told to delete it.
+        let is_hidden = state.factors().any(|factor| factor.kind == S::KIND && factor.confirmed_at.is_none());
+        let refusal = if has_expired && !is_hidden { Some(&Refusal::NotEnrolled) } else { flash.refusal() };
+        let refusal = refusal.or(state.has_expired_enrolment(&S::KIND).then_some(&Refusal::NotEnrolled));
         start_card::<S>(refusal.map(|refusal| describe(refusal, state.now, &wording)))
     };
 

@@ -20,7 +20,7 @@ use super::code_hint::code_hint;
 
 #[cfg(debug_assertions)]
 pub(crate) use page::samples;
-pub use page::{RecoverySheet, SHEET_SCRIPTS, after_setup};
+pub use page::{RecoverySheet, SHEET_SCRIPTS, activation_form, after_setup};
 pub use service::{NewRecoveryCodes, RecoveryCodeService};
 
 /// The messages for rejected recovery codes.

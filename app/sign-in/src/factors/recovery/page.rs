@@ -17,7 +17,7 @@ pub fn routes(identity: &IdentityServices) -> Routes {
         .form::<GenerateCodes>(Page::SECURITY, &[])
         .with_summary(async |_: GenerateCodes| Ok(ActionSummary::new(t!("step-up-action-recovery-codes"))))
         .form::<ActivateCodes>(Page::SECURITY, &[field!(ActivateCodes.set)])
-        .with_summary(async |_: ActivateCodes| Ok(ActionSummary::new(t!("step-up-action-recovery-codes"))))
+        .with_summary(async |_: ActivateCodes| Ok(ActionSummary::new(t!("step-up-action-activate-codes"))))
         .provide(RecoveryCodeService::new(identity))
 }
 
@@ -95,10 +95,9 @@ fn RecoveryCodesPage(
     let pending_set = set.pending_set;
     let lede = added
         .map_or_else(|| t!("recovery-codes-intro"), |factor| t!("recovery-codes-intro-after-setup", factor = &factor));
-    let label = t!("recovery-codes-saved");
-    let next = match pending_set.map(|set| vec![(field!(ActivateCodes.set), set.to_string())]) {
-        Some(hidden) => view! { <ButtonForm once=true action=ActivateCodes::PATH label hidden /> }.into_any(),
-        None => view! { <p class="next-step"><ButtonLink label href /></p> }.into_any(),
+    let next = match pending_set {
+        Some(set) => activation_form(set),
+        None => view! { <p class="next-step"><ButtonLink label=t!("recovery-codes-saved") href /></p> }.into_any(),
     };
 
     view! {
@@ -110,6 +109,12 @@ fn RecoveryCodesPage(
             {next}
         </CardPage>
     }
+}
+
+/// Renders the button that replaces the previous codes with `set`.
+pub fn activation_form(set: FactorId) -> AnyView {
+    let hidden = vec![(field!(ActivateCodes.set), set.to_string())];
+    view! { <ButtonForm once=true action=ActivateCodes::PATH label=t!("recovery-codes-saved") hidden /> }.into_any()
 }
 
 /// The codes, to copy, download or print. Elements marked `data-line` are included in the downloaded file.

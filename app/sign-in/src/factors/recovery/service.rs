@@ -11,7 +11,6 @@ use postern_core::model::{
     EventKind, FactorId, FactorLevel, FactorRecord, Refusal, Secret, SessionContext, SessionHandle, Timestamp, User,
 };
 use postern_core::port::{Window, WorkOrder, WorkPriority};
-use postern_core::rules::limits;
 use postern_core::seal::hash_secret;
 use postern_identity::accounts::{AccountEditor, AccountPolicy, AuthEvent, log, tables};
 use postern_identity::email::AccountChange;
@@ -142,10 +141,9 @@ impl RecoveryCodeService {
         self.editor
             .update(context, |user, effects| {
                 let current = user.find_by_kind(&KIND).ok_or(Refusal::NotConfirmed)?;
-                let next = State::read(&current.state)?.next.filter(|next| {
-                    let matches = next.id == set && next.shown_to == context.session.handle;
-                    matches && effects.now < next.set.created_at + limits::UNSAVED_CODES_LIFETIME
-                });
+                let next = State::read(&current.state)?.next;
+                let next =
+                    next.filter(|next| next.id == set && next.can_be_activated(context.session.handle, effects.now));
                 let next = next.ok_or(Refusal::NotConfirmed)?;
 
                 // Keep the factor ID, so that sessions authenticated with an old recovery code stay valid.

@@ -91,10 +91,13 @@ impl PageState {
 async fn load_page<S: OathStep>() -> UiResult {
     let (request, service) = context::<OathService<S>>()?;
     let verifier = expect_context::<Arc<Verifier>>();
-    let flash = request.flash(S::PAGE).await?;
+    let mut flash = request.flash(S::PAGE).await?;
     let state = request.state().await?;
     let status = service.status(&state)?;
     let outcome = flash.outcome();
+    if flash.refusal().is_none() && state.has_expired_enrolment(&S::KIND) {
+        flash = Refusal::NotEnrolled.into();
+    }
 
     let throwaway = state.enrolled().find(|factor| factor.kind == S::KIND && state.account().is_none());
     let page = PageState {

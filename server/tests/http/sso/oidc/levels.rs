@@ -56,6 +56,8 @@ async fn default_minimum_level_leads_to_enrolment_whatever_the_request_says() {
     let code = Phone::scan(&uri).code_at(app.unix_time());
     let codes = browser.post(&scan, "/forms/account/totp/check", &[("code", &code)]).await;
     codes.page(200, "Save your recovery codes");
+    let restored = browser.get(&scan.form_url("/forms/account/totp/check").expect("a form")).await;
+    assert_eq!(restored.location(), codes.attribute(CONTINUE_LINK, "href"), "a discarded tab continues there too");
     let tokens = client.finish(&click(&mut browser, &codes, CONTINUE_LINK).await).await;
     assert_eq!(authentication(&tokens), json!([LEVELS[0], ["mfa", "otp"], app.unix_time()]));
 }
