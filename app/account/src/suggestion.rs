@@ -64,7 +64,7 @@ impl Accounts {
         if !state.has_second_factor() {
             return Ok(Some(Suggestion::AddSecondFactor));
         }
-        let left = state.recovery_codes_left()?.map_or(0, |(left, _)| left);
+        let left = state.recovery_codes_left()?.unwrap_or(0);
         if left <= FEW_RECOVERY_CODES {
             return Ok(Some(Suggestion::GetRecoveryCodes { left }));
         }

@@ -52,7 +52,7 @@ async fn load_page() -> UiResult {
     }
 
     let flash = request.flash(PAGE).await?;
-    let codes_left = state.recovery_codes_left()?.map_or(0, |(left, _)| left);
+    let codes_left = state.recovery_codes_left()?.unwrap_or(0);
     let back = ReturnAddress::new(&request.app, Destination::PageWithQuery(PAGE, id_query(&application.id)))?;
     let title = t!("connect-heading", name = &application.name);
 

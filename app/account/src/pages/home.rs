@@ -45,7 +45,7 @@ async fn load_page() -> UiResult {
     let state = request.account_state().await?;
     let site = &request.app;
     let flash = request.flash(PAGE).await?;
-    let codes_left = state.recovery_codes_left()?.map_or(0, |(left, _)| left);
+    let codes_left = state.recovery_codes_left()?.unwrap_or(0);
 
     let mut applications = accounts.applications(&state).await?;
     for application in &mut applications {

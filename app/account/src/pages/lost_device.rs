@@ -70,7 +70,7 @@ async fn load_page() -> UiResult {
 
     let lost = LostDevice {
         methods: Method::usable(&state, &catalog()),
-        codes_left: state.recovery_codes_left()?.map_or(0, |(left, _)| left),
+        codes_left: state.recovery_codes_left()?.unwrap_or(0),
         // Without a second factor, a step-up asks for an email code, which cannot be lost.
         is_confirmed: !state.has_second_factor()
             || accounts.policy.authorize(OwnerAction::Manage, &request.context, state.user(), state.now).is_ok(),

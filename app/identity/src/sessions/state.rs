@@ -101,14 +101,14 @@ impl SessionState {
         assurance::requires_second_factor(&self.user)
     }
 
-    /// Returns the `(remaining, total)` recovery code counts, or `None` if none were generated.
+    /// Returns the number of unused recovery codes, or `None` if none were generated.
     ///
     /// # Errors
     /// Fails if the stored state of the factor is unreadable.
-    pub fn recovery_codes_left(&self) -> Result<Option<(usize, usize)>, InternalError> {
+    pub fn recovery_codes_left(&self) -> Result<Option<usize>, InternalError> {
         let record = self.factor_by_kind(&recovery_codes::KIND);
         let set = record.map(|record| recovery_codes::State::read(&record.state)).transpose()?;
-        Ok(set.map(|set| (set.remaining(), set.entries.len())))
+        Ok(set.map(|set| set.remaining()))
     }
 
     /// When this session last verified a factor.

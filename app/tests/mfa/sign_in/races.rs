@@ -62,7 +62,7 @@ async fn concurrent_uses_of_recovery_code_open_one_session() {
     assert_eq!(count_accepted(&results), 1);
     assert_eq!(ada.sessions().await, 2);
     let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
-    assert_eq!(state.recovery_codes_left().expect("a readable set"), Some((9, 10)));
+    assert_eq!(state.recovery_codes_left().expect("a readable set"), Some(9));
 }
 
 #[tokio::test]

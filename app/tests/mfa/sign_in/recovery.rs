@@ -16,7 +16,7 @@ use crate::harness::accounts::{
 };
 use crate::harness::{ADA, Options, ResultExt, TestApp, Visitor};
 
-async fn codes_left(ada: &Visitor) -> Option<(usize, usize)> {
+async fn codes_left(ada: &Visitor) -> Option<usize> {
     let state = ada.app.portal.identity.sessions.load_state(&ada.context).await.done();
     state.recovery_codes_left().expect("a readable set")
 }
@@ -35,14 +35,14 @@ async fn recovery_codes_require_second_factor() {
 async fn recovery_code_is_single_use_and_lowers_remaining_count() {
     let app = TestApp::open().await;
     let (ada, _, codes) = with_recovery_codes(&app).await;
-    assert_eq!((codes.len(), codes_left(&ada).await), (10, Some((10, 10))));
+    assert_eq!((codes.len(), codes_left(&ada).await), (10, Some(10)));
     let input = codes[0].to_ascii_uppercase().replace('-', " ");
     app.portal.sign_in.step_up(&ada.context, &recovery(&input)).await.done();
-    assert_eq!(codes_left(&ada).await, Some((9, 10)));
+    assert_eq!(codes_left(&ada).await, Some(9));
     let again = app.portal.sign_in.step_up(&ada.context, &recovery(&codes[0])).await.refusal();
     assert!(matches!(again, Refusal::Replayed { fresh_at: None, .. }));
     app.portal.sign_in.step_up(&ada.context, &recovery(&codes[9])).await.done();
-    assert_eq!(codes_left(&ada).await, Some((8, 10)));
+    assert_eq!(codes_left(&ada).await, Some(8));
 }
 
 #[tokio::test]
@@ -56,7 +56,7 @@ async fn old_codes_stay_valid_until_new_set_is_activated() {
         step_up(&old[0]).await.done();
     });
     assert_eq!(emails.await.len(), 1, "a code was used, and nothing else happened");
-    assert_eq!(codes_left(&ada).await, Some((9, 10)));
+    assert_eq!(codes_left(&ada).await, Some(9));
 }
 
 #[tokio::test]
@@ -82,7 +82,7 @@ async fn pending_recovery_codes_can_be_activated_once_by_same_session_within_an_
     }
     let set = late.pending_set.expect("a pending set");
     assert_eq!(portal.recovery_codes.activate(&ada.context, set).await.refusal(), Refusal::NotConfirmed);
-    assert_eq!((codes_left(&ada).await, old.len()), (Some((10, 10)), 10));
+    assert_eq!((codes_left(&ada).await, old.len()), (Some(10), 10));
 }
 
 #[tokio::test]
@@ -96,7 +96,7 @@ async fn activating_new_recovery_codes_invalidates_old_codes() {
     let visitor = visitor.begin_sign_in(ADA).await;
     assert!(matches!(visitor.submit_factor(&recovery(&old[0])).await.refusal(), Refusal::Wrong { .. }));
     visitor.submit_factor(&recovery(&new[0])).await.done();
-    assert_eq!(codes_left(&ada).await, Some((9, 10)));
+    assert_eq!(codes_left(&ada).await, Some(9));
 }
 
 #[tokio::test]
@@ -105,7 +105,7 @@ async fn recovery_codes_are_removed_with_last_second_factor() {
     let (ada, _, _) = with_recovery_codes(&app).await;
     ada.enrol_hotp().await;
     ada.remove(&app::KIND).await.done();
-    assert_eq!(codes_left(&ada).await, Some((10, 10)));
+    assert_eq!(codes_left(&ada).await, Some(10));
     ada.remove(&token::KIND).await.done();
     assert_eq!(codes_left(&ada).await, None);
     assert!(matches!(app.visitor().await.try_sign_in(ADA).await.done(), SignInOutcome::SignedIn(_)));
