@@ -7,6 +7,7 @@ use postern_core::factor::email_code::Purpose;
 use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::factor::{is_second_factor, recovery_codes};
 use postern_core::model::{FactorLevel, KeyResponseError, Refusal, SessionContext, Timestamp};
+use postern_core::rules::Availability;
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::FactorAnswer;
 use postern_identity::i18n::Message;
@@ -62,7 +63,9 @@ async fn load_first_step(request: &RequestContext, sign_in: &SignIn, flash: Flas
     // Every day, this is all that somebody with a passkey loads.
     let scripts = if flash.refusal().is_some() { SCRIPTS } else { &["security-key.js"] };
     let is_blank = flash.echoed(field!(SendCode.address)).is_none() && flash.refusal().is_none();
-    let can_sign_up = sign_in.is_sign_up_open();
+    let has_expired = is_blank && request.context.session.pending.is_some();
+    let flash = if has_expired { Refusal::NoSignIn.into() } else { flash };
+
     let step = FirstStep {
         flash: match login_hint().filter(|_| is_blank) {
             Some(hint) => flash.with(field!(SendCode.address), hint),
@@ -70,10 +73,8 @@ async fn load_first_step(request: &RequestContext, sign_in: &SignIn, flash: Flas
         },
         application: return_application(),
         remembered: remembered_address(request, sign_in).await?,
-        can_sign_up,
-        has_factors: can_sign_up
-            && !request.session.is_new()
-            && request.state().await?.enrolled().any(is_second_factor),
+        can_sign_up: sign_in.is_sign_up_open(),
+        has_factors: has_unsaved_factors(request, sign_in).await?,
     };
     Ok(Reply::page(t!("sign-in-title"), scripts, step.view(&request.app.origin(), request.app.now())))
 }
@@ -82,6 +83,7 @@ async fn load_first_step(request: &RequestContext, sign_in: &SignIn, flash: Flas
 async fn has_unsaved_factors(request: &RequestContext, sign_in: &SignIn) -> UiResult<bool> {
     // The page that saves them sends somebody who has an account here, to add them again.
     Ok(sign_in.is_sign_up_open()
+        && request.app.features().walkthrough == Availability::Everyone
         && next_page() != Page::ADD_FACTOR
         && !request.session.is_new()
         && request.state().await?.enrolled().any(is_second_factor))
@@ -108,7 +110,10 @@ async fn load_later_step(
     }
     let address = flash.echoed(field!(SendCode.address));
     let code = sign_in.email_codes.pending(&request.context, Purpose::SignIn).await?.filter(|_| address.is_none());
-    Ok(code.map(|code| code_step(SentCodeView::new(&code, flash, request.app.now()))))
+    let Some(code) = code else { return Ok(None) };
+
+    let save = has_unsaved_factors(request, sign_in).await?.then(save_first);
+    Ok(Some((save, code_step(SentCodeView::new(&code, flash, request.app.now()))).into_any()))
 }
 
 /// Returns the address that the application expects, if one has sent the browser here.
@@ -303,12 +308,7 @@ impl FirstStep {
             _ => note,
         };
         let passkey = passkey_form(note, flash.echoed(REMOVED_PASSKEY), VerifyPasskey::PATH, origin);
-        let save = has_factors.then(|| {
-            view! {
-                <Note note=NoteView::info(message!("sign-in-not-saved")) />
-                <ButtonLink label=t!("save-account-heading") href=Page::SAVE_SESSION.path() kind=Kind::Outlined />
-            }
-        });
+        let save = has_factors.then(save_first);
 
         view! {
             <CardPage class="sign-in">
@@ -376,6 +376,14 @@ pub fn access_code_step(address: &str, challenge: &Challenge<'_>) -> AnyView {
     view! {
         {access_code::view(address, challenge)}
         <div class="links">{not_you()}</div>
+    }
+    .into_any()
+}
+
+fn save_first() -> AnyView {
+    view! {
+        <Note note=NoteView::info(message!("sign-in-not-saved")) />
+        <ButtonLink label=t!("save-account-heading") href=Page::SAVE_SESSION.path() kind=Kind::Outlined />
     }
     .into_any()
 }

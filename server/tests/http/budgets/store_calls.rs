@@ -32,7 +32,7 @@ const BUDGET: [(&str, u64); 12] = [
 ];
 
 /// The same for complete sign-ins from a returning browser, including the calls that take an email from its queue.
-const SIGN_IN_BUDGET: [(&str, u64); 2] = [("email code and TOTP", 44), ("passkey", 19)];
+const SIGN_IN_BUDGET: [(&str, u64); 2] = [("email code and TOTP", 45), ("passkey", 19)];
 
 /// Counts store calls per step.
 struct Meter {

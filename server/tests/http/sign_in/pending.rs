@@ -164,11 +164,22 @@ on_each_store! {
         let code = owner.next_code(&app);
         browser.get("/sign-in").await.page(200, "Confirm with a second method");
         app.advance(1);
-        assert!(!browser.get("/sign-in").await.has_form(forms::TOTP));
+        let restored = browser.get("/sign-in").await;
+        assert!(!restored.has_form(forms::TOTP) && restored.body.contains("This sign-in has expired."));
         let expired = browser.post_form(forms::TOTP, &[("code", &code)]).await;
         let page = browser.follow(expired).await;
         assert!(page.flash_message().expect("a message").contains("This sign-in has expired."), "{:?}", page.flash_message());
         assert!(!is_signed_in(&browser, browser.session_id()).await);
+    }
+
+    async fn code_step_warns_of_methods_that_were_set_up_while_waiting(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut browser = visitor(&app).await;
+        testkit::account::request_sign_in_code(&app, &mut browser, ADA).await;
+        enrol_totp(&app, &mut browser).await;
+
+        let page = browser.open("/sign-in").await;
+        assert!(page.has_form(forms::CHECK) && page.body.contains("Save what you have set up first."));
     }
 
     async fn attacker_with_mailbox_and_own_totp_cannot_enter_account(backend: Backend) {
