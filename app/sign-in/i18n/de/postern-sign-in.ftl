@@ -230,7 +230,7 @@ recovery-codes-missing = Der Wiederherstellungscode fehlt.
 recovery-codes-malformed = Das ist kein Wiederherstellungscode.
     .text = Ein Wiederherstellungscode hat 20 Buchstaben und Ziffern in fünf Gruppen mit je vier Zeichen.
 recovery-codes-wrong = Dieser Wiederherstellungscode ist nicht richtig.
-    .text = Prüfen Sie jedes Zeichen. Haben Sie neuere Codes, gelten nur diese.
+    .text = Prüfen Sie jedes Zeichen. Es gelten nur die zuletzt bestätigten Codes.
 recovery-codes-used = Dieser Wiederherstellungscode wurde schon verwendet.
     .text = Streichen Sie ihn durch und verwenden Sie den nächsten.
 
@@ -293,6 +293,7 @@ step-up-intro-resumed = Bestätigen Sie, um diese Aktion abzuschließen.
 step-up-action = Aktion
 step-up-back = Abbrechen und nichts ändern
 step-up-action-remove-factor = „{ $name }“ entfernen
+step-up-action-activate-codes = Alte Wiederherstellungscodes ersetzen
 step-up-action-recovery-codes = Neue Wiederherstellungscodes abrufen
 step-up-action-send-code = Code an { $address } senden
 step-up-action-end-other-sessions = Andere Sitzungen beenden

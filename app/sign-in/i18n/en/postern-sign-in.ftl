@@ -230,7 +230,7 @@ recovery-codes-missing = The recovery code is missing.
 recovery-codes-malformed = That is not a recovery code.
     .text = A recovery code has 20 letters and digits, in five groups of four.
 recovery-codes-wrong = That recovery code is not correct.
-    .text = Check every character. If you have newer codes, only those work.
+    .text = Check every character. Only the codes that you confirmed last work.
 recovery-codes-used = That recovery code has already been used.
     .text = Cross it out and use the next one.
 
@@ -293,6 +293,7 @@ step-up-intro-resumed = Confirm to finish this action.
 step-up-action = Action
 step-up-back = Cancel and change nothing
 step-up-action-remove-factor = Remove “{ $name }”
+step-up-action-activate-codes = Replace your old recovery codes
 step-up-action-recovery-codes = Get new recovery codes
 step-up-action-send-code = Send a code to { $address }
 step-up-action-end-other-sessions = End other sessions

@@ -230,7 +230,7 @@ recovery-codes-missing = Il manque le code de récupération.
 recovery-codes-malformed = Ce n’est pas un code de récupération.
     .text = Un code de récupération comporte 20 lettres et chiffres, en cinq groupes de quatre.
 recovery-codes-wrong = Ce code de récupération est incorrect.
-    .text = Vérifiez chaque caractère. Si vous avez des codes plus récents, eux seuls sont valables.
+    .text = Vérifiez chaque caractère. Seuls les derniers codes confirmés sont valables.
 recovery-codes-used = Ce code de récupération a déjà été utilisé.
     .text = Rayez-le et utilisez le suivant.
 
@@ -293,6 +293,7 @@ step-up-intro-resumed = Confirmez pour terminer cette action.
 step-up-action = Action
 step-up-back = Annuler sans rien modifier
 step-up-action-remove-factor = Supprimer « { $name } »
+step-up-action-activate-codes = Remplacer vos anciens codes de récupération
 step-up-action-recovery-codes = Générer de nouveaux codes de récupération
 step-up-action-send-code = Envoyer un code à { $address }
 step-up-action-end-other-sessions = Fermer les autres sessions
