@@ -182,6 +182,6 @@ export const GERMAN: Record<string, string | RegExp> = {
   "Your answer was recorded.": "Ihre Antwort wurde gespeichert.",
   "Your browser is asking for the passkey.": "Ihr Browser fragt nach dem Passkey.",
   "Your share": "Ihr Anteil",
-  "Your share for group": "Ihr Anteil der Gruppe",
+  "Your share for": "Ihr Anteil für",
   "otpauth links": "otpauth-Links",
 };

@@ -202,7 +202,7 @@ impl SaveSession {
             Step::SignIn => {
                 let href = returning_to(Page::SIGN_IN, Page::ADD_FACTOR);
                 let link = view! { <ButtonLink label=t!("layout-sign-in") href /> };
-                unusable_address(message!("save-account-exists"), Some(link.into_any()))
+                unusable_address(message!("save-account-sign-in"), Some(link.into_any()))
             }
             Step::SignUpClosed => unusable_address(sign_up_closed(self.support.as_deref()), None),
             Step::Proof(factor, choice) => self.proof_form(&factor, &choice).into_any(),

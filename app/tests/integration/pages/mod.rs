@@ -230,11 +230,13 @@ fn form_that_posts_a_file_is_multipart() {
 
 /// Forms that are safe to submit twice and so carry no submission token. The export form downloads a file, so its page
 /// stays open and would reuse the token. Sign-out must work from a stale page.
-const REPEATABLE_FORMS: [&str; 26] = [
+const REPEATABLE_FORMS: [&str; 28] = [
     "/forms/account/address/another",
     "/forms/account/distrust",
     "/forms/account/export",
     "/forms/account/hotp/begin",
+    "/forms/account/keep/another",
+    "/forms/account/keep/skip",
     "/forms/account/sign-out-device",
     "/forms/account/totp/begin",
     "/forms/admin/audit/verify",

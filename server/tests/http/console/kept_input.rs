@@ -158,7 +158,7 @@ async fn restored_tab_says_that_nobody_was_invited() {
     let page = browser.open("/admin/people/invite").await;
     let asked = browser.post(&page, "/forms/admin/invitations/invite", &[("address", "mia@gmx.de")]).await;
 
-    app.advance(STALE_SECS);
-    let restored = browser.get(asked.location().expect("a redirect")).await;
-    assert!(restored.body.contains("Nobody is invited"));
+    app.advance(121);
+    let restored = browser.get(&asked.location().expect("a redirect")).await;
+    assert!(restored.body.contains("Nobody is invited"), "{restored:?}");
 }

@@ -210,7 +210,7 @@ pub(super) fn SecurityPage(security: Security, now: Timestamp) -> impl IntoView 
 }
 
 fn activation_prompt(InactiveCodes { created_at, set }: InactiveCodes, now: Timestamp) -> Option<AnyView> {
-    let form = activation_form(set?);
+    let form = activation_form(set?, Kind::Outlined);
     let prompt = view! {
         <div class="note wait" role="status">
             <p class="note-title">{t!("account-codes-inactive")}</p>

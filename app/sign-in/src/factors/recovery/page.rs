@@ -96,7 +96,7 @@ fn RecoveryCodesPage(
     let lede = added
         .map_or_else(|| t!("recovery-codes-intro"), |factor| t!("recovery-codes-intro-after-setup", factor = &factor));
     let next = match pending_set {
-        Some(set) => activation_form(set),
+        Some(set) => activation_form(set, Kind::default()),
         None => view! { <p class="next-step"><ButtonLink label=t!("recovery-codes-saved") href /></p> }.into_any(),
     };
 
@@ -112,9 +112,10 @@ fn RecoveryCodesPage(
 }
 
 /// Renders the button that replaces the previous codes with `set`.
-pub fn activation_form(set: FactorId) -> AnyView {
+pub fn activation_form(set: FactorId, kind: Kind) -> AnyView {
     let hidden = vec![(field!(ActivateCodes.set), set.to_string())];
-    view! { <ButtonForm once=true action=ActivateCodes::PATH label=t!("recovery-codes-saved") hidden /> }.into_any()
+    view! { <ButtonForm once=true action=ActivateCodes::PATH label=t!("recovery-codes-saved") kind hidden /> }
+        .into_any()
 }
 
 /// The codes, to copy, download or print. Elements marked `data-line` are included in the downloaded file.
