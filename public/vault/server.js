@@ -86,7 +86,8 @@ export class Server {
   /** Sends no cookies, so that a vault cannot be linked to a session. @param {RequestInit} request */
   async #send(request) {
     const sent = Date.now();
-    const signal = AbortSignal.timeout(TIMEOUT * 1000);
+    // Browsers from before 2022 do not support this signal and use their own timeout.
+    const signal = AbortSignal.timeout?.(TIMEOUT * 1000) ?? null;
     try {
       const response = await this.#fetch(`${this.#base}/totps`, { ...request, signal, credentials: "same-origin", cache: "no-store", redirect: "error" });
       this.#clock.sample(response.headers.get("date"), sent, Date.now());
