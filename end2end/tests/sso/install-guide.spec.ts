@@ -127,7 +127,7 @@ async function addApplication(page: Page, origin: string, application: Applicati
 async function pasteConfiguration(page: Page, proxy: ReverseProxy, application: Application) {
   await page.getByRole("link", { name: proxy.name, exact: true }).click();
   await page.waitForURL(/proxy=/);
-  const [block, shared] = await page.locator(".proxy-files code").allInnerTexts();
+  const [block = "", shared] = await page.locator(".proxy-files code").allInnerTexts();
   if (shared) proxy.saveOnce("postern-gate", shared);
   await proxy.paste(block.replace("127.0.0.1:8080", application.address));
 }
