@@ -121,7 +121,7 @@ on_each_store! {
         let phone = begin_totp(&mut browser).await;
         let page = browser.open("/totp").await;
         let bare = page.body.replace(' ', "").replace("<spanclass=\"key-group\">", "").replace("</span>", "");
-        assert_eq!(bare.matches(phone.secret()).count(), 2, "the key, and the link for phones");
+        assert_eq!(bare.matches(phone.secret()).count(), 3, "the key, and the two links to the app");
         for path in ["/", "/email-code"] {
             assert!(!browser.open(path).await.body.contains(phone.secret()), "{path}");
         }
