@@ -54,6 +54,7 @@ email-code-wrong = Dieser Code ist nicht richtig.
 
 oath-show = QR-Code anzeigen
 oath-qr = QR-Code für Ihre Authenticator-App. Derselbe Schlüssel steht auf dieser Seite auch als Text.
+    .caption = Oder scannen Sie diesen QR-Code mit einem anderen Gerät.
 oath-copy = Schlüssel kopieren
 oath-copied = Kopiert.
 oath-not-copied = Ihr Browser hat es nicht erlaubt. Markieren Sie den Schlüssel und kopieren Sie ihn selbst.

@@ -54,6 +54,7 @@ email-code-wrong = That code is not correct.
 
 oath-show = Show QR code
 oath-qr = QR code for your authenticator app. The same key is also on this page as text.
+    .caption = Or scan this QR code with another device.
 oath-copy = Copy key
 oath-copied = Copied.
 oath-not-copied = Your browser did not allow it. Select the key and copy it yourself.

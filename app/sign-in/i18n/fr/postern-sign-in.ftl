@@ -54,6 +54,7 @@ email-code-wrong = Ce code est incorrect.
 
 oath-show = Afficher le code QR
 oath-qr = Code QR pour votre application d’authentification. La même clé figure aussi sur cette page sous forme de texte.
+    .caption = Ou scannez ce code QR avec un autre appareil.
 oath-copy = Copier la clé
 oath-copied = Copié.
 oath-not-copied = Votre navigateur n’a pas autorisé la copie. Sélectionnez la clé et copiez-la vous-même.

@@ -25,6 +25,7 @@ pub fn app_links(provisioning: &Provisioning, kind: &FactorKind) -> AnyView {
             <p class="hint">{hint}</p>
         </div>
         <p class="hint app-names">{t!("oath-apps")}</p>
+        <p class="hint qr-caption">{t!("oath-qr", "caption")}</p>
     }
     .into_any()
 }
