@@ -106,7 +106,7 @@ async fn load_page() -> UiResult {
 /// Returns `None` once the address is ready for an account. Nobody is asked for proofs that could not lead to one.
 async fn address_step(state: &SessionState, flash: &FlashMessage, is_fresh: bool) -> UiResult<Option<Step>> {
     let (request, accounts) = context::<Accounts>()?;
-    if flash.outcome() == Some(Outcome::AnotherAddress) || flash.echoed("address").is_some() {
+    if flash.outcome() == Some(Outcome::AnotherAddress) || flash.echoed(field!(SendCode.address)).is_some() {
         return Ok(Some(Step::Address));
     }
 
