@@ -95,7 +95,8 @@ setup-%:
 
 lint: setup-lint ## Checks formatting, clippy's lints and the types and browser support of scripts
 	$(call step,format,cargo fmt --all --check)
-	$(call step,clippy,cargo clippy --locked --workspace --lib --bins --tests --test system --bench requests --examples -- -Dwarnings)
+	$(call step,clippy,cargo clippy --locked --workspace --lib --bins --tests --bench requests --examples -- -Dwarnings)
+	$(call step,clippy of the system tests,cargo clippy --locked --workspace --test system -- -Dwarnings)
 	$(call step,types,cd end2end; npm run --silent lint)
 	$(call step,browser support,cd end2end/compat; npm run --silent lint)
 
