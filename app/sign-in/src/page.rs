@@ -295,6 +295,9 @@ pub struct FirstStep {
 impl FirstStep {
     pub fn view(self, origin: &str, now: Timestamp) -> AnyView {
         let heading = self.heading();
+        // Without an application, the heading says this.
+        let sign_up = (self.can_sign_up && self.application.is_some())
+            .then(|| view! { <p class="footnote">{t!("sign-in-can-sign-up")}</p> });
         let Self { flash, remembered, has_factors, .. } = self;
         let AddressForm { value, note, is_invalid } = AddressForm::new(&flash, now, &SignInWording);
         let remembered = remembered.filter(|_| value.is_empty() && !is_invalid);
@@ -329,6 +332,7 @@ impl FirstStep {
                         <Submit label=t!("sign-in-send") kind=Kind::Outlined />
                     </TextField>
                 </PostForm>
+                {sign_up}
                 <noscript><p class="footnote">{t!("sign-in-no-scripts")}</p></noscript>
                 <div class="links">
                     {forget}

@@ -244,6 +244,7 @@ sign-in-heading = Anmelden
 sign-in-to-open = Anmeldung bei { $name }
 sign-in-or = oder
 sign-in-send = Code per E-Mail senden
+sign-in-can-sign-up = Neu hier? Mit dem Code können Sie sich auch registrieren.
 sign-in-no-scripts = Für einen Passkey müssen Sie JavaScript einschalten.
 sign-in-help = Hilfe bei der Anmeldung
 sign-in-help-no-passkey = Kein Passkey auf diesem Gerät?

@@ -244,6 +244,7 @@ sign-in-heading = Sign in
 sign-in-to-open = Signing in to { $name }
 sign-in-or = or
 sign-in-send = Email me a code
+sign-in-can-sign-up = New here? The code also signs you up.
 sign-in-no-scripts = To use a passkey, turn on JavaScript.
 sign-in-help = Help with signing in
 sign-in-help-no-passkey = No passkey on this device?

@@ -244,6 +244,7 @@ sign-in-heading = Se connecter
 sign-in-to-open = Connexion à { $name }
 sign-in-or = ou
 sign-in-send = M’envoyer un code par e-mail
+sign-in-can-sign-up = Si vous n’avez pas de compte, le code permet aussi de vous inscrire.
 sign-in-no-scripts = Pour utiliser une clé d’accès, activez JavaScript.
 sign-in-help = Aide à la connexion
 sign-in-help-no-passkey = Pas de clé d’accès sur cet appareil ?
