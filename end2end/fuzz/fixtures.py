@@ -192,7 +192,16 @@ def new_api_key() -> tuple[str, str]:
 
 @functools.cache
 def client() -> dict[str, str]:
-    return dict(zip(("x-mfa-apikey", "x-mfa-apisecret"), new_api_key()))
+    key, secret = new_api_key()
+    postern("api-keys", "allow-email", key, "--name", "Shop", "--per-day", "1000000")
+    return {"x-mfa-apikey": key, "x-mfa-apisecret": secret}
+
+
+@fixture("POST /mfa/email-code/{uuid}/validate")
+def service_email_code():
+    address = new_address()
+    sent = call("POST", "/mfa/email-code", {"email": address}, headers=client())
+    return Fixture(path={"uuid": sent["uuid"]}, body={"code": read_email(address)})
 
 
 @fixture("POST /mfa/api-key/rotate")
@@ -308,18 +317,18 @@ def log_level():
     return Fixture(body={"level": "info"})
 
 
-def accounts(*arguments: str):
-    """Runs `postern accounts` and returns its result."""
-    command = [os.environ["BINARY"], "accounts", *arguments, "--json", "--data-dir", os.environ["DATA_DIR"]]
+def postern(*arguments: str):
+    """Runs a command and returns its result."""
+    command = [os.environ["BINARY"], *arguments, "--json", "--data-dir", os.environ["DATA_DIR"]]
     return json.loads(subprocess.run(command, env={}, check=True, capture_output=True).stdout)
 
 
 def session_with_role(role: str) -> dict:
     """Creates an account with a role, and returns the cookies of a session that its key has proved."""
     assertion = key_assertion(signed_in=True)
-    account = accounts("show", next(reversed(inboxes)))
+    account = postern("accounts", "show", next(reversed(inboxes)))
     fingerprint = next(factor["fingerprint"] for factor in account["factors"] if factor["fingerprint"])
-    accounts("role", "grant", account["id"], role, "--key", fingerprint)
+    postern("accounts", "role", "grant", account["id"], role, "--key", fingerprint)
     call("PUT", "/security-keys/authentication", assertion.body, cookies=assertion.cookies)
     return assertion.cookies
 
@@ -354,7 +363,7 @@ def account():
 def reserved_address():
     security_key(signed_in=True)
     address = next(reversed(inboxes))
-    accounts("set-address", address, new_address())
+    postern("accounts", "set-address", address, new_address())
     return Fixture(path={"address": address})
 
 

@@ -66,6 +66,14 @@ class EveryOperationSucceeds:
         assert not missed, "These operations never returned 2xx. Add a fixture to fixtures.py.\n" + "\n".join(missed)
 
 
+@schemathesis.check
+def problem_type_is_listed(ctx, response, case):
+    documented = case.operation.definition.raw["responses"].get(str(response.status_code), {})
+    if "$ref" in documented and has_declared_method(case):
+        shared = case.operation.schema.raw_schema["components"]["responses"][documented["$ref"].rpartition("/")[2]]
+        assert response.json()["type"] in shared["x-problem-types"], "The operation does not list this problem type"
+
+
 @schemathesis.hook
 def before_call(context, case, kwargs):
     # The stateful phase takes its resources from earlier responses.
@@ -157,6 +165,7 @@ SHARES = fixtures.shares(2, 2) + fixtures.shares(2, 3) + fixtures.shares(3, 5)
 
 # The custom string formats of the OpenAPI document.
 schemathesis.openapi.format("totp-secret", totp_secrets())
+schemathesis.openapi.format("ip-address", strategies.ip_addresses().map(str))
 schemathesis.openapi.format("age-recipient", strategies.sampled_from(RECIPIENTS))
 schemathesis.openapi.format("quorum-share", strategies.sampled_from(SHARES))
 schemathesis.openapi.format("armored-age-file", strategies.sampled_from(fixtures.shares(2, 2, recipients=RECIPIENTS)))

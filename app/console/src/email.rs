@@ -112,7 +112,7 @@ pub fn last_email_section(frame: &Frame, id: &str, last_email: Option<&LastEmail
 
 fn details(LastEmail { kind, status, at, reply }: &LastEmail, now: Timestamp) -> AnyView {
     let kind = match kind {
-        EmailKind::Code => t!("console-email-kind", "code"),
+        EmailKind::Code | EmailKind::ServiceCode => t!("console-email-kind", "code"),
         EmailKind::Invitation => t!("console-email-kind", "invitation"),
         EmailKind::Reminder => t!("console-email-kind", "reminder"),
         EmailKind::Notification => t!("console-email-kind"),

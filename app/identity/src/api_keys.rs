@@ -64,6 +64,9 @@ pub trait ApiKeys: Send + Sync {
     /// Returns the counters of a key.
     async fn usage(&self, key: &ApiKey) -> Result<Usage, InternalError>;
 
+    /// Returns how many email codes a key has sent since midnight UTC.
+    async fn emails_today(&self, client: &Client) -> Result<u32, InternalError>;
+
     /// Reads the key with this handle.
     async fn get(&self, tx: &mut Transaction<'_>, handle: &str) -> Result<Option<Client>, InternalError>;
 

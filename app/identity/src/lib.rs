@@ -20,6 +20,7 @@
 //! | [`accounts`] | reading and changing an account, and what its owner may do |
 //! | [`admission`] | who gets an account: sign-up and invitations |
 //! | [`sessions`] | beginning, loading and ending sessions, and the browsers that have them |
+//! | [`CodeSlot`] | issuing and verifying an email code |
 //! | [`Verifier`] | verifying a factor |
 //! | [`IdentityServices`] | constructing the services of the modules above |
 //! | [`factor_method`] | the traits that a kind of factor implements |
@@ -39,6 +40,7 @@ pub mod applications;
 pub mod audit;
 mod backend;
 pub mod branding;
+mod code_slot;
 mod deletion;
 pub mod email;
 pub mod factor_method;
@@ -55,6 +57,7 @@ mod verification;
 
 pub use api_keys::{ApiKeys, HandOver, Suspension};
 pub use backend::{Adapters, Backend, CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, Settings, portal_key};
+pub use code_slot::CodeSlot;
 pub use deletion::{AccountDeletion, DeletionReason};
 pub use services::IdentityServices;
 pub use verification::{Passed, VerificationRequest, Verifier};

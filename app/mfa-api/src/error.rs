@@ -45,6 +45,17 @@ pub enum ClientRefusal {
     /// Too many failed requests from this network, for this API key or in total.
     #[error("too many failed requests")]
     TooManyRefusals { until: Timestamp },
+    #[error(
+        "this API key may not send email codes. An administrator can allow that in the console, or with \
+         `postern api-keys allow-email`"
+    )]
+    EmailNotAllowed,
+    #[error("this API key has reached its daily limit of emails")]
+    DailyLimit { until: Timestamp },
+    #[error("the mail server is unavailable")]
+    MailOutage,
+    #[error("this code is unknown, expired, used or void. Request a new one")]
+    UnknownCode,
     /// An error that is not specific to API clients, such as a wrong code or an email rate limit.
     #[error("refused: {}", .0.code())]
     #[serde(untagged)]
@@ -86,6 +97,10 @@ impl ToProblem for ClientRefusal {
             Self::TooManyApiKeys => problems::TOO_MANY_API_KEYS,
             Self::RotatedElsewhere | Self::RotationUnfinished => problems::ROTATED_ELSEWHERE,
             Self::AddressHasAccount | Self::AddressNotProved => problems::NOT_THE_OWNER,
+            Self::EmailNotAllowed => problems::EMAIL_NOT_ALLOWED,
+            Self::UnknownCode => problem_kind::NO_CODE,
+            Self::DailyLimit { until } => return Problem::from_error(problems::DAILY_LIMIT, self).retry_at(*until),
+            Self::MailOutage => return Problem::from_error(problems::MAIL_OUTAGE, self).retry_after(15),
             Self::TooManyRefusals { until } => {
                 return Problem::from_error(problem_kind::TOO_MANY_REFUSALS, self).retry_at(*until);
             }

@@ -11,7 +11,9 @@ use postern_core::factor::security_key::{
 };
 use postern_core::factor::{Submission, totp};
 use postern_core::model::Refusal::{BadAssertion, BadRegistration};
-use postern_core::model::{Code, FactorRecord, KeyResponseError, NextAttempt, Refusal, SubjectId, Timestamp, User};
+use postern_core::model::{
+    Code, FactorKind, FactorRecord, KeyResponseError, NextAttempt, Refusal, SubjectId, Timestamp, User,
+};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::ThrottleState;
 use postern_core::{engine, metrics};
@@ -19,8 +21,8 @@ use sha2::{Digest, Sha256};
 
 use super::error::{ClientRefusal, Result, UseCaseError};
 use super::records::Caller;
+use super::tables::FAILURES;
 use super::tables::UserKind::{SecurityKeys, Totp};
-use super::tables::{FAILURES, UserKind};
 use super::user::ClientUser;
 
 /// A new user with an unconfirmed TOTP secret.
@@ -104,7 +106,7 @@ impl Caller {
         {
             metrics::best_effort("log throttled user", self.slot.log_throttled(&user.key).await);
         }
-        if self.record_attempt(Totp, result).await?.confirmed_now {
+        if self.record_attempt(Totp.factor(), result).await?.confirmed_now {
             self.slot.record_usage(Totp.counter(), 1).await;
         }
         Ok(())
@@ -211,7 +213,7 @@ impl Caller {
             let key = security_key::verify_registration(&state, response);
             self.add_key(&user, key.map_err(|error| UseCaseError::from_key_error(error, BadRegistration))?).await
         };
-        self.record_attempt(SecurityKeys, attempt.await).await
+        self.record_attempt(SecurityKeys.factor(), attempt.await).await
     }
 
     /// Begins a WebAuthn authentication. U2F credentials are included through the `appid` extension.
@@ -269,7 +271,7 @@ impl Caller {
             Ok(CredentialId(assertion.credential_id))
         };
 
-        self.record_attempt(SecurityKeys, attempt.await).await
+        self.record_attempt(SecurityKeys.factor(), attempt.await).await
     }
 
     /// Returns a user's WebAuthn and U2F keys for all relying parties, oldest first.
@@ -365,7 +367,7 @@ impl Caller {
             let key = u2f::verify_registration(&state, &self.user_handle(id), response).map_err(BadRegistration)?;
             self.add_key(&user, key).await
         };
-        self.record_attempt(SecurityKeys, attempt.await).await
+        self.record_attempt(SecurityKeys.factor(), attempt.await).await
     }
 
     /// Begins a U2F authentication. Returns the key handle and the challenge.
@@ -397,7 +399,7 @@ impl Caller {
                 .map_err(|error| UseCaseError::from_key_error(error, BadAssertion))?;
             engine::verify(&user, &security_key::KIND, &Submission::Assertion(&assertion), counted, now).await
         };
-        self.record_attempt(SecurityKeys, attempt.await).await.map(drop)
+        self.record_attempt(SecurityKeys.factor(), attempt.await).await.map(drop)
     }
 
     /// Deletes a U2F user.
@@ -448,10 +450,9 @@ impl Caller {
     }
 
     /// Adds an attempt to the log, the metrics and the client's counters, and returns its outcome.
-    async fn record_attempt<T>(&self, kind: UserKind, outcome: Result<T>) -> Result<T> {
+    pub(super) async fn record_attempt<T>(&self, factor: FactorKind, outcome: Result<T>) -> Result<T> {
         let client = self.client.id;
         let network = self.network;
-        let factor = kind.factor();
         let shared = shared_refusal(&outcome);
 
         let (result, problem) = match &outcome {

@@ -16,6 +16,7 @@
 extern crate postern_identity;
 
 mod api;
+mod email_codes;
 mod error;
 mod factors;
 mod issuing;
@@ -31,6 +32,7 @@ mod service;
 mod tables;
 mod user;
 
+pub use email_codes::Recipient;
 pub use error::{ClientRefusal, Result, UseCaseError};
 pub use factors::{CeremonyParams, CredentialId, Preference, RegisteredKey, TotpEnrolment};
 pub use issuing::ShownSecret;

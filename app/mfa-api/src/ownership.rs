@@ -16,7 +16,7 @@ use postern_identity::email::{self, AccountChange, EmailQueue};
 use postern_identity::{ApiKeys, Backend, HandOver, IdentityServices, Suspension, i18n};
 
 use super::error::{ClientRefusal, Result};
-use super::records::{ClientSlot, is_target, unexpired_keys};
+use super::records::{ClientSlot, daily_emails, is_target, unexpired_keys};
 use super::tables;
 
 /// Who obtains the first secret of an API key, unless that is an operator.
@@ -60,7 +60,10 @@ impl ApiKeys for Ownership {
             match reason {
                 Suspension::Disabled if is_own => client.is_owner_disabled = true,
                 Suspension::Enabled if is_own => client.is_owner_disabled = false,
-                Suspension::EndDateChanged if is_own => client.owner_ends_at = user.ends_at(),
+                Suspension::EndDateChanged if is_own => {
+                    client.code_generation += u64::from(client.has_owner_ended(tx.now));
+                    client.owner_ends_at = user.ends_at();
+                }
                 Suspension::Deleted if is_own => client.suspended_by = Some(SuspensionCause::Deletion),
                 Suspension::Reported(since)
                     if client.issuer.is_some_and(|issuer| issuer.account == id && issuer.change >= since) =>
@@ -112,6 +115,11 @@ impl ApiKeys for Ownership {
 
     async fn usage(&self, key: &ApiKey) -> Result<Usage, InternalError> {
         self.slot(key).usage().await
+    }
+
+    async fn emails_today(&self, client: &Client) -> Result<u32, InternalError> {
+        let now = self.backend.now();
+        Ok(daily_emails(&self.backend, client, now).state(now).await?.failures)
     }
 
     async fn get(&self, tx: &mut Transaction<'_>, handle: &str) -> Result<Option<Client>, InternalError> {

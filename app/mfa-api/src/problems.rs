@@ -1,8 +1,8 @@
 //! The problem types of the MFA API, and the sets of them that routes respond with.
 
 use postern_web::api::problem_kind::{
-    ACCOUNT_DISABLED, ACCOUNT_REQUIRED, ALREADY_ENROLLED, BODY_TIMEOUT, HOST, MALFORMED, NOT_AN_ADDRESS,
-    STORE_UNAVAILABLE, THROTTLED, TOO_LARGE, TOO_MANY_KEYS, TOO_MANY_REFUSALS, TOO_MANY_SENDS, URL_TOO_LONG, WRONG,
+    ACCOUNT_DISABLED, ACCOUNT_REQUIRED, ALREADY_ENROLLED, HOST, NO_CODE, NOT_AN_ADDRESS, STORE_UNAVAILABLE, THROTTLED,
+    TOO_MANY_KEYS, TOO_MANY_REFUSALS, TOO_MANY_SENDS, WRONG,
 };
 use postern_web::api::{Problem, problem_kinds, refusal_sets};
 
@@ -25,11 +25,14 @@ problem_kinds! {
     TOO_MANY_API_KEYS: CONFLICT "too-many-api-keys" "Too many API keys" "This email address already has 50 API keys.";
     ROTATED_ELSEWHERE: CONFLICT "rotated-elsewhere" "Conflicting rotation"
         "One of the API keys is part of another rotation that is not finished, or both keys are the same. `detail` gives the reason.";
+    EMAIL_NOT_ALLOWED: FORBIDDEN "email-not-allowed" "Email codes not allowed" "An administrator must allow email codes for this API key.";
+    DAILY_LIMIT: TOO_MANY_REQUESTS "daily-limit" "Daily limit reached" "The API key can send no more emails until midnight UTC." retryable;
+    MAIL_OUTAGE: SERVICE_UNAVAILABLE "mail-outage" "Mail server unavailable" "No email was queued or counted." retryable;
 }
 
 refusal_sets! {
     /// Routes that authenticate a client by its headers.
-    ClientRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, STORE_UNAVAILABLE, NO_CLIENT, TOO_MANY_REFUSALS;
+    ClientRoute: HOST, STORE_UNAVAILABLE, NO_CLIENT, TOO_MANY_REFUSALS;
     /// Verification routes for API clients, which throttle but never lock out.
     ClientAttempt: THROTTLED;
     ApiKeyRequest: ACCOUNT_REQUIRED, GATEWAY, NO_CLIENT, TOO_MANY_REFUSALS, NOT_AN_ADDRESS, TOO_MANY_SENDS;
@@ -37,6 +40,8 @@ refusal_sets! {
     ApiKeyRotation: NO_CLIENT, TOO_MANY_REFUSALS, ROTATED_ELSEWHERE;
     /// Routes that return 401 for a wrong code and, if the client opts in, for malformed or throttled attempts.
     CodeVerdict: WRONG, NOT_A_CODE_401, THROTTLED_401;
+    EmailCodeRequest: NOT_AN_ADDRESS, EMAIL_NOT_ALLOWED, TOO_MANY_SENDS, DAILY_LIMIT, MAIL_OUTAGE;
+    EmailCodeVerdict: WRONG, NO_CODE;
     U2fKeyRegistration: U2F_REFUSED, ALREADY_ENROLLED, TOO_MANY_KEYS;
     U2fKeyAssertion: U2F_REFUSED, U2F_CLONED;
 }

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use std::time::Duration;
 
-use postern_core::engine::{InternalError, RecordKey, Records, Transaction};
+use postern_core::engine::{AttemptCounter, InternalError, RecordKey, Records, Transaction};
 use postern_core::factor::Factors;
 use postern_core::metrics;
 use postern_core::model::{ApiKey, Client, Network, Timestamp, Usage};
@@ -21,6 +22,8 @@ const COUNTERS: [&str; 3] = [UserKind::Totp.counter(), UserKind::SecurityKeys.co
 
 /// Maximum number of entries in a client's log of throttled users.
 const MAX_THROTTLED: usize = 100;
+
+pub(super) const DAY: Duration = Duration::from_hours(24);
 
 /// Scans the store and deletes every record called `name`.
 pub(super) async fn delete_all(backend: &Backend, name: &str) -> Result<(), InternalError> {
@@ -55,6 +58,16 @@ pub(super) async fn is_target(
     let Some(marker) = &client.incoming else { return Ok(false) };
     let slot = ClientSlot::new(backend, marker.key.as_str());
     Ok(tx.get(&slot.key).await?.is_some_and(|source| source.is_rotating_to(client.id)))
+}
+
+/// Returns the counter of today's emails. Unlike a sliding window, it does not grow with the limit.
+pub(super) fn daily_emails<'a>(backend: &'a Backend, client: &Client, now: Timestamp) -> AttemptCounter<'a> {
+    backend.records.attempts(tables::daily_emails(client, next_midnight(now)))
+}
+
+pub(super) fn next_midnight(now: Timestamp) -> Timestamp {
+    let days = now.unix_secs() / DAY.as_secs() + 1;
+    Timestamp::from_secs(0) + Duration::from_secs(days * DAY.as_secs())
 }
 
 /// Handle to the records stored for one API key. The client record may not exist.
@@ -99,9 +112,10 @@ impl ClientSlot {
         Ok(None)
     }
 
-    /// Puts the client into a transaction.
+    /// Puts the client into a transaction. If it is suspended, for whatever reason, this voids its email codes.
     pub fn put(&self, tx: &mut Transaction<'_>, client: &Client) -> Result<(), InternalError> {
-        tx.put(&self.key, client, expires_at(client))
+        let code_generation = client.code_generation + u64::from(client.is_suspended());
+        tx.put(&self.key, &Client { code_generation, ..client.clone() }, expires_at(client))
     }
 
     pub async fn usage(&self) -> Result<Usage, InternalError> {

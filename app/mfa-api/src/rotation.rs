@@ -10,6 +10,8 @@
 //! The target's marker is valid only while the source is rotating to it: the source may have been deleted, or rotated
 //! to a third client. A target cannot itself be rotated until the incoming rotation has finished or been rolled back.
 
+use std::sync::Arc;
+
 use futures::stream::{self, StreamExt as _};
 use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction};
@@ -21,6 +23,7 @@ use postern_core::model::{
 use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
+use postern_identity::Backend;
 use postern_identity::audit::{Action, Actor, ActorKind};
 use strum::IntoEnumIterator as _;
 
@@ -208,6 +211,10 @@ async fn begin(
         if target.options == ClientOptions::default() {
             target.options = source.options;
         }
+        if rolled_back.is_some() {
+            take_back_email_permission(backend, &mut tx, &mut source).await?;
+        }
+        source.move_email_permission(&mut target);
         to.slot.put(&mut tx, &target)?;
 
         let target = Some(RotationTarget { key: target.key, keys: from.wrap_keys(to)?, is_aborted: false });
@@ -289,12 +296,31 @@ async fn finish(from: &Caller, to: &Caller) -> Result<()> {
         if let Some(mut target) = tx.get(&to.slot.key).await?
             && target.incoming.take_if(|marker| marker.from == source.id).is_some()
         {
+            // Keeps the sum that names the email codes of the target.
+            target.code_generation += source.code_generation;
             to.slot.put(&mut tx, &target)?;
         }
         if tx.commit().await?.is_done() {
             return Ok(());
         }
     }
+}
+
+/// Returns to `source` the permission that it gave to the target of an aborted rotation.
+async fn take_back_email_permission(
+    backend: &Arc<Backend>,
+    tx: &mut Transaction<'_>,
+    source: &mut Client,
+) -> Result<()> {
+    let Some(OutgoingRotation { target: Some(aborted), .. }) = &source.rotated else { return Ok(()) };
+    let slot = ClientSlot::new(backend, aborted.key.as_str());
+    if let Some(mut aborted) = tx.get(&slot.key).await?
+        && aborted.inherited_email_scope.take() == Some(source.email_scope())
+    {
+        source.email_permission = aborted.email_permission.take();
+        slot.put(tx, &aborted)?;
+    }
+    Ok(())
 }
 
 /// Aborts a rotation whose target was stopped, and moves all the target's users back to `source`. Returns the target's

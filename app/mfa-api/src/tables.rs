@@ -112,6 +112,11 @@ pub(super) fn usage(api_key_hash: &str, counter: &str) -> Key {
     Key::new(api_key_hash, counter)
 }
 
+/// The counter of a client's email codes on the day that ends at `midnight`.
+pub(super) fn daily_emails(client: &Client, midnight: Timestamp) -> Key {
+    Key::new(client.email_scope(), format_args!("daily-emails/{}", midnight.unix_secs()))
+}
+
 /// The log of a client's users with a long back-off. Each entry is the slot of a user.
 pub(super) fn backoff(api_key_hash: &str) -> RecordKey<String> {
     RecordKey::new(api_key_hash, "backoff", KIB)

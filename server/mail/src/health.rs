@@ -67,11 +67,11 @@ impl Cause {
         match (self, lane) {
             // By default, fail2ban bans a client after 5 failed logins in 10 minutes.
             (Self::Login, _) => &[15, 60, 240, 600],
-            (Self::Unavailable, Lane::Urgent) => &[0, 1, 2, 4, 8, 15],
+            (Self::Unavailable, Lane::Urgent | Lane::Service) => &[0, 1, 2, 4, 8, 15],
             (Self::Unavailable, _) => &[0, 1, 2, 4, 8, 15, 30, 60],
-            (Self::Sender, Lane::Urgent) => &[1, 4, 15, 60],
+            (Self::Sender, Lane::Urgent | Lane::Service) => &[1, 4, 15, 60],
             // This outage is only inferred, from emails that others can cause. So no code waits for it.
-            (Self::Refusals, Lane::Urgent) => &[],
+            (Self::Refusals, Lane::Urgent | Lane::Service) => &[],
             (Self::Sender | Self::Refusals, _) => &[1, 4, 15, 60, 240, 600],
         }
     }
@@ -140,6 +140,12 @@ impl MailHealth {
     /// Returns whether failures have opened the circuit breaker.
     pub(super) fn is_pacing(&self) -> bool {
         self.0.lock().outage.is_some()
+    }
+
+    /// Returns whether the codes of services should be refused. If only a delivery can end the outage, they are accepted
+    /// after each pause, because there may be no other email.
+    pub(super) fn refuses_services(&self, now: Timestamp) -> bool {
+        self.0.lock().outage.is_some_and(|outage| !outage.needs_delivery || outage.is_paused(Lane::Service, now))
     }
 
     pub(super) fn set_stalled(&self, is_stalled: bool) {
@@ -255,6 +261,21 @@ mod tests {
         refuse(&health, Some(2));
         assert!(!health.is_up() && !health.allows_delivery(Lane::Invitation, true, NOW));
         assert!(health.allows_delivery(Lane::Urgent, false, NOW));
+        assert!(health.allows_delivery(Lane::Service, false, NOW) && !health.refuses_services(NOW));
+    }
+
+    #[test]
+    fn services_are_refused_until_a_probe_succeeds_or_their_email_is_needed() {
+        let later = NOW + Duration::from_secs(1);
+        let health = MailHealth::default();
+        health.record_probe(Err(DeliveryError::Transient(String::new())), NOW);
+        assert!(health.refuses_services(later));
+        health.record_probe(Ok(()), NOW);
+        assert!(!health.refuses_services(NOW));
+
+        health.record_failed_delivery(&DeliveryError::SenderRefused(String::new()), None, NOW);
+        assert!(health.refuses_services(NOW));
+        assert!(!health.refuses_services(later) && health.allows_delivery(Lane::Service, true, later));
     }
 
     #[test]

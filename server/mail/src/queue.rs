@@ -15,7 +15,7 @@ use async_trait::async_trait;
 use data_encoding::HEXLOWER;
 use futures::future::BoxFuture;
 use metrics::{Counter, counter};
-use postern_core::model::{Email, Timestamp};
+use postern_core::model::{Email, EmailKind, Timestamp};
 use postern_core::port::{Clock, DeliveryError, JobId, Lane, LeasedJob, MailServer, Mailer, Store, StoreError};
 use postern_platform::telemetry::RateLimit;
 use postern_platform::telemetry::metrics::EMAILS;
@@ -45,6 +45,10 @@ const MAX_WAIT_FOR_ATTEMPT: Duration = Duration::from_secs(10);
 /// How long all slots may be taken by the same deliveries before the urgent ones give up theirs. Otherwise new codes
 /// would expire while older ones wait for a confirmation.
 const MAX_STANDSTILL: Duration = Duration::from_mins(1);
+
+/// The most parallel deliveries for services. Strangers choose their recipients, and with slow ones could otherwise take
+/// all connections that the mail server allows.
+const MAX_SERVICE_DELIVERIES: usize = 6;
 
 /// Timing options for the mail queue worker.
 #[derive(Clone, Copy, Debug)]
@@ -92,7 +96,7 @@ impl QueueOptions {
     /// Returns the exponential backoff delay for the job's next attempt.
     fn retry_after(&self, job: &LeasedJob) -> Duration {
         let max = match job.id.lane {
-            Lane::Urgent => self.max_backoff,
+            Lane::Urgent | Lane::Service => self.max_backoff,
             Lane::Notification | Lane::Invitation | Lane::Logout | Lane::FollowUp => self.max_bulk_backoff,
         };
         let factor = 1_u32.checked_shl(job.lease_count.saturating_sub(1)).unwrap_or(u32::MAX);
@@ -124,6 +128,7 @@ enum Feedback {
 struct Deliveries {
     urgent: JoinSet<Feedback>,
     notifications: JoinSet<Feedback>,
+    services: JoinSet<Feedback>,
     invitations: JoinSet<Feedback>,
     /// When the latest of them began.
     started_at: Option<Timestamp>,
@@ -137,7 +142,7 @@ impl Deliveries {
     }
 
     fn bulk_len(&self) -> usize {
-        self.notifications.len() + self.invitations.len()
+        self.notifications.len() + self.services.len() + self.invitations.len()
     }
 
     fn is_empty(&self) -> bool {
@@ -147,6 +152,7 @@ impl Deliveries {
     fn spawn(&mut self, lane: Lane, delivery: impl Future<Output = Feedback> + Send + 'static, now: Timestamp) {
         let tasks = match lane {
             Lane::Urgent => &mut self.urgent,
+            Lane::Service => &mut self.services,
             Lane::Invitation => &mut self.invitations,
             _ => &mut self.notifications,
         };
@@ -164,12 +170,13 @@ impl Deliveries {
         self.started_at.is_some_and(|at| (at..at + period).contains(&now))
     }
 
-    /// Returns whether the share of bulk emails has room for this lane. Slow invitations cannot take it all from
+    /// Returns whether the share of bulk emails has room for this lane. Other slow emails cannot take it all from
     /// notifications.
     fn has_room_for(&self, lane: Lane, limit: &ConcurrencyLimit) -> bool {
         match lane {
             Lane::Urgent => true,
             Lane::Notification if self.notifications.is_empty() => true,
+            Lane::Service if self.services.len() >= MAX_SERVICE_DELIVERIES => false,
             _ => self.bulk_len() < limit.bulk(),
         }
     }
@@ -185,6 +192,7 @@ impl Deliveries {
         let result = tokio::select! {
             Some(result) = self.urgent.join_next() => result,
             Some(result) = self.notifications.join_next() => result,
+            Some(result) = self.services.join_next() => result,
             Some(result) = self.invitations.join_next() => result,
             else => return None,
         };
@@ -257,6 +265,8 @@ impl Queue {
             }
 
             while !shutdown.is_cancelled() {
+                self.source.set_outage(self.health.refuses_services(self.clock.now()));
+
                 // The store logs its own failures; this line reports the effect on emails.
                 if let Err(error) = self.start_due_deliveries(&mut deliveries, &limit).await
                     && log_limit.permit().is_some()
@@ -326,7 +336,7 @@ impl Queue {
         deliveries: &Deliveries,
         limit: &ConcurrencyLimit,
     ) -> Result<Option<LeasedJob>, StoreError> {
-        for lane in [Lane::Urgent, Lane::Notification, Lane::Invitation] {
+        for lane in [Lane::Urgent, Lane::Notification, Lane::Service, Lane::Invitation] {
             if deliveries.has_room_for(lane, limit)
                 && let Some(job) = self.lease(lane, deliveries).await?
             {
@@ -404,7 +414,8 @@ impl Queue {
                 self.source.on_sent(job).await;
                 tracing::info!(target: "postern::mail", to = ?email.to, attempts = job.lease_count, "email delivered");
                 self.finish(job.id).await;
-                Feedback::Accepted
+                // A service must not raise the parallel deliveries until the server refuses the portal's connections.
+                if job.id.lane == Lane::Service { Feedback::None } else { Feedback::Accepted }
             }
             Err(DeliveryError::Permanent(error)) => {
                 result_counter("rejected").increment(1);
@@ -437,7 +448,7 @@ impl Queue {
         self.health.set_stalled(self.transport.is_stalled());
         match result {
             Ok(()) => self.health.record_delivery(now),
-            Err(error @ DeliveryError::Unattributed(_)) => {
+            Err(error @ DeliveryError::Unattributed(_)) if email.kind != EmailKind::ServiceCode => {
                 let account = self.source.recipient_account(email).await;
                 self.health.record_failed_delivery(error, account, now);
             }
@@ -532,6 +543,20 @@ fn message_id(job: &LeasedJob) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[tokio::test]
+    async fn slow_recipients_of_services_leave_connections_for_the_portal() {
+        let now = Timestamp::from_secs(0);
+        let mut limit = ConcurrencyLimit::new();
+        let mut deliveries = Deliveries::default();
+        while deliveries.has_room_for(Lane::Service, &limit) {
+            deliveries.spawn(Lane::Service, std::future::pending(), now);
+            limit.raise(now);
+        }
+
+        assert_eq!(deliveries.len(), 6);
+        assert!(deliveries.has_room_for(Lane::Invitation, &limit));
+    }
 
     #[test]
     fn backoff_doubles_up_to_per_priority_maximum() {

@@ -141,7 +141,9 @@ impl Mailer for Smtp {
             .map_err(|error| DeliveryError::Permanent(format!("cannot build the message: {error}")))?;
 
         let Err(failure) = self.pool.send(&message, (self.timeouts)(email.kind)).await else {
-            self.remember_recipient(message.to);
+            if email.kind != EmailKind::ServiceCode {
+                self.remember_recipient(message.to);
+            }
             return Ok(());
         };
         Err(match failure.step() {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
-use postern_core::model::{Email, Timestamp, UserId};
+use postern_core::model::{Email, EmailKind, Timestamp, UserId};
 use postern_core::port::{DeliveryError, LeasedJob};
 use postern_identity::accounts::{AccountEditor, UserRepository};
 use postern_identity::email::EmailQueue;
@@ -28,6 +28,9 @@ pub trait EmailSource: Send + Sync + 'static {
 
     /// Called after each attempt, once the queue has been updated.
     async fn on_attempted(&self, _email: &Email, _result: Result<(), &DeliveryError>) {}
+
+    /// Called in each round of the worker, with whether the codes of services should be refused.
+    fn set_outage(&self, _has_outage: bool) {}
 }
 
 /// Error returned by [`EmailSource::open`].
@@ -80,9 +83,15 @@ impl EmailSource for QueuedEmails {
     }
 
     async fn on_attempted(&self, email: &Email, result: Result<(), &DeliveryError>) {
-        best_effort("last email", self.editor.record_delivery(email, result).await);
+        if email.kind != EmailKind::ServiceCode {
+            best_effort("last email", self.editor.record_delivery(email, result).await);
+        }
         if result.is_ok() {
             best_effort("last email", self.emails.record_sent().await);
         }
+    }
+
+    fn set_outage(&self, has_outage: bool) {
+        self.emails.set_outage(has_outage);
     }
 }

@@ -33,6 +33,10 @@ impl Timeouts {
     pub const URGENT: Self = Self { command: Duration::from_mins(1), data: Duration::from_mins(1), ..Self::STANDARD };
 
     pub const fn for_email(kind: EmailKind) -> Self {
-        if matches!(kind, EmailKind::Code | EmailKind::Test) { Self::URGENT } else { Self::STANDARD }
+        if matches!(kind, EmailKind::Code | EmailKind::ServiceCode | EmailKind::Test) {
+            Self::URGENT
+        } else {
+            Self::STANDARD
+        }
     }
 }

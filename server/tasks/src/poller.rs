@@ -68,7 +68,7 @@ impl Poller {
     fn wake(&self, lanes: impl IntoIterator<Item = Lane>, has_pending_events: bool) {
         for lane in lanes {
             match lane {
-                Lane::Urgent | Lane::Notification | Lane::Invitation => (self.on_email_due)(lane),
+                Lane::Urgent | Lane::Notification | Lane::Invitation | Lane::Service => (self.on_email_due)(lane),
                 Lane::Logout => self.logouts.wake(),
                 Lane::FollowUp => self.editor.wake_for_follow_up(),
             }

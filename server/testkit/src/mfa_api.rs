@@ -35,3 +35,18 @@ pub async fn totp_user(app: &TestApp, service: &mut Service) -> (String, Phone) 
 pub fn validate_path(user: &str) -> String {
     format!("/totp/{user}/validate")
 }
+
+/// Lets a client send `per_day` email codes as "Shop".
+pub async fn allow_email(app: &TestApp, service: &Service, per_day: u32) {
+    let keys = app.services().admin.api_keys();
+    let handle = keys.handle(&service.key.parse().expect("a key"));
+    keys.allow_email(&handle, "Shop", per_day).await.expect("a permission");
+}
+
+/// Emails a code. Returns the route and the body that validate it.
+pub async fn send_email_code(app: &TestApp, service: &mut Service, address: &str) -> (String, Value) {
+    let mut inbox = app.mail.inbox(address);
+    let sent = service.post("/email-code", json!({ "email": address })).await.expect(200);
+    let uuid = sent["uuid"].as_str().expect("a uuid");
+    (format!("/email-code/{uuid}/validate"), json!({ "code": inbox.next_code().await }))
+}

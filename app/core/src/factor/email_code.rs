@@ -1,5 +1,5 @@
-//! One-time codes by email. A code is verified against the [`PendingEmailCode`] of the session that requested it,
-//! because it can be sent before there is an account.
+//! One-time codes by email. A code is verified against the [`PendingEmailCode`] of the session or service that
+//! requested it, because its address need not have an account.
 
 use std::time::Duration;
 
@@ -20,6 +20,9 @@ pub const LEVEL: FactorLevel = FactorLevel::Mail;
 
 /// Lifetime of an email code.
 pub const LIFETIME: Duration = Duration::from_mins(5);
+
+/// How long a requester must wait for another code.
+pub const RESEND_INTERVAL: Duration = Duration::from_secs(30);
 
 /// Throttle policy for a single email code, which is invalidated after 5 failures.
 pub const ATTEMPTS: Policy = Policy { free_attempts: u32::MAX, blocked_at: 5, ttl: LIFETIME, ..limits::FACTOR };
@@ -79,7 +82,7 @@ pub struct PendingEmailCode {
     /// The spelling that the code was sent to instead, if the address has an account.
     #[serde(default)]
     pub stored_spelling: Option<EmailAddress>,
-    /// A keyed hash of session, purpose and code. The code itself is only in the email.
+    /// A keyed hash of requester, purpose and code. The code itself is only in the email.
     #[serde(with = "crate::model::secret::bytes")]
     pub hash: Secret<Vec<u8>>,
     /// The length of the code: 6 or 8.
@@ -94,6 +97,11 @@ impl PendingEmailCode {
     /// Returns whether `now` is within the code's lifetime.
     pub fn is_live(&self, now: Timestamp) -> bool {
         now < self.expires_at && self.sent_at <= now + limits::CLOCK_SKEW
+    }
+
+    /// Returns when the resend cooldown ends. A future `sent_at`, caused by clock skew, is clamped to `now`.
+    pub fn resend_at(&self, now: Timestamp) -> Timestamp {
+        self.sent_at.min(now) + RESEND_INTERVAL
     }
 
     /// Compares `hash` with the stored hash in constant time.

@@ -11,7 +11,7 @@ use uuid::Uuid;
 
 use super::string_conversions::string_conversions;
 use super::typed_text::token_chars;
-use super::{ClientId, ClientOptions, EmailAddress, IdError, Issuer, Secret, Timestamp, UserId};
+use super::{ClientId, ClientOptions, EmailAddress, EmailPermission, IdError, Issuer, Secret, Timestamp, UserId};
 
 /// The maximum input length for an API key or secret, in bytes.
 const MAX_PASTED_BYTES: usize = 512;
@@ -192,6 +192,15 @@ pub struct Client {
     pub incoming: Option<IncomingRotation>,
     /// Per-client settings.
     pub options: ClientOptions,
+    /// Set while the key may send email codes.
+    #[serde(default)]
+    pub email_permission: Option<EmailPermission>,
+    /// The [email scope](Self::email_scope) of the key that this one has replaced.
+    #[serde(default)]
+    pub inherited_email_scope: Option<ClientId>,
+    /// Incrementing this voids the pending email codes.
+    #[serde(default)]
+    pub code_generation: u64,
 }
 
 /// What suspended an API key until it is reviewed.
@@ -250,6 +259,9 @@ impl Client {
             rotated: None,
             incoming: None,
             options: ClientOptions::default(),
+            email_permission: None,
+            inherited_email_scope: None,
+            code_generation: 0,
         }
     }
 
@@ -292,9 +304,32 @@ impl Client {
     ///
     /// A key that was handed over is never a target, because a rollback would move its users to the source.
     pub fn accepts_target(&self, target: &Self) -> bool {
-        let has_same_account = self.issuer.zip(target.issuer).is_some_and(|(own, other)| own.account == other.account);
-        let has_same_owner = has_same_account || target.is_owned_by(&self.address);
-        !target.is_handed_over && (has_same_owner || !self.is_handed_over)
+        !target.is_handed_over && (self.has_same_owner(target) || !self.is_handed_over)
+    }
+
+    fn has_same_owner(&self, other: &Self) -> bool {
+        let has_same_account = self.issuer.zip(other.issuer).is_some_and(|(own, other)| own.account == other.account);
+        has_same_account || other.is_owned_by(&self.address)
+    }
+
+    /// Allows email codes, or forbids them and voids the pending ones.
+    pub fn set_email_permission(&mut self, permission: Option<EmailPermission>) {
+        self.code_generation += u64::from(permission.is_none());
+        self.email_permission = permission;
+    }
+
+    /// Gives up the email permission in a rotation. `target` gets it if it has the same owner, and none of its own.
+    pub fn move_email_permission(&mut self, target: &mut Self) {
+        let permission = self.email_permission.take();
+        if permission.is_some() && target.email_permission.is_none() && self.has_same_owner(target) {
+            target.email_permission = permission;
+            target.inherited_email_scope = Some(self.email_scope());
+        }
+    }
+
+    /// Returns the id under which the key's emails and wrong email codes are counted.
+    pub fn email_scope(&self) -> ClientId {
+        self.inherited_email_scope.unwrap_or(self.id)
     }
 
     /// Returns whether a report has suspended the key, and `account` is the one that may keep it.

@@ -49,4 +49,6 @@ pub enum EmailKind {
     ApiKey,
     /// A test of the delivery.
     Test,
+    /// A service's code for one of its own users, who has nothing to do with any account.
+    ServiceCode,
 }

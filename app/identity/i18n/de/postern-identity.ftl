@@ -107,6 +107,7 @@ report-check-account = Melden Sie sich an und prüfen Sie Ihre Methoden und die 
 mail-greeting = Guten Tag, { $name }!
     .unnamed = Guten Tag!
 mail-footer = Von { $host } an { $address } gesendet.
+    .service = Von { $portal } für { $service } gesendet.
 mail-help = Brauchen Sie Hilfe? Wenden Sie sich an { $contact }.
 mail-unexpected = Haben Sie das nicht erwartet?
 mail-method = Anmeldemethode

@@ -110,6 +110,7 @@ report-check-account = Sign in, then review your methods and recent activity.
 mail-greeting = Hello { $name },
     .unnamed = Hello,
 mail-footer = Sent to { $address } by { $host }.
+    .service = Sent for { $service } by { $portal }.
 mail-help = Need help? Contact { $contact }.
 mail-unexpected = Not expecting this?
 mail-method = Sign-in method

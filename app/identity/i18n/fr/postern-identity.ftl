@@ -115,6 +115,7 @@ report-check-account = Connectez-vous, puis vérifiez vos méthodes et votre act
 mail-greeting = Bonjour { $name },
     .unnamed = Bonjour,
 mail-footer = Envoyé à { $address } par { $host }.
+    .service = Envoyé par { $portal } pour { $service }.
 mail-help = Besoin d’aide ? Contactez { $contact }.
 mail-unexpected = Cela vous surprend ?
 mail-method = Méthode de connexion

@@ -78,6 +78,8 @@ impl Envelope {
 #[derive(Clone, Default)]
 pub(super) struct Content {
     pub kind: EmailKind,
+    /// The service for which the portal sends the email, if any.
+    pub service: Option<String>,
     /// Defaults to the portal's name and the heading.
     pub subject: Option<String>,
     pub heading: String,
@@ -230,14 +232,18 @@ impl Content {
         let Sender { portal, origin, branding, .. } = from;
         let Envelope { to, created_at, ttl, requested_by } = envelope;
         let subject = self.subject.clone().unwrap_or_else(|| format!("{portal}: {}", self.heading));
-        let footer = &t!("mail-footer", address = to.to_string(), host = from.host());
+        let footer = &match &self.service {
+            // Mail programs would link the host, and the address, which is text from the caller.
+            Some(service) => t!("mail-footer", "service", service = service, portal = portal),
+            None => t!("mail-footer", address = to.to_string(), host = from.host()),
+        };
         let support_address = from.support_address();
 
         let text = Secret::new(PlainText { email: self, footer }.to_string());
         let html = Html {
             email: self,
             footer,
-            portal,
+            portal: self.service.as_deref().unwrap_or(portal),
             logo: branding.logo.as_ref().map(|logo| format!("{origin}{}", logo.path)),
             has_wordmark: branding.has_wordmark(),
             accent: branding.accent.unwrap_or(Accent::DEFAULT),

@@ -3,14 +3,19 @@
 //! Only three notifications of one kind are sent to an address within ten minutes. Further ones are combined into
 //! a digest, so that repeated events cannot flood a mailbox.
 
+use std::collections::HashMap;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use futures::future::try_join_all;
 use parking_lot::Mutex;
 use postern_core::engine::{InternalError, Result, Transaction};
-use postern_core::factor::email_code::address_of;
+use postern_core::factor::email_code::{RESEND_INTERVAL, address_of};
 use postern_core::metrics;
-use postern_core::model::{DeviceId, Email, EmailAddress, EventKind, Network, Refusal, SendLimit, Timestamp};
+use postern_core::model::{
+    ApiKey, ClientId, DeviceId, Email, EmailAddress, EmailKind, EventKind, Network, Refusal, SendLimit, Timestamp,
+};
 use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, Window};
 use postern_core::rules::limits::NOTIFICATION_LIFETIME;
 
@@ -26,6 +31,12 @@ use crate::i18n;
 /// How long an email stays in the queue after it has expired, so that the worker still finds, counts and drops it.
 const EXPIRY_GRACE: Duration = Duration::from_hours(24);
 
+/// How far in the past the email of a service that sends little is due.
+const HEAD_START: Duration = Duration::from_hours(24);
+
+/// How much of that head start each email costs.
+const COST_PER_EMAIL: Duration = Duration::from_secs(1);
+
 /// Limit on notifications of one kind to one address. Further ones go into a digest.
 const LIMIT_PER_KIND: Window = Window::new(3, DIGEST_PERIOD);
 
@@ -39,6 +50,9 @@ const LAST_SENT_PRECISION: Duration = Duration::from_mins(1);
 
 /// How long that time is kept, which is too short to be backed up.
 const LAST_SENT_LIFETIME: Duration = Duration::from_hours(24);
+
+/// The limit on the codes of one requester.
+pub const RESEND_LIMIT: Window = Window::new(1, RESEND_INTERVAL).deferred();
 
 const HOUR: Duration = Duration::from_hours(1);
 const PER_ADDRESS_AND_NETWORK: Window = Window::new(5, HOUR);
@@ -62,11 +76,20 @@ pub struct EmailQueue {
     on_email_queued: Arc<dyn Fn(Lane) + Send + Sync>,
     /// When this process last stored the time of an email.
     recorded_at: Arc<Mutex<Option<Timestamp>>>,
+    /// The due time of the last email of each API key.
+    virtual_clocks: Arc<Mutex<HashMap<String, Timestamp>>>,
+    has_outage: Arc<AtomicBool>,
 }
 
 impl EmailQueue {
     pub fn new(backend: Arc<Backend>, on_email_queued: Arc<dyn Fn(Lane) + Send + Sync>) -> Self {
-        Self { backend, on_email_queued, recorded_at: Arc::default() }
+        Self {
+            backend,
+            on_email_queued,
+            recorded_at: Arc::default(),
+            virtual_clocks: Arc::default(),
+            has_outage: Arc::default(),
+        }
     }
 
     /// Queues an email. Does not depend on the mail server.
@@ -82,6 +105,38 @@ impl EmailQueue {
         let mut tx = Transaction::new(&self.backend.records, email.created_at);
         self.stage_job(&mut tx, lane, &EmailJob::Email(email.clone()), email.expires_at)?;
         tx.commit_once().await
+    }
+
+    /// Queues a service's code. The job has the address, so it expires with the code.
+    ///
+    /// # Errors
+    /// Fails if the email exceeds its size limit.
+    pub async fn enqueue_for_service(&self, key: &ApiKey, email: Email) -> Result<(), InternalError> {
+        let Email { created_at: now, expires_at, .. } = email;
+        let job = EmailJob::Email(Email { kind: EmailKind::ServiceCode, ..email });
+        let job = self.job(Lane::Service, &job, self.next_due_time(key, now), expires_at)?;
+
+        self.backend.enqueue_job(NewJob { expires_at, ..job }, now).await?;
+        (self.on_email_queued)(Lane::Service);
+        Ok(())
+    }
+
+    /// Fair queuing by virtual clocks: the most overdue job is leased first, so a key overtakes the backlog of a busier one.
+    fn next_due_time(&self, key: &ApiKey, now: Timestamp) -> Timestamp {
+        let earliest = now - HEAD_START;
+        let mut clocks = self.virtual_clocks.lock();
+        let clock = clocks.entry(key.to_string()).or_insert(earliest);
+        *clock = (*clock + COST_PER_EMAIL).clamp(earliest, now);
+        *clock
+    }
+
+    /// Returns whether this process's mail worker knows that it cannot deliver a service's code now.
+    pub fn has_outage(&self) -> bool {
+        self.has_outage.load(Ordering::Relaxed)
+    }
+
+    pub fn set_outage(&self, has_outage: bool) {
+        self.has_outage.store(has_outage, Ordering::Relaxed);
     }
 
     /// Queues an invitation or a reminder with a change to identity data. See also [`Self::count_invitation`].
@@ -314,6 +369,49 @@ impl EmailQueue {
         (SendLimit::AddressAndDevice, key, PER_ADDRESS_AND_DEVICE)
     }
 
+    /// Counts a service's code against its own copy of the rate limits. `network` is that of the service's user.
+    ///
+    /// # Errors
+    /// Fails with [`Refusal::TooManySends`] or [`Refusal::SendTooSoon`].
+    pub async fn count_service_send(
+        &self,
+        service: ClientId,
+        to: &EmailAddress,
+        network: Option<Network>,
+        is_known_browser: bool,
+        now: Timestamp,
+    ) -> Result<()> {
+        let lookup = &self.backend.lookup;
+        let requester = match network {
+            _ if is_known_browser => tables::sends_from_known_browsers(lookup, to),
+            Some(network) => tables::sends_from_network(lookup, to, network),
+            None => tables::sends_to_address(lookup, to),
+        };
+        let resends = tables::for_service(&tables::resends(&requester), service);
+
+        let mut limits = if is_known_browser {
+            vec![(SendLimit::AddressAndDevice, requester, PER_ADDRESS_AND_DEVICE)]
+        } else {
+            self.send_limits(to, network)
+        };
+        limits.retain(|(limit, ..)| *limit != SendLimit::Portal);
+        for (_, key, _) in &mut limits {
+            *key = tables::for_service(key, service);
+        }
+
+        // Checks first, so that a refused request uses up no other limit, and creates no counter.
+        try_join_all(limits.iter().map(|limit| self.check_limit(limit, now))).await?;
+        self.backend.count(&resends, &RESEND_LIMIT, now).await?.or_refuse(|until| Refusal::SendTooSoon { until })?;
+        self.count_against_limits(limits, now).await
+    }
+
+    async fn check_limit(&self, (limit, key, window): &Limit, now: Timestamp) -> Result<()> {
+        match self.backend.limited_until(key, window, now).await? {
+            Some(until) => Err(Refusal::TooManySends { until, limit: *limit }.into()),
+            None => Ok(()),
+        }
+    }
+
     /// The counts reach the disk when the email is queued.
     async fn count_against_limits(&self, limits: Vec<Limit>, now: Timestamp) -> Result<()> {
         for (limit, key, window) in limits {
@@ -352,7 +450,7 @@ impl EmailQueue {
         match lane {
             Lane::Notification => Some((key, window)),
             Lane::Invitation => Some((key, Window { limit: window.limit.div_ceil(2), ..window })),
-            Lane::Urgent | Lane::Logout | Lane::FollowUp => None,
+            Lane::Urgent | Lane::Service | Lane::Logout | Lane::FollowUp => None,
         }
     }
 

@@ -1,7 +1,9 @@
 //! The store keys of emails and their rate limits.
 
 use postern_core::engine::{KIB, RecordKey};
-use postern_core::model::{DeviceId, Email, EmailAddress, EventKind, Network, SessionHandle, Timestamp, User};
+use postern_core::model::{
+    ClientId, DeviceId, Email, EmailAddress, EventKind, Network, SessionHandle, Timestamp, User,
+};
 use postern_core::port::Key;
 use postern_core::seal::LookupKey;
 
@@ -68,6 +70,21 @@ pub(super) fn sends_from_network(lookup: &LookupKey, to: &EmailAddress, network:
 /// The window of the emails that a returning browser has requested for a mailbox.
 pub(super) fn sends_from_device(lookup: &LookupKey, to: &EmailAddress, device: DeviceId) -> Key {
     Key::new(lookup.name("address and device", &format!("{} {device}", to.without_subaddress())), "sends")
+}
+
+/// The window of the emails that the browsers known to a service have requested for a mailbox.
+pub(super) fn sends_from_known_browsers(lookup: &LookupKey, to: &EmailAddress) -> Key {
+    Key::new(lookup.name("address and known browsers", &to.without_subaddress()), "sends")
+}
+
+/// The window that spaces out the emails which are counted at `sends`.
+pub(super) fn resends(sends: &Key) -> Key {
+    Key::new(sends.slot(), "resends")
+}
+
+/// A service's own copy of a counter of the portal.
+pub(crate) fn for_service(counter: &Key, service: ClientId) -> Key {
+    Key::new(counter.slot(), format_args!("{}/{service}", counter.name()))
 }
 
 /// The window of the invitations and reminders to a mailbox.

@@ -9,6 +9,7 @@ use strum::EnumIter;
 
 use super::layout::{Advice, Content, Envelope, Panel, Sender};
 use super::person::Person;
+use crate::branding::Branding;
 use crate::i18n::Message;
 
 /// A form that requests an email code.
@@ -48,10 +49,21 @@ impl CodeForm {
 ///
 /// It has no link, because a link often opens in another browser, where the code does not work.
 pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &str) -> Email {
-    let duration = t!("duration-minutes", count = envelope.ttl.as_secs().div_ceil(60));
+    code_content(from.portal, form, code, envelope.ttl).render(from, envelope)
+}
+
+/// Renders the email with a service's sign-in code. The service's name replaces the portal's branding.
+pub fn service_code(from: Sender<'_>, envelope: Envelope, service: &str, code: &str) -> Email {
+    let content = code_content(service, CodeForm::SignIn, code, envelope.ttl);
+    let from = Sender { branding: &Branding::default(), ..from };
+    Content { service: Some(service.to_owned()), ..content }.render(from, envelope)
+}
+
+fn code_content(site: &str, form: CodeForm, code: &str, ttl: Duration) -> Content {
+    let duration = t!("duration-minutes", count = ttl.as_secs().div_ceil(60));
     Content {
         kind: EmailKind::Code,
-        subject: Some(format!("{}: {}", from.portal, t!("mail-code", "subject", code = code))),
+        subject: Some(format!("{site}: {}", t!("mail-code", "subject", code = code))),
         heading: form.heading(),
         text: t!("mail-code"),
         code: Some(Secret::new(code.to_owned())),
@@ -59,7 +71,6 @@ pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &s
         if_unexpected: Some(Advice::new(t!("mail-code", "unexpected"))),
         ..Content::default()
     }
-    .render(from, envelope)
 }
 
 /// Renders the email with an API key. The email expires together with the key.

@@ -300,6 +300,21 @@ fn chosen_text_forms_no_link() {
 }
 
 #[test]
+fn service_code_names_the_service_and_has_no_link_or_text_of_the_caller() {
+    for language in Language::ALL {
+        let render = || service_code(sender(), envelope(Duration::from_mins(5)), "<i>Shop</i>", "042917");
+        let email = with_language(language, render);
+        let html = email.html.expose();
+
+        assert!(email.subject.expose().starts_with("<i>Shop</i>: 042917"));
+        assert_eq!(visible_lines(html)[0], "<i>Shop</i>");
+        assert!(!["href", "src=", "example.org", "<i>"].iter().any(|pattern| html.contains(pattern)), "{html}");
+        assert!(!postern_core::model::typed_text::contains_link(email.text.expose()));
+        assert_eq!(email.reply_to, None);
+    }
+}
+
+#[test]
 fn user_text_is_escaped_in_html() {
     in_each_language(|_, Sample { name, email, .. }| {
         let html = email.html.expose();

@@ -1,4 +1,6 @@
-//! The store keys of sessions and of their email codes.
+//! The store keys of sessions and of email codes.
+
+use std::fmt::Display;
 
 use postern_core::engine::{KIB, RecordKey};
 use postern_core::factor::email_code::{PendingEmailCode, Purpose};
@@ -16,14 +18,14 @@ pub(super) fn returning_browser_sessions(lookup: &LookupKey, account: u32, netwo
     Key::new(lookup.name("account and network", &format!("{account} {network}")), "beginnings")
 }
 
-/// A session's latest email code for `purpose`.
-pub fn email_code(session: SessionHandle, purpose: Purpose) -> RecordKey<PendingEmailCode> {
-    RecordKey::new(session, format_args!("mail-code/{}", purpose.name()), 2 * KIB)
+/// The latest email code for `purpose`. `slot` is a session's handle, or stands for one request of a service.
+pub fn email_code(slot: impl Display, purpose: Purpose) -> RecordKey<PendingEmailCode> {
+    RecordKey::new(slot, format_args!("mail-code/{}", purpose.name()), 2 * KIB)
 }
 
 /// The attempt counter of that code.
-pub fn email_code_attempts(session: SessionHandle, purpose: Purpose) -> Key {
-    Key::new(session, format_args!("tries/mail-code/{}", purpose.name()))
+pub fn email_code_attempts(slot: impl Display, purpose: Purpose) -> Key {
+    Key::new(slot, format_args!("tries/mail-code/{}", purpose.name()))
 }
 
 /// The window of the email codes that a session has requested.

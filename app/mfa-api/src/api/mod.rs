@@ -2,6 +2,7 @@
 //! secret.
 
 mod api_key;
+mod email_code;
 mod shared;
 mod totp;
 mod u2f;
@@ -13,6 +14,10 @@ use postern_web::api::ApiRouter;
 use crate::service::Clients;
 
 pub fn routes() -> ApiRouter<Clients> {
-    let routes = api_key::routes().merge(totp::routes()).merge(webauthn::routes()).merge(u2f::routes());
+    let routes = api_key::routes()
+        .merge(email_code::routes())
+        .merge(totp::routes())
+        .merge(webauthn::routes())
+        .merge(u2f::routes());
     routes.with_prefix("/api/v1/mfa")
 }

@@ -47,13 +47,23 @@ pub struct UserPath {
     pub uuid: String,
 }
 
+/// A code as the user entered it.
+#[derive(Deserialize, ToSchema)]
+#[schema(as = ClientCode)]
+pub struct Code {
+    /// 6 or 8 digits. White space, dashes and invisible characters (Unicode category Cf) are ignored, and decimal
+    /// digits of all scripts are accepted.
+    #[schema(max_length = 64, pattern = r"^[\s-]*([0-9][\s-]*){6}(([0-9][\s-]*){2})?$", example = "482 913")]
+    pub code: String,
+}
+
 /// A successful verification. The fields are constant and exist for compatibility with older clients.
 #[derive(Serialize, ToSchema)]
 pub struct Valid {
     #[schema(pattern = "^Valid$", example = "Valid")]
-    message: &'static str,
+    pub message: &'static str,
     #[schema(minimum = 200, maximum = 200, example = 200)]
-    status: u16,
+    pub status: u16,
 }
 
 pub const VALID: Valid = Valid { message: "Valid", status: 200 };

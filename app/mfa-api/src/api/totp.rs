@@ -5,7 +5,7 @@ use postern_core::factor::totp::Setting;
 use postern_sign_in::factors::oath::api::{Algorithm, reject_secret};
 use postern_web::api::prelude::*;
 
-use super::shared::{UserPath, VALID, Valid, user_id};
+use super::shared::{Code, UserPath, VALID, Valid, user_id};
 use crate::factors::TotpEnrolment;
 use crate::problems::{self, ClientAttempt, ClientRoute, CodeVerdict};
 use crate::records::Caller;
@@ -108,16 +108,6 @@ async fn begin(
         image_url: format!("data:image/png;base64,{png}"),
         otp_auth_url: provisioning.uri.expose().clone(),
     }))
-}
-
-/// A code as the user entered it.
-#[derive(Deserialize, ToSchema)]
-#[schema(as = ClientCode)]
-struct Code {
-    /// 6 or 8 digits. White space, dashes and invisible characters (Unicode category Cf) are ignored, and decimal
-    /// digits of all scripts are accepted.
-    #[schema(max_length = 64, pattern = r"^[\s-]*([0-9][\s-]*){6}(([0-9][\s-]*){2})?$", example = "482 913")]
-    code: String,
 }
 
 /// Verify a user's TOTP code

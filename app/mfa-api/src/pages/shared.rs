@@ -78,6 +78,11 @@ pub fn refusal_note(flash: &FlashMessage, fields: CredentialFields, now: Timesta
             wait(t!("clients-sent-too-soon-title"), countdown!("clients-sent-too-soon"), until)
         }
         ClientRefusal::Shared(refusal) => describe(&refusal, now, &fields),
+        // Only JSON routes have these.
+        ClientRefusal::EmailNotAllowed
+        | ClientRefusal::DailyLimit { .. }
+        | ClientRefusal::MailOutage
+        | ClientRefusal::UnknownCode => return None,
     })
 }
 

@@ -3,6 +3,7 @@
 mod api_keys;
 mod callers;
 mod dump;
+mod email_codes;
 mod flash_messages;
 mod import;
 mod operators;

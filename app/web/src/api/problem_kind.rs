@@ -78,7 +78,7 @@ problem_kinds! {
 
     NOT_FOUND: NOT_FOUND "not-found" "Not found" "There is no resource at this path.";
     NO_CODE: NOT_FOUND "no-code" "No pending code"
-        "This session has no pending code. None was requested, or it has expired or was used.";
+        "No such code was requested, or it has expired, was used or is void.";
     NOT_ENROLLED: NOT_FOUND "not-enrolled" "Factor not found" "The factor does not exist or belongs to someone else.";
     METHOD: METHOD_NOT_ALLOWED "method" "Method not allowed" "This path does not support the method. `Allow` lists those that it supports.";
 

@@ -572,8 +572,8 @@ mod tests {
 
     #[test]
     fn lanes_keep_the_numbers_under_which_jobs_are_stored() {
-        let lanes = [Lane::Urgent, Lane::Notification, Lane::Logout, Lane::FollowUp, Lane::Invitation];
-        assert_eq!(lanes.map(|lane| lane as u8), [0, 1, 2, 3, 4]);
+        let lanes = [Lane::Urgent, Lane::Notification, Lane::Logout, Lane::FollowUp, Lane::Invitation, Lane::Service];
+        assert_eq!(lanes.map(|lane| lane as u8), [0, 1, 2, 3, 4, 5]);
     }
 
     #[test]

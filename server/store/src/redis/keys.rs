@@ -121,6 +121,7 @@ impl KeyNames {
             Lane::Logout => self.queue("due-logout"),
             Lane::FollowUp => self.queue("due-follow-up"),
             Lane::Invitation => self.queue("due-mass"),
+            Lane::Service => self.queue("due-service"),
         }
     }
 }

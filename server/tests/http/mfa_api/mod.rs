@@ -1,6 +1,7 @@
 //! The MFA API for other services, and the page for its keys.
 
 mod drop_in;
+mod email_codes;
 mod headers;
 mod keys;
 pub mod page;

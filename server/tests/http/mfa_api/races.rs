@@ -8,7 +8,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::TestResponse;
-use testkit::mfa_api::{service, totp_user, validate_path};
+use testkit::mfa_api::{allow_email, send_email_code, service, totp_user, validate_path};
 use testkit::on_each_store;
 use testkit::portal::TestPortal;
 use testkit::service::{SHOP, Service, headers};
@@ -46,7 +46,7 @@ fn assert_one_passed(responses: &[TestResponse]) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn code_sent_concurrently_to_two_processes_is_accepted_once() {
+async fn totp_and_email_code_sent_concurrently_to_two_processes_are_accepted_once() {
     let mut app = TestApp::open(Backend::redis()).await;
     let second = app.spawn_process();
     let mut service = service(&app).await;
@@ -55,6 +55,12 @@ async fn code_sent_concurrently_to_two_processes_is_accepted_once() {
     let body = json!({ "code": phone.code_at(app.unix_time()) });
     let services = [service.clone(), service.at(second)];
     assert_one_passed(&send_concurrently(&services, &Method::POST, &validate_path(&user), &body, &[]).await);
+
+    allow_email(&app, &service, 1).await;
+    let (route, body) = send_email_code(&app, &mut service, "byron@example.org").await;
+    let responses = send_concurrently(&services, &Method::POST, &route, &body, &[]).await;
+    let count = |status| responses.iter().filter(|response| response.status == status).count();
+    assert_eq!((count(200), count(404)), (1, 49));
 }
 
 #[tokio::test(flavor = "multi_thread")]

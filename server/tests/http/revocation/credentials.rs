@@ -9,6 +9,7 @@ use tempfile::NamedTempFile;
 use testkit::account::{ADA, GRACE, emailed_link, forms, new_recovery_codes, pass_email_step, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
+use testkit::mfa_api::{allow_email, send_email_code};
 use testkit::phone::Phone;
 use testkit::radius::{RadiusClient, Verdict};
 use testkit::service::Service;
@@ -55,6 +56,8 @@ pub enum CredentialKind {
     AdminToken,
     /// A key for the MFA API.
     ApiKey,
+    /// An email code that this key has sent.
+    ServiceEmailCode,
     /// An invitation that the account has sent.
     IssuedInvitation,
     /// A recovery link that the account has issued for another.
@@ -87,6 +90,7 @@ pub const fn row_heading(kind: CredentialKind) -> &'static str {
         CredentialKind::NativeRefreshToken => "Refresh token of a native program",
         CredentialKind::AdminToken => "Admin token",
         CredentialKind::ApiKey => "API key",
+        CredentialKind::ServiceEmailCode => "Email code sent with that key",
         CredentialKind::IssuedInvitation => "Invitation for somebody else",
         CredentialKind::IssuedRecoveryLink => "Recovery link for somebody else",
         CredentialKind::RecoveryLink => "Recovery link",
@@ -118,6 +122,7 @@ pub struct Credentials {
     program_tokens: Tokens,
     admin_token: String,
     api_client: Service,
+    service_code: (String, Value),
     issued_invitation: String,
     issued_recovery_link: String,
     pending_sign_in: Browser,
@@ -144,6 +149,9 @@ impl Credentials {
         device.post_form(forms::TOTP, &[("code", &next_code(&app, &phone)), ("trust", "yes")]).await;
         prove_key(&mut device, &mut passkey, "/security-keys/authentication").await.expect(200);
 
+        let mut api_client = Service::register(&app.api_client(), &app.mail, ADA).await;
+        allow_email(&app, &api_client, 1).await;
+
         Self {
             address: ADA,
             recovery_link: recovery_link.url.expose().replace(&app.origin, ""),
@@ -154,11 +162,12 @@ impl Credentials {
             program_tokens: program.sign_in_public(&mut device).await,
             authorization_code: web_application.code(&mut device, &[]).await,
             admin_token: create_token(&mut device, Role::Administrator).await,
-            api_client: Service::register(&app.api_client(), &app.mail, ADA).await,
             issued_invitation: issue_invitation(&app, &mut device).await,
             issued_recovery_link: issue_recovery_link(&app, &mut device).await,
             pending_sign_in: pending_sign_in(&app, ADA).await,
             radius: radius_client(&app).await,
+            service_code: send_email_code(&app, &mut api_client, "customer@example.org").await,
+            api_client,
             app,
             device,
             other_device,
@@ -194,6 +203,10 @@ impl Credentials {
                 is_accepted(&call(app, &self.admin_token, &Method::GET, "/groups", &Value::Null).await)
             }
             CredentialKind::ApiKey => is_accepted(&self.api_client.post("/totp", json!({ "label": "Ada" })).await),
+            CredentialKind::ServiceEmailCode => {
+                let (route, body) = self.service_code.clone();
+                is_accepted(&self.api_client.post(&route, body).await)
+            }
             CredentialKind::IssuedInvitation => {
                 app.browser().open(&self.issued_invitation).await.has_form("/forms/invitation")
             }

@@ -101,6 +101,28 @@ async fn urgent_email_overtakes_queued_bulk_email() {
 }
 
 #[tokio::test]
+async fn flood_of_a_service_adds_no_deliveries_and_holds_up_neither_a_code_nor_a_notification() {
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
+    for _ in 0..50 {
+        enqueue_in(&*store, Lane::Service, &email_with_subject("shop", &clock), &clock).await;
+    }
+    let mailer = BlockingMailer::new();
+    let worker = Worker::start(&store, mailer.clone(), &clock);
+    mailer.permits.add_permits(10);
+    mailer.wait_for_started(13).await;
+
+    enqueue_in(&*store, Lane::Notification, &email_with_subject("news", &clock), &clock).await;
+    mailer.wait_for_started(14).await;
+    enqueue(&*store, &email_with_subject("code", &clock), &clock).await;
+    mailer.wait_for_started(15).await;
+
+    assert_eq!(mailer.subjects()[13..], ["news", "code"]);
+    mailer.permits.add_permits(50);
+    worker.stop().await;
+}
+
+#[tokio::test]
 async fn code_gets_past_stalled_deliveries() {
     let store = Arc::new(MemoryStore::default());
     let clock = Arc::new(ManualClock::default());

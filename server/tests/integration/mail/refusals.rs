@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_core::model::Email;
+use postern_core::model::{Email, EmailKind};
 use postern_core::port::{Clock as _, DeliveryError, Lane, Mailer as _};
 use postern_mail::{Queue, QueueOptions};
 use postern_testing::{ManualClock, MemoryStore};
@@ -110,6 +110,23 @@ async fn invented_addresses_cause_no_outage_and_few_logins_if_the_sender_has_no_
         queue.deliver(&email_to(&format!("x{n}@evil.example")), "id").await.expect_err("refused");
     }
     assert_eq!((queue.health().is_up(), server.connection_count()), (true, 3));
+}
+
+#[tokio::test]
+async fn recipients_of_a_service_are_not_remembered_and_cause_no_outage_even_if_they_have_accounts() {
+    let code_to = |to| Email { kind: EmailKind::ServiceCode, ..email_to(to) };
+    for reply in [(450, "4.7.1 Try later"), (550, "5.7.1 Refused")] {
+        let server = SmtpServer::start().await;
+        server.set_behavior(SmtpBehavior::Refuses { to: "@example.org", at: Recipient, reply });
+        let queue = queue(&server);
+        queue.deliver(&code_to("customer@example.net"), "id").await.expect("accepted");
+
+        for to in ["1@example.org", "2@example.org"] {
+            let error = queue.deliver(&code_to(to), "id").await.expect_err("refused");
+            assert!(matches!(error, DeliveryError::Unattributed(_)), "the customer's address was tried again: {error}");
+        }
+        assert!(queue.health().is_up(), "{reply:?}");
+    }
 }
 
 #[tokio::test]

@@ -23,6 +23,8 @@ pub enum Lane {
     FollowUp,
     /// Invitations and reminders, of which an operator can queue thousands at once.
     Invitation,
+    /// The email codes that services send to their own users.
+    Service,
 }
 
 /// A job to be queued.

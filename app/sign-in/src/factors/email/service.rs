@@ -1,28 +1,21 @@
 //! One-time codes by email: requesting, sending and verifying them. A session has one valid code for each purpose.
 
 use std::sync::Arc;
-use std::time::Duration;
 
-use futures::future::try_join;
-use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
-use postern_core::factor::email_code::{self, KIND, LEVEL, PendingEmailCode, Purpose, generate};
+use postern_core::engine::{Result, UseCaseError};
+use postern_core::factor::email_code::{self, KIND, LEVEL, PendingEmailCode, Purpose};
 use postern_core::model::{
-    Code, EmailAddress, EventKind, FactorId, NextAttempt, Proof, Refusal, Secret, SendLimit, SessionContext,
-    SessionHandle, Timestamp,
+    Code, EmailAddress, EventKind, FactorId, Proof, Refusal, SendLimit, SessionContext, SessionHandle, Timestamp,
 };
-use postern_core::port::{Lane, LoadedRecord, Window};
+use postern_core::port::Lane;
 use postern_core::rules::SignUp;
-use postern_core::rules::throttle::Attempt;
 use postern_identity::accounts::{
     AccountEditor, AuthEvent, Privileges, UserRepository, address_of, has_address, log_result, set_address,
 };
-use postern_identity::email::{self, CodeForm, EmailQueue, Envelope};
+use postern_identity::email::{self, CodeForm, EmailQueue, Envelope, RESEND_LIMIT};
 use postern_identity::factor_method::SentCode;
 use postern_identity::sessions::{UserSessions, tables};
-use postern_identity::{Backend, IdentityServices, Passed, Verifier};
-
-/// Limits a session to one email every 30 seconds.
-const RESEND_LIMIT: Window = Window::new(1, Duration::from_secs(30)).deferred();
+use postern_identity::{Backend, CodeSlot, IdentityServices, Passed, Verifier};
 
 /// Details of a newly sent email code.
 #[derive(Clone, Debug)]
@@ -103,17 +96,19 @@ impl EmailCodes {
         let is_known = stored_spelling.is_some() || self.is_listed_for_sign_up(&to);
         let recipient = stored_spelling.clone().unwrap_or_else(|| to.clone());
 
-        let (code, pending) = self.new_code(context, purpose, &to, now).await?;
-        let pending = PendingEmailCode { stored_spelling, ..pending };
         let handle = context.session.handle;
-        let expires_at = pending.expires_at;
+        let slot = CodeSlot::of_session(&self.backend, handle, purpose);
+        let expires_at = context.session.expires_at.min(now + email_code::LIFETIME);
+        let (code, pending) = slot.generate(&to, expires_at, now).await?;
+        let pending = PendingEmailCode { stored_spelling, ..pending };
 
         let is_sign_up_restricted = self.backend.settings.sign_up != SignUp::Open;
         let must_be_known = is_for_known_addresses_only || (purpose == Purpose::SignIn && is_sign_up_restricted);
         let is_withheld = must_be_known && !is_known;
 
+        // The record outlives the code, so that the page can say that the code has expired.
+        let mut tx = slot.stage(&pending, context.session.expires_at)?;
         // The code and its rate limits reach the disk with the next write.
-        let mut tx = self.stage_code(context, purpose, &pending, now)?;
         tx.defer();
         tx.commit_once().await?;
 
@@ -123,46 +118,11 @@ impl EmailCodes {
         message.session_expires_at = Some(context.session.expires_at);
         if is_withheld {
             // Takes as long as queueing the email would.
-            self.stage_code(context, purpose, &pending, now)?.commit_once().await?;
+            slot.stage(&pending, context.session.expires_at)?.commit_once().await?;
         } else {
             self.emails.enqueue(Lane::Urgent, &message).await?;
         }
         Ok(SendReceipt { to, expires_at, resend_at: now + RESEND_LIMIT.span, is_for_known_addresses_only })
-    }
-
-    /// Returns a random code, and the record against which this session can verify it.
-    async fn new_code(
-        &self,
-        context: &SessionContext,
-        purpose: Purpose,
-        to: &EmailAddress,
-        now: Timestamp,
-    ) -> Result<(Secret<String>, PendingEmailCode)> {
-        let guesses_key = tables::email_code_failures(&self.backend.lookup, to);
-        let guesses = self.backend.records.attempts(guesses_key).state(now).await?;
-        let digits = if guesses.failures >= email_code::FAILURES_FOR_LONG_CODES { Code::LONG } else { Code::SHORT };
-        let code = generate(digits, || self.random_u32());
-
-        let expires_at = context.session.expires_at.min(now + email_code::LIFETIME);
-        let hash = Secret::new(self.code_hash(context.session.handle, purpose, code.expose()));
-        let address = to.clone();
-        Ok((code, PendingEmailCode { address, stored_spelling: None, hash, digits, sent_at: now, expires_at }))
-    }
-
-    /// Returns a transaction that replaces the session's code and resets its attempt counter.
-    fn stage_code(
-        &self,
-        context: &SessionContext,
-        purpose: Purpose,
-        pending: &PendingEmailCode,
-        now: Timestamp,
-    ) -> Result<Transaction<'_>, InternalError> {
-        let handle = context.session.handle;
-        let mut tx = Transaction::new(&self.backend.records, now);
-        // The record outlives the code, so that the page can say that the code has expired.
-        tx.put(&tables::email_code(handle, purpose), pending, Some(context.session.expires_at))?;
-        tx.reset_attempts(tables::email_code_attempts(handle, purpose));
-        Ok(tx)
     }
 
     fn is_listed_for_sign_up(&self, address: &EmailAddress) -> bool {
@@ -192,21 +152,13 @@ impl EmailCodes {
     /// Fails if the record is corrupt.
     pub async fn pending(&self, context: &SessionContext, purpose: Purpose) -> Result<Option<EmailCode>> {
         let now = self.backend.now();
-        let handle = context.session.handle;
-        let Some(pending) = self.backend.get(&tables::email_code(handle, purpose)).await? else { return Ok(None) };
-        let attempts = self.backend.records.attempts(tables::email_code_attempts(handle, purpose));
-        let guesses =
-            self.backend.records.attempts(tables::email_code_failures(&self.backend.lookup, &pending.address));
-        let (attempts, guesses) = try_join(attempts.state(now), guesses.state(now)).await?;
+        let slot = CodeSlot::of_session(&self.backend, context.session.handle, purpose);
+        let Some(pending) = slot.get().await? else { return Ok(None) };
 
-        let next = if is_too_short(&pending, guesses.failures) {
-            NextAttempt::Never
-        } else {
-            remaining_attempts(attempts.failures)
-        };
-        let resend_at = resend_at(&pending, now);
+        let next_attempt = slot.next_attempt(&pending, now).await?;
+        let resend_at = pending.resend_at(now);
         let PendingEmailCode { address: to, digits, expires_at, .. } = pending;
-        Ok(Some(EmailCode { to, digits, expires_at, resend_at, next_attempt: next }))
+        Ok(Some(EmailCode { to, digits, expires_at, resend_at, next_attempt }))
     }
 
     /// Deletes the session's code, so that another address can be entered.
@@ -227,79 +179,18 @@ impl EmailCodes {
         log_result(context, &KIND, AuthEvent::Verified, outcome)
     }
 
-    /// Counts the attempt, verifies the code and consumes it. Returns the address that the code was sent to. An attempt
-    /// is refunded if an internal error prevented verifying or consuming it.
+    /// Verifies and consumes the session's code. Returns the address that it was sent to.
     ///
     /// # Errors
-    /// Fails if the code is missing, wrong, expired or out of attempts.
+    /// As [`CodeSlot::consume`].
     pub async fn consume(&self, context: &SessionContext, purpose: Purpose, code: &Code) -> Result<EmailAddress> {
-        let now = self.backend.now();
-        let handle = context.session.handle;
-        let key = tables::email_code(handle, purpose);
-        let attempts = self.backend.records.attempts(tables::email_code_attempts(handle, purpose));
-        let (attempt, stored) = attempts.count_and_load(&email_code::ATTEMPTS, &key, now).await?;
-        let Attempt::Allowed(failures) = attempt else {
-            let pending = self.backend.get(&key).await?.ok_or(Refusal::NoPendingCode)?;
-            return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
-        };
-        let stored = stored.ok_or(Refusal::NoPendingCode)?;
-        let verified = self.verify_and_delete_code(context, purpose, code, (failures, stored), now).await;
-        attempts.refund_on_error(failures, verified, now).await
-    }
-
-    /// Verifies a code, and consumes it if it is correct.
-    ///
-    /// Attempts are counted per email address before comparing, so an attacker gets at most
-    /// [`email_code::FAILURES_FOR_LONG_CODES`] guesses at short codes, however many were requested in advance. The code
-    /// is consumed with a compare-and-delete, so only one concurrent request can succeed.
-    async fn verify_and_delete_code(
-        &self,
-        context: &SessionContext,
-        purpose: Purpose,
-        code: &Code,
-        (failures, stored): (u32, LoadedRecord),
-        now: Timestamp,
-    ) -> Result<EmailAddress> {
-        let handle = context.session.handle;
-        let records = &self.backend.records;
-        let key = tables::email_code(handle, purpose);
-        let (pending, revision) = records.decrypt_stored(&key, &stored)?;
-        if !pending.is_live(now) {
-            return Err(Refusal::NoPendingCode.into());
-        }
-
-        let guesses = records.attempts(tables::email_code_failures(&self.backend.lookup, &pending.address));
-        // This only increments the counter: the policy never throttles.
-        let attempt = guesses.count(&email_code::GUESSES, now).await?;
-        let Attempt::Allowed(attempt_number) = attempt else { return Err(InternalError::Contended.into()) };
-        if is_too_short(&pending, attempt_number - 1) {
-            guesses.refund(attempt_number, now).await?;
-            return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
-        }
-
-        if !pending.matches(&self.code_hash(handle, purpose, code.digits())) {
-            if purpose == Purpose::SignIn || context.is_signed_in() {
-                let address = Some(&pending.address).filter(|_| purpose == Purpose::SignIn);
-                self.verifier.count_failure(context, &KIND, address);
+        let is_sign_in = purpose == Purpose::SignIn;
+        let on_wrong = |address: &EmailAddress| {
+            if is_sign_in || context.is_signed_in() {
+                self.verifier.count_failure(context, &KIND, is_sign_in.then_some(address));
             }
-            return Err(Refusal::Wrong { next: remaining_attempts(failures), hint: None }.into());
-        }
-
-        let deleted = records.delete(&key, revision, now).await.map_err(UseCaseError::from);
-        if guesses.refund_on_error(attempt_number, deleted, now).await?.is_conflict() {
-            guesses.refund(attempt_number, now).await?;
-            return Err(Refusal::NoPendingCode.into());
-        }
-
-        // The reset reaches the disk with whatever the code allows.
-        let mut tx = Transaction::new(records, now);
-        tx.defer();
-        tx.reset_attempts(guesses.key);
-        // The code is already consumed, so do not fail now. At worst, this address switches to long codes early.
-        if let Err(error) = tx.commit_once().await {
-            tracing::warn!(%error, "failed to reset the failure count of an email address");
-        }
-        Ok(pending.stored_spelling.unwrap_or(pending.address))
+        };
+        CodeSlot::of_session(&self.backend, context.session.handle, purpose).consume(code, on_wrong).await
     }
 
     async fn record_verified_address(&self, context: &SessionContext, address: EmailAddress) -> Result<Passed> {
@@ -347,31 +238,6 @@ impl EmailCodes {
 
     /// Returns the keyed hash that binds a code to its session and purpose.
     pub fn code_hash(&self, handle: SessionHandle, purpose: Purpose, digits: &str) -> Vec<u8> {
-        let parts = [handle.as_bytes().as_slice(), purpose.name().as_bytes(), digits.as_bytes()];
-        self.backend.lookup.hash("mail code", &parts).to_vec()
-    }
-
-    fn random_u32(&self) -> u32 {
-        let mut bytes = [0; 4];
-        self.backend.entropy.fill(&mut bytes);
-        u32::from_ne_bytes(bytes)
-    }
-}
-
-/// Returns whether a short code is no longer acceptable because its email address has too many failed attempts.
-const fn is_too_short(pending: &PendingEmailCode, guesses: u32) -> bool {
-    guesses >= email_code::FAILURES_FOR_LONG_CODES && pending.digits < Code::LONG
-}
-
-/// Returns when the resend cooldown ends. A future `sent_at`, caused by clock skew, is clamped to `now`.
-fn resend_at(pending: &PendingEmailCode, now: Timestamp) -> Timestamp {
-    pending.sent_at.min(now) + RESEND_LIMIT.span
-}
-
-/// Returns the attempts remaining after `failures` wrong codes.
-fn remaining_attempts(failures: u32) -> NextAttempt {
-    match email_code::ATTEMPTS.blocked_at.saturating_sub(failures) {
-        0 => NextAttempt::Never,
-        left => NextAttempt::Left(left),
+        CodeSlot::of_session(&self.backend, handle, purpose).hash(digits)
     }
 }

@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 use std::time::Duration;
 
-use postern_core::model::{Language, Refusal, SendLimit};
+use postern_core::model::{ApiKey, Email, Language, Refusal, SendLimit, Timestamp};
 use postern_core::port::{Lane, Store};
 use postern_identity::Settings;
 
@@ -238,4 +238,25 @@ async fn guesses_without_valid_pending_code_do_not_lengthen_codes() {
         other.submit_email_code("123456").await.refusal();
     }
     assert_eq!(code_length(&app, "other@example.org").await, 6);
+}
+
+#[tokio::test]
+async fn code_of_a_quiet_service_overtakes_a_backlog_that_expires_with_its_codes() {
+    let app = TestApp::open().await;
+    app.visitor().await.request_code(ADA).await.done();
+    let email = app.take_emails().await.remove(0);
+    let [busy, quiet] = ["a", "b"].map(|digit| digit.repeat(40).parse::<ApiKey>().expect("a key"));
+    let queue = &app.portal.emails;
+    for _ in 0..20 {
+        queue.enqueue_for_service(&busy, email.clone()).await.expect("a store");
+    }
+    let late = Email { to: "late@example.org".parse().expect("an address"), ..email.clone() };
+    queue.enqueue_for_service(&quiet, late.clone()).await.expect("a store");
+
+    let lease = async |now: Timestamp| app.store.lease(Lane::Service, now + HOUR, now).await.expect("a store");
+    lease(app.now()).await.expect("the first job");
+    let second = lease(app.now()).await.expect("the second job");
+
+    assert_eq!(queue.open_job(&second).await.expect("a readable job").expect("an email").to, late.to);
+    assert_eq!(lease(email.expires_at).await, None);
 }

@@ -1,0 +1,66 @@
+//! An MFA API key's permission to send email codes.
+
+use serde::{Deserialize, Serialize};
+
+use super::typed_text::{contains_link, display_name};
+
+/// The terms on which an administrator lets a key send email codes.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EmailPermission {
+    /// The name of the service in its emails.
+    pub service: String,
+    /// The maximum number of emails in a UTC day.
+    pub per_day: u32,
+}
+
+/// Error returned for an invalid [`EmailPermission`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum EmailPermissionError {
+    /// The name of the service is invalid.
+    #[error("the name must have 1 to 40 characters, and no link, domain or control character")]
+    Name,
+    /// The daily limit is too high.
+    #[error("the daily limit must be at most 1,000,000")]
+    PerDay,
+}
+
+impl EmailPermission {
+    /// The maximum length of a service's name.
+    pub const MAX_NAME_CHARS: usize = 40;
+
+    /// The highest daily limit.
+    pub const MAX_PER_DAY: u32 = 1_000_000;
+
+    /// Returns the permission, or `None` for a limit of 0.
+    ///
+    /// # Errors
+    /// Fails if the name or the limit is invalid.
+    pub fn new(service: &str, per_day: u32) -> Result<Option<Self>, EmailPermissionError> {
+        if per_day == 0 {
+            return Ok(None);
+        }
+        if per_day > Self::MAX_PER_DAY {
+            return Err(EmailPermissionError::PerDay);
+        }
+
+        match display_name(service, Self::MAX_NAME_CHARS) {
+            Ok(service) if !contains_link(&service) => Ok(Some(Self { service, per_day })),
+            _ => Err(EmailPermissionError::Name),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn name_cannot_form_a_link_or_a_header() {
+        for name in
+            ["", "shop.example", "https://shop", "Shop\r\nBcc: eve", "=?utf-8?q?a?=", "a\u{202e}b", &"a".repeat(41)]
+        {
+            assert_eq!(EmailPermission::new(name, 1), Err(EmailPermissionError::Name), "{name:?}");
+        }
+        assert!(EmailPermission::new("Müller & Co.", 1).is_ok());
+    }
+}

@@ -1,0 +1,178 @@
+//! Issues and verifies email codes, for sessions and for the services of the MFA API.
+
+use futures::future::try_join;
+use postern_core::engine::{AttemptCounter, InternalError, RecordKey, Result, Transaction, UseCaseError};
+use postern_core::factor::email_code::{self, ATTEMPTS, FAILURES_FOR_LONG_CODES, GUESSES, PendingEmailCode, Purpose};
+use postern_core::model::{ClientId, Code, EmailAddress, NextAttempt, Refusal, Secret, SessionHandle, Timestamp};
+use postern_core::port::LoadedRecord;
+use postern_core::rules::throttle::Attempt;
+
+use crate::backend::Backend;
+use crate::email::tables::for_service;
+use crate::sessions::tables;
+
+/// The place of one pending email code in the store.
+pub struct CodeSlot<'a> {
+    backend: &'a Backend,
+    record: RecordKey<PendingEmailCode>,
+    attempts: AttemptCounter<'a>,
+    /// Binds the hash of a code to this slot.
+    requester: Vec<u8>,
+    purpose: Purpose,
+    service: Option<ClientId>,
+}
+
+impl<'a> CodeSlot<'a> {
+    pub fn of_session(backend: &'a Backend, session: SessionHandle, purpose: Purpose) -> Self {
+        let record = tables::email_code(session, purpose);
+        let attempts = backend.records.attempts(tables::email_code_attempts(session, purpose));
+        Self { backend, record, attempts, requester: session.as_bytes().to_vec(), purpose, service: None }
+    }
+
+    /// Returns the slot for the service's code with this unique `name`.
+    pub fn of_service(backend: &'a Backend, service: ClientId, name: &str) -> Self {
+        let slot = backend.lookup.name("service code", name);
+        let purpose = Purpose::SignIn;
+        let record = tables::email_code(&slot, purpose);
+        let attempts = backend.records.attempts(tables::email_code_attempts(&slot, purpose));
+        Self { backend, record, attempts, requester: slot.into_bytes(), purpose, service: Some(service) }
+    }
+
+    /// Returns a random code, and the record against which it can be verified.
+    pub async fn generate(
+        &self,
+        to: &EmailAddress,
+        expires_at: Timestamp,
+        now: Timestamp,
+    ) -> Result<(Secret<String>, PendingEmailCode), InternalError> {
+        let guesses = self.guesses(to).state(now).await?;
+        let digits = required_digits(guesses.failures);
+        let code = email_code::generate(digits, || self.random_u32());
+
+        let hash = Secret::new(self.hash(code.expose()));
+        let address = to.clone();
+        Ok((code, PendingEmailCode { address, stored_spelling: None, hash, digits, sent_at: now, expires_at }))
+    }
+
+    /// Returns a transaction that replaces the code and resets its attempt counter.
+    ///
+    /// # Errors
+    /// Fails if the record exceeds its size limit.
+    pub fn stage(&self, pending: &PendingEmailCode, kept_until: Timestamp) -> Result<Transaction<'a>, InternalError> {
+        let mut tx = Transaction::new(&self.backend.records, pending.sent_at);
+        tx.put(&self.record, pending, Some(kept_until))?;
+        tx.reset_attempts(self.attempts.key.clone());
+        Ok(tx)
+    }
+
+    /// Returns the pending code, which may have expired.
+    pub async fn get(&self) -> Result<Option<PendingEmailCode>, InternalError> {
+        self.backend.get(&self.record).await
+    }
+
+    /// Returns the attempts that are left, without counting one.
+    pub async fn next_attempt(&self, pending: &PendingEmailCode, now: Timestamp) -> Result<NextAttempt, InternalError> {
+        let (attempts, guesses) = try_join(self.attempts.state(now), self.guesses(&pending.address).state(now)).await?;
+        let is_too_short = pending.digits < required_digits(guesses.failures);
+        Ok(if is_too_short { NextAttempt::Never } else { remaining_attempts(attempts.failures) })
+    }
+
+    /// Counts the attempt, verifies the code and consumes it. Returns the address that the code was sent to, or passes
+    /// it to `on_wrong`. An attempt is refunded if an internal error prevented verifying or consuming the code.
+    ///
+    /// # Errors
+    /// Fails if the code is missing, wrong, expired or out of attempts.
+    pub async fn consume(&self, code: &Code, on_wrong: impl FnOnce(&EmailAddress)) -> Result<EmailAddress> {
+        let now = self.backend.now();
+        let (attempt, stored) = self.attempts.count_and_load(&ATTEMPTS, &self.record, now).await?;
+        let Attempt::Allowed(failures) = attempt else {
+            let pending = self.get().await?.ok_or(Refusal::NoPendingCode)?;
+            return Err(Refusal::CodeVoid { resend_at: pending.resend_at(now) }.into());
+        };
+
+        let stored = stored.ok_or(Refusal::NoPendingCode)?;
+        let verified = self.verify_and_delete(code, &stored, failures, on_wrong, now).await;
+        self.attempts.refund_on_error(failures, verified, now).await
+    }
+
+    /// Attempts are counted per email address before comparing, so an attacker gets at most
+    /// [`FAILURES_FOR_LONG_CODES`] guesses at short codes, however many were requested in advance. The code is consumed
+    /// with a compare-and-delete, so only one concurrent request can succeed.
+    async fn verify_and_delete(
+        &self,
+        code: &Code,
+        stored: &LoadedRecord,
+        failures: u32,
+        on_wrong: impl FnOnce(&EmailAddress),
+        now: Timestamp,
+    ) -> Result<EmailAddress> {
+        let records = &self.backend.records;
+        let (pending, revision) = records.decrypt_stored(&self.record, stored)?;
+        if !pending.is_live(now) {
+            return Err(Refusal::NoPendingCode.into());
+        }
+
+        let guesses = self.guesses(&pending.address);
+        // This only increments the counter: the policy never throttles.
+        let attempt = guesses.count(&GUESSES, now).await?;
+        let Attempt::Allowed(attempt_number) = attempt else { return Err(InternalError::Contended.into()) };
+        if pending.digits < required_digits(attempt_number - 1) {
+            guesses.refund(attempt_number, now).await?;
+            return Err(Refusal::CodeVoid { resend_at: pending.resend_at(now) }.into());
+        }
+
+        if !pending.matches(&self.hash(code.digits())) {
+            on_wrong(&pending.address);
+            return Err(Refusal::Wrong { next: remaining_attempts(failures), hint: None }.into());
+        }
+
+        let deleted = records.delete(&self.record, revision, now).await.map_err(UseCaseError::from);
+        if guesses.refund_on_error(attempt_number, deleted, now).await?.is_conflict() {
+            guesses.refund(attempt_number, now).await?;
+            return Err(Refusal::NoPendingCode.into());
+        }
+
+        // The reset reaches the disk with the next write.
+        let mut tx = Transaction::new(records, now);
+        tx.defer();
+        tx.reset_attempts(guesses.key);
+        // The code is already consumed, so do not fail now. At worst, this address switches to long codes early.
+        if let Err(error) = tx.commit_once().await {
+            tracing::warn!(%error, "failed to reset the failure count of an email address");
+        }
+        Ok(pending.stored_spelling.unwrap_or(pending.address))
+    }
+
+    /// Returns the keyed hash that is stored in place of a code.
+    pub fn hash(&self, digits: &str) -> Vec<u8> {
+        let parts = [self.requester.as_slice(), self.purpose.name().as_bytes(), digits.as_bytes()];
+        self.backend.lookup.hash("mail code", &parts).to_vec()
+    }
+
+    fn guesses(&self, address: &EmailAddress) -> AttemptCounter<'a> {
+        let key = tables::email_code_failures(&self.backend.lookup, address);
+        self.backend.records.attempts(match self.service {
+            Some(service) => for_service(&key, service),
+            None => key,
+        })
+    }
+
+    fn random_u32(&self) -> u32 {
+        let mut bytes = [0; 4];
+        self.backend.entropy.fill(&mut bytes);
+        u32::from_ne_bytes(bytes)
+    }
+}
+
+/// Returns the length of the codes for an address with this many wrong guesses.
+const fn required_digits(guesses: u32) -> u8 {
+    if guesses >= FAILURES_FOR_LONG_CODES { Code::LONG } else { Code::SHORT }
+}
+
+/// Returns the attempts remaining after `failures` wrong codes.
+fn remaining_attempts(failures: u32) -> NextAttempt {
+    match ATTEMPTS.blocked_at.saturating_sub(failures) {
+        0 => NextAttempt::Never,
+        left => NextAttempt::Left(left),
+    }
+}

@@ -1,0 +1,301 @@
+//! A service's email codes are its own.
+
+use std::time::Duration;
+
+use postern_core::model::{Code, EmailAddress, Language, Refusal, SendLimit, SubjectId};
+use postern_identity::Settings;
+use postern_mfa_api::{ClientRefusal, Recipient, Result};
+
+use super::setup::{ADA, ApiClient, MINUTE, SharedRefusal, handle};
+use crate::harness::accounts::BOB;
+use crate::harness::restore::{back_up, restore_over};
+use crate::harness::{ResultExt, TestApp, address, code, concurrently, network};
+
+const BYRON: &str = "byron@example.org";
+
+struct Sent {
+    id: SubjectId,
+    code: String,
+}
+
+impl Sent {
+    fn with_wrong_code(&self) -> Self {
+        Self { id: self.id, code: "00000000".to_owned() }
+    }
+}
+
+/// Returns a user with a new browser in the network `host`.
+fn user(email: &str, host: u8) -> Recipient {
+    Recipient {
+        address: address(email),
+        language: Language::English,
+        network: Some(network(host)),
+        is_known_browser: false,
+    }
+}
+
+async fn open_shop(app: &TestApp, per_day: u32) -> ApiClient {
+    let shop = app.service(ADA).await;
+    shop.allow(per_day).await;
+    shop
+}
+
+impl ApiClient {
+    async fn allow(&self, per_day: u32) {
+        self.app.portal.admin.api_keys().allow_email(&handle(self), "Shop", per_day).await.done();
+    }
+
+    async fn request(&self, to: Recipient) -> Result<SubjectId> {
+        self.app.portal.clients.send_email_code(&self.caller().await, &to).await.map(|(id, _)| id)
+    }
+
+    async fn send(&self, to: Recipient) -> Sent {
+        self.app.take_emails().await;
+        let id = self.request(to).await.done();
+        let email = self.app.take_email().await;
+        let code = email.text.expose().lines().find(|line| line.parse::<Code>().is_ok()).expect("a code").to_owned();
+        Sent { id, code }
+    }
+
+    async fn validate(&self, sent: &Sent) -> Result<EmailAddress> {
+        self.caller().await.validate_email_code(&sent.id, &code(&sent.code)).await
+    }
+
+    async fn is_void(&self, sent: &Sent) -> bool {
+        self.validate(sent).await.refusal() == ClientRefusal::UnknownCode
+    }
+
+    async fn reached_limit(&self, to: Recipient) -> SendLimit {
+        match self.request(to).await.shared_refusal() {
+            Refusal::TooManySends { limit, .. } => limit,
+            other => panic!("{other:?}"),
+        }
+    }
+
+    async fn emails_today(&self) -> u32 {
+        self.app.portal.admin.api_keys().get(&handle(self)).await.done().emails_today
+    }
+}
+
+#[tokio::test]
+async fn only_a_demo_sends_without_permission() {
+    let shop = ApiClient::start().await;
+    assert_eq!(shop.request(user(BYRON, 1)).await.refusal(), ClientRefusal::EmailNotAllowed);
+
+    let demo = TestApp::with(Settings { is_demo: true, ..Settings::default() }).await;
+    demo.service(ADA).await.request(user(BYRON, 1)).await.done();
+}
+
+#[tokio::test]
+async fn code_works_only_under_its_own_key_and_ignores_accounts() {
+    let app = TestApp::open().await;
+    app.account(BYRON).await;
+    let shop = open_shop(&app, 9).await;
+    let other = open_shop(&app, 9).await;
+    let sent = shop.send(user("BYRON@example.org", 1)).await;
+    let browser = app.visitor().await;
+    browser.request_sign_in(BYRON).await.done();
+    let of_portal = Sent { id: sent.id, code: browser.emailed_code().await };
+
+    let keys = app.store.keys(app.now());
+    assert!(other.is_void(&sent).await);
+    assert_eq!(app.store.keys(app.now()), keys, "an unknown id leaves nothing behind");
+
+    assert!(matches!(browser.submit_sign_in_code(&sent.code).await.refusal(), Refusal::Wrong { .. }));
+    assert!(matches!(shop.validate(&of_portal).await.shared_refusal(), Refusal::Wrong { .. }));
+    assert_eq!(shop.validate(&sent).await.done().to_string(), "BYRON@example.org");
+}
+
+#[tokio::test]
+async fn codes_requested_in_advance_allow_ten_short_guesses_under_that_key() {
+    let app = TestApp::open().await;
+    let shop = open_shop(&app, 9).await;
+    let other = open_shop(&app, 9).await;
+    let spare = shop.send(user(BYRON, 1)).await;
+
+    for sent in [shop.send(user(BYRON, 2)).await, shop.send(user("Byron@example.org", 3)).await] {
+        let guesses = (0..20).map(|_| (shop.clone(), sent.with_wrong_code()));
+        let refusals = concurrently(guesses.map(|(shop, guess)| async move { shop.is_void(&guess).await })).await;
+        assert_eq!(refusals.into_iter().filter(|is_void| !is_void).count(), 5);
+        assert!(shop.is_void(&sent).await);
+    }
+    assert!(shop.is_void(&spare).await);
+
+    // Another key neither shares the count nor resets it.
+    let unrelated = other.send(user(BYRON, 1)).await;
+    assert_eq!(unrelated.code.len(), 6);
+    other.validate(&unrelated).await.done();
+    assert_eq!(shop.send(user(BYRON, 4)).await.code.len(), 8);
+
+    let browser = app.visitor().await;
+    browser.request_code(BYRON).await.done();
+    assert_eq!(browser.emailed_code().await.len(), 6);
+}
+
+#[tokio::test]
+async fn flooded_mailbox_stops_no_pending_code_known_browser_other_key_or_portal() {
+    let app = TestApp::with(Settings { emails_per_hour: Some(5), ..Settings::default() }).await;
+    let shop = open_shop(&app, 99).await;
+    let first = shop.send(user(BYRON, 1)).await;
+    for host in 2..=20 {
+        shop.send(user(&format!("byron+{host}@example.org"), host)).await;
+    }
+
+    let keys = app.store.keys(app.now());
+    assert_eq!(shop.reached_limit(user(BYRON, 21)).await, SendLimit::Address);
+    assert_eq!((app.store.keys(app.now()), shop.emails_today().await), (keys, 20));
+    shop.validate(&first).await.done();
+
+    let known = || Recipient { is_known_browser: true, ..user(BYRON, 1) };
+    for _ in 0..5 {
+        shop.send(known()).await;
+        app.advance(MINUTE);
+    }
+    assert_eq!(shop.reached_limit(known()).await, SendLimit::AddressAndDevice);
+
+    open_shop(&app, 1).await.send(user(BYRON, 1)).await;
+    app.visitor().await.request_code(BYRON).await.done();
+}
+
+#[tokio::test]
+async fn network_limits_count_only_sent_emails_and_need_the_users_address() {
+    let app = TestApp::with(Settings { emails_per_network: 6, ..Settings::default() }).await;
+    let shop = open_shop(&app, 99).await;
+    for _ in 0..5 {
+        shop.send(user(BYRON, 1)).await;
+        assert!(shop.request(user(BYRON, 1)).await.is_err());
+        app.advance(Duration::from_secs(30));
+    }
+    assert_eq!(shop.reached_limit(user(BYRON, 1)).await, SendLimit::AddressAndNetwork);
+    shop.send(user(BOB, 1)).await;
+    assert_eq!(shop.reached_limit(user(ADA, 1)).await, SendLimit::Network);
+
+    let from_anywhere = || Recipient { network: None, ..user(BYRON, 1) };
+    for _ in 0..7 {
+        shop.send(from_anywhere()).await;
+        assert!(matches!(shop.request(from_anywhere()).await.shared_refusal(), Refusal::SendTooSoon { .. }));
+        app.advance(Duration::from_secs(30));
+    }
+}
+
+#[tokio::test]
+async fn daily_limit_holds_for_concurrent_requests_until_midnight() {
+    let app = TestApp::open().await;
+    let shop = open_shop(&app, 3).await;
+    let requests = (1..=9).map(|host| (shop.clone(), user(BYRON, host)));
+    let results = concurrently(requests.map(|(shop, to)| async move { shop.request(to).await })).await;
+    assert_eq!(results.iter().flatten().count(), 3);
+
+    let ClientRefusal::DailyLimit { until } = shop.request(user(BOB, 1)).await.refusal() else {
+        panic!("another limit")
+    };
+    assert!(until.rfc3339().contains("T00:00:00"));
+    shop.allow(4).await;
+    shop.send(user(BOB, 1)).await;
+
+    app.advance(app.now().until(until));
+    shop.send(user(BOB, 1)).await;
+    assert_eq!(shop.emails_today().await, 1);
+}
+
+#[tokio::test]
+async fn request_in_a_mail_outage_uses_up_nothing() {
+    let shop = open_shop(&TestApp::open().await, 1).await;
+    shop.app.portal.emails.set_outage(true);
+    let refusal = shop.request(user(BYRON, 1)).await.refusal();
+    assert_eq!(postern_web::api::Problem::from(refusal).status(), 503);
+
+    shop.app.portal.emails.set_outage(false);
+    shop.send(user(BYRON, 1)).await;
+}
+
+#[tokio::test]
+async fn rotation_moves_permission_and_counts_only_to_the_same_owner() {
+    let app = TestApp::open().await;
+    let old = open_shop(&app, 9).await;
+    let new = app.service(ADA).await;
+    let foreign = app.service(BOB).await;
+    let sent = old.send(user(BYRON, 1)).await;
+
+    old.rotate_to(&new).await.done();
+    assert!(new.is_void(&sent).await);
+    assert!(matches!(new.request(user(BYRON, 1)).await.shared_refusal(), Refusal::SendTooSoon { .. }));
+    new.send(user(BYRON, 2)).await;
+    assert_eq!(new.emails_today().await, 2);
+
+    new.rotate_to(&foreign).await.done();
+    assert_eq!(foreign.request(user(BYRON, 3)).await.refusal(), ClientRefusal::EmailNotAllowed);
+    assert_eq!(foreign.emails_today().await, 0);
+}
+
+#[tokio::test]
+async fn permission_follows_the_users_after_a_rollback() {
+    let app = TestApp::open().await;
+    let old = open_shop(&app, 9).await;
+    let abandoned = app.service(ADA).await;
+    let new = app.service(ADA).await;
+    app.store.set_tallies_down(true);
+    old.rotate_to(&abandoned).await.internal_error();
+    app.store.set_tallies_down(false);
+    abandoned.disable().await;
+
+    old.rotate_to(&new).await.done();
+
+    new.send(user(BYRON, 1)).await;
+}
+
+#[tokio::test]
+async fn suspending_the_source_of_a_rotation_voids_codes_but_finishing_it_does_not() {
+    let app = TestApp::open().await;
+    let old = open_shop(&app, 9).await;
+    let new = app.service(ADA).await;
+    app.store.set_tallies_down(true);
+    old.rotate_to(&new).await.internal_error();
+    app.store.set_tallies_down(false);
+
+    let before = new.send(user(BYRON, 1)).await;
+    app.portal.admin.api_keys().suspend(&handle(&old)).await.done();
+    app.portal.admin.api_keys().resume(&handle(&old)).await.done();
+    let after = new.send(user(BYRON, 2)).await;
+    old.rotate_to(&new).await.done();
+
+    assert!(new.is_void(&before).await);
+    new.validate(&after).await.done();
+}
+
+#[tokio::test]
+async fn suspension_end_of_permission_and_restore_void_pending_codes() {
+    let app = TestApp::open().await;
+    let shop = open_shop(&app, 9).await;
+
+    let sent = shop.send(user(BYRON, 1)).await;
+    app.portal.admin.api_keys().suspend(&handle(&shop)).await.done();
+    app.portal.admin.api_keys().resume(&handle(&shop)).await.done();
+    assert!(shop.is_void(&sent).await);
+
+    let sent = shop.send(user(BYRON, 2)).await;
+    shop.allow(0).await;
+    shop.allow(9).await;
+    assert!(shop.is_void(&sent).await);
+
+    let sent = shop.send(user(BYRON, 3)).await;
+    let backup = back_up(&app.portal, app.now()).await;
+    restore_over(&*app.store, &backup, app.now()).await.expect("a restore");
+    assert!(shop.is_void(&sent).await);
+
+    shop.validate(&shop.send(user(BYRON, 4)).await).await.done();
+    assert_eq!(shop.emails_today().await, 4);
+}
+
+#[tokio::test]
+async fn address_is_stored_encrypted_and_expires_with_the_code() {
+    let app = TestApp::open().await;
+    let shop = open_shop(&app, 9).await;
+    let has_code = || app.store.keys(app.now()).iter().any(|key| key.name().starts_with("mail-code"));
+    let sent = shop.send(user(BYRON, 1)).await;
+    shop.request(user(BYRON, 2)).await.done();
+    assert!(has_code() && !app.store.contains_bytes(b"byron"));
+
+    app.advance(5 * MINUTE);
+    assert!(!has_code() && shop.is_void(&sent).await);
+}

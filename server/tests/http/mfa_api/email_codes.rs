@@ -1,0 +1,58 @@
+//! The requests and responses of a service's email codes.
+
+use serde_json::json;
+use testkit::app::TestApp;
+use testkit::mfa_api::{allow_email, service};
+use testkit::on_each_store;
+
+const SEND: &str = "/email-code";
+
+on_each_store! {
+    async fn code_is_sent_and_validated_and_each_refusal_says_why(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        // Until noon UTC, so that the daily limit is not reset during the test.
+        app.advance((129_600 - app.unix_time() % 86_400) % 86_400);
+        let mut shop = service(&app).await;
+        let request = json!({ "email": " Byron+x@B\u{fc}cher.Example", "language": "es, de-CH;q=0.8", "clientIp": "2001:db8::1" });
+        let with = |member: &str, value| {
+            let mut request = request.clone();
+            request[member] = value;
+            request
+        };
+
+        let refused = shop.post(SEND, request.clone()).await;
+        refused.problem(403, "email-not-allowed");
+        assert!(refused.body.contains("An administrator"));
+
+        allow_email(&app, &shop, 3).await;
+        for (member, value, kind) in [
+            ("email", "ada@example", "not-an-address"),
+            ("email", "=?utf-8?q?evil=2Eexample?=@example.org", "not-an-address"),
+            ("clientIp", "\n", "bad-setting"),
+        ] {
+            let refused = shop.post(SEND, with(member, json!(value))).await;
+            refused.problem(400, kind);
+            assert!(refused.body.contains(&format!("{member} must be")));
+        }
+
+        let recipient = "Byron+x@xn--bcher-kva.example";
+        let sent = shop.post(SEND, request.clone()).await.expect(200);
+        let email = app.mail.wait_for(2).await.pop().expect("an email");
+        let code = email.subject.split(' ').nth(1).expect("a code");
+        assert_eq!(email.subject, format!("Shop: {code} ist Ihr Code"));
+        assert_eq!(email.to, [recipient]);
+        assert_eq!(sent["digits"], 6);
+
+        shop.post(SEND, with("clientIp", json!("2001:db8::2"))).await.problem(429, "too-many-sends");
+        shop.post(SEND, with("clientIp", json!("192.0.2.1"))).await.expect(200);
+        shop.post(SEND, with("knownBrowser", json!(true))).await.expect(200);
+        shop.post(SEND, json!({ "email": "grace@example.org" })).await.problem(429, "daily-limit");
+
+        let validate = format!("{SEND}/{}/validate", sent["uuid"].as_str().expect("a uuid"));
+        shop.post(&validate, json!({ "code": "x" })).await.problem(400, "not-a-code");
+        shop.post(&validate, json!({ "code": "00000000" })).await.problem(401, "wrong");
+        let valid = shop.post(&validate, json!({ "code": code })).await.expect(200);
+        assert_eq!(valid, json!({ "message": "Valid", "status": 200, "email": recipient }));
+        shop.post(&validate, json!({ "code": code })).await.problem(404, "no-code");
+    }
+}
