@@ -1,9 +1,6 @@
 //! The problem types that several areas share, and the sets of them that routes respond with.
 
-use postern_web::api::problem_kind::{
-    BAD_SETTING, BODY_TIMEOUT, BUSY, HOST, MALFORMED, OVERLOADED, STORE_UNAVAILABLE, THROTTLED, TOO_LARGE,
-    TOO_MANY_REFUSALS, URL_TOO_LONG,
-};
+use postern_web::api::problem_kind::{BAD_SETTING, BUSY, HOST, STORE_UNAVAILABLE, THROTTLED, TOO_MANY_REFUSALS};
 use postern_web::api::{problem_kinds, refusal_sets};
 
 problem_kinds! {
@@ -33,13 +30,11 @@ problem_kinds! {
 
 refusal_sets! {
     /// Routes for operators. They respond even if the store is unavailable.
-    AdminRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, WRONG_ADMIN_CREDENTIALS, THROTTLED, BUSY, OVERLOADED;
+    AdminRoute: HOST, WRONG_ADMIN_CREDENTIALS, THROTTLED, BUSY;
     /// A route of the admin API that takes a bearer token.
-    TokenRoute: MALFORMED, BAD_SETTING, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, STORE_UNAVAILABLE, INVALID_TOKEN, FORBIDDEN, TOO_MANY_REFUSALS;
+    TokenRoute: BAD_SETTING, HOST, STORE_UNAVAILABLE, INVALID_TOKEN, FORBIDDEN, TOO_MANY_REFUSALS;
     /// The route names an account.
     NamedAccount: NO_ACCOUNT, AMBIGUOUS_ACCOUNT;
     /// The route names an account that it changes.
     TargetAccount: NO_ACCOUNT, AMBIGUOUS_ACCOUNT, FORMER_ADDRESS;
-    /// The route reads a file on the work queue.
-    FileImport: OVERLOADED;
 }

@@ -12,7 +12,7 @@ use http::{HeaderName, StatusCode, header};
 use postern_backup::{Maintenance, NotReady};
 use postern_mail::MailHealth;
 use postern_store::OpenStore;
-use postern_web::api::refusals::{ErrorResponses, MonitoringRoute};
+use postern_web::api::refusals::{AnyRoute, ErrorResponses};
 use postern_web::api::schemas::ServiceStatus;
 use postern_web::api::{ApiRouter, Tag, TagGroup};
 use postern_web::routes;
@@ -148,7 +148,7 @@ struct Ready {
     path = "/healthz",
     operation_id = "alive",
     security(()),
-    responses((status = OK, description = "The process is alive.", body = Alive), ErrorResponses<(MonitoringRoute,)>),
+    responses((status = OK, description = "The process is alive.", body = Alive), ErrorResponses<AnyRoute>),
 )]
 async fn alive() -> Json<Alive> {
     Json(Alive { status: ServiceStatus::Up })
@@ -161,13 +161,14 @@ async fn alive() -> Json<Alive> {
     operation_id = "ready",
     security(()),
     responses(
+        // First, so that the 503 below replaces its own.
+        ErrorResponses<AnyRoute>,
         (status = OK, description = "The process can handle requests.", body = Ready),
         (
             status = SERVICE_UNAVAILABLE,
             description = "The database is not available, or the process is shutting down.",
             body = Ready
         ),
-        ErrorResponses<(MonitoringRoute,)>,
     ),
 )]
 async fn ready(State(health): State<Health>) -> (StatusCode, Json<Ready>) {

@@ -90,6 +90,9 @@ impl OpenApi {
         let body = if is_text { Value::String(response.body.clone()) } else { response.json() };
         let violation = self.schema_violation(schema, &body);
         assert!(violation.is_none(), "{}: {context}", violation.unwrap_or_default());
+        if let Some(types) = documented["x-problem-types"].as_array() {
+            assert!(types.contains(&body["type"]), "the OpenAPI operation has no such problem type: {context}");
+        }
         let is_documented =
             response.header("retry-after").is_none() || documented["headers"]["Retry-After"].is_object();
         assert!(is_documented, "the OpenAPI operation has no Retry-After: {context}");

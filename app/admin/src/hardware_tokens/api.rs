@@ -10,7 +10,7 @@ use super::views::{HardwareTokenView, TokenImportReport};
 use crate::access::Authorizer;
 use crate::administration::Administration;
 use crate::api::Cursor;
-use crate::problems::{FileImport, TokenRoute};
+use crate::problems::TokenRoute;
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
     routes!(list_tokens).merge_with_large_bodies(routes!(import_tokens)).merge(routes!(unassign_token))
@@ -64,7 +64,7 @@ struct KeyFile {
     request_body(content = KeyFile, description = "The file. At most 4.5 MiB."),
     responses(
         (status = OK, description = "What was done.", body = TokenImportReport),
-        ErrorResponses<(TokenRoute, StateChange, JsonBody, LargeBody, FileImport)>,
+        ErrorResponses<(TokenRoute, StateChange, JsonBody, LargeBody)>,
     ),
 )]
 async fn import_tokens(admin: Administration, Json(body): Json<KeyFile>) -> ApiResult<Json<TokenImportReport>> {

@@ -12,7 +12,7 @@ use crate::access::Authorizer;
 use crate::administration::Administration;
 use crate::api::{AddressPath, Cursor};
 use crate::error::parse;
-use crate::problems::{FileImport, TokenRoute};
+use crate::problems::TokenRoute;
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
     routes!(list_invitations, invite)
@@ -90,7 +90,7 @@ struct InvitationFile {
     request_body(content = InvitationFile, description = "The file. At most 4.5 MiB."),
     responses(
         (status = OK, description = "What was done.", body = InvitationReport),
-        ErrorResponses<(TokenRoute, InvitationSending, StateChange, JsonBody, LargeBody, FileImport)>,
+        ErrorResponses<(TokenRoute, InvitationSending, StateChange, JsonBody, LargeBody)>,
     ),
 )]
 async fn import_invitations(

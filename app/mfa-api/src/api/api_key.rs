@@ -298,7 +298,7 @@ async fn rotate(
     path = "/status",
     operation_id = "clientStatus",
     security(()),
-    responses((status = NO_CONTENT, description = "The service is available."), ErrorResponses<MonitoringRoute>),
+    responses((status = NO_CONTENT, description = "The service is available."), ErrorResponses<AnyRoute>),
 )]
 async fn status() -> StatusCode {
     StatusCode::NO_CONTENT

@@ -9,9 +9,9 @@ use postern_web::api::prelude::*;
 
 use super::shared::user_id;
 use super::webauthn_params::{
-    AnyUserHeader, BeginLogin, BeginRegistration, CeremonyHeaders, CeremonyUserHeader, ClientLoginParams,
-    ClientLoginResponse, ClientRegistrationParams, ClientRegistrationResponse, Finish, OptionalUserHeader,
-    ResidentKeyHeader, UserHeader, UserVerificationHeader, user_header,
+    BeginLogin, BeginRegistration, CeremonyHeaders, CeremonyUserHeader, ClientLoginParams, ClientLoginResponse,
+    ClientRegistrationParams, ClientRegistrationResponse, Finish, OptionalUserHeader, ResidentKeyHeader, UserHeader,
+    UserVerificationHeader, user_header,
 };
 use crate::factors::{CredentialId, RegisteredKey};
 use crate::problems::{ClientAttempt, ClientRoute};
@@ -238,7 +238,7 @@ async fn list_credentials(caller: Caller, headers: HeaderMap) -> ApiResult<Json<
     path = "/webauthn/user",
     operation_id = "removeClientUser",
     security(("apiKey" = [], "apiSecret" = [])),
-    params(AnyUserHeader),
+    params(UserHeader),
     responses((status = NO_CONTENT, description = "The user does not exist any more."), ErrorResponses<(ClientRoute, StateChange, BoundedInput)>),
 )]
 async fn remove_user(caller: Caller, headers: HeaderMap) -> ApiResult<StatusCode> {

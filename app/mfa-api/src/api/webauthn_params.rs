@@ -381,22 +381,13 @@ pub struct UserVerificationHeader {
     user_verification: String,
 }
 
-/// Like `UserHeader`, but also accepts values that are not UUIDs.
-#[derive(IntoParams)]
-#[into_params(parameter_in = Header)]
-#[expect(dead_code, reason = "schema only")]
-pub struct AnyUserHeader {
-    /// The user's UUID, as returned by WebAuthn or U2F registration.
-    #[param(rename = "x-mfa-UserUUID", pattern = r"^[!-~]{1,255}$", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
-    user_uuid: String,
-}
-
+/// Any other text is an unknown user. With the format `uuid`, generated Python clients could not send the header.
 #[derive(IntoParams)]
 #[into_params(parameter_in = Header)]
 #[expect(dead_code, reason = "schema only")]
 pub struct UserHeader {
     /// The user's UUID, as returned by WebAuthn or U2F registration.
-    #[param(rename = "x-mfa-UserUUID", format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    #[param(rename = "x-mfa-UserUUID", pattern = r"^[!-~]{1,255}$", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
     user_uuid: String,
 }
 
@@ -408,7 +399,7 @@ pub struct CeremonyUserHeader {
     #[param(
         rename = "x-mfa-UserUUID",
         required = false,
-        format = "uuid",
+        pattern = r"^[!-~]{1,255}$",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70"
     )]
     user_uuid: String,

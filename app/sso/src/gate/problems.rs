@@ -1,8 +1,6 @@
 //! The problem types of forward auth, and the sets of them that routes respond with.
 
-use postern_web::api::problem_kind::{
-    BODY_TIMEOUT, MALFORMED, STORE_UNAVAILABLE, TOO_LARGE, TOO_MANY_REFUSALS, URL_TOO_LONG,
-};
+use postern_web::api::problem_kind::{STORE_UNAVAILABLE, TOO_MANY_REFUSALS};
 use postern_web::api::{problem_kinds, refusal_sets};
 
 problem_kinds! {
@@ -16,7 +14,7 @@ problem_kinds! {
 
 refusal_sets! {
     /// Routes for reverse proxies, which accept any `Host`.
-    GateRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, STORE_UNAVAILABLE, SIGN_IN_NEEDED, APP_PASSWORD, GATE_CLOSED;
+    GateRoute: STORE_UNAVAILABLE, SIGN_IN_NEEDED, APP_PASSWORD, GATE_CLOSED;
     /// Routes that rate limit wrong app passwords.
     AppPasswordRateLimit: TOO_MANY_REFUSALS;
 }

@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use std::marker::PhantomData;
 
 use serde_json::Value;
+use utoipa::openapi::extensions::Extensions;
 use utoipa::openapi::header::HeaderBuilder;
 use utoipa::openapi::response::{Response, ResponseBuilder};
-use utoipa::openapi::schema::{AllOfBuilder, KnownFormat, ObjectBuilder, SchemaFormat, Type};
+use utoipa::openapi::schema::{KnownFormat, ObjectBuilder, SchemaFormat, Type};
 use utoipa::openapi::{Content, Ref, RefOr};
 use utoipa::{IntoResponses, ToSchema};
 
@@ -15,10 +16,14 @@ use super::problem::Body;
 use super::problem_kind::{
     ACCOUNT_REQUIRED, ADDRESS_OF_ACCOUNT, ALREADY_ENROLLED, APPROVED_KEY_NEEDED, BAD_SETTING, BLOCKED, BODY_TIMEOUT,
     BUSY, CODE_VOID, FIXED_NAME, HOST, INVALID_ASSERTION, INVALID_REGISTRATION, KEY_CLONED, Kind, MALFORMED,
-    MEDIA_TYPE, NO_CODE, NO_SESSION, NOT_A_CODE, NOT_AN_ADDRESS, NOT_ENROLLED, ORIGIN, SECOND_FACTOR_NEEDED, STEP_UP,
-    STORE_UNAVAILABLE, SUSPENDED, THROTTLED, TOO_LARGE, TOO_MANY_CHALLENGES, TOO_MANY_KEYS, TOO_MANY_REQUESTS,
-    TOO_MANY_SENDS, TOO_MANY_SESSIONS, URL_TOO_LONG,
+    MEDIA_TYPE, NO_CODE, NO_SESSION, NOT_A_CODE, NOT_AN_ADDRESS, NOT_ENROLLED, ORIGIN, OVERLOADED,
+    SECOND_FACTOR_NEEDED, STEP_UP, STORE_UNAVAILABLE, SUSPENDED, THROTTLED, TOO_LARGE, TOO_MANY_CHALLENGES,
+    TOO_MANY_KEYS, TOO_MANY_REQUESTS, TOO_MANY_SENDS, TOO_MANY_SESSIONS, URL_TOO_LONG,
 };
+
+/// Lists the problem types of a response. With an `enum` in its schema, generated clients would have a class for each
+/// status of each route, and would fail on a type that a later version adds.
+const PROBLEM_TYPES: &str = "x-problem-types";
 
 /// A set of problem types.
 pub trait Refusals {
@@ -43,12 +48,12 @@ macro_rules! refusal_sets {
 }
 
 refusal_sets! {
+    /// Refusals of the server before a route runs. Every [`ErrorResponses`] includes them.
+    AnyRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, OVERLOADED;
     /// Routes under `/api/` without session, API key or admin authentication.
-    ApiRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, STORE_UNAVAILABLE;
-    /// Routes for monitoring, which accept any `Host`.
-    MonitoringRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG;
+    ApiRoute: HOST, STORE_UNAVAILABLE;
     /// Routes that need a browser session.
-    SessionRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, STORE_UNAVAILABLE, NO_SESSION;
+    SessionRoute: HOST, STORE_UNAVAILABLE, NO_SESSION;
     /// State-changing routes, which are subject to the CSRF check.
     StateChange: ORIGIN;
     JsonBody: MEDIA_TYPE;
@@ -97,7 +102,7 @@ impl<T: Refusals> IntoResponses for ErrorResponses<T> {
 /// Not generic, because nearly every route has its own `T`.
 fn responses_by_status(kinds: Vec<Kind>) -> BTreeMap<String, RefOr<Response>> {
     let mut by_status: BTreeMap<String, Vec<Kind>> = BTreeMap::new();
-    for kind in kinds {
+    for kind in AnyRoute::kinds().into_iter().chain(kinds) {
         let kinds = by_status.entry(kind.status.as_str().to_owned()).or_default();
         if !kinds.contains(&kind) {
             kinds.push(kind);
@@ -109,14 +114,13 @@ fn responses_by_status(kinds: Vec<Kind>) -> BTreeMap<String, RefOr<Response>> {
 /// Returns the response for one status, which lists the given problem types.
 fn response(kinds: &[Kind]) -> Response {
     let lines: Vec<String> = kinds.iter().map(|kind| format!("`{}`: {}", kind.urn(), kind.meaning)).collect();
-    let urns = kinds.iter().map(|kind| kind.urn());
+    let urns: Value = kinds.iter().map(|kind| kind.urn()).collect();
+    let content = Content::builder().schema(Some(Ref::from_schema_name(Body::name()))).build();
 
-    let types = ObjectBuilder::new().schema_type(Type::String).enum_values(Some(urns));
-    let constraint = ObjectBuilder::new().property("type", types);
-    let schema = AllOfBuilder::new().item(Ref::from_schema_name(Body::name())).item(constraint);
-    let content = Content::builder().schema(Some(schema)).build();
-
-    let response = ResponseBuilder::new().description(lines.join("\n\n")).content("application/problem+json", content);
+    let response = ResponseBuilder::new()
+        .description(lines.join("\n\n"))
+        .content("application/problem+json", content)
+        .extensions(Some(Extensions::from_iter([(PROBLEM_TYPES, urns)])));
     if !kinds.iter().any(|kind| kind.retryable) {
         return response.build();
     }
@@ -133,7 +137,7 @@ fn response(kinds: &[Kind]) -> Response {
 
 /// Returns the codes of the problem types that a response of the OpenAPI document lists.
 pub(crate) fn problem_codes(response: &Value) -> impl Iterator<Item = &str> {
-    let urns = response.pointer("/content/application~1problem+json/schema/allOf/1/properties/type/enum");
+    let urns = response.get(PROBLEM_TYPES);
     urns.and_then(Value::as_array).into_iter().flatten().filter_map(|urn| urn.as_str()?.rsplit(':').next())
 }
 
@@ -150,9 +154,8 @@ mod tests {
         let json = serde_json::to_value(&responses).expect("JSON");
         let statuses: Vec<&str> = responses.keys().map(String::as_str).collect();
         assert_eq!(statuses, ["400", "401", "403", "404", "408", "413", "414", "421", "429", "503"]);
-        let types = |status: &str| json[status]["content"]["application/problem+json"]["schema"]["allOf"][1].clone();
         assert_eq!(
-            types("403")["properties"]["type"]["enum"],
+            json["403"][PROBLEM_TYPES],
             json!([
                 "urn:postern:origin",
                 "urn:postern:account-required",

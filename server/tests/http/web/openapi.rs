@@ -137,9 +137,10 @@ async fn every_operation_has_id_summary_tag_and_responses() {
                 status.starts_with('4') || status.starts_with('5') && path != "/readyz",
                 "{context}: {status}"
             );
-            let types = &problem["schema"]["allOf"][1]["properties"]["type"];
-            assert!(problem.is_null() || types["enum"][0].is_string(), "{context}: {status}");
+            assert!(problem.is_null() || response["x-problem-types"][0].is_string(), "{context}: {status}");
         }
+        let unavailable = description.schema(&operation["responses"]["503"]);
+        assert!(path == "/readyz" || unavailable["x-problem-types"][0] == "urn:postern:overloaded", "{context}");
     }
     assert_eq!(used_tags.len(), tags.len(), "unused tag in {tags:?}");
 }

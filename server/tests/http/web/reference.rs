@@ -61,10 +61,7 @@ mod slow {
         for (method, path, operation) in description.operations() {
             assert!(listed.iter().any(|id| operation["operationId"] == *id), "{method} {path}");
             for response in operation["responses"].as_object().expect("responses").values() {
-                errors += description.schema(response)["content"]["application/problem+json"]
-                    .to_string()
-                    .matches("urn:")
-                    .count();
+                errors += description.schema(response)["x-problem-types"].as_array().map_or(0, Vec::len);
             }
         }
         assert_eq!(shown_errors, errors);

@@ -64,18 +64,34 @@ pub struct PublicKeyCredentialUserEntityJSON {
 /// A credential type and algorithm (WebAuthn §5.3).
 #[derive(ToSchema)]
 pub struct PublicKeyCredentialParameters {
-    #[schema(rename = "type", example = "public-key")]
-    kind: String,
+    #[schema(rename = "type")]
+    kind: PublicKeyCredentialType,
     /// The COSE algorithm identifier (RFC 9053).
     #[schema(example = -7)]
     alg: i64,
 }
 
+/// The type of a credential (WebAuthn §5.8.2).
+#[derive(ToSchema)]
+#[schema(rename_all = "kebab-case")]
+pub enum PublicKeyCredentialType {
+    PublicKey,
+}
+
+/// How much the relying party needs a feature (WebAuthn §5.4.6, §5.8.6).
+#[derive(ToSchema)]
+#[schema(rename_all = "kebab-case")]
+pub enum AuthenticatorRequirement {
+    Preferred,
+    Discouraged,
+    Required,
+}
+
 /// A credential descriptor (WebAuthn §5.8.3).
 #[derive(ToSchema)]
 pub struct PublicKeyCredentialDescriptorJSON {
-    #[schema(rename = "type", example = "public-key")]
-    kind: String,
+    #[schema(rename = "type")]
+    kind: PublicKeyCredentialType,
     /// The credential's id, as unpadded base64url.
     #[schema(pattern = "^[A-Za-z0-9_-]+$", max_length = 1364)]
     id: String,
@@ -88,14 +104,12 @@ pub struct PublicKeyCredentialDescriptorJSON {
 #[derive(ToSchema)]
 #[schema(rename_all = "camelCase")]
 pub struct AuthenticatorSelectionCriteria {
-    /// `discouraged`, `preferred` or `required` (WebAuthn §5.4.6).
-    #[schema(nullable = false, example = "preferred")]
-    resident_key: Option<String>,
+    #[schema(required = false)]
+    resident_key: AuthenticatorRequirement,
     #[schema(nullable = false)]
     require_resident_key: Option<bool>,
-    /// `discouraged`, `preferred` or `required` (WebAuthn §5.8.6).
-    #[schema(nullable = false, example = "preferred")]
-    user_verification: Option<String>,
+    #[schema(required = false)]
+    user_verification: AuthenticatorRequirement,
 }
 
 /// For `navigator.credentials.get()`: hand `publicKey` to `PublicKeyCredential.parseRequestOptionsFromJSON()`.
@@ -119,9 +133,7 @@ pub struct PublicKeyCredentialRequestOptionsJSON {
     rp_id: String,
     /// The credentials allowed for this authentication.
     allow_credentials: Vec<PublicKeyCredentialDescriptorJSON>,
-    /// `discouraged`, `preferred` or `required` (WebAuthn §5.8.6).
-    #[schema(example = "preferred")]
-    user_verification: String,
+    user_verification: AuthenticatorRequirement,
     /// Extension inputs by name (WebAuthn §9.3).
     #[schema(nullable = false, value_type = Option<Object>)]
     extensions: Option<serde_json::Map<String, serde_json::Value>>,
