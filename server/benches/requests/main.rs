@@ -20,6 +20,7 @@ mod reads;
 mod recovery;
 mod scale;
 mod seed;
+mod service;
 mod sign_in;
 mod vault;
 mod workload;
@@ -111,6 +112,20 @@ async fn measure(is_selected: impl Fn(&str) -> bool) {
         }
     }
     measure_flows(&is_selected).await;
+    if is_selected("codes of a service") {
+        print_headings(
+            "Send, deliver and validate | CPU time | Portal's code | Ratio | Redis CPU time | Portal's code",
+        );
+        for store in STORES {
+            service::compare_cpu_time(store).await;
+        }
+    }
+    if is_selected("flood of a service") {
+        print_headings("Delivery of the portal's codes | p50 | Slowest | Service's sends per second | Its backlog");
+        for store in STORES {
+            service::measure_flood(store).await;
+        }
+    }
     if is_selected("arrival rate") {
         measure_arrival_rates(&[Build::this()]).await;
     }

@@ -27,7 +27,7 @@ const USERS_PER_ROUND: u32 = 192;
 const EMAILS_PER_ROUND: u32 = 640;
 /// More than an instance delivers at a time, so that emails are always waiting.
 const PENDING_EMAILS: usize = 64;
-const SMTP_ROUND_TRIP: Duration = Duration::from_millis(20);
+pub const SMTP_ROUND_TRIP: Duration = Duration::from_millis(20);
 pub const FORM: &str = "application/x-www-form-urlencoded";
 pub const JSON: &str = "application/json";
 
@@ -61,9 +61,13 @@ pub async fn count_commands(portal: &Portal, factor: Factor, round: usize) -> f6
 /// Measures a round. One request of the result runs from asking for a code until the mail server has the email.
 pub async fn measure_email_delivery(portal: &Portal, round: usize) -> Measurement {
     portal.mail.set_behavior(SmtpBehavior::RepliesAfter(SMTP_ROUND_TRIP));
-    let users = new_users(portal, user_numbers(round, EMAILS_PER_ROUND));
-    let (users, _) = for_each(portal, users, Step::StartSession, CONNECTIONS).await;
+    let users = start_sessions(portal, user_numbers(round, EMAILS_PER_ROUND)).await;
     for_each(portal, users, Step::ReceiveCode, PENDING_EMAILS).await.1
+}
+
+/// Returns a visitor for each number.
+pub async fn start_sessions(portal: &Portal, numbers: Range<u32>) -> Vec<User> {
+    for_each(portal, new_users(portal, numbers), Step::StartSession, CONNECTIONS).await.0
 }
 
 /// Creates an account for each number.
@@ -75,7 +79,7 @@ pub async fn sign_up(portal: &Portal, numbers: Range<u32>, factor: Factor) -> Ve
     users
 }
 
-fn user_numbers(round: usize, per_round: u32) -> Range<u32> {
+pub fn user_numbers(round: usize, per_round: u32) -> Range<u32> {
     let first = u32::try_from(round).expect("few") * per_round;
     first..first + per_round
 }
@@ -85,14 +89,15 @@ fn new_users(portal: &Portal, numbers: Range<u32>) -> Vec<User> {
 }
 
 #[derive(Clone, Copy)]
-enum Step {
+pub enum Step {
     StartSession,
     ReceiveCode,
+    VerifyCode,
     SignUp(Factor),
     SignIn(Factor),
 }
 
-async fn for_each(portal: &Portal, users: Vec<User>, step: Step, connections: usize) -> (Vec<User>, Measurement) {
+pub async fn for_each(portal: &Portal, users: Vec<User>, step: Step, connections: usize) -> (Vec<User>, Measurement) {
     let pending = Arc::new(Mutex::new(users));
     let done = Arc::new(Mutex::new(Vec::new()));
     let client = |mut connection: Connection| {
@@ -105,7 +110,8 @@ async fn for_each(portal: &Portal, users: Vec<User>, step: Step, connections: us
                 let start = Instant::now();
                 match step {
                     Step::StartSession => drop(user.send(&mut connection, "/", None).await),
-                    Step::ReceiveCode => user.receive_code(&mut connection).await,
+                    Step::ReceiveCode => drop(user.receive_code(&mut connection).await),
+                    Step::VerifyCode => user.verify_code(&mut connection).await,
                     Step::SignUp(factor) => user.sign_up(&mut connection, factor).await,
                     Step::SignIn(Factor::Totp) => user.sign_in_with_codes(&mut connection).await,
                     Step::SignIn(Factor::Passkey) => user.sign_in_with_passkey(&mut connection).await,
@@ -206,10 +212,15 @@ impl User {
         );
     }
 
-    async fn receive_code(&mut self, connection: &mut Connection) {
+    async fn receive_code(&mut self, connection: &mut Connection) -> String {
         let body = json!({ "email": self.address }).to_string();
         self.send(connection, "/api/v1/otp", Some((JSON, body))).await;
-        self.inbox.next().await;
+        self.inbox.next_code().await
+    }
+
+    async fn verify_code(&mut self, connection: &mut Connection) {
+        let code = self.receive_code(connection).await;
+        self.call(connection, Method::POST, "/api/v1/otp/verify", &json!({ "otp": code })).await;
     }
 
     async fn verify_email(&mut self, connection: &mut Connection) -> String {
