@@ -19,8 +19,13 @@ function serialize({ id, type, response }) {
 
 /** What each form does, by its id. */
 const actions = {
-  "sign-in": (fields) => post("/sign-in", fields),
-  "sign-out": () => post("/sign-out"),
+  "send-email": (fields) => post("/email/send", fields),
+  "verify-email": (fields) => post("/email/verify", fields),
+  "verify-totp": (fields) => post("/totp/verify", fields),
+  async "verify-passkey"() {
+    const publicKey = PublicKeyCredential.parseRequestOptionsFromJSON((await post("/passkey/challenge")).publicKey);
+    await post("/passkey/verify", serialize(await navigator.credentials.get({ publicKey })));
+  },
   async "add-totp"() {
     const { imageUrl, totpKey } = await post("/enrol/totp/begin");
     element("qr-code").src = imageUrl;
@@ -28,45 +33,42 @@ const actions = {
     element("confirm-totp").hidden = false;
   },
   "confirm-totp": (fields) => post("/enrol/totp/finish", fields),
-  "verify-totp": (fields) => post("/verify/totp", fields),
-  async "add-key"() {
-    const publicKey = PublicKeyCredential.parseCreationOptionsFromJSON((await post("/enrol/key/begin")).publicKey);
-    await post("/enrol/key/finish", serialize(await navigator.credentials.create({ publicKey })));
+  async "add-passkey"() {
+    element("confirm-totp").hidden = true;
+    const publicKey = PublicKeyCredential.parseCreationOptionsFromJSON((await post("/enrol/passkey/begin")).publicKey);
+    await post("/enrol/passkey/finish", serialize(await navigator.credentials.create({ publicKey })));
   },
-  async "verify-key"() {
-    const publicKey = PublicKeyCredential.parseRequestOptionsFromJSON((await post("/verify/key/begin")).publicKey);
-    await post("/verify/key/finish", serialize(await navigator.credentials.get({ publicKey })));
-  },
-  "remove-key": (fields) => post("/enrol/key/remove", fields),
+  "sign-out": () => post("/sign-out"),
 };
 
 async function render() {
-  const { name, isSignedIn, hasTotp, keys = [] } = await post("/session");
-  const isVisible = {
-    "sign-in": !name,
-    "sign-out": name,
-    "second-factor": name && !isSignedIn,
-    "verify-totp": hasTotp,
-    "verify-key": keys.length,
-    account: isSignedIn,
-    "has-totp": hasTotp,
-    "add-totp": !hasTotp,
-    "remove-key": keys.length,
-  };
-  for (const [id, visible] of Object.entries(isVisible)) element(id).hidden = !visible;
-  if (!isSignedIn || hasTotp) element("confirm-totp").hidden = true;
-  element("name").textContent = name;
-  const option = (key) => new Option(`Added ${new Date(key.createdAt).toLocaleString()}`, key.key_handle_hash);
-  element("keys").replaceChildren(...keys.map(option));
+  const { step, email, hasTotp, hasPasskey } = await post("/session");
+  for (const section of document.querySelectorAll("section")) section.hidden = section.id !== step;
+  for (const span of document.querySelectorAll(".email")) span.textContent = email;
+  for (const id of ["verify-totp", "has-totp"]) element(id).hidden = !hasTotp;
+  for (const id of ["verify-passkey", "has-passkey"]) element(id).hidden = !hasPasskey;
+  element("add-totp").hidden = hasTotp;
+
+  if (step !== "signed-in" || hasTotp) {
+    // Leaves no secret in the page for the next person at this computer.
+    element("confirm-totp").hidden = true;
+    element("qr-code").removeAttribute("src");
+    element("setup-key").textContent = "";
+  }
+  element(step).querySelector("input").focus();
 }
 
-const showError = ({ message }) => (element("error").textContent = message);
+const PASSKEY_ERRORS = { NotAllowedError: "No passkey answered. Try again.", InvalidStateError: "You have already added that passkey." };
+const showError = ({ name, message }) => (element("error").textContent = PASSKEY_ERRORS[name] ?? message);
 
-document.addEventListener("submit", (event) => {
+document.addEventListener("submit", async (event) => {
+  const { target: form, submitter: button } = event;
   event.preventDefault();
-  const form = event.target;
   element("error").textContent = "";
-  actions[form.id](Object.fromEntries(new FormData(form))).then(render).catch(showError);
-  form.reset();
+
+  button.disabled = true;
+  await actions[form.id](Object.fromEntries(new FormData(form))).then(() => form.reset(), showError);
+  await render().catch(showError);
+  button.disabled = false;
 });
 render().catch(showError);
