@@ -1,16 +1,19 @@
 """A Flask application that signs people in with Postern, on Authlib."""
 
+import secrets
+
 from authlib.integrations.flask_client import OAuth
 from flask import Flask, redirect, render_template_string, session
 
-ORIGIN = "https://app.example.org"
+ORIGIN = "http://127.0.0.1:8080"
 
 app = Flask(__name__)
-app.secret_key = "RANDOM_SECRET"
+# With several processes, or to keep sessions across restarts, load a fixed secret instead.
+app.secret_key = secrets.token_hex()
 app.config["SESSION_COOKIE_SAMESITE"] = "Lax"
 postern = OAuth(app).register(
     "postern",
-    server_metadata_url="https://mfa.example.org/.well-known/openid-configuration",
+    server_metadata_url="http://localhost:3000/.well-known/openid-configuration",
     client_id="CLIENT_ID",
     client_secret="CLIENT_SECRET",
     client_kwargs={"scope": "openid profile email groups", "code_challenge_method": "S256"},
@@ -42,6 +45,7 @@ def sign_in():
 def callback():
     token = postern.authorize_access_token()
     # Despite its name, "userinfo" has the verified claims of the ID token.
+    # Authlib checks neither "acr" nor "auth_time". Set --level and --fresh in Postern, or check them here.
     session.update(user=token["userinfo"], id_token=token["id_token"])
     return redirect("/")
 

@@ -4,8 +4,8 @@ import { createServer } from "node:http";
 import { text } from "node:stream/consumers";
 import * as client from "openid-client";
 
-const ISSUER = "https://mfa.example.org";
-const ORIGIN = "https://app.example.org";
+const ISSUER = "http://localhost:3000";
+const ORIGIN = "http://127.0.0.1:8080";
 
 const config = await client.discovery(new URL(ISSUER), "CLIENT_ID", "CLIENT_SECRET", undefined, {
   // The first verifies the signatures of ID tokens. The second is for the demo, which has no HTTPS.
@@ -45,7 +45,7 @@ async function signIn({ url: { searchParams: options } }) {
   const verifier = client.randomPKCECodeVerifier();
   const state = client.randomState();
   const nonce = client.randomNonce();
-  const acr = `urn:postern:level:${options.get("level") ?? 2}`;
+  const acr = options.has("level") && `urn:postern:level:${options.get("level")}`;
   signIns.set(id, { verifier, state, nonce, acr, isPopup: options.has("popup") });
   const url = client.buildAuthorizationUrl(config, {
     redirect_uri: `${ORIGIN}/callback`,
@@ -53,7 +53,7 @@ async function signIn({ url: { searchParams: options } }) {
     response_mode: options.has("form_post") ? "form_post" : "query",
     code_challenge: await client.calculatePKCECodeChallenge(verifier),
     code_challenge_method: "S256",
-    acr_values: acr,
+    ...(acr && { acr_values: acr }),
     state,
     nonce,
   });
@@ -72,7 +72,7 @@ async function callback({ request, url }) {
   const checks = { pkceCodeVerifier: verifier, expectedState: state, expectedNonce: nonce };
   const tokens = await client.authorizationCodeGrant(config, response, checks);
   // The library does not check this, and people can remove `acr_values` from the URL.
-  if (tokens.claims().acr !== acr) throw new Error(`expected ${acr}, got ${tokens.claims().acr}`);
+  if (acr && tokens.claims().acr !== acr) throw new Error(`expected ${acr}, got ${tokens.claims().acr}`);
   const id = randomUUID();
   sessions.set(id, tokens);
   const setCookie = `session=${id}; HttpOnly; Secure; SameSite=Lax; Path=/`;
@@ -86,7 +86,7 @@ async function refresh({ session, tokens }) {
 
 async function signOut({ session, tokens }) {
   sessions.delete(session);
-  return { location: client.buildEndSessionUrl(config, { id_token_hint: tokens.id_token, post_logout_redirect_uri: `${ORIGIN}/` }).href };
+  return { location: client.buildEndSessionUrl(config, { id_token_hint: tokens.id_token, post_logout_redirect_uri: `${ORIGIN}/signed-out` }).href };
 }
 
 const routes = {
@@ -96,6 +96,7 @@ const routes = {
   "POST /callback": callback,
   "POST /refresh": refresh,
   "POST /sign-out": signOut,
+  "GET /signed-out": home,
 };
 
 createServer(async (request, response) => {

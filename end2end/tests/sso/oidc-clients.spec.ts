@@ -1,4 +1,4 @@
-// Other OpenID Connect clients, set up as the guides in docs/administer/oidc-clients.md say.
+// Other OpenID Connect clients, set up as the guides say.
 import { once } from "node:events";
 import { chmodSync, mkdirSync } from "node:fs";
 import { createServer } from "node:http";
@@ -98,14 +98,14 @@ test("oauth2-proxy refreshes in parallel until the person leaves the group", { t
 
 test("Authlib signs in with ES256 and signs out", { tag: "@slow" }, async ({ ada, client, portal }) => {
   const { page } = ada;
-  client.register("Reports");
+  client.register("Notes", "--algorithm", "ES256");
   portal.accounts("group", "add", ADA, "staff");
   await client.start(toolPath("flask"), ["--app", client.copyExample("authlib_app.py"), "run", "--port", String(client.port)], {}, /Running on/);
   await ada.forgetSession();
 
   await page.goto(client.origin);
   await page.getByRole("link", { name: "Sign in" }).click();
-  await ada.signInTo("Reports");
+  await ada.signInTo("Notes");
   await page.getByRole("link", { name: "Not now" }).click();
   await ada.expectTexts("Hello Ada Lovelace", "acr: urn:postern:level:2", "groups: staff");
 

@@ -1,5 +1,6 @@
 // OpenID Connect in a browser, with the example on openid-client.
 import { expect } from "@playwright/test";
+import { Monitor } from "../../fixtures/monitor.ts";
 import { test } from "../../fixtures/relying-party.ts";
 import { ADA, Visitor } from "../../pages/visitor.ts";
 import { signInAsAdministrator } from "../../visual/admin-scenarios.ts";
@@ -34,6 +35,22 @@ test("openid-client signs in, steps up, refreshes and signs out", async ({ ada, 
   await ada.expectTexts("Signed out");
   await page.goto("/account");
   await expect(page).toHaveURL(/\/sign-in/);
+});
+
+test("customer signs up on the way to the guide's application, in a demo with the sample company", { tag: "@slow" }, async ({ browser, client, page, portal }) => {
+  await page.goto("/");
+  await page.getByRole("button", { name: "Sign in as an employee" }).click();
+  await expect(page.getByText("Reports", { exact: true })).toBeVisible();
+  client.register("Notes");
+  await client.startExample();
+
+  const customer = new Visitor(await browser.newPage(), new Monitor(portal.origin), undefined);
+  await customer.page.goto(`${client.origin}/sign-in`);
+  await expect(customer.page.getByText("The code also signs you up.")).toBeVisible();
+  await customer.signIn.requestCode("kim@example.net");
+  await customer.signIn.type(await customer.readCode());
+  await customer.signIn.expectHeading("Hello kim");
+  await customer.page.close();
 });
 
 test("pop-up keeps its opener through the sign-in", { tag: "@slow" }, async ({ ada, client }) => {

@@ -10,8 +10,8 @@ use testkit::process::Process;
 use testkit::smtp::SmtpServer;
 use testkit::terminal::Terminal;
 
+const ADD_SIGN_IN: &str = include_str!("../../../docs/explore/add-sign-in.md");
 const MAIL: &str = include_str!("../../../docs/operate/email.md");
-const MFA_API: &str = include_str!("../../../docs/explore/mfa-api.md");
 const QUORUM_API: &str = include_str!("../../../docs/reference/quorum-api.md");
 
 /// Returns the document's shell code block at `index`, which may be indented in a list.
@@ -40,41 +40,31 @@ fn bash(commands: &str, to: SocketAddr) -> (Child, TempDir) {
 }
 
 #[test]
-fn client_api_example_obtains_api_key_from_demo_terminal_and_verifies_code() {
+fn mfa_api_example_verifies_email_code_from_demo_terminal_and_totp_code() {
     let process = Process::new(&[("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000")]);
     let mut terminal = Terminal::start(&process.command(&[]));
     let summary = terminal.read_until("Emails:");
     assert!(summary.contains("Open:    http://localhost:3000") && summary.contains("Store:   embedded"), "{summary}");
-    let script = [0, 1, 2, 3, 4, 5].map(|index| commands(MFA_API, index)).join("\n");
-    let (mut bash, _home) = bash(&script, process.address);
-    terminal.read_until("Demo email to ops@shop.example");
+
+    let data_dir = process.data_dir().display();
+    let cargo_run = format!(r#"cargo() {{ POSTERN_DATA_DIR='{data_dir}' postern "${{@:4}}"; }}"#);
+    // The script waits for the code where the reader would paste it.
+    let guide = [1, 2, 3, 4, 5].map(|index| commands(ADD_SIGN_IN, index)).join("\n").replace("CODE", "'$(cat)'");
+    let (mut bash, _home) = bash(&format!("{cargo_run}\n{guide}"), process.address);
+
+    terminal.read_until("Demo email to ada@example.org");
     let email = terminal.read_until("End of email");
-    let is_key = |word: &&str| word.len() == 40 && word.bytes().all(|byte| byte.is_ascii_hexdigit());
-    let key = email.split_whitespace().find(is_key).expect("a key");
-    writeln!(bash.stdin.take().expect("piped stdin"), "{key}").expect("the write succeeds");
+    let is_code = |word: &&str| word.len() == 6 && word.bytes().all(|byte| byte.is_ascii_digit());
+    let code = email.split_whitespace().find(is_code).expect("a code");
+    writeln!(bash.stdin.take().expect("piped stdin"), "{code}").expect("the write succeeds");
+
     let output = bash.wait_with_output().expect("the command finishes");
     let stdout = String::from_utf8_lossy(&output.stdout);
     assert!(output.status.success(), "{stdout}");
     let lines: Vec<&str> = stdout.lines().collect();
-    let [right, replayed, removed] = lines[..] else { panic!("{lines:?}") };
-    assert_eq!(right, r#"{"message":"Valid","status":200}"#);
-    assert!(replayed.contains("urn:postern:wrong") && replayed.contains("401"), "{replayed}");
-    assert_eq!(removed, "204");
-}
-
-#[test]
-fn demo_without_terminal_does_not_print_api_key_email() {
-    let stderr = tempfile::NamedTempFile::new().expect("a file");
-    let mut process = Process::new(&[("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000")]);
-    process.start_with_stderr(stderr.path());
-
-    let (mut bash, _home) = bash(commands(MFA_API, 0), process.address);
-    assert!(bash.wait().expect("the command finishes").success());
-    let line = process.wait_for_line("\"email ");
-    assert!(line.contains("email delivered"), "{line}");
-
-    let output = process.stop().join("\n") + &std::fs::read_to_string(stderr.path()).expect("a readable file");
-    assert!(!output.contains("Demo email to"), "{output}");
+    let [email_code, totp] = lines[..] else { panic!("{lines:?}") };
+    assert!(email_code.contains(r#""email":"ada@example.org""#), "{email_code}");
+    assert_eq!(totp, r#"{"message":"Valid","status":200}"#);
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -144,8 +144,11 @@ fn index(recipes: &[Recipe]) -> String {
 <!-- Generated from app/admin/recipes. -->
 
 A recipe registers an application with OpenID Connect, and gives you its own settings, ready to paste. A test runs each tested recipe
-with the real application. The others follow its documentation or source code, and a test only
-[replays its requests](../administer/oidc-clients.md). That page also names the applications that do not work.
+with the real application, but imitates kubelogin and the web interfaces of Argo CD and HashiCorp Vault. The others follow the
+application's documentation or source code, and a test only replays its requests. Some applications
+[do not work](../administer/openid-connect.md#unsupported-applications).
+
+**Most applications keep their own password sign-in, which bypasses Postern.** Turn it off once the recipe works.
 
 | Application | For | Written for | Tested |
 |---|---|---|---|
