@@ -52,6 +52,7 @@ postern_web::pages! {
     SUSPEND_API_KEY = "/admin/api-keys/suspend";
     RESUME_API_KEY = "/admin/api-keys/resume";
     HAND_OVER_API_KEY = "/admin/api-keys/hand-over";
+    API_KEY_EMAIL_CODES = "/admin/api-keys/email-codes";
     SETTINGS = "/admin/settings";
     GUIDES = "/admin/guides";
     NEW_ADMIN_TOKEN = "/admin/api-tokens/new";
@@ -84,6 +85,7 @@ pub(crate) const GUIDE_OF_PAGE: &[(Page, &str)] = &[
     (DIRECTORY, "administer/directory"),
     (HARDWARE_TOKENS, "administer/hardware-tokens"),
     (API_KEYS, "reference/mfa-api#suspend-or-resume-a-key"),
+    (API_KEY_EMAIL_CODES, "reference/mfa-api#email-codes"),
     (SETTINGS, "operate/configure"),
     (Page::ADMIN_TOKENS, "reference/admin-api"),
 ];

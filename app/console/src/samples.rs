@@ -149,6 +149,8 @@ pub(super) fn api_key() -> ApiKeyView {
         status: ApiKeyStatus::Active,
         is_handed_over: false,
         users: 1_284,
+        email_permission: None,
+        emails_today: 0,
         last_used_at: Some(at()),
     }
 }

@@ -7,8 +7,8 @@ use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::{Factors, email_code};
 use postern_core::model::{
-    ApiKey, ApiSecret, Client, ClientId, ClientOptions, ClientState, DisplayAddress, EmailAddress, Issuer, Network,
-    Refusal, Secret, SessionContext, Timestamp, Usage,
+    ApiKey, ApiSecret, Client, ClientId, ClientOptions, ClientState, DisplayAddress, EmailAddress, EmailPermission,
+    Issuer, Network, Refusal, Secret, SessionContext, Timestamp, Usage,
 };
 use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::step_up;
@@ -16,7 +16,7 @@ use postern_identity::accounts::{AccountEditor, AccountPolicy, UserRepository};
 use postern_identity::audit::{Action, Actor, ActorKind, AuditLog};
 use postern_identity::email::EmailQueue;
 use postern_identity::sessions::{SessionState, UserSessions};
-use postern_identity::{Backend, IdentityServices};
+use postern_identity::{ApiKeys as _, Backend, IdentityServices};
 use serde::{Deserialize, Serialize};
 use strum::IntoEnumIterator as _;
 use subtle::ConstantTimeEq as _;
@@ -57,6 +57,7 @@ pub struct ApiCredentials<'a> {
 pub struct OwnedClient {
     pub client: Client,
     pub usage: Usage,
+    pub emails_today: u32,
     /// How many users are throttled after 50 wrong codes or more.
     pub throttled_users: usize,
 }
@@ -74,6 +75,8 @@ pub struct ClientSummary {
     pub totp: u64,
     pub webauthn: u64,
     pub failures: u64,
+    pub email_permission: Option<EmailPermission>,
+    pub emails_today: u32,
 }
 
 impl Clients {
@@ -209,6 +212,7 @@ impl Clients {
         for client in self.ownership.load_owned(owner).await? {
             let slot = self.slot(client.key.as_str());
             owned.push(OwnedClient {
+                emails_today: self.ownership.emails_today(&client).await?,
                 client,
                 usage: slot.usage().await?,
                 throttled_users: slot.throttled().await?.len(),
@@ -387,6 +391,7 @@ impl Clients {
             let is_suspended =
                 client.is_suspended() && matches!(client.state(), ClientState::Active | ClientState::Rotating);
             let Usage { totp, keys, failures } = self.slot(client.key.as_str()).usage().await?;
+            let emails_today = self.ownership.emails_today(&client).await?;
 
             summaries.push(ClientSummary {
                 key: client.key.to_string(),
@@ -398,6 +403,8 @@ impl Clients {
                 totp,
                 webauthn: keys,
                 failures,
+                email_permission: client.email_permission,
+                emails_today,
             });
         }
         Ok(summaries)

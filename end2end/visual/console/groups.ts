@@ -72,6 +72,10 @@ export const groupsScenarios: Record<string, ConsoleScenario> = {
     await admin.follow("/api-keys/hand-over");
     await checkpoint("console-api-key-hand-over");
     await admin.go("/api-keys?search=shop");
+    await admin.follow("/api-keys/email-codes");
+    await checkpoint("console-api-key-email-codes");
+    await admin.submit("api-keys/email-codes", { name: "Shop", per_day: "500" });
+    await admin.go("/api-keys?search=shop");
     await admin.follow("/api-keys/suspend");
     await checkpoint("console-api-key-suspend");
     await admin.submit("api-keys/suspend");

@@ -1,5 +1,7 @@
 //! The refusals of the use cases for API keys.
 
+use postern_core::model::{EmailPermission, EmailPermissionError};
+use postern_web::api::problem_kind::BAD_SETTING;
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
@@ -23,6 +25,7 @@ pub enum ApiKeyRefusal {
     SameOwner,
     /// The new owner has the maximum number of keys.
     TooMany,
+    EmailPermission(EmailPermissionError),
 }
 
 wraps!(ApiKeyRefusal);
@@ -41,6 +44,12 @@ impl ApiKeyRefusal {
             Self::InactiveRecipient => Problem::new(UNSUITABLE_OWNER, t!("admin-refusal-api-key-recipient")),
             Self::SameOwner => Problem::new(UNSUITABLE_OWNER, t!("admin-refusal-api-key-same-owner")),
             Self::TooMany => Problem::new(UNSUITABLE_OWNER, t!("admin-refusal-too-many-api-keys")),
+            Self::EmailPermission(EmailPermissionError::Name) => {
+                Problem::new(BAD_SETTING, t!("admin-refusal-service-name", max = EmailPermission::MAX_NAME_CHARS))
+            }
+            Self::EmailPermission(EmailPermissionError::PerDay) => {
+                Problem::new(BAD_SETTING, t!("admin-refusal-daily-limit", max = EmailPermission::MAX_PER_DAY))
+            }
         }
     }
 }

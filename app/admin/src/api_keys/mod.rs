@@ -1,4 +1,4 @@
-//! Lists, suspends, resumes and hands over the keys of the MFA API.
+//! Lists, suspends, resumes and hands over the keys of the MFA API, and allows them to send email codes.
 
 mod error;
 pub(crate) mod problems;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use futures::future::try_join_all;
 use postern_core::engine::{InternalError, Paged, Transaction};
 use postern_core::model::Permission::{ManageApplications, ReadAccounts};
-use postern_core::model::{ApiKey, Client, EmailAddress, Issuer, SuspensionCause, UserId};
+use postern_core::model::{ApiKey, Client, EmailAddress, EmailPermission, Issuer, SuspensionCause, UserId};
 use postern_identity::accounts::{UserRepository, address_of, tables};
 use postern_identity::audit::{Action, AuditEvent, AuditLog};
 use postern_identity::email::AccountChange;
@@ -22,7 +22,7 @@ use crate::views::PAGE_SIZE;
 /// How many [pages of stored keys](ApiKeys::page) one search reads.
 const MAX_SEARCHED_PAGES: usize = 20;
 
-/// Lists, suspends, resumes and hands over API keys.
+/// Lists and changes API keys.
 #[derive(Clone)]
 pub struct ApiKeyService {
     operator: Operator,
@@ -122,7 +122,7 @@ impl ApiKeyService {
             let mut client = self.load(&mut tx, handle).await?;
             if matches!(client.suspended_by, None | Some(SuspensionCause::Report)) {
                 client.suspended_by = Some(SuspensionCause::Operator);
-                self.save(&mut tx, &client, Action::ApiKeySuspended).await?;
+                self.save(&mut tx, &client, self.event(Action::ApiKeySuspended, &client)).await?;
             }
             if tx.commit().await?.is_done() {
                 return Ok(());
@@ -155,7 +155,40 @@ impl ApiKeyService {
             client.is_owner_disabled = false;
             client.owner_ends_at = owner.and_then(|user| user.ends_at());
             client.suspended_by = None;
-            self.save(&mut tx, &client, Action::ApiKeyResumed).await?;
+            self.save(&mut tx, &client, self.event(Action::ApiKeyResumed, &client)).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Lets a key send `per_day` email codes a day in the name of `service`. A limit of 0 ends that.
+    ///
+    /// # Errors
+    ///
+    /// `EmailPermission`, `NotFound`, `Ended` or `Rotating`. Also fails if the operator may not manage applications.
+    pub async fn allow_email(&self, handle: &str, service: &str, per_day: u32) -> Result<()> {
+        self.operator.require(ManageApplications)?;
+        let permission = EmailPermission::new(service, per_day).map_err(ApiKeyRefusal::EmailPermission)?;
+
+        let mut tx = self.backend.begin();
+        loop {
+            let mut client = self.load(&mut tx, handle).await?;
+            // The rotation has taken the permission from this key, so a change here would have no effect.
+            if client.rotated.is_some() {
+                return Err(ApiKeyRefusal::Rotating.into());
+            }
+            if client.email_permission == permission {
+                return Ok(());
+            }
+
+            let [(old_name, old_limit), (name, limit)] = [&client.email_permission, &permission]
+                .map(|it| it.as_ref().map(|it| (it.service.as_str(), it.per_day.to_string())).unzip());
+            let event = self.event(Action::ApiKeyEmailChanged, &client);
+            let event = event.change("name", old_name, name).change("per_day", old_limit.as_deref(), limit.as_deref());
+
+            client.set_email_permission(permission.clone());
+            self.save(&mut tx, &client, event).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }
@@ -211,10 +244,10 @@ impl ApiKeyService {
         if ApiKeyStatus::of(&client).has_ended() { Err(ApiKeyRefusal::Ended.into()) } else { Ok(client) }
     }
 
-    async fn save(&self, tx: &mut Transaction<'_>, client: &Client, action: Action) -> Result<()> {
+    async fn save(&self, tx: &mut Transaction<'_>, client: &Client, event: AuditEvent) -> Result<()> {
         self.operator.authorise_again(tx).await?;
         self.keys.put(tx, client)?;
-        Ok(self.audit.stage(tx, self.event(action, client))?)
+        Ok(self.audit.stage(tx, event)?)
     }
 
     fn event(&self, action: Action, client: &Client) -> AuditEvent {
@@ -253,6 +286,7 @@ impl ApiKeyService {
 
     async fn view(&self, client: Client, account: Option<UserId>) -> Result<ApiKeyView, InternalError> {
         let usage = self.keys.usage(&client.key).await?;
+        let emails_today = self.keys.emails_today(&client).await?;
         let status = self.status(&client).await?;
 
         Ok(ApiKeyView {
@@ -263,6 +297,8 @@ impl ApiKeyService {
             status,
             is_handed_over: client.is_handed_over,
             users: usage.users(),
+            email_permission: client.email_permission,
+            emails_today,
             last_used_at: client.last_used_at,
             name: client.name,
         })

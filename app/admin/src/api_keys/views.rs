@@ -1,6 +1,6 @@
 //! API keys as operators see them. That is never the whole key, which is half of a credential.
 
-use postern_core::model::{Client, ClientState, SuspensionCause, Timestamp, UserId};
+use postern_core::model::{Client, ClientState, EmailPermission, SuspensionCause, Timestamp, UserId};
 use postern_identity::search::fold;
 
 /// An activated API key.
@@ -19,6 +19,8 @@ pub struct ApiKeyView {
     /// Whether a former owner knows the secret.
     pub is_handed_over: bool,
     pub users: u64,
+    pub email_permission: Option<EmailPermission>,
+    pub emails_today: u32,
     pub last_used_at: Option<Timestamp>,
 }
 

@@ -21,6 +21,15 @@ pub fn last_use(key: &ApiKeyView, now: Timestamp) -> AnyView {
     time_or_never(at.as_deref(), now)
 }
 
+/// Says how many email codes the key has sent today, unless it has no permission and has sent none.
+pub fn email_use(key: &ApiKeyView) -> Option<String> {
+    let sent = i18n::number(key.emails_today);
+    match &key.email_permission {
+        Some(allowed) => Some(t!("console-key-email", "use", sent = sent, limit = i18n::number(allowed.per_day))),
+        None => (key.emails_today > 0).then(|| t!("console-key-email", "sent", sent = sent)),
+    }
+}
+
 /// Links to a page that changes the key.
 pub fn action_link(key: &ApiKeyView, page: Page, label: String) -> AnyView {
     section_link(label, &key.label(), id_url(page, &key.handle))
@@ -53,7 +62,8 @@ fn item(key: &ApiKeyView, now: Timestamp, action: Option<AnyView>) -> AnyView {
     let [before, after] = i18n::split_at_slot(&t!("console-api-key", "used", time = SLOT));
     let used = (before, last_use(key, now), after).into_any();
     let users = t_count!("console-api-key", "user-count", count = key.users).into_any();
-    let facts = in_one_line([key.owner.clone().into_any(), users, used]);
+    let emails = email_use(key).map(IntoAny::into_any);
+    let facts = in_one_line([key.owner.clone().into_any(), users, used].into_iter().chain(emails));
     let title = key_name(key);
     view! { <Item icon=IconName::Key title facts>{action}</Item> }.into_any()
 }

@@ -7,10 +7,10 @@ use postern_core::model::SuspensionCause::{Deletion, ForgottenAddress, Operator,
 use postern_identity::i18n;
 use postern_web::ui::prelude::*;
 
-use super::description::{action_link, key_name, last_use};
+use super::description::{action_link, email_use, key_name, last_use};
 use crate::components::{
-    Chips, Column, ConsolePage, Filters, NavLink, Place, Search, Status, Table, cursor_pager, empty_state, linked,
-    no_results, page_reply, person_url, url,
+    Chips, Column, ConsolePage, Filters, NavLink, Place, Search, Status, Table, cursor_pager, empty_state, hint_line,
+    linked, no_results, page_reply, person_url, url,
 };
 use crate::{ConsoleRoutes, Frame, paths};
 
@@ -86,12 +86,13 @@ fn results(frame: &Frame, filter: &ApiKeyFilter, keys: Paged<ApiKeyView>, is_fir
 }
 
 fn row(frame: &Frame, key: &ApiKeyView) -> Vec<AnyView> {
+    let name = (key_name(key), email_use(key).map(hint_line)).into_any();
     let owner = linked(key.account.map(|id| person_url(&id.to_string())), key.owner.clone());
     let handed_over = (key.is_handed_over && !key.status.has_ended())
         .then(|| view! { " "<Badge text=t!("console-api-key-status", "handed-over") /> });
     let badges = (status(key.status), handed_over).into_any();
 
-    let mut cells = vec![key_name(key), owner, i18n::number(key.users).into_any(), last_use(key, frame.now), badges];
+    let mut cells = vec![name, owner, i18n::number(key.users).into_any(), last_use(key, frame.now), badges];
     cells.extend(frame.has(ManageApplications).then(|| row_actions(key)));
     cells
 }
@@ -116,15 +117,16 @@ fn status(status: ApiKeyStatus) -> AnyView {
 }
 
 fn row_actions(key: &ApiKeyView) -> AnyView {
+    let email = || action_link(key, paths::API_KEY_EMAIL_CODES, t!("console-key-email"));
     let suspend = || action_link(key, paths::SUSPEND_API_KEY, t!("console-suspend-key"));
     let resume = || action_link(key, paths::RESUME_API_KEY, t!("console-resume-key"));
     let hand_over = || action_link(key, paths::HAND_OVER_API_KEY, t!("console-hand-over-key"));
 
     let links = match key.status {
         // Suspending keeps the key from coming back with its owner.
-        ApiKeyStatus::Active | ApiKeyStatus::OwnerDisabled => vec![suspend(), hand_over()],
+        ApiKeyStatus::Active | ApiKeyStatus::OwnerDisabled => vec![email(), suspend(), hand_over()],
         ApiKeyStatus::Rotating | ApiKeyStatus::SourceSuspended => vec![suspend()],
-        ApiKeyStatus::Suspended(_) => vec![resume(), hand_over()],
+        ApiKeyStatus::Suspended(_) => vec![email(), resume(), hand_over()],
         ApiKeyStatus::Replaced | ApiKeyStatus::Disabled => Vec::new(),
     };
     view! { <div class="row-links">{links}</div> }.into_any()

@@ -119,6 +119,7 @@ impl Category {
             | Action::ApiKeyActivated
             | Action::ApiKeyDeleted
             | Action::ApiKeyDisabled
+            | Action::ApiKeyEmailChanged
             | Action::ApiKeyHandedOver
             | Action::ApiKeyResumed
             | Action::ApiKeyRotated

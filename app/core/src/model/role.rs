@@ -65,7 +65,7 @@ pub enum Permission {
     #[strum(serialize = "accounts:manage")]
     ManageAccounts,
     /// Adding, changing and removing applications. Whoever can add a redirect URI can get other people's ID tokens.
-    /// Also suspending, resuming and handing over API keys.
+    /// Also every change to an API key.
     #[strum(serialize = "applications:manage")]
     ManageApplications,
     /// Granting and revoking roles. Also needed for any change to an account that has a role.

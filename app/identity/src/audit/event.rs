@@ -69,6 +69,7 @@ actions! {
     ApiKeyActivated "api_key.activated",
     ApiKeyDeleted "api_key.deleted",
     ApiKeyDisabled "api_key.disabled",
+    ApiKeyEmailChanged "api_key.email_changed",
     ApiKeyHandedOver "api_key.handed_over",
     ApiKeyResumed "api_key.resumed",
     ApiKeyRotated "api_key.rotated",

@@ -31,6 +31,9 @@ clients-users =
     }
 clients-apps = Authenticator-App
 clients-security-keys = Passkey
+clients-emails = E-Mail-Codes heute
+    .use = { $sent } von { $limit }
+    .off = Aus. Fragen Sie einen Administrator.
 clients-failures = Fehlversuche
 clients-created = Erstellt
 clients-last-used = Verwendet: { $time }

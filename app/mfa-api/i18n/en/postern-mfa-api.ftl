@@ -31,6 +31,9 @@ clients-users =
     }
 clients-apps = Authenticator app
 clients-security-keys = Passkey
+clients-emails = Email codes today
+    .use = { $sent } of { $limit }
+    .off = Off. Ask an administrator.
 clients-failures = Failed attempts
 clients-created = Created
 clients-last-used = Used { $time }

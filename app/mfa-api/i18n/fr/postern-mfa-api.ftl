@@ -31,6 +31,9 @@ clients-users =
     }
 clients-apps = Application d’authentification
 clients-security-keys = Clé d’accès
+clients-emails = Codes par e-mail aujourd’hui
+    .use = { $sent } sur { $limit }
+    .off = Désactivés. Contactez un administrateur.
 clients-failures = Échecs
 clients-created = Création
 clients-last-used = Dernière utilisation : { $time }

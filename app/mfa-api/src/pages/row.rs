@@ -2,6 +2,7 @@
 
 use postern_core::model::{Client, ClientState, SuspensionCause, Timestamp, Usage, UserId};
 use postern_identity::i18n::{SLOT, number};
+use postern_web::ui::Site;
 use postern_web::ui::prelude::*;
 
 use super::secret::Activate;
@@ -43,7 +44,7 @@ async fn summarize_keep(form: Keep) -> UiResult<ActionSummary> {
 /// The row is open if the key needs its owner's attention. `account` is the one that is signed in.
 #[component]
 pub fn KeyRow(owned: OwnedClient, account: Option<UserId>, now: Timestamp) -> impl IntoView {
-    let OwnedClient { client, usage, throttled_users } = owned;
+    let OwnedClient { client, usage, emails_today, throttled_users } = owned;
     let last_use = match client.last_used_at {
         Some(at) => embed(&t!("clients-last-used", time = SLOT), view! { <RelativeTime at now /> }),
         None => t!("clients-not-used").into_any(),
@@ -66,7 +67,7 @@ pub fn KeyRow(owned: OwnedClient, account: Option<UserId>, now: Timestamp) -> im
                     {prefix}
                     <span class="item-toggle">{t!("clients-details")}<Icon name=IconName::ChevronDown /></span>
                 </summary>
-                <div class="item-details">{notices}{details(&client, usage)}{actions}{option}</div>
+                <div class="item-details">{notices}{details(&client, usage, emails_today)}{actions}{option}</div>
             </details>
         </li>
     }
@@ -90,15 +91,21 @@ fn badge(client: &Client) -> Option<AnyView> {
     Some(view! { <Badge text tone /> }.into_any())
 }
 
-fn details(client: &Client, usage: Usage) -> AnyView {
+fn details(client: &Client, usage: Usage, emails_today: u32) -> AnyView {
     let key = client.key.to_string();
     let created_at = client.requested_at;
+    let emails = match &client.email_permission {
+        Some(allowed) => t!("clients-emails", "use", sent = number(emails_today), limit = number(allowed.per_day)),
+        None if use_context::<Site>().is_some_and(|site| site.demo) => number(emails_today),
+        None => t!("clients-emails", "off"),
+    };
     let disabled = client.disabled_at.map(|at| view! { <Fact name=t!("clients-disabled")><Day at /></Fact> });
 
     view! {
         <dl>
             <Fact name=t!("clients-apps")>{user_count(usage.totp)}</Fact>
             <Fact name=t!("clients-security-keys")>{user_count(usage.keys)}</Fact>
+            <Fact name=t!("clients-emails")>{emails}</Fact>
             <Fact name=t!("clients-failures")>{number(usage.failures)}</Fact>
             <Fact name=t!("clients-created")><Day at=created_at /></Fact>
             {disabled}

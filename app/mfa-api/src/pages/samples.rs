@@ -1,8 +1,8 @@
 //! Test fixtures that render the API key pages in each state.
 
 use postern_core::model::{
-    Activation, AddressError, ChangeNumber, Client, Issuer, NextAttempt, OutgoingRotation, Refusal, SendLimit,
-    SuspensionCause, Timestamp, Usage,
+    Activation, AddressError, ChangeNumber, Client, EmailPermission, Issuer, NextAttempt, OutgoingRotation, Refusal,
+    SendLimit, SuspensionCause, Timestamp, Usage,
 };
 use postern_sign_in::factors::email::EmailCode;
 use postern_sign_in::factors::email::cards::{AddressForm, AddressWording, SentCodeView};
@@ -46,10 +46,12 @@ fn list() -> KeyList {
     let unsaved = client(KEY).activated.map(|activation| Activation { unsaved: vec![[0; 32]], ..activation });
     let row = |client, last_used_secs: Option<i64>, [totp, keys, failures]: [u64; 3], throttled_users| {
         let client = Client { last_used_at: last_used_secs.map(in_secs), ..client };
-        OwnedClient { client, usage: Usage { totp, keys, failures }, throttled_users }
+        OwnedClient { client, usage: Usage { totp, keys, failures }, emails_today: 0, throttled_users }
     };
+    let mut sending = OwnedClient { emails_today: 12, ..row(named_client(), Some(-70), [1_204, 87, 31], 2) };
+    sending.client.set_email_permission(EmailPermission::new("Example Shop", 500).expect("a valid name and limit"));
     let keys = vec![
-        row(named_client(), Some(-70), [1_204, 87, 31], 2),
+        sending,
         row(Client { activated: unsaved, ..other_client("2") }, None, [0; 3], 0),
         row(Client { rotated: rotated(None), ..other_client("c") }, Some(-4_000), [1, 0, 1], 0),
         row(Client { rotated: rotated(Some(at())), ..other_client("8") }, Some(-400_000), [0; 3], 0),
@@ -64,7 +66,7 @@ fn suspended_list() -> KeyList {
         let issuer = Some(Issuer { account: [account; 16].into(), change: ChangeNumber::default(), token: None });
         let is_owner_disabled = suspended_by.is_none();
         let client = Client { is_owner_disabled, suspended_by, issuer, ..client(&KEY.replace('3', digit)) };
-        OwnedClient { client, usage: Usage::default(), throttled_users: 0 }
+        OwnedClient { client, usage: Usage::default(), emails_today: 0, throttled_users: 0 }
     };
     let mut handed_over = row("7", 1, Some(SuspensionCause::Operator));
     handed_over.client.is_handed_over = true;

@@ -188,7 +188,7 @@ async fn disabled_source_can_finish_but_not_redirect_rotation() {
 }
 
 #[tokio::test]
-async fn neither_key_of_an_unfinished_rotation_can_be_handed_over() {
+async fn unfinished_rotation_blocks_hand_overs_and_the_email_settings_of_its_source() {
     let (old, new, _, _) = fixture().await;
     old.app.account(BOB).await;
     interrupt_rotation(&old, &new, 8).await;
@@ -197,6 +197,7 @@ async fn neither_key_of_an_unfinished_rotation_can_be_handed_over() {
     for client in [&old, &new] {
         assert_eq!(keys.hand_over(&handle(client), &BOB).await.refusal(), ApiKeyRefusal::Rotating);
     }
+    assert_eq!(keys.allow_email(&handle(&old), "Shop", 0).await.refusal(), ApiKeyRefusal::Rotating);
 }
 
 #[tokio::test]

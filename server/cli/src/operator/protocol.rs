@@ -361,6 +361,18 @@ pub enum ApiKeysCommand {
     /// Lists all API keys
     #[command(after_help = examples(&["api-keys list"]))]
     List,
+    /// Lets an API key send email codes
+    #[command(after_help = examples(&["api-keys allow-email $KEY --name Shop --per-day 500"]))]
+    AllowEmail {
+        #[command(flatten)]
+        client: ApiKeyArg,
+        /// The service's name in its emails. Required unless the limit is 0
+        #[arg(long = "name", value_name = "NAME")]
+        service: Option<String>,
+        /// The limit for each day (UTC). 0 turns email codes off
+        #[arg(long, value_name = "N")]
+        per_day: u32,
+    },
     /// Stops an API key until it is resumed or rotated, and keeps its users
     #[command(alias = "disable", after_help = examples(&["api-keys suspend $KEY"]))]
     Suspend(ApiKeyArg),

@@ -215,6 +215,10 @@ pub fn groups(groups: &BTreeMap<GroupName, BTreeSet<String>>) -> String {
 
 pub fn api_keys(clients: &[ClientSummary]) -> String {
     let row = |client: &ClientSummary| {
+        let emails = match &client.email_permission {
+            Some(allowed) => format!("{} of {} ({})", client.emails_today, allowed.per_day, sanitize(&allowed.service)),
+            None => client.emails_today.to_string(),
+        };
         [
             client.key.clone(),
             address(&client.address),
@@ -224,9 +228,11 @@ pub fn api_keys(clients: &[ClientSummary]) -> String {
             client.totp.to_string(),
             client.webauthn.to_string(),
             client.failures.to_string(),
+            emails,
         ]
     };
-    table(["KEY", "ADDRESS", "STATE", "ACTIVATED", "LAST USED", "TOTP", "KEYS", "REFUSED"], clients.iter().map(row))
+    let header = ["KEY", "ADDRESS", "STATE", "ACTIVATED", "LAST USED", "TOTP", "KEYS", "REFUSED", "EMAILS TODAY"];
+    table(header, clients.iter().map(row))
 }
 
 /// Formats rows as columns with equal widths, as a terminal shows them (Unicode Standard Annex #11).
@@ -451,11 +457,13 @@ mod tests {
             totp: 0,
             webauthn: 12,
             failures: 3,
+            email_permission: postern_core::model::EmailPermission::new("Shop", 500).expect("a permission"),
+            emails_today: 7,
         };
         assert_eq!(
             api_keys(&[client]),
-            "KEY                                       ADDRESS          STATE    ACTIVATED  LAST USED  TOTP  KEYS  REFUSED\n\
-             abababababababababababababababababababab  ada@example.org  waiting  never      never      0     12    3\n"
+            "KEY                                       ADDRESS          STATE    ACTIVATED  LAST USED  TOTP  KEYS  REFUSED  EMAILS TODAY\n\
+             abababababababababababababababababababab  ada@example.org  waiting  never      never      0     12    3        7 of 500 (Shop)\n"
         );
     }
 

@@ -83,6 +83,7 @@ const PAGES: &[(&str, &[Role])] = &[
     ("/api-keys", ALL),
     ("/api-keys/suspend?id={key}", MANAGE),
     ("/api-keys/resume?id={key}", MANAGE),
+    ("/api-keys/email-codes?id={key}", MANAGE),
     ("/api-keys/hand-over?id={key}", MANAGE),
     ("/settings", ALL),
     ("/guides", ALL),
@@ -120,6 +121,7 @@ const FORMS: &[(&str, Fields<'_>, &[Role])] = &[
     ("hardware-tokens/delete", &[("serial", "TK1")], MANAGE),
     ("api-keys/suspend", &[("id", "{key}")], MANAGE),
     ("api-keys/resume", &[("id", "{key}")], MANAGE),
+    ("api-keys/email-codes", &[("id", "{key}"), ("name", "Shop"), ("per_day", "500")], MANAGE),
     ("api-keys/hand-over", &[("id", "{key}"), ("account", "colleague")], MANAGE),
     ("applications/access", &[("draft", "{draft}")], MANAGE),
     (

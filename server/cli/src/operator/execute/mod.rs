@@ -365,6 +365,9 @@ async fn api_keys(clients: &Clients, admin: &Administration, command: ApiKeysCom
             Output::new(&json!({ "key": key, "secret": secret }), |_| text::credentials(&key, &secret))
         }
         ApiKeysCommand::List => Output::new(clients.list().await?.as_slice(), text::api_keys),
+        ApiKeysCommand::AllowEmail { client, service: name, per_day } => {
+            done(service.allow_email(&service.handle(&client.key), &name.unwrap_or_default(), per_day).await?)
+        }
         ApiKeysCommand::Suspend(client) => done(service.suspend(&service.handle(&client.key)).await?),
         ApiKeysCommand::Resume(client) => done(service.resume(&service.handle(&client.key)).await?),
         ApiKeysCommand::Delete(client) => done(clients.delete_for_operator(client.target.key.as_str(), actor).await?),

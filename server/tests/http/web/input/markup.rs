@@ -67,8 +67,9 @@ const UNLINKED_FORMS: [(&str, &[&str]); 33] = [
 ];
 
 /// The forms that an administrator posts directly, because most of them need other fields to be valid.
-const ADMIN_FORMS: [(&str, &[&str]); 33] = [
+const ADMIN_FORMS: [(&str, &[&str]); 34] = [
     ("/forms/account/hardware-token", &["serial", "code", "next_code"]),
+    ("/forms/admin/api-keys/email-codes", &["id", "name", "per_day"]),
     ("/forms/admin/api-keys/hand-over", &["id", "account"]),
     ("/forms/admin/api-keys/resume", &["id"]),
     ("/forms/admin/api-keys/suspend", &["id"]),

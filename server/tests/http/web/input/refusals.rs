@@ -181,7 +181,7 @@ async fn check_administrator(collector: &mut ErrorCollector) {
     let id = &*app.services().admin.inspection().account(&ADA).await.expect("an account").id;
     let change = |action| [("id", id), ("action", action)];
     let key = create_key(&app).await;
-    let rows: [Row<'_>; 40] = [
+    let rows: [Row<'_>; 41] = [
         ("/forms/account/name", "too long", &[("display_name", &OVERLONG_NAME.repeat(2))]),
         (
             "/forms/account/hardware-token",
@@ -215,6 +215,7 @@ async fn check_administrator(collector: &mut ErrorCollector) {
         ("/forms/admin/hardware-tokens/delete", "no token", &[("serial", "TK1")]),
         ("/forms/admin/api-keys/suspend", "no key", &[("id", "x")]),
         ("/forms/admin/api-keys/resume", "no key", &[("id", "x")]),
+        ("/forms/admin/api-keys/email-codes", "no limit", &[("id", &key), ("name", "Shop")]),
         ("/forms/admin/api-keys/hand-over", "nobody chosen", &[("id", &key)]),
         ("/forms/admin/directory/run", "no directory", &[("action", "test")]),
         ("/forms/admin/directory/confirm", "no directory", &[("digest", "x")]),

@@ -1,0 +1,83 @@
+//! Allowing a key to send email codes.
+
+use postern_admin::{AdminRefusal, Administration, ApiKeyRefusal, ApiKeyView, Result};
+use postern_core::model::EmailPermissionError::{Name, PerDay};
+use postern_core::model::Permission::ManageApplications;
+use postern_web::ui::Site;
+use postern_web::ui::prelude::*;
+
+use super::description::{key_summary, summarize_change};
+use crate::components::{ConsolePage, Form, page_reply};
+use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
+
+const PAGE: Page = paths::API_KEY_EMAIL_CODES;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .console_page(PAGE, load_page)
+        .form::<AllowEmail>(PAGE, &fields!(AllowEmail { id, name, per_day }))
+        .with_summary(summarize)
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageApplications)?;
+    let key = admin.api_keys().get(&requested_id()).await?;
+    Ok(page_reply(t!("console-key-email"), view(frame, key)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/api-keys/email-codes", protocol = HtmlForm)]
+async fn allow_email(id: Input, name: Input, per_day: Input) -> UiResult {
+    let keys = authorize().await?.api_keys();
+    let per_day = per_day.text().trim().parse().map_err(|_| ApiKeyRefusal::EmailPermission(PerDay))?;
+    keys.allow_email(id.text(), name.text(), per_day).await?;
+
+    let name = keys.get(id.text()).await?.label();
+    Ok(done(paths::API_KEYS, t!("console-key-email", "done", name = name)))
+}
+
+async fn summarize(form: AllowEmail) -> UiResult<ActionSummary> {
+    let summary = summarize_change(&form.id, t!("console-key-email", "save")).await?;
+    Ok(summary
+        .detail(t!("console-key-email", "name"), form.name.text())
+        .detail(t!("console-key-email", "limit"), form.per_day.text()))
+}
+
+pub fn view(frame: Frame, key: ApiKeyView) -> AnyView {
+    let summary = key_summary(&key, frame.now);
+    let hidden = vec![(field!(AllowEmail.id), key.handle)];
+    let is_demo = use_context::<Site>().is_some_and(|site| site.demo);
+    let text = if is_demo { t!("console-key-email", "demo") } else { t!("console-key-email", "text") };
+
+    // The key's own name is not suggested, because its owner has chosen that.
+    let (name, per_day) = key.email_permission.map(|it| (it.service, it.per_day.to_string())).unwrap_or_default();
+    let name = frame.entered(AllowEmail::PATH, field!(AllowEmail.name), &name);
+    let per_day = frame.entered(AllowEmail::PATH, field!(AllowEmail.per_day), &per_day);
+    let [is_name_refused, is_limit_refused] = [Name, PerDay]
+        .map(|error| frame.flash.refusal_as() == Some(AdminRefusal::ApiKey(ApiKeyRefusal::EmailPermission(error))));
+
+    view! {
+        <ConsolePage frame title=t!("console-key-email")>
+            <Form action=AllowEmail::PATH hidden label=t!("console-key-email", "save") cancel=paths::API_KEYS.path()>
+                {summary}
+                <p>{text}</p>
+                <TextField
+                    name=field!(AllowEmail.name)
+                    label=t!("console-key-email", "name")
+                    hint=t!("console-key-email", "name-hint")
+                    value=name
+                    refused=is_name_refused
+                    autocomplete="off"
+                />
+                <TextField
+                    name=field!(AllowEmail.per_day)
+                    label=t!("console-key-email", "limit")
+                    hint=t!("console-key-email", "limit-hint")
+                    value=per_day
+                    refused=is_limit_refused
+                    inputmode="numeric"
+                />
+            </Form>
+        </ConsolePage>
+    }
+    .into_any()
+}
