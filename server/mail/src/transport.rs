@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use parking_lot::RwLock;
-use postern_core::model::Email;
+use postern_core::model::{Email, EmailKind};
 use postern_core::port::{DeliveryError, MailServer, Mailer};
 use postern_identity::email::DemoOutbox;
 
@@ -37,8 +37,8 @@ pub trait Transport: Mailer {
 
 /// Demo transport that shows each email at `/outbox`.
 ///
-/// Emails without a session, such as API keys, are also printed to standard error, but only if that is a terminal: they
-/// must not end up in a log.
+/// Emails without a session are also printed to standard error. Unless that is a terminal, only those of the MFA API
+/// are: the others can have a link that opens an account, which must not end up in a log.
 pub struct Outbox {
     pub demo: DemoOutbox,
     pub has_terminal: bool,
@@ -50,7 +50,9 @@ impl Transport for Outbox {}
 impl Mailer for Outbox {
     async fn deliver(&self, email: &Email, _id: &str) -> Result<(), DeliveryError> {
         self.demo.deliver(email).await.map_err(|error| DeliveryError::Transient(error.to_string()))?;
-        if email.requested_by.is_some() || !self.has_terminal {
+
+        let may_print = self.has_terminal || matches!(email.kind, EmailKind::ServiceCode | EmailKind::ApiKey);
+        if email.requested_by.is_some() || !may_print {
             return Ok(());
         }
 

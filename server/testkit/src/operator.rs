@@ -143,6 +143,10 @@ impl Postern {
         let (services, store) = self.services().await;
         let clients = services.clients.clone();
         clients.request_key(Network::LOCAL, ADA, None).await.expect("an email");
+        // A demo would print this email amid the output of the tests.
+        let now = SystemClock.now();
+        let job = store.lease(Lane::Urgent, now + Duration::from_mins(1), now).await.expect("a store").expect("a job");
+        store.finish(job.id).await.expect("a store");
         let key = clients.list().await.expect("a list").remove(0).key;
         let secret = clients.activate(Network::LOCAL, ADA, &key).await.expect("a secret").to_text().expose().clone();
         let caller = clients.authenticate(Network::LOCAL, &key, &secret).await.expect("valid credentials");

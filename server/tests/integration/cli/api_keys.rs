@@ -1,6 +1,8 @@
 //! `postern api-keys`: lists, suspends and deletes API keys without printing secrets.
 
+use reqwest::Method;
 use serde_json::json;
+use testkit::browser::Browser;
 use testkit::operator::{ADA, Postern};
 
 /// Lists, suspends and deletes one API key.
@@ -12,6 +14,10 @@ fn exercise_commands(postern: &Postern, key: &str, secret: &str) {
     let table = postern.api_keys(&["list"]).expect("a list");
     assert!(table.starts_with("KEY ") && table.contains(key) && table.contains(ADA), "{table}");
     assert!(!table.contains(secret) && !list.to_string().contains(secret));
+
+    postern.api_keys(&["allow-email", key, "--name", "Shop", "--per-day", "500"]).expect("the command succeeds");
+    assert_eq!(postern.api_keys_json(&["list"])[0]["email_permission"], json!({ "service": "Shop", "per_day": 500 }));
+    postern.api_keys(&["allow-email", key, "--per-day", "0"]).expect("turning off needs no name");
 
     assert_eq!(postern.api_keys_json(&["resume", key]), json!({ "done": true }), "resuming is idempotent");
     assert_eq!(postern.api_keys(&["disable", &key.to_uppercase()]).expect("the command succeeds"), "Done.\n");
@@ -76,6 +82,29 @@ async fn created_keys_authenticate_without_activation_or_email_rate_limit() {
         assert!(postern.accepts_credentials(key, secret).await);
         assert!(!log.contains(key) && !log.contains(secret), "{log}");
     }
+}
+
+#[tokio::test]
+async fn demo_with_redirected_output_prints_emails_of_the_mfa_api_but_no_invitation() {
+    let mut postern = Postern::without_store();
+    let stderr = tempfile::NamedTempFile::new().expect("a file");
+    postern.process.start_with_stderr(stderr.path());
+    let created = postern.api_keys_json(&["create", "ops@shop.example"]);
+    let member = |name: &str| created[name].as_str().expect(name);
+    let mut service = Browser::api_client(postern.process.address, &postern.process.origin());
+
+    for (route, email) in [("api-key", "dev@shop.example"), ("email-code", "zoe@home.example")] {
+        let request = service.request(Method::POST, &format!("/api/v1/mfa/{route}")).json(&json!({ "email": email }));
+        let request = request.header("x-mfa-apikey", member("key")).header("x-mfa-apisecret", member("secret"));
+        assert!(service.send(request).await.status < 300, "{route}");
+        postern.process.wait_for_line("email delivered");
+    }
+    postern.accounts(&["invite", ADA]).expect("the command succeeds");
+    postern.process.wait_for_line("email delivered");
+
+    let printed = std::fs::read_to_string(stderr.path()).expect("a readable file");
+    let recipients: Vec<_> = printed.lines().filter_map(|line| line.strip_prefix("--- Demo email to ")).collect();
+    assert_eq!(recipients, ["dev@shop.example ---", "zoe@home.example ---"]);
 }
 
 mod slow {
