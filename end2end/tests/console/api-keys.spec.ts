@@ -60,7 +60,7 @@ test("allow email codes for an API key, see their use and turn them off", { tag:
   await save();
   expect(await send()).toBe(403);
 
-  await admin.go("/audit?action=api_key.email_changed");
+  await admin.go("/audit?action=api_key.email_codes_changed");
   await expect(admin.main.getByText("changed the email settings")).toHaveCount(2);
   await expect(admin.main).toContainText("Example Shop");
 });

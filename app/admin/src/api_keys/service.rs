@@ -184,7 +184,7 @@ impl ApiKeyService {
 
             let [(old_name, old_limit), (name, limit)] = [&client.email_permission, &permission]
                 .map(|it| it.as_ref().map(|it| (it.service.as_str(), it.per_day.to_string())).unzip());
-            let event = self.event(Action::ApiKeyEmailChanged, &client);
+            let event = self.event(Action::ApiKeyEmailCodesChanged, &client);
             let event = event.change("name", old_name, name).change("per_day", old_limit.as_deref(), limit.as_deref());
 
             client.set_email_permission(permission.clone());

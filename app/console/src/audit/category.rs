@@ -119,7 +119,7 @@ impl Category {
             | Action::ApiKeyActivated
             | Action::ApiKeyDeleted
             | Action::ApiKeyDisabled
-            | Action::ApiKeyEmailChanged
+            | Action::ApiKeyEmailCodesChanged
             | Action::ApiKeyHandedOver
             | Action::ApiKeyResumed
             | Action::ApiKeyRotated

@@ -55,7 +55,9 @@ fn template(event: &AuditEvent) -> String {
         Action::ApiKeyActivated => with_slots!("console-event-api-key-activated", name, address),
         Action::ApiKeyDeleted => with_slots!("console-event-api-key-deleted", actor, name, address),
         Action::ApiKeyDisabled => with_slots!("console-event-api-key-disabled", actor, name, address),
-        Action::ApiKeyEmailChanged => with_slots!("console-event-api-key-email-changed", actor, name, address),
+        Action::ApiKeyEmailCodesChanged => {
+            with_slots!("console-event-api-key-email-codes-changed", actor, name, address)
+        }
         Action::ApiKeyHandedOver => with_slots!("console-event-api-key-handed-over", actor, name, address, subject),
         Action::ApiKeyResumed => with_slots!("console-event-api-key-resumed", actor, name, address),
         Action::ApiKeyRotated => with_slots!("console-event-api-key-rotated", name, address),

@@ -69,7 +69,7 @@ actions! {
     ApiKeyActivated "api_key.activated",
     ApiKeyDeleted "api_key.deleted",
     ApiKeyDisabled "api_key.disabled",
-    ApiKeyEmailChanged "api_key.email_changed",
+    ApiKeyEmailCodesChanged "api_key.email_codes_changed",
     ApiKeyHandedOver "api_key.handed_over",
     ApiKeyResumed "api_key.resumed",
     ApiKeyRotated "api_key.rotated",
