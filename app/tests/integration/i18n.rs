@@ -14,15 +14,21 @@ const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
 /// Returns the folders in `app/` of the crates that have messages.
 fn crates() -> Vec<String> {
-    let entries = fs::read_dir(ROOT).expect("a directory").map(|entry| entry.expect("an entry"));
-    let translated = entries.filter(|entry| entry.path().join("i18n").is_dir());
-    let names: Vec<_> = translated.map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
-    assert!(!names.is_empty());
-    names
+    ["", "organisation/"].into_iter().flat_map(crates_in).collect()
 }
 
-fn parse(name: &str, language: Language) -> Vec<Message<String>> {
-    let path = format!("{ROOT}/{name}/i18n/{}/postern-{name}.ftl", language.tag());
+fn crates_in(parent: &str) -> Vec<String> {
+    let entries =
+        fs::read_dir(Path::new(ROOT).join(parent)).expect("a directory").map(|entry| entry.expect("an entry"));
+    let translated = entries.filter(|entry| entry.path().join("i18n").is_dir());
+    let folders: Vec<_> = translated.map(|entry| format!("{parent}{}", entry.file_name().to_string_lossy())).collect();
+    assert!(!folders.is_empty(), "no messages in app/{parent}");
+    folders
+}
+
+fn parse(folder: &str, language: Language) -> Vec<Message<String>> {
+    let name = folder.trim_start_matches("organisation/");
+    let path = format!("{ROOT}/{folder}/i18n/{}/postern-{name}.ftl", language.tag());
     let source = fs::read_to_string(&path).expect(&path);
     let resource = fluent_syntax::parser::parse_runtime(source).map_err(|(_, errors)| errors).expect(&path);
     resource

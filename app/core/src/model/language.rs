@@ -7,7 +7,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 /// Declares [`Language`] from a list of variants, language tags and native names.
 macro_rules! languages {
     ($($(#[$attribute:meta])? $variant:ident: $tag:literal, $name:literal;)+) => {
-        /// A supported UI and email language. Translations are in `app/*/i18n/<tag>`.
+        /// A supported UI and email language. Translations are in each crate's `i18n/<tag>`.
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
         pub enum Language {
             $(#[doc = $name] #[serde(rename = $tag)] $(#[$attribute])? $variant,)+

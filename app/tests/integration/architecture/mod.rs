@@ -95,8 +95,8 @@ fn app_code() -> impl Iterator<Item = (String, String)> {
 
 /// These pace background work or polling with timers. No rule depends on them.
 const FILES_WITH_TIMERS: [&str; 6] = [
-    "app/admin/src/directory/run/background.rs",
-    "app/directory/src/active_run.rs",
+    "app/organisation/admin/src/directory/run/background.rs",
+    "app/organisation/directory/src/active_run.rs",
     "app/identity/src/schedule/mod.rs",
     "app/quorum/src/pages/events.rs",
     "app/vault/src/service.rs",

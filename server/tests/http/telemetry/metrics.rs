@@ -197,7 +197,7 @@ fn metrics_in_docs_alerts_and_dashboard_match_registered_metrics() {
     let sources = [
         include_str!("../../../platform/src/telemetry/metrics.rs"),
         include_str!("../../../../app/core/src/metrics.rs"),
-        include_str!("../../../../app/sso/src/radius/service.rs"),
+        include_str!("../../../../app/organisation/sso/src/radius/service.rs"),
     ]
     .concat();
     let registered: BTreeSet<&str> = sources.split('"').filter(is_metric).collect();

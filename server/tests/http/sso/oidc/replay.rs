@@ -15,7 +15,7 @@ use testkit::browser::Browser;
 
 use super::client::{CONFIRM, Client, PKCE, TOKEN, Tokens, VERIFIER};
 
-const RECIPES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../app/admin/recipes");
+const RECIPES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../app/organisation/admin/recipes");
 
 /// The group whose members administer the application.
 const ADMINISTRATORS: &str = "it";

@@ -14,7 +14,7 @@ const EXAMPLE_HOST: &str = "wiki.example.org";
 
 macro_rules! deploy_file {
     ($name:literal) => {
-        include_str!(concat!("../../../../deploy/gate/", $name))
+        include_str!(concat!("../../../../../deploy/gate/", $name))
     };
 }
 

@@ -10,8 +10,8 @@ const FOLDERS: [&str; 7] = ["explore", "operate", "administer", "recipes", "secu
 fn main() -> Result<(), Box<dyn Error>> {
     let mut names = vec!["README".to_owned(), "SUMMARY".to_owned()];
     for folder in FOLDERS {
-        println!("cargo::rerun-if-changed=../../docs/{folder}");
-        for entry in fs::read_dir(Path::new("../../docs").join(folder))? {
+        println!("cargo::rerun-if-changed=../../../docs/{folder}");
+        for entry in fs::read_dir(Path::new("../../../docs").join(folder))? {
             if let Some(name) = entry?.file_name().to_string_lossy().strip_suffix(".md") {
                 names.push(format!("{folder}/{name}"));
             }
@@ -21,7 +21,10 @@ fn main() -> Result<(), Box<dyn Error>> {
 
     let mut rows = String::new();
     for name in names {
-        writeln!(rows, r#"("{name}", include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/{name}.md"))),"#)?;
+        writeln!(
+            rows,
+            r#"("{name}", include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/{name}.md"))),"#
+        )?;
     }
     fs::write(Path::new(&env::var("OUT_DIR")?).join("guides.rs"), format!("&[{rows}]"))?;
     Ok(())
