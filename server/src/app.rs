@@ -12,12 +12,12 @@ use axum::response::Response;
 use futures::FutureExt as _;
 use postern_admin::checks::CheckReport;
 use postern_admin::status_api::{AdminState, BackupStatus, Operators, Process};
-use postern_admin::{Admin, AdminAuthenticator, LogFilters};
+use postern_admin::{AdminAuthenticator, LogFilters, StatusCredentials};
 use postern_app::Services;
 use postern_backup::{OpenError, StoreState, Timekeeper};
 use postern_backup_files::{BackupDirectory, BackupHealth, BackupSchedule, BackupSource, VaultReader};
 use postern_checks::{Checker, Serving};
-use postern_cli::OperatorServices;
+use postern_cli::CommandServices;
 use postern_config::{AdminCredentials, CertificateSource, Config, Mail};
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
@@ -154,7 +154,7 @@ impl App {
             backups: Arc::clone(&backup_health),
             certificate: config.tls.is_some().then(|| certificate.clone()),
         };
-        let checker = Arc::new(operator_services(config, &services).into_checker(config, store.clone(), Some(serving)));
+        let checker = Arc::new(command_services(config, &services).into_checker(config, store.clone(), Some(serving)));
         tasks.add(Arc::clone(&checker).run_scrubs());
 
         let logger = platform.logger.clone().unwrap_or_else(|| Logger::detached(&config.log));
@@ -227,7 +227,7 @@ impl App {
             self.tasks.add(follow_log_filter(self.services.admin.log_filters(), logger, platform.clock.now()));
         }
         Some(Operators::new(AdminState {
-            authenticator: AdminAuthenticator::new(self.services.backend.clone(), Admin { user, password }),
+            authenticator: AdminAuthenticator::new(self.services.backend.clone(), StatusCredentials { user, password }),
             process: Arc::clone(&self.process),
             log_filters: self.services.admin.log_filters(),
             clock: Arc::clone(&platform.clock),
@@ -496,9 +496,9 @@ pub(crate) async fn open_services_on_store(
     Ok(services)
 }
 
-/// Returns the services that the commands of operators use.
-pub(crate) fn operator_services(config: &Config, services: &Services) -> OperatorServices {
-    OperatorServices {
+/// Returns the services that commands use.
+pub(crate) fn command_services(config: &Config, services: &Services) -> CommandServices {
+    CommandServices {
         backend: services.backend.clone(),
         admin: services.admin.clone(),
         audit: services.audit.clone(),

@@ -3,7 +3,7 @@
 use anyhow::Result;
 use async_trait::async_trait;
 use postern_backup::Restorer;
-use postern_cli::{OperatorServices, Portal};
+use postern_cli::{CommandServices, Portal};
 use postern_config::{Config, ConfigSources};
 use postern_core::model::Timestamp;
 use postern_core::seal::MasterBytes;
@@ -23,19 +23,14 @@ impl Portal for Postern {
         serve::run(config, sources, logger).await
     }
 
-    async fn open(&self, config: &Config) -> Result<OperatorServices> {
+    async fn open(&self, config: &Config) -> Result<CommandServices> {
         let services = app::open_for_command(config).await?;
-        Ok(app::operator_services(config, &services))
+        Ok(app::command_services(config, &services))
     }
 
-    async fn open_on_store(
-        &self,
-        config: &Config,
-        store: &OpenStore,
-        keys: &[MasterBytes],
-    ) -> Result<OperatorServices> {
+    async fn open_on_store(&self, config: &Config, store: &OpenStore, keys: &[MasterBytes]) -> Result<CommandServices> {
         let services = app::open_services_on_store(config, store, keys).await?;
-        Ok(app::operator_services(config, &services))
+        Ok(app::command_services(config, &services))
     }
 
     fn restorer(&self, config: &Config, keys: &[MasterBytes], now: Timestamp) -> Option<Restorer> {

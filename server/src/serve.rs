@@ -22,7 +22,7 @@ use postern_store::InstanceLease;
 use postern_tasks::applications;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
-use crate::app::{App, Platform, operator_services};
+use crate::app::{App, Platform, command_services};
 
 pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger) -> Result<()> {
     // Handlers are installed first, so that no signal kills the process while it opens the store.
@@ -96,8 +96,7 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     }
 
     let stop = app.shutdown_token().cancelled_owned();
-    let commands =
-        listen_for_commands(config, operator_services(config, &app.services), Arc::clone(&app.process), stop);
+    let commands = listen_for_commands(config, command_services(config, &app.services), Arc::clone(&app.process), stop);
     let store = app.store.store();
     let lease = if config.store().is_shared() { Some(InstanceLease::acquire(store).await) } else { None };
 

@@ -9,7 +9,7 @@ postern_web::pages! {
     END_SESSIONS = "/account/sessions";
     RELEASE_ADDRESS = "/account/release-address";
     DELETE_ACCOUNT = "/account/delete";
-    /// Confirms a hardware token that an operator has assigned.
+    /// Confirms a hardware token that an admin has assigned.
     CONFIRM_TOKEN = "/account/hardware-token";
     /// Target of the "This wasn't me" link in notifications.
     REPORT_CHANGE = "/not-me";

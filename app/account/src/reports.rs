@@ -21,7 +21,7 @@ pub struct ReportLinkDetails {
     pub at: Timestamp,
     pub network: String,
     pub effects: ReportEffects,
-    /// Whether the account has approved keys and would lose them all, so that only an operator could review them.
+    /// Whether the account has approved keys and would lose them all, so that only an admin could review them.
     pub suspends_last_key: bool,
 }
 
@@ -32,8 +32,8 @@ pub enum RestoreRequirement {
     Link,
     /// The user must also verify a factor enrolled before the email address changed.
     OlderFactor,
-    /// No factor predating the change is usable, so an operator must restore the email address.
-    Operator,
+    /// No factor predating the change is usable, so an admin must restore the email address.
+    Admin,
 }
 
 /// Handles "This wasn't me" reports and restores replaced addresses.
@@ -165,7 +165,7 @@ impl Reports {
         let former = &ticket.former_address(&user, now).ok_or(Refusal::LinkExpired)?.record;
         let address = email_code::State::read(&former.state)?.address;
 
-        // An operator may have released the address, and somebody else may have it now.
+        // An admin may have released the address, and somebody else may have it now.
         let owner = self.repository.find_by_address(&address, now).await?;
         if owner.is_some_and(|owner| owner.id != id) {
             return Err(Refusal::AddressTaken.into());
@@ -207,6 +207,6 @@ fn restore_requirement(user: &User, address: FactorId, now: Timestamp) -> Option
     } else if user.factors.iter().any(|factor| assurance::can_restore(factor, former)) {
         RestoreRequirement::OlderFactor
     } else {
-        RestoreRequirement::Operator
+        RestoreRequirement::Admin
     })
 }

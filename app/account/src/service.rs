@@ -288,7 +288,7 @@ impl Accounts {
             .update(context, |user, effects| {
                 let account = user.account.as_mut().ok_or(Refusal::NoSession)?;
                 if account.has_name_from_directory() {
-                    return Err(Refusal::OperatorOnly.into());
+                    return Err(Refusal::AdminOnly.into());
                 }
 
                 let old_name = std::mem::replace(&mut account.display_name, name.clone());

@@ -3,7 +3,7 @@
 //!
 //! Each verification has an assurance level ([`FactorLevel`]): email, a code or a key that is waiting for approval, or
 //! an approved key. An account's *required* level is the highest it has reached, and only the owner can lower it.
-//! Suspension of a factor or removal by an operator therefore never makes a weaker factor sufficient.
+//! Suspension of a factor or removal by an admin therefore never makes a weaker factor sufficient.
 
 use crate::factor::{Unreadable, email_code, has_second_factor, is_second_factor, recovery_codes, security_key};
 use crate::model::{
@@ -350,11 +350,11 @@ fn credential_id(factor: &FactorRecord) -> Option<Vec<u8>> {
 
 /// Ends all sessions except `actor`, and all pending sign-ins, trusted browsers, OpenID Connect grants and admin tokens.
 ///
-/// - An operator who ends an account's sessions ends exactly this.
+/// - An admin who ends an account's sessions ends exactly this.
 /// - An owner who ends the other sessions also
 ///   [forgets the other returning browsers](crate::model::Account::forget_devices_except).
 /// - [`revoke_access`] also ends app passwords and pending enrolments. It follows a first second factor, a report, a
-///   recovery, disabling, and an operator's reset of the factors or change of the address.
+///   recovery, disabling, and an admin's reset of the factors or change of the address.
 /// - An owner's change of address keeps admin tokens, and so calls [`User::end_other_sessions`] instead.
 pub fn end_sessions(user: &mut User, actor: Option<SessionHandle>) {
     match actor {

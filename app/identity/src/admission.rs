@@ -95,7 +95,7 @@ pub async fn revoke_invitation(
     invitation.is_from_administrator = false;
     invitation.issuer = None;
     invitation.resent_by = None;
-    account.replace_operator_groups(&[]);
+    account.replace_admin_groups(&[]);
     if account.directory.is_none() {
         account.user_name = user_names::generate(backend, tx, edit.id, &address).await?;
     }
@@ -191,7 +191,7 @@ pub async fn check_invitation_link(
     Ok(invitation)
 }
 
-/// Returns the inviter's display name, or else their address, for operators. `None` for the command line.
+/// Returns the inviter's display name, or else their address, for admins. `None` for the command line.
 pub async fn inviter_name(
     tx: &mut Transaction<'_>,
     invitation: PendingInvitation,

@@ -1,4 +1,4 @@
-//! The keys of the MFA API, as far as changes to accounts and operators affect them.
+//! The keys of the MFA API, as far as changes to accounts and admins affect them.
 
 use async_trait::async_trait;
 use postern_core::engine::{InternalError, Paged, Transaction};
@@ -13,7 +13,7 @@ pub enum Suspension {
     Enabled,
     /// Suspends all keys from the account's end date on, in place of any earlier date.
     EndDateChanged,
-    /// Suspends all keys until an operator resumes them.
+    /// Suspends all keys until an admin resumes them.
     Deleted,
     /// Suspends the keys that were issued by this change or later, until they are reviewed.
     Reported(ChangeNumber),

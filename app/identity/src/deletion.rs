@@ -1,4 +1,4 @@
-//! Deletes an account, whether its owner or an operator asks for it, or it is no longer used.
+//! Deletes an account, whether its owner or an admin asks for it, or it is no longer used.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use crate::sessions::UserSessions;
 /// Why an account is deleted.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum DeletionReason {
-    /// Its owner or an operator has asked for it. The address stays reserved as usual, unless the owner releases it.
+    /// Its owner or an admin has asked for it. The address stays reserved as usual, unless the owner releases it.
     Requested { releases_address: bool },
     /// Nobody has used it for `accounts.delete_unused_after`. The services that have its API keys may well be in use.
     Unused,

@@ -1,4 +1,4 @@
-//! Reads the files that operators import, and names what is wrong with them.
+//! Reads the files that admins import, and names what is wrong with them.
 
 use csv::{Position, ReaderBuilder, StringRecord, Trim};
 use postern_core::model::typed_text::overrides_direction;

@@ -16,7 +16,7 @@
 //! | [`search`] | comparing texts without regard to case and accents |
 //! | [`audit`] | the audit log |
 //! | [`email`] | rendering and queueing emails |
-//! | [`people`] | the list of people, which operators search, sort and count |
+//! | [`people`] | the list of people, which admins search, sort and count |
 //! | [`accounts`] | reading and changing an account, and what its owner may do |
 //! | [`admission`] | who gets an account: sign-up and invitations |
 //! | [`sessions`] | beginning, loading and ending sessions, and the browsers that have them |

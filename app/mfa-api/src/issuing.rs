@@ -1,4 +1,4 @@
-//! Issues API keys and their secrets: by email, to an account that is signed in, and to an operator.
+//! Issues API keys and their secrets: by email, to an account that is signed in, and to an admin.
 //!
 //! A user may close the page before saving the API secret, so the UI can issue replacements. The first secret to be
 //! confirmed or used revokes the others.
@@ -113,23 +113,23 @@ impl Clients {
     /// # Errors
     ///
     /// `AccountDisabled` or `TooManyApiKeys` for this owner.
-    pub async fn create_for_operator(&self, owner: &EmailAddress, operator: &Actor) -> Result<(ApiKey, ApiSecret)> {
+    pub async fn create_for_admin(&self, owner: &EmailAddress, actor: &Actor) -> Result<(ApiKey, ApiSecret)> {
         let mut client = self.new_client(owner);
         let secret = self.add_secret(&mut client, false);
-        self.insert_activated(&client, operator, false).await?;
+        self.insert_activated(&client, actor, false).await?;
         log_result(&client, "activated", Network::LOCAL);
         Ok((client.key, secret))
     }
 
-    /// Stores a client that an operator has activated. Fails with `InvalidCredentials` if its API key exists.
-    pub(super) async fn insert_activated(&self, client: &Client, operator: &Actor, dry_run: bool) -> Result<()> {
+    /// Stores a client that an admin has activated. Fails with `InvalidCredentials` if its API key exists.
+    pub(super) async fn insert_activated(&self, client: &Client, actor: &Actor, dry_run: bool) -> Result<()> {
         let slot = self.slot(client.key.as_str());
         let mut tx = self.backend.begin();
         loop {
             if tx.get(&slot.key).await?.is_some() {
                 return Err(ClientRefusal::InvalidCredentials.into());
             }
-            self.stage_activation(&mut tx, client.clone(), operator, Network::LOCAL, None).await?;
+            self.stage_activation(&mut tx, client.clone(), actor, Network::LOCAL, None).await?;
             if dry_run || tx.commit().await?.is_done() {
                 return Ok(());
             }

@@ -19,7 +19,7 @@ use super::error::{ClientRefusal, Result};
 use super::records::{ClientSlot, daily_emails, is_target, unexpired_keys};
 use super::tables;
 
-/// Who obtains the first secret of an API key, unless that is an operator.
+/// Who obtains the first secret of an API key, unless that is an admin.
 #[derive(Clone, Copy)]
 pub(super) enum Requester<'a> {
     Session(&'a SessionContext),
@@ -186,7 +186,7 @@ impl Ownership {
         id: UserId,
         user: &User,
     ) -> Result<Vec<(Client, bool)>, InternalError> {
-        // Inviting an address must not give an operator power over keys that it has had all along.
+        // Inviting an address must not give an admin power over keys that it has had all along.
         if user.is_invited() {
             return Ok(Vec::new());
         }

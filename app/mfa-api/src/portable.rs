@@ -170,12 +170,12 @@ impl Clients {
         client: Option<&PortableClient>,
         users: Vec<PortableUser>,
         dry_run: bool,
-        operator: &Actor,
+        actor: &Actor,
     ) -> Result<ImportSummary> {
         let caller = match self.verify_enabled(Network::LOCAL, credentials).await? {
             Some((caller, _)) => ensure_not_rotating(caller).await?,
             None => {
-                self.import_client(credentials, client.ok_or(ClientRefusal::UnknownApiKey)?, dry_run, operator).await?
+                self.import_client(credentials, client.ok_or(ClientRefusal::UnknownApiKey)?, dry_run, actor).await?
             }
         };
 
@@ -211,7 +211,7 @@ impl Clients {
         credentials: ApiCredentials<'_>,
         portable: &PortableClient,
         dry_run: bool,
-        operator: &Actor,
+        actor: &Actor,
     ) -> Result<Caller> {
         let key: ApiKey = credentials.key.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
         let secret = credentials.secret.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
@@ -229,7 +229,7 @@ impl Clients {
         client.activated = Some(Activation { at: now, verifier, unsaved: Vec::new() });
         client.options = portable.options;
         // Authentication already failed, so a stored client is disabled or suspended, or has a different secret.
-        self.insert_activated(&client, operator, dry_run).await?;
+        self.insert_activated(&client, actor, dry_run).await?;
 
         if !dry_run {
             tracing::info!(target: "postern::auth", client = %client.id, result = "imported", "client");

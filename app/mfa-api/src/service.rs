@@ -62,7 +62,7 @@ pub struct OwnedClient {
     pub throttled_users: usize,
 }
 
-/// A row in the operator's client listing.
+/// A row in the admin's client listing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClientSummary {
     pub key: String,
@@ -191,7 +191,7 @@ impl Clients {
 
     /// Returns the email address whose API keys this session may manage. If the address belongs to an account, the user
     /// must be signed in; otherwise an email code would bypass the account's second factor. The account must also have
-    /// proved the address, or an operator's typing mistake would hand it somebody else's keys.
+    /// proved the address, or an admin's typing mistake would hand it somebody else's keys.
     pub(super) async fn owner(&self, state: &SessionState) -> Result<EmailAddress> {
         if state.must_enrol {
             return Err(Refusal::SecondFactorNeeded.into());
@@ -345,13 +345,13 @@ impl Clients {
     /// # Errors
     ///
     /// `UnknownApiKey`, or `RotationUnfinished` for the target of a rotation, whose source would lose users.
-    pub async fn delete_for_operator(&self, key: &str, operator: &Actor) -> Result<()> {
+    pub async fn delete_for_admin(&self, key: &str, actor: &Actor) -> Result<()> {
         let slot = self.slot(key);
         let mut tx = self.backend.begin();
         let client = loop {
             let mut client = tx.get(&slot.key).await?.ok_or(ClientRefusal::UnknownApiKey)?;
             ensure_not_target(&self.backend, &mut tx, &client).await?;
-            self.stage_disabling(&mut tx, &mut client, operator, None)?;
+            self.stage_disabling(&mut tx, &mut client, actor, None)?;
             if tx.commit().await?.is_done() {
                 break client;
             }
@@ -368,7 +368,7 @@ impl Clients {
         while tx.get(&slot.key).await?.is_some_and(|current| current.id == client.id) {
             tx.delete(&slot.key);
             self.ownership.remove_from_owner(&mut tx, &client.address, &client.key).await?;
-            self.audit.stage(&mut tx, key_event(&self.audit, Action::ApiKeyDeleted, operator, None, &client))?;
+            self.audit.stage(&mut tx, key_event(&self.audit, Action::ApiKeyDeleted, actor, None, &client))?;
             if tx.commit().await?.is_done() {
                 break;
             }

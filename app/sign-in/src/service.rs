@@ -46,7 +46,7 @@ pub struct PendingSignInState {
     pub choices: Vec<Choice>,
     /// Whether the account has no usable second factor, so that sign-in requires a recovery link.
     pub needs_recovery: bool,
-    /// Whether an operator has issued an access code that can complete the sign-in.
+    /// Whether an admin has issued an access code that can complete the sign-in.
     pub has_access_code: bool,
 }
 
@@ -464,7 +464,7 @@ impl SignIn {
     }
 
     /// Returns whether an account has this address and remembers the browser. A browser is forgotten by a report, by
-    /// "End other sessions" and by an operator.
+    /// "End other sessions" and by an admin.
     pub(super) async fn knows_browser(
         &self,
         context: &SessionContext,

@@ -4,6 +4,7 @@
 
 mod access_review;
 pub mod accounts;
+mod admins;
 mod answer;
 mod app;
 mod concurrency;
@@ -11,7 +12,6 @@ mod counting_pool;
 mod directory;
 mod interleaved;
 pub mod oidc;
-mod operators;
 mod pages;
 mod passkeys;
 mod phone;
@@ -20,13 +20,13 @@ mod token;
 pub mod vaults;
 mod visitor;
 
+pub use admins::sign_in_admin;
 pub use answer::ResultExt;
 pub use app::{ORIGIN, Options, TestApp, masters};
 pub use concurrency::{after, concurrently};
 pub use counting_pool::CountingPool;
 pub use directory::FakeDirectory;
 pub use interleaved::Interleaved;
-pub use operators::operator;
 pub use pages::{CookieJar, Page, Pages};
 pub use phone::Phone;
 pub use token::Token;

@@ -8,7 +8,7 @@ use postern_core::model::UserId;
 use postern_testing::Authenticator;
 use serde_json::json;
 use testkit::browser::Browser;
-use testkit::operator::Postern;
+use testkit::commands::Postern;
 use testkit::smtp::SmtpServer;
 
 use crate::load::{Measurement, Server};

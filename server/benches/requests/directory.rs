@@ -14,7 +14,7 @@ use postern_identity::accounts::tables;
 use postern_platform::SystemClock;
 use serde_json::{Value, json};
 use testkit::browser::Browser;
-use testkit::operator::{MASTER, Postern};
+use testkit::commands::{MASTER, Postern};
 use testkit::smtp::SmtpServer;
 
 use crate::benchmarks::GATE;

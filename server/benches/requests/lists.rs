@@ -13,7 +13,7 @@ use postern_core::port::Entropy;
 use postern_identity::audit::{Action, AuditEvent, Subject};
 use postern_platform::SystemEntropy;
 use serde_json::json;
-use testkit::operator::{ADA, Postern};
+use testkit::commands::{ADA, Postern};
 
 use crate::console;
 use crate::scale::{account_values, copy_account, store_size};
@@ -130,7 +130,7 @@ async fn add_events(services: &Services, person: UserId, count: usize) {
     let event = |number: usize| {
         let id = if number.is_multiple_of(count / EVENTS_OF_PERSON) { person } else { entropy.id() };
         let subject = Some(Subject { id, user_name: "ada".to_owned() });
-        AuditEvent { subject, ..services.admin.operator().event(Action::SignedIn) }
+        AuditEvent { subject, ..services.admin.caller().event(Action::SignedIn) }
     };
     for offset in (0..count).step_by(BATCH_SIZE) {
         let events = (offset..count.min(offset + BATCH_SIZE)).map(event).collect();

@@ -7,7 +7,7 @@ use postern_identity::accounts::tables;
 use postern_platform::SystemClock;
 use testkit::account::{forms, pass_totp_step};
 use testkit::browser::Browser;
-use testkit::operator::{ADA, Postern};
+use testkit::commands::{ADA, Postern};
 use testkit::phone::Phone;
 use testkit::process::Process;
 use testkit::smtp::SmtpServer;

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 use postern_backup::{MIGRATIONS, version_key};
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
-use testkit::operator::Postern;
+use testkit::commands::Postern;
 
 use crate::scale::store_size;
 use crate::{print_headings, seed};

@@ -11,7 +11,7 @@ use postern_core::port::{Clock as _, Content, Entropy, Key, LoadedRecord, Revisi
 use postern_core::seal::Sealer;
 use postern_identity::accounts::tables;
 use postern_platform::{SystemClock, SystemEntropy};
-use testkit::operator::{ADA, MASTER, Postern};
+use testkit::commands::{ADA, MASTER, Postern};
 use testkit::redis::RedisServer;
 use testkit::smtp::SmtpServer;
 

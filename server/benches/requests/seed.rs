@@ -12,7 +12,7 @@ use postern_core::port::{Content, StoredValue};
 use postern_core::seal::Sealer;
 use postern_identity::accounts::tables;
 use postern_platform::SystemEntropy;
-use testkit::operator::{MASTER, Postern};
+use testkit::commands::{MASTER, Postern};
 
 use crate::scale::account_copies;
 

@@ -10,8 +10,8 @@ use postern_config::{Config, Mail};
 use postern_core::port::Clock as _;
 use postern_platform::{SystemClock, SystemEntropy};
 
+use super::commands::{Connection, Request};
 use super::loss::check_not_behind;
-use super::operator::{Connection, Request};
 use super::start_conditions::StartConditions;
 use super::{scratch, upgrade};
 

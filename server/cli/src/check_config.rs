@@ -12,7 +12,7 @@ use postern_platform::telemetry::format_error_chain;
 
 use super::check::{check_writable, probe_mail, probe_store};
 use super::doctor;
-use crate::operator::Connection;
+use crate::commands::Connection;
 use crate::output::outln;
 use crate::startup::shadowing_address;
 
@@ -68,7 +68,7 @@ async fn probe(config: &Config) -> Result<()> {
 
 /// Binds the address of each listener for a moment. Returns a summary.
 async fn probe_listeners(config: &Config) -> Result<String> {
-    // A portal on Redis needs no data directory, so it may be running without an operator socket.
+    // A portal on Redis needs no data directory, so it may be running without a command socket.
     let may_be_running = config.store().is_shared() || !matches!(Connection::open(&config.data_dir).await, Ok(None));
     let judge = |setting: &str, address: SocketAddr, error: io::Error| match error.kind() {
         ErrorKind::AddrInUse if may_be_running => Ok(()),

@@ -9,13 +9,13 @@
 
 mod check;
 mod check_config;
+mod commands;
 mod dev_cert;
 mod doctor;
 mod health;
 mod help;
 mod init;
 mod loss;
-mod operator;
 mod output;
 mod password;
 mod pasteable;
@@ -46,16 +46,16 @@ use postern_platform::{SystemClock, SystemEntropy, process};
 
 use self::output::{errln, outln};
 use self::pasteable::LogWriter;
+pub use commands::listen_for_commands;
+use commands::{
+    AccountsCommand, ApiKeysSubcommand, AppsCommand, AuditCommand, CommandArgs, DirectoryCommand, GateCommand,
+    GroupsCommand, HardwareTokensCommand, InvitationsCommand, Request,
+};
 use dev_cert::DevCertArgs;
 use doctor::DoctorArgs;
 use init::InitArgs;
 pub use loss::check_not_behind;
-pub use operator::listen_for_commands;
-use operator::{
-    AccountsCommand, ApiKeysSubcommand, AppsCommand, AuditCommand, DirectoryCommand, GateCommand, GroupsCommand,
-    HardwareTokensCommand, InvitationsCommand, OperatorArgs, Request,
-};
-pub use portal::{OperatorServices, Portal};
+pub use portal::{CommandServices, Portal};
 use quorum::QuorumArgs;
 use restore::RestoreArgs;
 pub use startup::{announce_empty_store, explain_open_error, listen, startup_summary};
@@ -140,31 +140,31 @@ enum Command {
     },
     /// Manages accounts, their groups and their roles
     #[command(alias = "people", after_help = examples(&["accounts why ada@example.org"]))]
-    Accounts(OperatorArgs<AccountsCommand>),
+    Accounts(CommandArgs<AccountsCommand>),
     /// Creates, renames and deletes groups
     #[command(after_help = examples(&["groups create staff"]))]
-    Groups(OperatorArgs<GroupsCommand>),
+    Groups(CommandArgs<GroupsCommand>),
     /// Lists, resends and revokes invitations
     #[command(after_help = examples(&["invitations list"]))]
-    Invitations(OperatorArgs<InvitationsCommand>),
+    Invitations(CommandArgs<InvitationsCommand>),
     /// Syncs people and groups from LDAP or Active Directory
     #[command(after_help = examples(&["directory sync --dry-run"]))]
-    Directory(OperatorArgs<DirectoryCommand>),
+    Directory(CommandArgs<DirectoryCommand>),
     /// Imports and assigns hardware tokens
     #[command(alias = "tokens", after_help = examples(&["hardware-tokens import delivery.pskc"]))]
-    HardwareTokens(OperatorArgs<HardwareTokensCommand>),
+    HardwareTokens(CommandArgs<HardwareTokensCommand>),
     /// Manages applications and who may open them
     #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback"]))]
-    Apps(OperatorArgs<AppsCommand>),
+    Apps(CommandArgs<AppsCommand>),
     /// Exports and verifies the audit log
     #[command(after_help = examples(&["audit export --account ada"]))]
-    Audit(OperatorArgs<AuditCommand>),
+    Audit(CommandArgs<AuditCommand>),
     /// Explains the decisions of the gate
     #[command(after_help = examples(&["gate check ada https://wiki.example.org/"]))]
-    Gate(OperatorArgs<GateCommand>),
+    Gate(CommandArgs<GateCommand>),
     /// Manages MFA API keys, and imports or exports their users
     #[command(alias = "clients", after_help = examples(&["api-keys create ops@shop.example"]))]
-    ApiKeys(OperatorArgs<ApiKeysSubcommand>),
+    ApiKeys(CommandArgs<ApiKeysSubcommand>),
     /// Shares a TOTP secret among several custodians
     #[command(after_help = examples(&["quorum deal --shares 5 --threshold 3"]))]
     Quorum(QuorumArgs),
@@ -255,7 +255,7 @@ fn run(portal: &dyn Portal, Invocation { command, mut sources }: Invocation) -> 
     match command {
         Command::Quorum(args) => quorum::run(&args, &sources)?,
         Command::Init(args) => init::run(&args, &sources)?,
-        Command::Apps(OperatorArgs { command: AppsCommand::Recipes, json }) => operator::print_recipes(json),
+        Command::Apps(CommandArgs { command: AppsCommand::Recipes, json }) => commands::print_recipes(json),
         Command::Health => health::run(&sources)?,
         Command::HashPassword => password::run()?,
         Command::DevCert(args) => dev_cert::run(&args)?,
@@ -316,7 +316,7 @@ async fn run_with_config(
     sources: ConfigSources,
     logger: Logger,
 ) -> Result<()> {
-    let send = |request, as_json| operator::run(portal, config, request, as_json);
+    let send = |request, as_json| commands::run(portal, config, request, as_json);
 
     match command {
         Command::Serve(_) | Command::Demo(_) => portal.serve(config, sources, logger).await,
@@ -332,12 +332,12 @@ async fn run_with_config(
         Command::Invitations(args) => send(Request::Invitations(args.command), args.json).await,
         Command::HardwareTokens(args) => send(Request::HardwareTokens(args.command), args.json).await,
         Command::Groups(args) => send(Request::Groups(args.command), args.json).await,
-        Command::Directory(args) => operator::directory::run(portal, config, args.command, args.json).await,
+        Command::Directory(args) => commands::directory::run(portal, config, args.command, args.json).await,
         Command::Apps(args) => send(Request::Apps(args.command), args.json).await,
         Command::Audit(args) => send(Request::Audit(args.command), args.json).await,
         Command::Gate(args) => send(Request::Gate(args.command), args.json).await,
-        Command::ApiKeys(args) => operator::api_keys(portal, config, args).await,
-        Command::Backup { target, moves } => operator::backup(portal, config, &target, moves).await,
+        Command::ApiKeys(args) => commands::api_keys(portal, config, args).await,
+        Command::Backup { target, moves } => commands::backup(portal, config, &target, moves).await,
         Command::Restore(args) => restore::restore(portal, config, args).await,
         Command::AcceptLoss => loss::accept(portal, config).await,
         Command::Upgrade { json } => upgrade::run(portal, config, json).await,

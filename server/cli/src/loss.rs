@@ -10,7 +10,7 @@ use postern_core::port::{Clock as _, Store};
 use postern_core::seal::MasterBytes;
 use postern_platform::{SystemClock, SystemEntropy};
 
-use crate::operator::{self, Connection, Request};
+use crate::commands::{self, Connection, Request};
 use crate::output::outln;
 use crate::portal::Portal;
 
@@ -55,5 +55,5 @@ pub(crate) async fn accept(portal: &dyn Portal, config: &Config) -> Result<()> {
             return Ok(());
         }
     }
-    operator::run(portal, config, Request::AcceptLoss { is_recorded }, false).await
+    commands::run(portal, config, Request::AcceptLoss { is_recorded }, false).await
 }

@@ -35,22 +35,21 @@ pub trait Portal {
     /// # Errors
     ///
     /// Fails if the store is unavailable or empty, or if the master key is missing or wrong.
-    async fn open(&self, config: &Config) -> Result<OperatorServices>;
+    async fn open(&self, config: &Config) -> Result<CommandServices>;
 
     /// Like [`open`](Self::open), but uses a store that is already open.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable, or cannot be decrypted with `keys`.
-    async fn open_on_store(&self, config: &Config, store: &OpenStore, keys: &[MasterBytes])
-    -> Result<OperatorServices>;
+    async fn open_on_store(&self, config: &Config, store: &OpenStore, keys: &[MasterBytes]) -> Result<CommandServices>;
 
     /// Returns a restorer for the records of all features, or `None` if `keys` is empty.
     fn restorer(&self, config: &Config, keys: &[MasterBytes], now: Timestamp) -> Option<Restorer>;
 }
 
-/// The services that the commands of operators use.
-pub struct OperatorServices {
+/// The services that commands use.
+pub struct CommandServices {
     pub backend: Arc<Backend>,
     pub admin: Administration,
     pub audit: AuditLog,
@@ -62,7 +61,7 @@ pub struct OperatorServices {
     pub backup: BackupSource,
 }
 
-impl OperatorServices {
+impl CommandServices {
     /// Returns a checker for these services. `serving` is `None` in a command.
     pub fn into_checker(self, config: &Config, store: OpenStore, serving: Option<Serving>) -> Checker {
         let Self { backend, admin, audit, maintenance, .. } = self;

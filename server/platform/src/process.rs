@@ -103,13 +103,13 @@ pub fn sudo_user() -> Option<String> {
 }
 
 /// Returns the name under which this process is audited when it runs a command.
-pub fn current_operator() -> String {
-    operator_name(current_user_name(), sudo_user().as_deref())
+pub fn current_actor_name() -> String {
+    actor_name(current_user_name(), sudo_user().as_deref())
 }
 
 /// Names the operator of a command, such as `root (sudo: ada)`. The kernel vouches for `user`. Whoever controls that
 /// account can claim any `sudo_user`, so it is only added, and ignored unless it looks like a user name.
-pub fn operator_name(user: String, sudo_user: Option<&str>) -> String {
+pub fn actor_name(user: String, sudo_user: Option<&str>) -> String {
     let is_allowed = |c: char| c.is_alphanumeric() || r"._-@$\".contains(c);
     let is_name = |name: &str| (1..=MAX_USER_NAME_BYTES).contains(&name.len()) && name.chars().all(is_allowed);
     match sudo_user {
@@ -124,9 +124,9 @@ mod tests {
 
     #[test]
     fn sudo_user_is_added_only_if_it_is_a_name() {
-        assert_eq!(operator_name("root".to_owned(), Some("ada@example.org")), "root (sudo: ada@example.org)");
+        assert_eq!(actor_name("root".to_owned(), Some("ada@example.org")), "root (sudo: ada@example.org)");
         for claim in [None, Some(""), Some("root"), Some("ada) (sudo: bob"), Some("a\nb"), Some(&*"a".repeat(300))] {
-            assert_eq!(operator_name("root".to_owned(), claim), "root");
+            assert_eq!(actor_name("root".to_owned(), claim), "root");
         }
     }
 

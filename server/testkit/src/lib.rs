@@ -10,13 +10,13 @@
 pub mod account;
 pub mod app;
 pub mod browser;
+pub mod commands;
 pub mod directory_server;
 pub mod dirsrv;
 pub mod fake_directory;
 pub mod faulty_store;
 pub mod mfa_api;
 pub mod openapi;
-pub mod operator;
 pub mod phone;
 pub mod portal;
 pub mod postfix;

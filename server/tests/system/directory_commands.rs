@@ -1,7 +1,7 @@
 //! `postern directory …` and `doctor` of the real binary with OpenLDAP, on each way to the store.
 
 use serde_json::Value;
-use testkit::operator::Postern;
+use testkit::commands::Postern;
 use testkit::slapd::{Slapd, group, person, person_dn};
 use testkit::terminal::Terminal;
 use testkit::wait::block_until;

@@ -171,7 +171,7 @@ recovery-restore-title = E-Mail-Adresse wiederherstellen
 recovery-restore = Adresse wiederherstellen
 recovery-restore-text = Wenn Sie die Adresse wiederherstellen, die diesen Link erhalten hat, enden alle Sitzungen. Seit der Änderung hinzugefügte Methoden werden ausgesetzt.
 recovery-restore-needs-factor = Sie brauchen dafür eine Anmeldemethode, die Sie vor der Änderung hatten.
-recovery-restore-needs-operator = Keine Methode aus der Zeit vor der Änderung kann diese Adresse wiederherstellen. Wenden Sie sich dafür an { $contact }.
+recovery-restore-needs-admin = Keine Methode aus der Zeit vor der Änderung kann diese Adresse wiederherstellen. Wenden Sie sich dafür an { $contact }.
 recovery-enrol-intro = Fügen Sie innerhalb von 10 Minuten eine Anmeldemethode hinzu, um Ihr Konto wiederherzustellen.
 
 ## Account
@@ -242,7 +242,7 @@ role-key-security = Zur Seite „Sicherheit“
 role-key-no-scripts = Schalten Sie JavaScript ein, um einen Passkey zu bestätigen.
 role-key-other = Ein anderer Passkey hat geantwortet.
     .text = Versuchen Sie es noch einmal mit dem Passkey, den die Schaltfläche nennt.
-role-key-operator = Kein Konsolen-Passkey zur Hand?
+role-key-admin = Kein Konsolen-Passkey zur Hand?
     .text = Ein anderer Administrator oder die Person, die den Server betreibt, kann diesen Passkey bestätigen. Lesen Sie dafür den Freigabecode vor:
 role-key-done = „{ $name }“ ist ein Konsolen-Passkey
     .text = Der Schlüssel öffnet jetzt die Verwaltungskonsole.

@@ -171,7 +171,7 @@ recovery-restore-title = Restore your email address
 recovery-restore = Restore address
 recovery-restore-text = Restoring the address that received this link ends all sessions, and suspends methods that were added since the change.
 recovery-restore-needs-factor = You will need a sign-in method that you had before the change.
-recovery-restore-needs-operator = No method from before the change can restore this address. Ask { $contact } to change it back.
+recovery-restore-needs-admin = No method from before the change can restore this address. Ask { $contact } to change it back.
 recovery-enrol-intro = Add a sign-in method within 10 minutes to finish recovering your account.
 
 ## Account
@@ -242,7 +242,7 @@ role-key-security = Go to Security
 role-key-no-scripts = Turn on JavaScript to confirm a passkey.
 role-key-other = A different passkey answered.
     .text = Try again with the passkey that the button names.
-role-key-operator = Don’t have a console passkey?
+role-key-admin = Don’t have a console passkey?
     .text = Another administrator, or whoever runs the server, can confirm this passkey. Read its approval code to them:
 role-key-done = “{ $name }” is a console passkey
     .text = It now opens the admin console.

@@ -171,7 +171,7 @@ recovery-restore-title = Rétablir votre adresse e-mail
 recovery-restore = Rétablir l’adresse
 recovery-restore-text = Rétablir l’adresse qui a reçu ce lien met fin à toutes les sessions et suspend les méthodes ajoutées depuis le changement.
 recovery-restore-needs-factor = Il vous faudra une méthode de connexion que vous aviez avant le changement.
-recovery-restore-needs-operator = Aucune méthode antérieure au changement ne peut rétablir cette adresse. Pour la rétablir, contactez { $contact }.
+recovery-restore-needs-admin = Aucune méthode antérieure au changement ne peut rétablir cette adresse. Pour la rétablir, contactez { $contact }.
 recovery-enrol-intro = Ajoutez une méthode de connexion dans les 10 minutes pour terminer la récupération de votre compte.
 
 ## Account
@@ -242,7 +242,7 @@ role-key-security = Ouvrir la page « Sécurité »
 role-key-no-scripts = Activez JavaScript pour confirmer une clé d’accès.
 role-key-other = Une autre clé d’accès a répondu.
     .text = Réessayez avec la clé d’accès indiquée sur le bouton.
-role-key-operator = Vous n’avez pas de clé d’accès à la console ?
+role-key-admin = Vous n’avez pas de clé d’accès à la console ?
     .text = Un autre administrateur, ou la personne qui gère le serveur, peut confirmer cette clé d’accès. Lisez-lui son code d’approbation :
 role-key-done = « { $name } » est une clé d’accès à la console
     .text = Elle ouvre désormais la console d’administration.

@@ -1,4 +1,4 @@
-//! `/account/hardware-token`: confirms a hardware token that an operator has assigned.
+//! `/account/hardware-token`: confirms a hardware token that an admin has assigned.
 
 use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::model::{Hint, Refusal, Timestamp};

@@ -23,7 +23,7 @@ pub(super) enum Step {
     /// The session has yet to show that it holds the key.
     Verify,
     /// The role works with no key.
-    AskOperator,
+    AskAdmin,
     Approve,
     Confirm,
     Done,
@@ -39,7 +39,7 @@ impl Step {
         } else if state.verified_at(key).is_none() {
             Self::Verify
         } else if assurance::console_passkeys(user).next().is_none() {
-            Self::AskOperator
+            Self::AskAdmin
         } else {
             Self::Approve
         }
@@ -115,7 +115,7 @@ impl ConsolePasskeyCard {
         let name = self.key.name.as_str();
         let text = match self.step {
             Step::Verify => t!("role-key", "verify"),
-            Step::AskOperator => t!("role-key", "no-key"),
+            Step::AskAdmin => t!("role-key", "no-key"),
             Step::Approve => t!("role-key", "approve"),
             Step::Confirm => t!("role-key", "confirm"),
             Step::Done => return Message::new(t!("role-key-done", name = name), t!("role-key-done", "text")),
@@ -127,7 +127,7 @@ impl ConsolePasskeyCard {
         let Message { title, text } = self.heading();
         let content = match self.step {
             Step::Verify => (self.notes(origin, now), self.verification_form()).into_any(),
-            Step::AskOperator => self.operator_help(),
+            Step::AskAdmin => self.admin_help(),
             Step::Approve => {
                 view! { <ButtonLink label=t!("role-key-security") href=Page::SECURITY.path() /> }.into_any()
             }
@@ -136,8 +136,8 @@ impl ConsolePasskeyCard {
         };
 
         let help = matches!(self.step, Step::Approve | Step::Confirm).then(|| {
-            let help = self.operator_help();
-            view! { <Disclosure summary=t!("role-key-operator")>{help}</Disclosure> }
+            let help = self.admin_help();
+            view! { <Disclosure summary=t!("role-key-admin")>{help}</Disclosure> }
         });
 
         let skip = (self.step != Step::Done).then(|| {
@@ -192,11 +192,11 @@ impl ConsolePasskeyCard {
         .into_any()
     }
 
-    fn operator_help(&self) -> AnyView {
+    fn admin_help(&self) -> AnyView {
         let approval_code = self.approval_code.clone();
         view! {
             <div class="panel">
-                <p>{t!("role-key-operator", "text")}</p>
+                <p>{t!("role-key-admin", "text")}</p>
                 <p><code class="fingerprint">{approval_code}</code></p>
             </div>
         }

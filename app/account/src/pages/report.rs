@@ -121,8 +121,8 @@ pub(super) fn ReportPage(
 }
 
 fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
-    let content = if requirement == RestoreRequirement::Operator {
-        view! { <p>{t!("recovery-restore-needs-operator", contact = contact())}</p> }.into_any()
+    let content = if requirement == RestoreRequirement::Admin {
+        view! { <p>{t!("recovery-restore-needs-admin", contact = contact())}</p> }.into_any()
     } else {
         let hidden = vec![(field!(RestoreAddress.ticket), ticket)];
         view! {

@@ -432,7 +432,7 @@ fn report(samples: &mut Samples) {
         ("ask-address", Stage::Confirm(details(EventKind::AddressChanged)), Some(RestoreRequirement::OlderFactor)),
         ("done", Stage::Done(effects(false)), Some(RestoreRequirement::OlderFactor)),
         ("done-alone", Stage::Done(effects(true)), None),
-        ("done-address", Stage::Done(effects(true)), Some(RestoreRequirement::Operator)),
+        ("done-address", Stage::Done(effects(true)), Some(RestoreRequirement::Admin)),
         ("used", Stage::AlreadyReported, Some(RestoreRequirement::Link)),
         ("gone", Stage::Expired, None),
     ] {
@@ -598,7 +598,7 @@ fn console_passkey(samples: &mut Samples) {
 
     for (name, step, refusal) in [
         ("verify", Step::Verify, None),
-        ("ask-operator", Step::AskOperator, None),
+        ("ask-operator", Step::AskAdmin, None),
         ("approve", Step::Approve, None),
         ("confirm", Step::Confirm, None),
         ("other-key", Step::Confirm, Some(Refusal::BadAssertion(KeyResponseError::UnknownKey))),

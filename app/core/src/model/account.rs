@@ -44,14 +44,14 @@ pub struct Account {
     /// The invitation from then on, until the first second factor. The account still goes with its issuers.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub accepted_invitation: Option<Box<PendingInvitation>>,
-    /// When the first factor and the first key can be added without an operator.
+    /// When the first factor and the first key can be added without an admin.
     #[serde(default)]
     pub enrolment_window: EnrolmentWindow,
     /// When `require_second_factor` was switched on while the account had no second factor. It may add one for as long
     /// as in an enrolment window, but that approves no key.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub second_factor_required_at: Option<Timestamp>,
-    /// When an operator or the end date disabled the account. See also [`Self::disabled_since`].
+    /// When an admin or the end date disabled the account. See also [`Self::disabled_since`].
     pub disabled_at: Option<Timestamp>,
     /// The end date: the first instant at which the account has no access.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -61,7 +61,7 @@ pub struct Account {
     pub directory: Option<Box<DirectoryLink>>,
     /// The administrative role.
     pub role: Option<RoleGrant>,
-    /// The hardware tokens that an operator assigned to the account.
+    /// The hardware tokens that an admin assigned to the account.
     pub hardware_tokens: Vec<AssignedToken>,
     /// The addresses that the account had before, oldest first. Unlike `former_addresses`, they do not expire.
     address_history: Vec<EmailAddress>,
@@ -91,7 +91,7 @@ pub struct Account {
     /// The credential IDs of the security keys that were removed last, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     removed_credentials: Vec<ByteBuf>,
-    /// The latest operator-issued recovery link. Cleared when redeemed.
+    /// The latest admin-issued recovery link. Cleared when redeemed.
     pub recovery_link: Option<RecoveryLink>,
     /// Incremented to invalidate all pending sign-ins and OpenID Connect grants.
     pub sign_in_epoch: u64,
@@ -106,7 +106,7 @@ pub struct Account {
     pub signed_out_devices: Vec<DeviceHandle>,
     /// Sequence numbers for account changes and "This wasn't me" reports.
     pub changes: ChangeHistory,
-    /// The groups that operators or the directory have put the account into, sorted. Some may have been deleted since.
+    /// The groups that admins or the directory have put the account into, sorted. Some may have been deleted since.
     pub groups: Vec<GroupId>,
     /// What the account's sessions have changed within the last hour.
     #[serde(default, skip_serializing_if = "ActionCounts::is_empty")]
@@ -122,7 +122,7 @@ pub struct Account {
     /// The failed attempts and lockouts at applications that use RADIUS.
     #[serde(default, skip_serializing_if = "RadiusFailures::is_empty")]
     pub radius_failures: RadiusFailures,
-    /// The unlocks by operators without `accounts:manage`.
+    /// The unlocks by admins without `accounts:manage`.
     #[serde(default, skip_serializing_if = "RecentUnlocks::is_empty")]
     pub help_desk_unlocks: RecentUnlocks,
 }
@@ -161,7 +161,7 @@ pub struct RecoveryLink {
     pub nonce: [u8; 16],
     /// When the link was issued.
     pub issued_at: Timestamp,
-    /// `None` if the operator has no account, as on the command line.
+    /// `None` if the admin has no account, as on the command line.
     #[serde(default)]
     pub issuer: Option<Issuer>,
 }
@@ -232,7 +232,7 @@ impl Account {
             || (self.ends_at.is_some() && has_signed_in)
     }
 
-    /// Returns when an operator or the directory disabled the account, whichever was first.
+    /// Returns when an admin or the directory disabled the account, whichever was first.
     pub fn disabled_since(&self) -> Option<Timestamp> {
         self.disabled_at.into_iter().chain(self.disabled_by_directory_at()).min()
     }
@@ -242,7 +242,7 @@ impl Account {
         self.directory.as_ref()?.disabled_at
     }
 
-    /// Returns whether the account's entry is back, and the directory has left it to an operator to enable the account.
+    /// Returns whether the account's entry is back, and the directory has left it to an admin to enable the account.
     pub fn awaits_enabling(&self) -> bool {
         self.directory.as_ref().is_some_and(|link| link.disabled_at.is_some() && link.entry.is_enabled())
     }
@@ -285,13 +285,13 @@ impl Account {
         self.source_entry().is_some_and(|entry| entry.display_name.is_some())
     }
 
-    /// Returns whether the directory gives this group, so that no operator can take it away.
+    /// Returns whether the directory gives this group, so that no admin can take it away.
     pub fn has_group_from_directory(&self, group: GroupId) -> bool {
         self.source_entry().is_some_and(|entry| entry.groups.contains(&group))
     }
 
-    /// Replaces the groups that operators have given. Those from the directory stay.
-    pub fn replace_operator_groups(&mut self, groups: &[GroupId]) {
+    /// Replaces the groups that admins have given. Those from the directory stay.
+    pub fn replace_admin_groups(&mut self, groups: &[GroupId]) {
         let from_directory = self.source_entry().into_iter().flat_map(|entry| &entry.groups);
         self.groups = from_directory.chain(groups).copied().collect();
         self.groups.sort();

@@ -97,7 +97,7 @@ impl ChangeHistory {
             .any(|report| report.address == link.address && report.since <= link.since && link.issued < report.issued)
     }
 
-    /// Voids the invitations and recovery links that were issued by the change `since` or later. An operator can have
+    /// Voids the invitations and recovery links that were issued by the change `since` or later. An admin can have
     /// issued more than one commit could change, so they are checked against this when they are used.
     pub fn withdraw_since(&mut self, since: ChangeNumber, now: Timestamp) {
         let until = self.advance(now);

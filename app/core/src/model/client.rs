@@ -206,13 +206,14 @@ pub struct Client {
 /// What suspended an API key until it is reviewed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SuspensionCause {
-    /// "This wasn't me". The account that issued the key, or an operator, can resume it.
+    /// "This wasn't me". The account that issued the key, or an admin, can resume it.
     Report,
-    /// The deletion of the owner's account. Only an operator can resume the key.
+    /// The deletion of the owner's account. Only an admin can resume the key.
     Deletion,
-    /// An operator has suspended the key, or handed it over while it was suspended. Only an operator can resume it.
-    Operator,
-    /// The key's address has dropped out of the history of its owner's account. Only an operator can resume the key.
+    /// An admin has suspended the key, or handed it over while it was suspended. Only an admin can resume it.
+    #[serde(rename = "Operator")]
+    Admin,
+    /// The key's address has dropped out of the history of its owner's account. Only an admin can resume the key.
     ForgottenAddress,
 }
 
@@ -233,7 +234,7 @@ pub enum ClientState {
 }
 
 impl ClientState {
-    /// Returns the state as one lower-case word, for operators.
+    /// Returns the state as one lower-case word, for admins.
     pub fn name(self) -> &'static str {
         self.into()
     }
@@ -276,7 +277,7 @@ impl Client {
         self.is_owned_by(address) && !self.is_handed_over
     }
 
-    /// Returns whether the key does not work because of an operator, or of what happened to its owner's account.
+    /// Returns whether the key does not work because of an admin, or of what happened to its owner's account.
     pub const fn is_suspended(&self) -> bool {
         self.is_owner_disabled || self.suspended_by.is_some()
     }
@@ -293,7 +294,7 @@ impl Client {
 
     /// Gives the key to another owner. A suspended key stays so, whatever happens to either account.
     pub fn hand_over(&mut self, address: EmailAddress, issuer: Option<Issuer>) {
-        self.suspended_by = self.is_suspended().then_some(SuspensionCause::Operator);
+        self.suspended_by = self.is_suspended().then_some(SuspensionCause::Admin);
         self.is_owner_disabled = false;
         self.is_handed_over = true;
         self.address = address;

@@ -9,8 +9,8 @@ use super::{EmailAddress, GroupId, Timestamp};
 pub struct DirectoryLink {
     /// The entry as it was last applied.
     pub entry: SourceEntry,
-    /// When the directory disabled the account. An operator's mark is separate, and the directory never lifts it. An
-    /// operator can lift this one only while the entry is enabled.
+    /// When the directory disabled the account. An admin's mark is separate, and the directory never lifts it. An
+    /// admin can lift this one only while the entry is enabled.
     pub disabled_at: Option<Timestamp>,
     /// The entry's user name in ASCII lower case, unless it has none or an administrator has yet to confirm it.
     #[serde(default)]

@@ -32,7 +32,7 @@ pub struct Email {
     pub session_expires_at: Option<Timestamp>,
 }
 
-/// What an email is for. Unlike its subject, this may be shown to operators.
+/// What an email is for. Unlike its subject, this may be shown to admins.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum EmailKind {

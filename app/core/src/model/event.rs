@@ -16,7 +16,7 @@ pub struct Event {
     pub kind: EventKind,
     /// The factor kind that was affected or used.
     pub factor: FactorKind,
-    /// The client network or operator that caused the event.
+    /// The client network or admin that caused the event.
     pub source: EventSource,
     /// The name that the application had, if the event concerns one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -44,8 +44,9 @@ impl Event {
 pub enum EventSource {
     /// A request from this network, formatted for display.
     Network(String),
-    /// An operator's command.
-    Operator,
+    /// An admin's command.
+    #[serde(rename = "Operator")]
+    Admin,
 }
 
 impl From<Network> for EventSource {
@@ -59,7 +60,7 @@ impl fmt::Display for EventSource {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Network(network) => network,
-            Self::Operator => "an operator of the portal",
+            Self::Admin => "an operator of the portal",
         })
     }
 }
@@ -113,15 +114,15 @@ pub enum EventKind {
     KeyApproved,
     /// The owner confirmed a security key for the account's role.
     RoleKeyConfirmed,
-    /// An operator issued a recovery link.
+    /// An admin issued a recovery link.
     RecoveryLinkIssued,
     /// A sign-in redeemed a recovery link.
     RecoveryLinkRedeemed,
     /// A former address was released for other accounts.
     AddressReleased,
-    /// An operator removed all second factors.
+    /// An admin removed all second factors.
     Reset,
-    /// An operator reset the attempt counters.
+    /// An admin reset the attempt counters.
     Unblocked,
     /// An app password was created.
     AppPasswordCreated,
@@ -129,7 +130,7 @@ pub enum EventKind {
     AppPasswordRemoved,
     /// An administrator granted or revoked a role.
     RoleChanged,
-    /// An operator assigned a hardware token.
+    /// An admin assigned a hardware token.
     TokenAssigned,
     /// A token for the admin API was created.
     AdminTokenCreated,
@@ -141,7 +142,7 @@ pub enum EventKind {
     ApplicationLocked,
     /// The owner lifted such a lockout.
     ApplicationUnlocked,
-    /// An operator handed an API key over to the account.
+    /// An admin handed an API key over to the account.
     ApiKeyReceived,
     /// An API key for the account's address got its secret.
     ApiKeyCreated,
@@ -274,7 +275,7 @@ mod tests {
     fn summary_limits_events_per_kind() {
         let event = |at, kind| {
             let factor = FactorKind::new("email");
-            let source = EventSource::Operator;
+            let source = EventSource::Admin;
             Event::new(Timestamp::from_secs(at), kind, factor, source)
         };
         let mut events: Vec<Event> = (0..50).rev().map(|at| event(100 + at, EventKind::Exported)).collect();

@@ -110,7 +110,7 @@ pub enum Refusal {
     AddressTaken,
     /// The sign-up policy does not allow an account for this address.
     SignUpClosed,
-    /// An operator has disabled the account.
+    /// An admin has disabled the account.
     AccountDisabled,
     /// The account has never signed in, and its invitation has expired or was revoked.
     InvitationExpired,
@@ -118,8 +118,9 @@ pub enum Refusal {
     EnrolmentWindowClosed,
     /// The portal offers this only to people who are signed in.
     AccountRequired,
-    /// Only an operator can make this change to the account.
-    OperatorOnly,
+    /// Only an admin can make this change to the account.
+    #[serde(rename = "OperatorOnly")]
+    AdminOnly,
     /// There is no pending sign-in.
     NoSignIn,
     /// A "This wasn't me" link or recovery link is expired or invalid.
@@ -194,7 +195,7 @@ impl Refusal {
             Self::AccountRequired => "account-required",
             Self::SignUpClosed
             | Self::InvitationExpired
-            | Self::OperatorOnly
+            | Self::AdminOnly
             | Self::NoSignIn
             | Self::LinkExpired
             | Self::LinkUsed

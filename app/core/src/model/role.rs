@@ -93,7 +93,7 @@ impl Permission {
 pub struct RoleGrant {
     /// The role.
     pub role: Role,
-    /// The security keys that an operator confirmed for the role.
+    /// The security keys that an admin confirmed for the role.
     pub confirmed_keys: Vec<FactorId>,
     /// The security keys that the owner confirmed with a console passkey. A "This wasn't me" report can undo these.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -108,7 +108,7 @@ impl RoleGrant {
         Self { role, confirmed_keys: Vec::new(), owner_confirmations: Vec::new(), tokens: Vec::new() }
     }
 
-    /// Returns whether an operator or the owner has confirmed this key. The role works with no other.
+    /// Returns whether an admin or the owner has confirmed this key. The role works with no other.
     pub fn is_confirmed(&self, key: FactorId) -> bool {
         self.confirmed_keys.contains(&key) || self.owner_confirmations.iter().any(|it| it.key == key)
     }

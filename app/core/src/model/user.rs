@@ -146,7 +146,7 @@ impl User {
         self.account.as_ref().map(|account| account.sign_in_epoch)
     }
 
-    /// Returns whether an operator or the directory has disabled the account.
+    /// Returns whether an admin or the directory has disabled the account.
     pub fn is_disabled(&self) -> bool {
         self.account.as_ref().is_some_and(|account| account.disabled_since().is_some())
     }
@@ -210,7 +210,7 @@ impl User {
     }
 
     /// Returns whether the user has shown that they can read the mailbox of their current address. They have not if
-    /// they are only invited, or if an operator has set the address and no email code was verified since.
+    /// they are only invited, or if an admin has set the address and no email code was verified since.
     pub fn has_proved_address(&self) -> bool {
         !self.is_invited() && self.find_by_kind(&FactorKind::EMAIL).is_some_and(|email| email.last_used_at.is_some())
     }

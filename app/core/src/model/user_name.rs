@@ -12,7 +12,7 @@ use super::string_conversions::string_conversions;
 /// The maximum length. It is below that of an account id, so that no text is both.
 const MAX_CHARS: usize = 20;
 
-/// Names to which applications give rights. Only an operator can assign them.
+/// Names to which applications give rights. Only an admin can assign them.
 const PRIVILEGED: [&str; 3] = ["admin", "administrator", "root"];
 
 /// What is derived from a text that gives no name, or a privileged one.

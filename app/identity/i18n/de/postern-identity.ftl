@@ -271,7 +271,7 @@ notification-when = Wann: { $time }
 notification-period = { $since } bis { $until }
 notification-from = Von: { $source }
 notification-provider = Passkey-Anbieter (nicht geprüft): { $name }
-notification-operator = einem Administrator oder dem Helpdesk
+notification-admin = einem Administrator oder dem Helpdesk
 notification-and-others = { $networks } und weiteren
 notification-not-me = Das war ich nicht
     .effect = Mit dem Link können Sie sich überall abmelden und neue Anmeldemethoden aussetzen. Er funktioniert einmal, { $days } Tage lang.
@@ -299,7 +299,7 @@ notification-token-assigned = Ihnen wurde ein Hardware-Token zugewiesen
     .button = Token bestätigen
 hardware-token-name = Token { $serial }
 
-## Access to applications, as operators see it
+## Access to applications, as admins see it
 
 access-public = Erlaubt: Die URL ist öffentlich.
 access-allowed = Erlaubt auf Stufe { $level }.
@@ -333,7 +333,7 @@ import-too-many-attributes = Das XML hat zu viele oder zu lange Attribute. Erlau
 import-not-a-token = Der Schlüssel liefert keine reinen TOTP- oder HOTP-Codes.
 import-serial-rounded = Eine Tabellenkalkulation hat die Seriennummer auf „{ $serial }“ gerundet. Importieren Sie die Originaldatei, ohne sie in einer Tabellenkalkulation zu speichern.
 
-## OpenID Connect: what operators see
+## OpenID Connect: what admins see
 
 application-expects-name = Erlaubt sind bis zu 40 Zeichen.
 application-expects-redirect-uris = Erlaubt sind bis zu 10 vollständige URIs ohne Platzhalter oder Fragment: https, http auf localhost oder das Schema einer nativen App. Für http in einem privaten Netzwerk setzen Sie allow_http (--allow-http).

@@ -279,7 +279,7 @@ notification-when = When: { $time }
 notification-period = { $since } to { $until }
 notification-from = From: { $source }
 notification-provider = Passkey provider (not verified): { $name }
-notification-operator = an administrator or the help desk
+notification-admin = an administrator or the help desk
 notification-and-others = { $networks }, and others
 notification-not-me = This wasn’t me
     .effect = The link lets you sign out everywhere and suspend new sign-in methods. It works once, for { $days } days.
@@ -307,7 +307,7 @@ notification-token-assigned = A hardware token was assigned to you
     .button = Confirm your token
 hardware-token-name = Token { $serial }
 
-## Access to applications, as operators see it
+## Access to applications, as admins see it
 
 access-public = Allowed: the URL is public.
 access-allowed = Allowed at level { $level }.
@@ -341,7 +341,7 @@ import-too-many-attributes = The XML has too many or too long attributes. The li
 import-not-a-token = The key does not give plain TOTP or HOTP codes.
 import-serial-rounded = A spreadsheet has rounded the serial number to “{ $serial }”. Import the original file without saving it in a spreadsheet.
 
-## OpenID Connect: what operators see
+## OpenID Connect: what admins see
 
 application-expects-name = It takes up to 40 characters.
 application-expects-redirect-uris = It takes up to 10 full URIs without wildcard or fragment: https, http on localhost, or the scheme of a native app. For http on a private network, set allow_http (--allow-http).

@@ -283,7 +283,7 @@ notification-when = Date : { $time }
 notification-period = du { $since } au { $until }
 notification-from = Origine : { $source }
 notification-provider = Fournisseur de la clé d’accès (non vérifié) : { $name }
-notification-operator = un administrateur ou l’assistance
+notification-admin = un administrateur ou l’assistance
 notification-and-others = { $networks }, entre autres
 notification-not-me = Ce n’était pas moi
     .effect = Le lien permet de fermer toutes vos sessions et de suspendre les nouvelles méthodes de connexion. Il ne sert qu’une fois et reste valable { $days } jours.
@@ -311,7 +311,7 @@ notification-token-assigned = Un jeton matériel vous a été attribué
     .button = Confirmer le jeton
 hardware-token-name = Jeton { $serial }
 
-## Access to applications, as operators see it
+## Access to applications, as admins see it
 
 access-public = Autorisé : l’URL est publique.
 access-allowed = Autorisé au niveau { $level }.
@@ -345,7 +345,7 @@ import-too-many-attributes = Le XML a des attributs trop nombreux ou trop longs.
 import-not-a-token = La clé ne produit pas de simples codes TOTP ou HOTP.
 import-serial-rounded = Un tableur a arrondi le numéro de série à « { $serial } ». Importez le fichier d’origine sans l’enregistrer dans un tableur.
 
-## OpenID Connect: what operators see
+## OpenID Connect: what admins see
 
 application-expects-name = Ce champ accepte jusqu’à 40 caractères.
 application-expects-redirect-uris = Ce champ accepte jusqu’à 10 URI complètes, sans caractère générique ni fragment : https, http sur localhost ou le schéma d’une application native. Pour http sur un réseau privé, activez allow_http (--allow-http).

@@ -321,11 +321,11 @@ impl AccountEditor {
         }
     }
 
-    /// Releases a former address for sign-up. `owner` is `None` for operators.
+    /// Releases a former address for sign-up. `owner` is `None` for admins.
     ///
     /// # Errors
     /// [`Refusal::AddressNotReserved`], or for owners [`Refusal::AddressReplaced`] while the change can be undone,
-    /// and [`Refusal::OperatorOnly`] if they have an end date, which they could shed by signing up again.
+    /// and [`Refusal::AdminOnly`] if they have an end date, which they could shed by signing up again.
     pub async fn release_address(
         &self,
         tx: &mut Transaction<'_>,
@@ -341,7 +341,7 @@ impl AccountEditor {
             return Err(Refusal::AddressNotReserved.into());
         }
         if owner.is_some() && user.ends_at().is_some() {
-            return Err(Refusal::OperatorOnly.into());
+            return Err(Refusal::AdminOnly.into());
         }
         if let Some(until) = owner.and(restorable_until(&user, &address, tx.now)) {
             return Err(Refusal::AddressReplaced { until }.into());

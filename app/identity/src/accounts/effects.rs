@@ -127,9 +127,9 @@ impl<'a> Effects<'a> {
         Ok(())
     }
 
-    /// Tells the account's current address about a change that an operator made.
-    pub fn notify_of_operator(&mut self, user: &User, change: &AccountChange) -> Result<(), InternalError> {
-        self.add_notification(user, ChangeOrigin::operator(self.now), change)
+    /// Tells the account's current address about a change that an admin made.
+    pub fn notify_of_admin(&mut self, user: &User, change: &AccountChange) -> Result<(), InternalError> {
+        self.add_notification(user, ChangeOrigin::admin(self.now), change)
     }
 
     /// Tells the account's current address about something that was caused from this network, without a session.
@@ -203,7 +203,7 @@ impl<'a> Effects<'a> {
         let Some(to) = address_of(user)? else { return Ok(()) };
 
         // An attacker with mailbox access must not be able to undo a recovery, and an owner cannot undo what an
-        // operator took away.
+        // admin took away.
         let is_recovery = origin.session.is_some_and(|session| assurance::is_recovering(user, session, origin.at));
         let is_reportable = match change {
             AccountChange::Deleted
@@ -211,7 +211,7 @@ impl<'a> Effects<'a> {
             | AccountChange::Reported { .. }
             | AccountChange::AddressRestored(_) => false,
             AccountChange::KeyApproved(_) | AccountChange::RoleKeyConfirmed(_) => true,
-            _ => !is_recovery && origin.source != EventSource::Operator,
+            _ => !is_recovery && origin.source != EventSource::Admin,
         };
         let link = if is_reportable { report_link::new(backend, self.id, user, &origin, change.kind())? } else { None };
 

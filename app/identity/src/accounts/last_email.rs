@@ -1,4 +1,4 @@
-//! What became of the last email to each account, so that operators can tell why it did not arrive.
+//! What became of the last email to each account, so that admins can tell why it did not arrive.
 //!
 //! The result is a record of its own, because anybody can request a code for an address, and that must neither rewrite
 //! the account nor count as using it. Nothing is stored for an address without an account.

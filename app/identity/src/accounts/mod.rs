@@ -5,7 +5,7 @@
 //! |---|---|
 //! | `repository`, `cache` | [`UserRepository`]: loading users, and finding accounts by their unique keys |
 //! | `editor`, `edit`, `effects` | [`AccountEditor`]: changing a user in one commit, with its events and emails |
-//! | `policy` | [`AccountPolicy`]: what an owner may do, and when a first factor or key needs an operator |
+//! | `policy` | [`AccountPolicy`]: what an owner may do, and when a first factor or key needs an admin |
 //! | `factors` | [`FactorEditor`]: enrolling, renaming and removing factors |
 //! | `activity` | [`ActivityLog`], which the owner sees, and the authentication log |
 //! | `privileges` | whether the record still has a session, and what that session has proved |

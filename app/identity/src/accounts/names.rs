@@ -43,7 +43,7 @@ pub fn checked_note(note: &str) -> Result<String, Refusal> {
     note.ok_or_else(|| Refusal::BadSetting("note".to_owned()))
 }
 
-/// A phisher could otherwise show the owner the approval code of his key, which she then reads to an operator.
+/// A phisher could otherwise show the owner the approval code of his key, which she then reads to an admin.
 fn checked_text(text: &str, max_chars: usize) -> Option<String> {
     display_name(text, max_chars).ok().filter(|text| !security_key::resembles_approval_code(text))
 }

@@ -30,7 +30,7 @@ impl AccountPolicy {
     /// anonymous users are always authorised, because their data expires within an hour.
     ///
     /// # Errors
-    /// Fails if the action is reserved for operators, the account must first add a second factor or is too late for that,
+    /// Fails if the action is reserved for admins, the account must first add a second factor or is too late for that,
     /// or the account policy refuses it or asks for a step-up. Refuses anonymous users if the walkthrough is closed to them.
     pub fn authorize(
         &self,
@@ -42,8 +42,8 @@ impl AccountPolicy {
         if user.account.is_none() {
             return self.backend.settings.features.walkthrough.check(false).map(|()| FactorLevel::Mail);
         }
-        if self.is_reserved_for_operators(action, user) {
-            return Err(Refusal::OperatorOnly);
+        if self.is_reserved_for_admins(action, user) {
+            return Err(Refusal::AdminOnly);
         }
         if action != OwnerAction::AddFactor && self.lacks_second_factor(user) {
             return Err(Refusal::SecondFactorNeeded);
@@ -56,7 +56,7 @@ impl AccountPolicy {
 
     /// Returns whether the portal does not let the owner do this. An account cannot be deleted while it has a role or an
     /// end date, or follows the directory.
-    pub fn is_reserved_for_operators(&self, action: OwnerAction, user: &User) -> bool {
+    pub fn is_reserved_for_admins(&self, action: OwnerAction, user: &User) -> bool {
         match action {
             OwnerAction::ChangeAddress => !self.backend.settings.allow_address_change,
             OwnerAction::Delete => {

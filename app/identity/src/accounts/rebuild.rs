@@ -16,7 +16,7 @@ use crate::people::{self, PersonRow};
 /// Stages the unique keys, the row and the place among the administrators of an account.
 ///
 /// If two accounts have one address, the one that was written last keeps it. The other is disabled, and cannot be
-/// enabled until an operator has given it another. If two have one user name, one of them was invited and has given
+/// enabled until an admin has given it another. If two have one user name, one of them was invited and has given
 /// it up since, so that one gets a new name. If two have one login name, both lose it.
 ///
 /// # Errors

@@ -15,7 +15,7 @@ use crate::audit::Actor;
 #[derive(Serialize, Deserialize)]
 pub struct AddressEntry {
     pub user: UserId,
-    /// Whether the account has given the address up, and it stays taken until the owner or an operator releases it.
+    /// Whether the account has given the address up, and it stays taken until the owner or an admin releases it.
     pub is_reserved: bool,
 }
 

@@ -8,7 +8,7 @@
 //! | `recipe` | the recipe with which one was added |
 //! | `restriction` | the stricter settings that older OpenID grants must still meet |
 //! | `sent_groups` | the groups that an application receives |
-//! | `fields`, `lists`, `invalid_field` | an application as operators write it, and its validation |
+//! | `fields`, `lists`, `invalid_field` | an application as admins write it, and its validation |
 //! | `declarations` | those of the configuration files |
 //! | `groups` | the groups, by id and by name |
 //! | `catalog`, `registry` | all of that at one moment, and keeping it current on every instance |

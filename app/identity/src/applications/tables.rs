@@ -14,7 +14,7 @@ use super::icon::IconImage;
 const APPLICATIONS: &str = "application";
 const GROUPS: &str = "group";
 
-/// A refused request or a failed back-channel logout, as operators see it.
+/// A refused request or a failed back-channel logout, as admins see it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RefusedRequest {
     pub at: Timestamp,

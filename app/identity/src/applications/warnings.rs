@@ -1,4 +1,4 @@
-//! Settings of an application that are valid, but may not do what the operator means.
+//! Settings of an application that are valid, but may not do what the admin means.
 
 use postern_core::model::GroupName;
 use postern_core::rules::SignUp;

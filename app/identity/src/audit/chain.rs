@@ -37,7 +37,7 @@ pub(super) const COUNTED_DAYS: i64 = 30;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, EnumIter)]
 #[strum(serialize_all = "snake_case")]
 pub(super) enum Class {
-    /// What operators and the directory change. Up to version 0.2.0, it also got the events of [`Self::SelfService`].
+    /// What admins and the directory change. Up to version 0.2.0, it also got the events of [`Self::SelfService`].
     Changes,
     /// Everyday use, and whatever else an account can repeat without a limit.
     Activity,
@@ -71,7 +71,7 @@ impl Class {
             | Action::FactorCloned
             | Action::FactorThrottled
             | Action::FactorVerified
-            | Action::OperatorRefused
+            | Action::AdminRefused
             | Action::QuorumCodeShown
             | Action::QuorumDealt
             | Action::QuorumRedealt
@@ -89,7 +89,7 @@ impl Class {
                 Self::SelfService
             }
             action if is_by_owner && is_self_service(action) => Self::SelfService,
-            // These name the owner of the key by address, and have no subject. Only an operator's have a level.
+            // These name the owner of the key by address, and have no subject. Only an admin's have a level.
             Action::ApiKeyActivated | Action::ApiKeyDisabled | Action::ApiKeyResumed
                 if event.actor.kind == ActorKind::Session && event.level.is_none() =>
             {
@@ -388,7 +388,7 @@ mod tests {
     }
 
     #[test]
-    fn owners_of_api_keys_cannot_displace_what_operators_do_to_them() {
+    fn owners_of_api_keys_cannot_displace_what_admins_do_to_them() {
         let class = |action, level| {
             let actor = Actor { kind: ActorKind::Session, id: Some([1; 16].into()), ..Actor::ANONYMOUS };
             Class::of(&AuditEvent { actor, level, ..AuditEvent::sample(action, 1) })

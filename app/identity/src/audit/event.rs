@@ -118,7 +118,7 @@ actions! {
     InvitationRevoked "invitation.revoked",
     InvitationSent "invitation.sent",
     LogLevelChanged "log_level.changed",
-    OperatorRefused "operator.refused",
+    AdminRefused "operator.refused",
     QuorumCodeShown "quorum.code_shown",
     QuorumDealt "quorum.dealt",
     QuorumRedealt "quorum.redealt",

@@ -22,7 +22,7 @@ const SEGMENTS_PER_COMMIT: usize = 500;
 /// How long expired events, which no reader sees, are left to accumulate.
 const EXPIRY_DELAY: Duration = Duration::from_hours(1);
 
-/// From this percentage of a limit on, operators are warned.
+/// From this percentage of a limit on, admins are warned.
 const WARNING_PERCENT: u64 = 80;
 
 /// A class that has exceeded its share is cut to this percentage of it, so that drops are rare.
@@ -42,7 +42,7 @@ const MEMORY_FULL_PERCENT: u64 = 95;
 pub struct Usage {
     /// All events.
     pub bytes: u64,
-    /// The actions of operators.
+    /// The actions of admins.
     pub change_bytes: u64,
     /// What people have changed in their own accounts.
     pub self_service_bytes: u64,
@@ -72,7 +72,7 @@ impl Usage {
         Limit { bytes: if is_futile { u64::MAX } else { bytes }, is_store_full }
     }
 
-    /// Returns a sentence for operators if events are dropped for lack of space, or soon will be.
+    /// Returns a sentence for admins if events are dropped for lack of space, or soon will be.
     pub fn warning(&self, memory: Option<StoreMemory>) -> Option<String> {
         let setting = if self.is_limited_by_store(memory) { "the maxmemory of Redis" } else { "audit.max_bytes" };
         let (what, bytes, limit) =

@@ -64,7 +64,7 @@ pub enum AccountChange {
         unconfirmed_keys: Vec<FactorSummary>,
     },
     KeyApproved(FactorSummary),
-    /// An operator confirmed a key that was approved already, so there is nothing to report.
+    /// An admin confirmed a key that was approved already, so there is nothing to report.
     KeyConfirmed(FactorSummary),
     /// The owner confirmed a key for the role.
     RoleKeyConfirmed(FactorSummary),
@@ -160,7 +160,7 @@ impl AccountChange {
             | Self::AppPasswordRemoved(name)
             | Self::AdminTokenCreated(name)
             | Self::TokenAssigned(name) => Some(name.clone()),
-            // Names can change and repeat, so this has the id too, as when an operator confirms a key.
+            // Names can change and repeat, so this has the id too, as when an admin confirms a key.
             Self::RoleKeyConfirmed(key) => Some(format!("{} ({})", key.name, key.id)),
             Self::RoleChanged(role) => role.map(|role| role.name().to_owned()),
             _ => self.factor().map(|factor| factor.name.clone()),
@@ -357,8 +357,8 @@ pub struct ChangeOrigin {
 }
 
 impl ChangeOrigin {
-    pub fn operator(at: Timestamp) -> Self {
-        Self { source: EventSource::Operator, browser: BrowserName::default(), session: None, at }
+    pub fn admin(at: Timestamp) -> Self {
+        Self { source: EventSource::Admin, browser: BrowserName::default(), session: None, at }
     }
 
     /// Names the browser, if it is known, and its network.

@@ -128,7 +128,7 @@ fn notification(change: &AccountChange) -> Sample {
         _ => (Some(REPORT_LINK), Some(REPORT_LINK.to_owned())),
     };
     let origin = match kind {
-        EventKind::Reset | EventKind::Unblocked => ChangeOrigin::operator(at()),
+        EventKind::Reset | EventKind::Unblocked => ChangeOrigin::admin(at()),
         EventKind::ApplicationLocked => ChangeOrigin {
             source: EventSource::Network("192.0.2.7".to_owned()),
             browser: BrowserName::default(),
@@ -151,7 +151,7 @@ fn digest_sample() -> Sample {
     let digest = Digest {
         counts: vec![(EventKind::Renamed, 4_797), (EventKind::Exported, 1)],
         until: at() + Duration::from_mins(2),
-        sources: vec![EventSource::Network("192.0.2.7".to_owned()), EventSource::Operator],
+        sources: vec![EventSource::Network("192.0.2.7".to_owned()), EventSource::Admin],
         has_more_sources: true,
         report_link: Some(REPORT_LINK.to_owned()),
         language: i18n::current(),

@@ -1,4 +1,4 @@
-//! Hardware tokens whose seed was set in the factory. Operators import them into an inventory and assign them, and the
+//! Hardware tokens whose seed was set in the factory. Admins import them into an inventory and assign them, and the
 //! user confirms a token with two codes. From then on it is an ordinary TOTP or HOTP factor.
 
 mod csv;

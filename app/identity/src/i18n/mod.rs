@@ -152,11 +152,11 @@ pub fn browser_name(name: &BrowserName) -> String {
     }
 }
 
-/// Formats an event's source for display: a network address or the operator.
+/// Formats an event's source for display: a network address or the admin.
 pub fn event_source(source: &EventSource) -> String {
     match source {
         EventSource::Network(network) => network.clone(),
-        EventSource::Operator => t!("notification-operator"),
+        EventSource::Admin => t!("notification-admin"),
     }
 }
 

@@ -1,4 +1,4 @@
-//! The list of people, which operators search, sort and count. Each account has a row, which changes in its commit.
+//! The list of people, which admins search, sort and count. Each account has a row, which changes in its commit.
 //!
 //! | file | contents |
 //! |---|---|

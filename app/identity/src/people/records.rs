@@ -54,7 +54,7 @@ pub struct PersonRow {
     /// See [`has_unverified_address`].
     #[serde(default)]
     pub has_unverified_address: bool,
-    /// Whether its entry is back, and no operator has enabled or disabled the account.
+    /// Whether its entry is back, and no admin has enabled or disabled the account.
     #[serde(default)]
     pub has_undecided_return: bool,
     /// The entry of the directory that the account follows. Its texts keep their case.

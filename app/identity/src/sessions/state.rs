@@ -118,7 +118,7 @@ impl SessionState {
     }
 
     /// Returns the approval code of a security key, if this session has registered or verified it. People read an
-    /// approval code to an operator, so they must never see that of a key which somebody else has added.
+    /// approval code to an admin, so they must never see that of a key which somebody else has added.
     pub fn approval_code(&self, key: &FactorRecord) -> Option<String> {
         self.verified_at(key.id).and_then(|_| security_key::approval_code(key))
     }

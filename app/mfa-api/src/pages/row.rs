@@ -164,7 +164,7 @@ fn suspension_notice(client: &Client, account: Option<UserId>) -> AnyView {
         Some(SuspensionCause::Report) => t!("clients-suspended-report"),
         Some(SuspensionCause::Deletion) => t!("clients-suspended-deletion"),
         Some(SuspensionCause::ForgottenAddress) => t!("clients-suspended-address"),
-        Some(SuspensionCause::Operator) => t!("clients-suspended-operator"),
+        Some(SuspensionCause::Admin) => t!("clients-suspended-admin"),
         None => t!("clients-suspended-disabled"),
     };
     let remedy = t!("clients-suspended-remedy", contact = contact());

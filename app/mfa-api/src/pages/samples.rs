@@ -68,7 +68,7 @@ fn suspended_list() -> KeyList {
         let client = Client { is_owner_disabled, suspended_by, issuer, ..client(&KEY.replace('3', digit)) };
         OwnedClient { client, usage: Usage::default(), emails_today: 0, throttled_users: 0 }
     };
-    let mut handed_over = row("7", 1, Some(SuspensionCause::Operator));
+    let mut handed_over = row("7", 1, Some(SuspensionCause::Admin));
     handed_over.client.is_handed_over = true;
     let keys = vec![
         handed_over,

@@ -126,7 +126,7 @@ impl AccountAction {
         }
     }
 
-    /// Returns the name of the field in which the operator enters the action's value, if there is one.
+    /// Returns the name of the field in which the admin enters the action's value, if there is one.
     pub const fn input(self) -> Option<&'static str> {
         match self {
             Self::ApproveKey => Some("fingerprint"),

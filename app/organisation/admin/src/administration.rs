@@ -1,4 +1,4 @@
-//! The entry to the use cases, for one operator.
+//! The entry to the use cases, for one admin.
 
 use std::sync::Arc;
 
@@ -16,8 +16,8 @@ use postern_identity::sessions::UserSessions;
 use postern_identity::{AccountDeletion, ApiKeys, Backend, Verifier};
 use postern_sso::oidc::Provider;
 
+use super::admin::{Admin, Identity};
 use super::attempt::Attempt;
-use super::operator::{Identity, Operator};
 use crate::upkeep::Upkeep;
 
 /// What the services of the areas are built from. Each takes only what it needs.
@@ -43,11 +43,11 @@ pub struct Dependencies {
     pub directory: DirectorySync,
 }
 
-/// Hands out the service of each area, bound to one operator. An area adds the method that builds its own.
+/// Hands out the service of each area, bound to one admin. An area adds the method that builds its own.
 #[derive(Clone)]
 pub struct Administration {
     pub(crate) dependencies: Arc<Dependencies>,
-    operator: Operator,
+    admin: Admin,
 }
 
 impl Administration {
@@ -68,10 +68,10 @@ impl Administration {
         self.acting_as(Identity::unrestricted(ActorKind::Demo, None))
     }
 
-    /// Names the request that the audit log records if the operator is refused.
+    /// Names the request that the audit log records if the admin is refused.
     #[must_use]
     pub fn for_request(mut self, request: &Parts) -> Self {
-        self.operator.attempt = Arc::new(Attempt::of(request));
+        self.admin.attempt = Arc::new(Attempt::of(request));
         self
     }
 
@@ -79,22 +79,23 @@ impl Administration {
     /// console passkey that proves the session.
     #[must_use]
     pub fn with_assertion(mut self, factor: FactorId) -> Self {
-        self.operator.has_own_assertion = self.operator.identity.key == Some(factor);
+        self.admin.has_own_assertion = self.admin.identity.key == Some(factor);
         self
     }
 
     /// Adds parameters of the [request](Self::for_request). Only those that name an action or a target are kept.
     #[must_use]
     pub fn with_parameters(mut self, parameters: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<str>)>) -> Self {
-        let attempt = Arc::make_mut(&mut self.operator.attempt);
+        let attempt = Arc::make_mut(&mut self.admin.attempt);
         for (name, value) in parameters {
             attempt.add(name.as_ref(), value.as_ref());
         }
         self
     }
 
-    pub const fn operator(&self) -> &Operator {
-        &self.operator
+    /// Returns the admin who calls the use cases.
+    pub const fn caller(&self) -> &Admin {
+        &self.admin
     }
 
     pub(crate) fn acting_as(&self, identity: Identity) -> Self {
@@ -103,11 +104,11 @@ impl Administration {
 
     fn bind(dependencies: Arc<Dependencies>, identity: Identity) -> Self {
         let Dependencies { backend, editor, audit, .. } = &*dependencies;
-        let operator = Operator::new(identity, Arc::clone(backend), editor.clone(), audit.clone());
-        Self { dependencies, operator }
+        let admin = Admin::new(identity, Arc::clone(backend), editor.clone(), audit.clone());
+        Self { dependencies, admin }
     }
 
-    /// Returns the zone in which operators enter dates.
+    /// Returns the zone in which admins enter dates.
     pub fn time_zone(&self) -> &TimeZone {
         &self.dependencies.backend.settings.time_zone
     }

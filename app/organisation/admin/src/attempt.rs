@@ -1,4 +1,4 @@
-//! What an operator has asked for, as the audit log records it if they are refused.
+//! What an admin has asked for, as the audit log records it if they are refused.
 //!
 //! It is taken from the request, because a permission is checked before anything is parsed or looked up.
 

@@ -8,8 +8,8 @@ use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog};
 use postern_identity::import::quoted;
 use postern_identity::{ApiKeys, Suspension};
 
+use crate::admin::Admin;
 use crate::error::RequestRefusal;
-use crate::operator::Operator;
 
 /// Parses the last day of access in `zone`, or a time (RFC 3339). Returns the first instant without access.
 ///
@@ -48,14 +48,14 @@ impl EndDateChange {
         if self.new.is_some_and(|new| new <= now) { Err(RequestRefusal::EndDateInPast) } else { Ok(()) }
     }
 
-    pub fn event(self, operator: &Operator) -> AuditEvent {
+    pub fn event(self, admin: &Admin) -> AuditEvent {
         let old = self.old.map(Timestamp::rfc3339);
         let new = self.new.map(Timestamp::rfc3339);
-        operator.event(Action::EndDateChanged).change("ends_at", old.as_deref(), new.as_deref())
+        admin.event(Action::EndDateChanged).change("ends_at", old.as_deref(), new.as_deref())
     }
 }
 
-/// Disables an account whose end date has passed at `time`, with the mark that only an operator lifts. Returns whether
+/// Disables an account whose end date has passed at `time`, with the mark that only an admin lifts. Returns whether
 /// the account has changed.
 pub(crate) async fn disable_if_ended(
     tx: &mut Transaction<'_>,

@@ -21,7 +21,7 @@ use super::problems::{
 /// It is not the core's [`UseCaseError`], because the orphan rule would keep `?` from converting that between areas.
 #[derive(Debug)]
 pub enum AdminError<R> {
-    /// The request was rejected for a reason that the operator can act on.
+    /// The request was rejected for a reason that the admin can act on.
     Refused(R),
     /// A server-side failure.
     InternalError(InternalError),
@@ -91,11 +91,11 @@ impl<R> From<AdminError<R>> for UseCaseError<R> {
     }
 }
 
-/// What any use case can refuse: the operator, the account that they name, or a value.
+/// What any use case can refuse: the admin, the account that they name, or a value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RequestRefusal {
     Shared(Refusal),
-    /// The operator has no role, or lacks the permission.
+    /// The admin has no role, or lacks the permission.
     Forbidden,
     /// An admin token tried to grant a role, confirm a key for one, or enable an account that has one.
     NotWithToken,
@@ -121,8 +121,8 @@ pub enum RequestRefusal {
 pub type Result<T, E = AdminError<RequestRefusal>> = std::result::Result<T, E>;
 
 impl RequestRefusal {
-    /// The operator owns the account, and the change is reserved for another operator.
-    pub const OWN_ACCOUNT: Self = Self::Shared(Refusal::OperatorOnly);
+    /// The admin owns the account, and the change is reserved for another admin.
+    pub const OWN_ACCOUNT: Self = Self::Shared(Refusal::AdminOnly);
 
     /// Explains the refusal in the current language.
     pub fn message(&self) -> String {
@@ -144,7 +144,7 @@ impl RequestRefusal {
             Self::Shared(Refusal::AddressReserved | Refusal::AddressReplaced { .. }) => t!("import-address-reserved"),
             Self::Shared(Refusal::AddressNotReserved) => t!("admin-refusal-address-not-reserved"),
             Self::Shared(Refusal::AccountDisabled) => t!("admin-reason-disabled"),
-            Self::Shared(Refusal::OperatorOnly) => t!("admin-refusal-own-account"),
+            Self::Shared(Refusal::AdminOnly) => t!("admin-refusal-own-account"),
             Self::Shared(other) => t!("admin-refusal-other", code = other.code()),
         }
     }
@@ -173,7 +173,7 @@ impl ToProblem for RequestRefusal {
             Self::Shared(Refusal::AddressReserved | Refusal::AddressReplaced { .. }) => ADDRESS_RESERVED,
             Self::Shared(Refusal::AddressNotReserved) => ADDRESS_NOT_RESERVED,
             Self::Shared(Refusal::AccountDisabled) => TARGET_DISABLED,
-            Self::Shared(Refusal::OperatorOnly) => OWN_ACCOUNT,
+            Self::Shared(Refusal::AdminOnly) => OWN_ACCOUNT,
             Self::Shared(other) => return other.to_problem(),
         };
         Problem::new(kind, self.message())

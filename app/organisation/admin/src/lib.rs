@@ -1,7 +1,7 @@
 //! Administration. The console (`/admin`), the API (`/api/v1/admin`) and the command line call the same use cases.
 //!
 //! Each area is a folder with its service and, where it has any, its refusals, problem types and routes. Services come
-//! from an [`Administration`], which is bound to one [`Operator`]. Routes get that only from the [`Authorizer`].
+//! from an [`Administration`], which is bound to one [`Admin`]. Routes get that only from the [`Authorizer`].
 //!
 //! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
 //!
@@ -30,7 +30,7 @@
 //! | `status_api` | [`LogFilters`] | the status routes, which take a password and no role |
 //! | [`upkeep`] | [`Upkeep`](upkeep::Upkeep) | background work on accounts: follow-ups, summarised failures, unused accounts |
 //!
-//! The areas share `operator`, which checks permissions, `targets`, which finds and saves accounts, and `error`.
+//! The areas share `admin`, which checks permissions, `targets`, which finds and saves accounts, and `error`.
 //! [`checks`] lists what can be wrong with an installation.
 
 #[macro_use]
@@ -41,6 +41,7 @@ mod access_review;
 mod account_action;
 mod accounts;
 mod actions;
+mod admin;
 mod admin_tokens;
 mod administration;
 mod api;
@@ -60,7 +61,6 @@ mod hardware_tokens;
 mod import_report;
 mod inspection;
 mod invitations;
-mod operator;
 mod overview;
 mod people;
 mod privileges;
@@ -80,6 +80,7 @@ pub use access_review::{AccessReview, AccessReviewService, ReviewFormat};
 pub use account_action::AccountAction;
 pub use accounts::{AccountRefusal, AccountService, IssuedRecoveryLink};
 pub use actions::{AccountOperation, ActionOutcome, Skip};
+pub use admin::Admin;
 pub use admin_tokens::{AdminTokenRefusal, AdminTokenService, NewAdminToken};
 pub use administration::{Administration, Dependencies};
 pub use api_keys::{ApiKeyFilter, ApiKeyRefusal, ApiKeyService, ApiKeyStatus, ApiKeyView};
@@ -112,11 +113,10 @@ pub use invitations::{
     ImportPreview, Invitation, InvitationRefusal, InvitationReport, InvitationService, InviteeFields,
     PlannedInvitation, parse_groups,
 };
-pub use operator::Operator;
 pub use overview::{Administrators, Overview, OverviewService, Totals};
 pub use people::{BulkEntry, BulkPreview, BulkResults, ListedPerson, MAX_BULK, PeopleList, PeopleService, Selection};
 pub use refusal::{AdminRefusal, Result};
-pub use status_api::{Admin, AdminAuthenticator, LogFilter, LogFilters, Login};
+pub use status_api::{AdminAuthenticator, LogFilter, LogFilters, Login, StatusCredentials};
 pub use targets::{AccountRef, has_console_passkey};
 pub use views::{NamedPerson, PAGE_SIZE};
 

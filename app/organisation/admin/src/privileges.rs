@@ -1,4 +1,4 @@
-//! What an account has that not every operator can grant. Enabling an account grants all of it again.
+//! What an account has that not every admin can grant. Enabling an account grants all of it again.
 
 use postern_core::model::Permission::{self, ManageAccounts, ManageApplications, ManageRoles};
 use postern_core::model::{EmailAddress, User, UserId};
@@ -15,7 +15,7 @@ pub(crate) fn is_outside(backend: &Backend, address: &EmailAddress) -> bool {
     !is_public && !is_at_own_domain(backend, address)
 }
 
-/// Returns the permissions to grant what an account has, which an operator needs to enable it.
+/// Returns the permissions to grant what an account has, which an admin needs to enable it.
 pub(crate) fn permissions_to_enable(backend: &Backend, catalog: &Catalog, id: UserId, user: &User) -> Vec<Permission> {
     let Some(row) = PersonRow::of(user) else { return Vec::new() };
     let has_group = row.groups.iter().any(|group| !catalog.groups().is_deleted(*group));
@@ -28,7 +28,7 @@ pub(crate) fn permissions_to_enable(backend: &Backend, catalog: &Catalog, id: Us
     permissions
 }
 
-/// Returns whether an account has something that the directory cannot grant: a role, a group from an operator, or a
+/// Returns whether an account has something that the directory cannot grant: a role, a group from an admin, or a
 /// rule that names it.
 pub(crate) fn exceed_directory(catalog: &Catalog, id: UserId, row: &PersonRow) -> bool {
     let is_from_directory = |group| row.entry.as_ref().is_some_and(|entry| entry.groups.contains(group));

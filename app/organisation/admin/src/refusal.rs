@@ -85,7 +85,7 @@ impl AdminRefusal {
         }
     }
 
-    /// Returns whether the operator has to verify their key again.
+    /// Returns whether the admin has to verify their key again.
     pub fn is_step_up(&self) -> bool {
         matches!(self.shared(), Some(Refusal::StepUp { .. }))
     }

@@ -1,4 +1,4 @@
-//! The accounts that an operator acts on: finding them, and saving a change with its audit event.
+//! The accounts that an admin acts on: finding them, and saving a change with its audit event.
 
 use std::fmt::Display;
 use std::sync::Arc;
@@ -14,9 +14,9 @@ use postern_identity::audit::AuditEvent;
 use postern_identity::email::AccountChange;
 use postern_identity::people::{People, PeopleCursor};
 
+use super::admin::Admin;
 use super::administration::Administration;
 use super::error::{AdminError, RequestRefusal, Result};
-use super::operator::Operator;
 use crate::account_action::AccountAction;
 
 /// Names an account: by its id, its user name or its address. A former address finds it only to show, disable or delete
@@ -36,10 +36,10 @@ impl From<AuditEvent> for Change {
     }
 }
 
-/// Finds the accounts that an operator names, and lets only those be changed that the operator may change.
+/// Finds the accounts that an admin names, and lets only those be changed that the admin may change.
 #[derive(Clone)]
 pub(crate) struct Targets {
-    operator: Operator,
+    admin: Admin,
     backend: Arc<Backend>,
     editor: Arc<AccountEditor>,
     repository: UserRepository,
@@ -49,7 +49,7 @@ pub(crate) struct Targets {
 impl Administration {
     pub(crate) fn targets(&self) -> Targets {
         Targets {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             backend: self.dependencies.backend.clone(),
             editor: self.dependencies.editor.clone(),
             repository: self.dependencies.repository.clone(),
@@ -98,22 +98,22 @@ impl Targets {
         Ok(FoundAccount { id, user })
     }
 
-    /// Finds an account on which the operator may take this action.
+    /// Finds an account on which the admin may take this action.
     pub(crate) async fn find_for(&self, action: AccountAction, account: AccountRef<'_>) -> Result<FoundAccount> {
         let found = self.find_target(action.permission(), account).await?;
-        self.operator.check_own_account(action, found.id)?;
+        self.admin.check_own_account(action, found.id)?;
         Ok(found)
     }
 
-    /// Finds an account that the operator may change with this permission. An address names only the account that has
+    /// Finds an account that the admin may change with this permission. An address names only the account that has
     /// it now: what is meant for the next `cfo@example.org` must not go to the last one.
     pub(crate) async fn find_target(&self, permission: Permission, account: AccountRef<'_>) -> Result<FoundAccount> {
-        self.operator.require(permission)?;
+        self.admin.require(permission)?;
         let found = match account.to_string().parse::<EmailAddress>() {
             Ok(address) => self.find_by_current_address(&address).await?,
             Err(_) => self.find_account(account).await?,
         };
-        self.operator.check_target(&found.user)?;
+        self.admin.check_target(&found.user)?;
         Ok(found)
     }
 
@@ -128,15 +128,15 @@ impl Targets {
 
     /// Like [`Self::find_for`], but also finds an account by a former address.
     pub(crate) async fn find_leaver(&self, action: AccountAction, account: AccountRef<'_>) -> Result<UserId> {
-        self.operator.require(action.permission())?;
+        self.admin.require(action.permission())?;
         let id = self.find_id(account).await?;
-        self.operator.check_own_account(action, id)?;
+        self.admin.check_own_account(action, id)?;
         Ok(id)
     }
 
     /// Returns a change of which the owner is notified.
     pub(crate) fn notified_change(&self, change: AccountChange) -> Change {
-        let event = AuditEvent { detail: change.audit_detail(), ..self.operator.event(change.kind().into()) };
+        let event = AuditEvent { detail: change.audit_detail(), ..self.admin.event(change.kind().into()) };
         Change { event, notification: Some(change) }
     }
 
@@ -157,11 +157,11 @@ impl Targets {
         }
     }
 
-    /// Begins a change to an account that the operator may change. The commit fails if they lose their role meanwhile.
+    /// Begins a change to an account that the admin may change. The commit fails if they lose their role meanwhile.
     pub async fn edit(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
-        self.operator.authorise_again(tx).await?;
+        self.admin.authorise_again(tx).await?;
         let edit = self.editor.edit(tx, id).await?.ok_or(RequestRefusal::NoAccount)?;
-        self.operator.check_target(&edit.user)?;
+        self.admin.check_target(&edit.user)?;
         Ok(edit)
     }
 
@@ -181,8 +181,8 @@ pub(crate) fn second_factors(user: &User) -> impl Iterator<Item = &FactorRecord>
 pub(crate) fn record_change(edit: &mut UserEdit<'_>, change: Change) -> Result<(), InternalError> {
     edit.effects.audit.push(change.event.about(edit.id, &edit.user));
     if let Some(change) = change.notification {
-        edit.effects.log_external(change.kind(), EventSource::Operator)?;
-        edit.effects.notify_of_operator(&edit.user, &change)?;
+        edit.effects.log_external(change.kind(), EventSource::Admin)?;
+        edit.effects.notify_of_admin(&edit.user, &change)?;
     }
     Ok(())
 }

@@ -175,7 +175,7 @@ impl Upkeep {
                 // It may be anybody's address.
                 event.address = None;
             }
-            for event in events.iter_mut().filter(|event| event.action == Action::OperatorRefused) {
+            for event in events.iter_mut().filter(|event| event.action == Action::AdminRefused) {
                 event.subject = InternalError::skip_unreadable(self.target_of(event).await)?;
             }
             self.audit.record_all(merge_failures(events.clone())).await
@@ -184,7 +184,7 @@ impl Upkeep {
         recorded.inspect_err(|_| events.into_iter().for_each(|event| self.audit.count_failure(event)))
     }
 
-    /// Writes the failures that this instance has counted, so that operators see them. Reading goes on if that fails.
+    /// Writes the failures that this instance has counted, so that admins see them. Reading goes on if that fails.
     pub(crate) async fn flush_failures(&self) {
         metrics::best_effort("audit event", self.record_failures().await);
     }
@@ -204,7 +204,7 @@ impl Upkeep {
         })
     }
 
-    /// Returns the account that a refused operator has named by its address, user name or id.
+    /// Returns the account that a refused admin has named by its address, user name or id.
     async fn target_of(&self, event: &AuditEvent) -> Result<Option<Subject>, InternalError> {
         let Some(text) = named_account(&event.values) else { return Ok(None) };
         let now = self.backend.now();

@@ -1,4 +1,4 @@
-//! `/admin/api-tokens`: the operator's own tokens for the admin API.
+//! `/admin/api-tokens`: the admin's own tokens for the admin API.
 
 use postern_admin::{AdminTokenRefusal, Administration, NewAdminToken, RequestRefusal, Result, parse};
 use postern_core::model::{AdminToken, Permission};
@@ -32,7 +32,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_list(admin: Administration, frame: Frame) -> Result<Reply> {
-    let tokens = if admin.operator().actor().id.is_some() { Some(own_tokens().await?) } else { None };
+    let tokens = if admin.caller().actor().id.is_some() { Some(own_tokens().await?) } else { None };
     Ok(page_reply(t!("console-api-tokens"), list_view(frame, tokens)))
 }
 

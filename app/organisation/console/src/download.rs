@@ -8,7 +8,7 @@ use postern_web::ui::{Site, error_reply};
 
 use super::authorize_session;
 
-/// Responds to an operator with `file`. If that is refused, redirects to the URL `page`, which says why.
+/// Responds to an admin with `file`. If that is refused, redirects to the URL `page`, which says why.
 pub async fn download<F: Future<Output = Result<Response>>>(
     authorizer: &Authorizer,
     site: &Site,

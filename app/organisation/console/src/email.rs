@@ -22,7 +22,7 @@ pub fn routes() -> Routes {
 #[server(prefix = "/forms", endpoint = "admin/settings/test-email", protocol = HtmlForm)]
 async fn test_address(address: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(Permission::SupportAccounts)?;
+    admin.caller().require(Permission::SupportAccounts)?;
     send_test(&admin, &parse(address.text(), "address")?, paths::SETTINGS).await
 }
 
@@ -34,7 +34,7 @@ async fn summarize_test_address(form: TestAddress) -> UiResult<ActionSummary> {
 #[server(prefix = "/forms", endpoint = "admin/people/test-email", protocol = HtmlForm)]
 async fn test_person(id: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(Permission::SupportAccounts)?;
+    admin.caller().require(Permission::SupportAccounts)?;
     let account = admin.inspection().account(&id.text()).await?;
     let reply = send_test(&admin, &parse(&account.address.address, "address")?, paths::PERSON).await?;
     Ok(reply.for_id(&account.id))

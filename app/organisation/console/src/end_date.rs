@@ -7,7 +7,7 @@ use postern_web::ui::prelude::*;
 
 use crate::Frame;
 
-/// Returns the last moment of access, which falls on the day that the operator has entered. `ends_at` is RFC 3339.
+/// Returns the last moment of access, which falls on the day that the admin has entered. `ends_at` is RFC 3339.
 pub fn last_moment(ends_at: Option<&str>) -> Option<Timestamp> {
     ends_at?.parse().ok().map(Timestamp::just_before)
 }

@@ -1,4 +1,4 @@
-//! The admin console, `/admin`. Pages show only what their operator may do, and the use cases check it again.
+//! The admin console, `/admin`. Pages show only what their admin may do, and the use cases check it again.
 //!
 //! A file with one page has `load_page`, which reads what the page needs, and `view`, which renders it. A file with
 //! several names them `load_*` and `*_view`. The nearest `samples.rs` renders each view with fixture data.
@@ -100,7 +100,7 @@ impl Frame {
     async fn load(admin: &Administration, page: Page) -> Result<Self> {
         let request = request()?;
         let permissions =
-            Permission::VARIANTS.iter().copied().filter(|permission| admin.operator().has(*permission)).collect();
+            Permission::VARIANTS.iter().copied().filter(|permission| admin.caller().has(*permission)).collect();
         let role = if request.context.is_signed_in() {
             request.state().await?.user().role().map(|grant| grant.role)
         } else {
@@ -126,7 +126,7 @@ impl Frame {
         self.permissions.contains(&permission)
     }
 
-    /// Returns whether the operator may use a permission on a person who has a role or none.
+    /// Returns whether the admin may use a permission on a person who has a role or none.
     pub fn may_change(&self, has_role: bool, permission: Permission) -> bool {
         permissions_to_change(has_role, permission).all(|permission| self.has(permission))
     }
@@ -161,10 +161,10 @@ fn permissions_to_change(has_role: bool, permission: Permission) -> impl Iterato
     has_role.then_some(Permission::ManageRoles).into_iter().chain([permission])
 }
 
-/// Like [`Frame::may_change`], but fails as `Operator::require` does.
+/// Like [`Frame::may_change`], but fails as `Admin::require` does.
 fn require_to_change(admin: &Administration, has_role: bool, permission: Permission) -> Result<()> {
     for permission in permissions_to_change(has_role, permission) {
-        admin.operator().require(permission)?;
+        admin.caller().require(permission)?;
     }
     Ok(())
 }
@@ -203,7 +203,7 @@ async fn authorize() -> Result<Administration> {
 }
 
 trait ConsoleRoutes {
-    /// Adds a page for operators. [`load`] runs its loader.
+    /// Adds a page for admins. [`load`] runs its loader.
     fn console_page<F>(self, page: Page, loader: fn(Administration, Frame) -> F) -> Self
     where
         F: Future<Output = Result<Reply>> + Send + 'static;
@@ -218,9 +218,9 @@ impl ConsoleRoutes for Routes {
     }
 }
 
-/// Loads a page for an operator. Anybody else is asked to sign in or to verify a key, or is told what is missing.
+/// Loads a page for an admin. Anybody else is asked to sign in or to verify a key, or is told what is missing.
 ///
-/// A page with a form calls `Operator::require` first, so that a step-up comes before the form is filled in, and
+/// A page with a form calls `Admin::require` first, so that a step-up comes before the form is filled in, and
 /// returns to the same URL.
 fn load<'a, F: Future<Output = Result<Reply>> + Send + 'a>(
     page: Page,

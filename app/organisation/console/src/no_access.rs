@@ -9,7 +9,7 @@ use postern_web::ui::prelude::*;
 use super::Frame;
 use crate::components::{ConsolePage, page_reply};
 
-/// Tells an operator why a page was refused, with the status that the admin API gives for the same reason.
+/// Tells an admin why a page was refused, with the status that the admin API gives for the same reason.
 pub fn refusal_reply(frame: Frame, refusal: &AdminRefusal) -> Reply {
     let message = match refusal {
         AdminRefusal::Request(RequestRefusal::Forbidden) => message!("admin-no-access", contact = contact()),
@@ -28,7 +28,7 @@ pub fn refused_view(frame: Frame, Message { title, text }: Message) -> AnyView {
     .into_any()
 }
 
-/// Tells somebody who is no operator what they lack. In the demo, they can submit the form at `demo_form` instead.
+/// Tells somebody who is no admin what they lack. In the demo, they can submit the form at `demo_form` instead.
 pub fn no_access_view(state: &SessionState, demo_form: Option<&'static str>) -> AnyView {
     if state.user().role().is_some() && !has_console_passkey(state.user()) {
         let keys = state.enrolled().filter_map(|key| Some((key.name.clone(), state.approval_code(key)?)));

@@ -9,7 +9,7 @@
 //! |---|---|
 //! | `reader`, `read_error` | what a directory delivers, whatever its protocol |
 //! | `plan` | a pure function from entries and accounts to changes |
-//! | `report`, `runs` | what operators see of a plan, and of the last runs |
+//! | `report`, `runs` | what admins see of a plan, and of the last runs |
 //! | `link` | what is shown of the entry that an account follows |
 //! | `service`, `connection` | connecting a directory, beginning runs, and their status |
 //! | `active_run` | a run in progress, and the lease that admits one at a time |

@@ -1,4 +1,4 @@
-//! The link between an account and its entry, as operators and the account's owner are shown it.
+//! The link between an account and its entry, as admins and the account's owner are shown it.
 
 use postern_core::model::{DisplayAddress, EmailAddress, EntryStatus, GroupName, User};
 use postern_identity::accounts::address_of;

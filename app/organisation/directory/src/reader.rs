@@ -21,7 +21,7 @@ pub struct Entry {
     /// An id that survives renaming and is never reused, such as `entryUUID`. It has a colon only if it is a
     /// [`qualified_id`].
     pub id: Option<String>,
-    /// The distinguished name, by which an operator finds the entry.
+    /// The distinguished name, by which an admin finds the entry.
     pub dn: String,
     pub user_name: Option<String>,
     /// The `userPrincipalName` in Active Directory.

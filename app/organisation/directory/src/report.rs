@@ -1,4 +1,4 @@
-//! What operators see of a plan.
+//! What admins see of a plan.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -1,4 +1,4 @@
-//! What operators see of the last runs.
+//! What admins see of the last runs.
 
 use std::collections::BTreeMap;
 

@@ -15,7 +15,7 @@ use super::report::{Hold, Report};
 use super::runs::{DirectoryStatus, Health, Progress, RunKind};
 use super::tables;
 
-/// After this many failed or missed runs, an operator has to act.
+/// After this many failed or missed runs, an admin has to act.
 const MAX_MISSED_RUNS: u32 = 3;
 
 /// Starts directory runs and remembers them. Clones share the connection.

@@ -93,7 +93,7 @@ impl Setup {
         }
     }
 
-    /// Validates the first step. `sign_up` does not apply, because the link is the operator's invitation.
+    /// Validates the first step. `sign_up` does not apply, because the link is the admin's invitation.
     ///
     /// # Errors
     ///
@@ -262,7 +262,7 @@ impl Setup {
 
     /// Records the account and its passkey as the session's work, and the role as that of whoever issued the link.
     ///
-    /// The only email is the operator's, which has no "This wasn't me" link. After a typo in the address, such a link
+    /// The only email is the admin's, which has no "This wasn't me" link. After a typo in the address, such a link
     /// would let a stranger suspend the only key that opens the console.
     fn record_creation(
         &self,
@@ -281,8 +281,8 @@ impl Setup {
         let by_issuer = |action| self.audit.event(action, issuer.clone(), None).about(*id, user);
         effects.audit.push(by_issuer(Action::RoleGranted).detail(Role::Administrator.name()));
         effects.audit.push(by_issuer(Action::RoleKeyConfirmed).detail(format_args!("{} ({})", key.name, key.id)));
-        effects.log_external(EventKind::RoleChanged, EventSource::Operator)?;
-        effects.notify_of_operator(user, &AccountChange::RoleChanged(Some(Role::Administrator)))
+        effects.log_external(EventKind::RoleChanged, EventSource::Admin)?;
+        effects.notify_of_admin(user, &AccountChange::RoleChanged(Some(Role::Administrator)))
     }
 }
 

@@ -235,7 +235,7 @@ async fn suspending_the_only_second_factor_does_not_allow_email_only_sign_in() {
 }
 
 #[tokio::test]
-async fn reported_first_passkey_is_suspended_until_an_operator_approves_it() {
+async fn reported_first_passkey_is_suspended_until_an_admin_approves_it() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let mut key = Authenticator::new(1);
@@ -354,11 +354,11 @@ async fn email_change_authorised_with_security_key_cannot_be_reverted_with_totp(
 
 #[tokio::test]
 async fn email_change_is_revertible_without_verification_only_if_account_never_had_mfa() {
-    for requirement in [RestoreRequirement::Link, RestoreRequirement::Operator] {
+    for requirement in [RestoreRequirement::Link, RestoreRequirement::Admin] {
         let app = TestApp::open().await;
         let intruder = email_account(&app).await;
         intruder.change_address(BOB).await;
-        if requirement == RestoreRequirement::Operator {
+        if requirement == RestoreRequirement::Admin {
             intruder.enrol_totp().await;
             intruder.remove(&factor::totp::KIND).await.done();
         }

@@ -4,7 +4,7 @@ use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_admin::{Admin, AdminAuthenticator, Login};
+use postern_admin::{AdminAuthenticator, Login, StatusCredentials};
 use postern_core::model::{Network, Refusal};
 use postern_core::seal::PasswordHash;
 
@@ -25,7 +25,8 @@ impl AdminFixture {
         let blocking_pool = Arc::new(CountingPool::default());
         let app = TestApp::start(Options { blocking_pool: blocking_pool.clone(), ..Options::default() }).await;
         let hash = PasswordHash::generate(PASSWORD.as_bytes(), [7; 16]).expect("a hash");
-        let admin = Admin { user: "root".to_owned(), password: PasswordHash::parse(&hash).expect("a hash") };
+        let admin =
+            StatusCredentials { user: "root".to_owned(), password: PasswordHash::parse(&hash).expect("a hash") };
         Self { authenticator: AdminAuthenticator::new(app.portal.backend.clone(), admin), app, blocking_pool }
     }
 

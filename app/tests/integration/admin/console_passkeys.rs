@@ -8,7 +8,7 @@ use postern_testing::Authenticator;
 use serde_json::json;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, ticket};
-use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor, operator};
+use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor, sign_in_admin};
 
 impl Visitor {
     /// Confirms `key` for the role with an assertion of `signer`.
@@ -29,13 +29,13 @@ async fn add_key(owner: &Visitor, seed: u8) -> (FactorId, Authenticator) {
 }
 
 async fn opens_console(app: &TestApp, key: &mut Authenticator) -> bool {
-    app.visitor().await.sign_in_with_passkey(key).await.as_operator().await.is_ok()
+    app.visitor().await.sign_in_with_passkey(key).await.as_admin().await.is_ok()
 }
 
 #[tokio::test]
 async fn confirmation_is_audited_and_outlasts_the_key_that_made_it() {
     let app = TestApp::open().await;
-    let (ada, mut key) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, mut key) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let (second_id, mut second) = add_key(&ada, 2).await;
     let (third_id, mut third) = add_key(&ada, 3).await;
     assert!(!opens_console(&app, &mut third).await);
@@ -54,7 +54,7 @@ async fn confirmation_is_audited_and_outlasts_the_key_that_made_it() {
 async fn assertion_for_a_step_up_or_for_another_key_confirms_nothing() {
     let app = TestApp::open().await;
     let keys = &app.portal.security_keys;
-    let (ada, mut key) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, mut key) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let (spare, _) = add_key(&ada, 2).await;
     let (other, _) = add_key(&ada, 3).await;
 
@@ -69,7 +69,7 @@ async fn assertion_for_a_step_up_or_for_another_key_confirms_nothing() {
 #[tokio::test]
 async fn key_cannot_confirm_itself_in_a_session_with_a_fresh_proof_of_the_role() {
     let app = TestApp::open().await;
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let (id, mut spare) = add_key(&ada, 2).await;
 
     let refusal = ada.confirm_for_role(id, &mut spare).await.refusal();
@@ -79,7 +79,7 @@ async fn key_cannot_confirm_itself_in_a_session_with_a_fresh_proof_of_the_role()
 #[tokio::test]
 async fn key_must_be_approved_and_verified_in_the_same_session() {
     let app = TestApp::open().await;
-    let (ada, mut key) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, mut key) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let (elsewhere, _) = add_key(&ada, 2).await;
     let phone = ada.enrol_totp().await;
     app.advance(MINUTE);
@@ -95,7 +95,7 @@ async fn key_must_be_approved_and_verified_in_the_same_session() {
 async fn promotion_voids_confirmations_and_those_under_way() {
     let app = TestApp::open().await;
     let keys = &app.portal.security_keys;
-    let (ada, mut key) = operator(&app, ADA, Role::Auditor).await;
+    let (ada, mut key) = sign_in_admin(&app, ADA, Role::Auditor).await;
     let (second_id, mut second) = add_key(&ada, 2).await;
     let (third_id, _) = add_key(&ada, 3).await;
     ada.confirm_for_role(second_id, &mut key).await.done();
@@ -109,9 +109,9 @@ async fn promotion_voids_confirmations_and_those_under_way() {
 }
 
 #[tokio::test]
-async fn report_undoes_a_chain_of_confirmations_but_not_earlier_ones_or_an_operators() {
+async fn report_undoes_a_chain_of_confirmations_but_not_earlier_ones_or_an_admins() {
     let app = TestApp::open().await;
-    let (ada, mut key) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, mut key) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let (earlier_id, mut earlier) = add_key(&ada, 2).await;
     let (reported_id, mut reported) = add_key(&ada, 3).await;
     let (chained_id, mut chained) = add_key(&ada, 4).await;
@@ -142,12 +142,12 @@ async fn report_undoes_a_chain_of_confirmations_but_not_earlier_ones_or_an_opera
 #[tokio::test]
 async fn only_another_administrator_confirms_a_key_by_its_approval_code() {
     let app = TestApp::open().await;
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
-    let (bob, _) = operator(&app, BOB, Role::Administrator).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
+    let (bob, _) = sign_in_admin(&app, BOB, Role::Administrator).await;
     let (id, mut spare) = add_key(&ada, 2).await;
     let approval_code = ada.approval_code(id).await;
 
-    let own = ada.as_operator().await.expect("an administrator").accounts();
+    let own = ada.as_admin().await.expect("an administrator").accounts();
     assert_eq!(own.approve_key(&ADA, &approval_code).await.refusal(), RequestRefusal::OWN_ACCOUNT.into());
     assert_eq!(
         own.grant_role(&ADA, Role::Administrator, Some(&approval_code)).await.refusal(),
@@ -155,6 +155,6 @@ async fn only_another_administrator_confirms_a_key_by_its_approval_code() {
     );
     assert!(!opens_console(&app, &mut spare).await);
 
-    bob.as_operator_with_assertion().await.accounts().approve_key(&ADA, &approval_code).await.done();
+    bob.as_admin_with_assertion().await.accounts().approve_key(&ADA, &approval_code).await.done();
     assert!(opens_console(&app, &mut spare).await);
 }

@@ -16,14 +16,14 @@ use postern_testing::Authenticator;
 use crate::harness::accounts::{
     BOB, HOUR, MINUTE, email_account, recovery, report_latest, with_key, with_recovery_codes, with_totp,
 };
-use crate::harness::{ADA, ORIGIN, Options, ResultExt, TestApp, Visitor, operator};
+use crate::harness::{ADA, ORIGIN, Options, ResultExt, TestApp, Visitor, sign_in_admin};
 
 async fn diagnose(app: &TestApp, address: &str) -> (Vec<SignInMethod>, Vec<Reason>) {
     let diagnosis = app.portal.admin.diagnosis().diagnose(&address, None, None).await.done();
     (diagnosis.sign_in_methods, diagnosis.reasons)
 }
 
-async fn remove_as_operator(ada: &Visitor, kind: &FactorKind) {
+async fn remove_as_admin(ada: &Visitor, kind: &FactorKind) {
     ada.app.portal.admin.accounts().remove_factor(&ADA, ada.factor(kind).await.expect("a factor")).await.done();
 }
 
@@ -102,9 +102,9 @@ async fn invitation_works_unless_it_was_rejected_or_revoked() {
 async fn invitation_and_recovery_link_end_with_the_role_of_their_issuer() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
-    remove_as_operator(&ada, &totp::KIND).await;
+    remove_as_admin(&ada, &totp::KIND).await;
     assert_eq!(diagnose(&app, ADA).await, (vec![], vec![Reason::RecoveryLinkNeeded]));
-    let help_desk = operator(&app, "help@example.org", Role::HelpDesk).await.0.as_operator().await.expect("a role");
+    let help_desk = sign_in_admin(&app, "help@example.org", Role::HelpDesk).await.0.as_admin().await.expect("a role");
     let until = help_desk.accounts().issue_recovery_link(&ADA).await.done().expires_at;
     help_desk.invitations().invite(invitee("grace@example.org")).await.done();
     assert_eq!(diagnose(&app, ADA).await, (vec![RecoveryLink], vec![Reason::RecoveryLinkIssued { until }]));
@@ -117,7 +117,7 @@ async fn invitation_and_recovery_link_end_with_the_role_of_their_issuer() {
 async fn recovery_codes_are_a_way_in_until_the_last_is_used() {
     let app = TestApp::open().await;
     let (ada, _, codes) = with_recovery_codes(&app).await;
-    remove_as_operator(&ada, &totp::KIND).await;
+    remove_as_admin(&ada, &totp::KIND).await;
     for code in codes {
         app.advance(HOUR);
         assert_eq!(diagnose(&app, ADA).await, (vec![RecoveryCode], vec![]));
@@ -212,12 +212,12 @@ async fn key_that_was_refused_as_a_copy_is_reported_until_a_key_is_accepted() {
 }
 
 #[tokio::test]
-async fn operators_changes_to_key_role_and_address_are_reported() {
+async fn admins_changes_to_key_role_and_address_are_reported() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let (ada, _) = with_key(&app).await;
     ada.enrol_totp().await;
-    remove_as_operator(&ada, &security_key::KIND).await;
+    remove_as_admin(&ada, &security_key::KIND).await;
     admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done();
     admin.accounts().set_address(&ADA, &BOB.parse().expect("an address")).await.done();
     let reasons = vec![Reason::ApprovedKeyNeeded, Reason::AddressNotVerified, Reason::RoleKeyNeeded];

@@ -10,7 +10,7 @@ use postern_identity::people::LifecycleState;
 use super::roles::with_scopes;
 use crate::harness::accounts::{BOB, DECADE, HOUR, MILLISECOND, MINUTE, email_account, invitation_token};
 use crate::harness::oidc::{Client, deliver_logouts, has_access, register};
-use crate::harness::{ADA, ResultExt, TestApp, address, operator};
+use crate::harness::{ADA, ResultExt, TestApp, address, sign_in_admin};
 
 const NOTES: Client = Client { id: "notes", level: 1, who: None };
 
@@ -51,7 +51,7 @@ async fn access_stops_on_time_and_the_upkeep_then_disables_with_logouts() {
 }
 
 #[tokio::test]
-async fn operator_is_named_only_if_they_disabled_the_account_before_its_end_date() {
+async fn admin_is_named_only_if_they_disabled_the_account_before_its_end_date() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     for account in [ADA, BOB] {
@@ -64,7 +64,7 @@ async fn operator_is_named_only_if_they_disabled_the_account_before_its_end_date
     assert_eq!(state_after_upkeep(&app).await, LifecycleState::Disabled);
 
     assert_eq!(admin.inspection().account(&ADA).await.done().disabled_by, [DisabledBy::EndDate]);
-    assert_eq!(admin.inspection().account(&BOB).await.done().disabled_by, [DisabledBy::Operator, DisabledBy::EndDate]);
+    assert_eq!(admin.inspection().account(&BOB).await.done().disabled_by, [DisabledBy::Admin, DisabledBy::EndDate]);
 }
 
 #[tokio::test]
@@ -88,7 +88,7 @@ async fn api_key_that_is_issued_later_ends_with_its_owner() {
     email_account(&app).await;
     set_end_date(&app, app.now() + MINUTE).await;
     let (key, secret) =
-        clients.create_for_operator(&address(ADA), app.portal.admin.operator().actor()).await.expect("a key");
+        clients.create_for_admin(&address(ADA), app.portal.admin.caller().actor()).await.expect("a key");
     let secret = secret.to_text();
     let works = async || clients.authenticate(Network::LOCAL, key.as_str(), secret.expose()).await.is_ok();
 
@@ -104,7 +104,7 @@ async fn api_key_that_an_address_already_had_ends_with_its_new_owner() {
         let admin = &app.portal.admin;
         let clients = &app.portal.clients;
         let (key, secret) =
-            clients.create_for_operator(&address(key_address), admin.operator().actor()).await.expect("a key");
+            clients.create_for_admin(&address(key_address), admin.caller().actor()).await.expect("a key");
         let secret = secret.to_text();
         let works = async || clients.authenticate(Network::LOCAL, key.as_str(), secret.expose()).await.is_ok();
         app.take_emails().await;
@@ -149,7 +149,7 @@ async fn owner_cannot_shed_the_date_by_signing_up_again() {
     let ada = email_account(&app).await;
     set_end_date(&app, app.now() + DECADE).await;
 
-    assert_eq!(portal.accounts.delete(&ada.context, ADA, true).await.refusal(), Refusal::OperatorOnly);
+    assert_eq!(portal.accounts.delete(&ada.context, ADA, true).await.refusal(), Refusal::AdminOnly);
     ada.change_address(BOB).await;
     portal.upkeep.delete_unused_accounts().await.expect("a store");
     app.advance(month * 2);
@@ -157,7 +157,7 @@ async fn owner_cannot_shed_the_date_by_signing_up_again() {
 
     let owner = Some(ada.context.session.user);
     let released = portal.identity.editor.release_address(&mut portal.backend.begin(), &address(ADA), owner).await;
-    assert_eq!(released.refusal(), Refusal::OperatorOnly);
+    assert_eq!(released.refusal(), Refusal::AdminOnly);
     assert_eq!(app.visitor().await.try_sign_in(ADA).await.refusal(), Refusal::AddressReserved);
     assert!(portal.admin.inspection().account(&BOB).await.done().ends_at.is_some());
 }
@@ -165,7 +165,7 @@ async fn owner_cannot_shed_the_date_by_signing_up_again() {
 #[tokio::test]
 async fn help_desk_shortens_but_does_not_extend_what_it_could_not_grant() {
     let app = TestApp::open().await;
-    let help_desk = operator(&app, "help@example.org", Role::HelpDesk).await.0.as_operator().await.expect("a role");
+    let help_desk = sign_in_admin(&app, "help@example.org", Role::HelpDesk).await.0.as_admin().await.expect("a role");
     let accounts = help_desk.accounts();
     let soon = Some(app.now() + HOUR);
     let later = Some(app.now() + DECADE);
@@ -185,12 +185,12 @@ async fn one_administrator_has_no_end_date_and_nobody_extends_their_own() {
     let app = TestApp::open().await;
     let command_line = app.portal.admin.accounts();
     let later = Some(app.now() + DECADE);
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     assert_eq!(command_line.set_end_date(&ADA, later).await.refusal(), AccountRefusal::LastAdministrator);
 
-    operator(&app, BOB, Role::Administrator).await;
+    sign_in_admin(&app, BOB, Role::Administrator).await;
     set_end_date(&app, app.now() + HOUR).await;
-    let by_session = ada.as_operator().await.expect("a role").accounts();
+    let by_session = ada.as_admin().await.expect("a role").accounts();
     let by_token = with_scopes(&ada, &[SupportAccounts, ManageRoles]).await.accounts();
     for accounts in [by_session, by_token] {
         assert_eq!(accounts.set_end_date(&ADA, later).await.refusal(), AccountRefusal::OwnEndDate);
@@ -205,15 +205,15 @@ async fn administrators_who_all_have_end_dates_can_remove_each_other() {
     const FOUNDER: &str = "founder@example.org";
     let app = TestApp::open().await;
     let command_line = app.portal.admin.accounts();
-    operator(&app, FOUNDER, Role::Administrator).await;
-    operator(&app, BOB, Role::Administrator).await;
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    sign_in_admin(&app, FOUNDER, Role::Administrator).await;
+    sign_in_admin(&app, BOB, Role::Administrator).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     for account in [ADA, BOB] {
         command_line.set_end_date(&account, Some(app.now() + DECADE)).await.done();
     }
     command_line.disable(&FOUNDER).await.done();
 
-    let accounts = ada.as_operator().await.expect("a role").accounts();
+    let accounts = ada.as_admin().await.expect("a role").accounts();
     accounts.set_end_date(&BOB, Some(app.now() + MINUTE)).await.done();
     app.advance(MINUTE);
 

@@ -8,7 +8,7 @@ use postern_sso::gate::AppPasswordRequest;
 
 use crate::harness::accounts::{BOB, email_account};
 use crate::harness::restore::{back_up, restore_over};
-use crate::harness::{ADA, ResultExt, TestApp, operator};
+use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
 use crate::sso::app_passwords::{CALENDAR, WIKI, send};
 
 const DAY: Duration = Duration::from_hours(24);
@@ -103,8 +103,8 @@ async fn abandoned_password_is_announced_only_when_it_is_used_again() {
 #[tokio::test]
 async fn only_the_admin_token_that_was_used_is_announced() {
     let app = TestApp::open().await;
-    let (ada, _) = operator(&app, ADA, Role::Auditor).await;
-    let tokens = ada.as_operator().await.expect("an operator").admin_tokens();
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Auditor).await;
+    let tokens = ada.as_admin().await.expect("an admin").admin_tokens();
     let new = NewAdminToken { name: "Nightly", scopes: &[Permission::ReadAccounts], days: 90 };
     let used = tokens.create(new).await.done();
     tokens.create(NewAdminToken { name: "Spare", ..new }).await.done();

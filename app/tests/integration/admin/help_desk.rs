@@ -9,12 +9,12 @@ use postern_identity::applications::ApplicationFields;
 use super::roles::with_scopes;
 use crate::harness::accounts::{BOB, HOUR};
 use crate::harness::oidc::store_damaged_application;
-use crate::harness::{ADA, ResultExt, TestApp, operator};
+use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
 
 const OUTSIDER: &str = "mallory@elsewhere.test";
 
 async fn help_desk(app: &TestApp) -> Administration {
-    operator(app, "help@example.org", Role::HelpDesk).await.0.as_operator().await.expect("a role")
+    sign_in_admin(app, "help@example.org", Role::HelpDesk).await.0.as_admin().await.expect("a role")
 }
 
 fn invitee(address: &str) -> Invitee {
@@ -45,20 +45,20 @@ async fn help_desk_unlocks_an_account_three_times_a_day_and_an_administrator_alw
     app.account(ADA).await;
     app.account(BOB).await;
     let accounts = help_desk(&app).await.accounts();
-    let (colleague, mut key) = operator(&app, "desk@example.org", Role::HelpDesk).await;
+    let (colleague, mut key) = sign_in_admin(&app, "desk@example.org", Role::HelpDesk).await;
     let until = app.now() + HOUR * 24;
 
     for _ in 0..3 {
         accounts.unblock(&ADA).await.done();
     }
-    let refused = colleague.as_operator().await.expect("a role").accounts().unblock(&ADA).await;
+    let refused = colleague.as_admin().await.expect("a role").accounts().unblock(&ADA).await;
     assert_eq!(refused.refusal(), AccountRefusal::TooManyUnlocks { until });
     accounts.unblock(&BOB).await.done();
     app.portal.admin.accounts().unblock(&ADA).await.done();
 
     app.advance(HOUR * 24);
     let colleague = app.visitor().await.sign_in_with_passkey(&mut key).await;
-    colleague.as_operator().await.expect("a role").accounts().unblock(&ADA).await.done();
+    colleague.as_admin().await.expect("a role").accounts().unblock(&ADA).await.done();
 }
 
 #[tokio::test]
@@ -104,7 +104,7 @@ async fn enabling_needs_the_permission_to_grant_what_comes_back() {
     };
     admin.applications().register(&payroll).await.done();
     let help_desk = help_desk(&app).await.accounts();
-    let (boss, _) = operator(&app, "boss@example.org", Role::Administrator).await;
+    let (boss, _) = sign_in_admin(&app, "boss@example.org", Role::Administrator).await;
 
     for (address, scope) in [(OUTSIDER, ManageAccounts), (member, ManageAccounts), (named, ManageApplications)] {
         help_desk.disable(&address).await.done();

@@ -1,4 +1,4 @@
-//! Invited accounts, and what ends with the operator who issued it (rule 16 of the account policy).
+//! Invited accounts, and what ends with the admin who issued it (rule 16 of the account policy).
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use postern_testing::{Authenticator, MemoryStore};
 use super::roles::with_scopes;
 use crate::harness::accounts::{BOB, HOUR, MINUTE, link_token_sent_to, report, with_totp};
 use crate::harness::restore::{back_up, restore_over};
-use crate::harness::{ADA, ResultExt, TestApp, operator};
+use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
 
 const GRACE: &str = "grace@example.org";
 const PERSONNEL: &[Permission] = &[Permission::SupportAccounts, Permission::ManageAccounts];
@@ -37,7 +37,7 @@ async fn is_admitted(app: &TestApp, address: &str) -> bool {
 }
 
 async fn administrator(app: &TestApp) -> Administration {
-    operator(app, ROGUE, Role::Administrator).await.0.as_operator().await.expect("a role")
+    sign_in_admin(app, ROGUE, Role::Administrator).await.0.as_admin().await.expect("a role")
 }
 
 #[tokio::test]
@@ -131,7 +131,7 @@ async fn invitations_and_recovery_links_end_with_the_role_of_their_issuer() {
 }
 
 #[tokio::test]
-async fn restore_repeats_the_withdrawal_of_a_former_operator() {
+async fn restore_repeats_the_withdrawal_of_a_former_admin() {
     let app = TestApp::open().await;
     administrator(&app).await.invitations().invite(staff(GRACE)).await.done();
     app.portal.admin.accounts().revoke_role(&ROGUE).await.done();
@@ -154,10 +154,10 @@ async fn invitations_and_recovery_links_end_with_the_token_that_issued_them() {
         let app = TestApp::open().await;
         let admin = &app.portal.admin;
         with_totp(&app).await;
-        let (browser, _) = operator(&app, ROGUE, Role::Administrator).await;
-        let owner = browser.as_operator().await.expect("a role");
+        let (browser, _) = sign_in_admin(&app, ROGUE, Role::Administrator).await;
+        let owner = browser.as_admin().await.expect("a role");
         let thief = with_scopes(&browser, PERSONNEL).await;
-        let token = thief.operator().actor().token.as_ref().expect("a token").id;
+        let token = thief.caller().actor().token.as_ref().expect("a token").id;
         let key = browser.factor(&security_key::KIND).await.expect("a key");
 
         thief.invitations().invite(staff(GRACE)).await.done();
@@ -184,7 +184,7 @@ async fn invitations_and_recovery_links_end_with_the_token_that_issued_them() {
 async fn accepted_invitation_goes_with_its_token_until_a_factor_exists() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
-    let thief = with_scopes(&operator(&app, ROGUE, Role::Administrator).await.0, PERSONNEL).await;
+    let thief = with_scopes(&sign_in_admin(&app, ROGUE, Role::Administrator).await.0, PERSONNEL).await;
     thief.invitations().invite(staff(GRACE)).await.done();
     thief.invitations().invite(staff(ADA)).await.done();
     let (ada, _) = with_totp(&app).await;
@@ -240,7 +240,7 @@ async fn redeemed_recovery_link_goes_with_its_issuer_until_it_has_added_a_factor
 #[tokio::test]
 async fn invitation_outlasts_the_expiry_of_its_token_and_the_revocation_of_another() {
     let app = TestApp::open().await;
-    let (browser, mut key) = operator(&app, ADA, Role::Administrator).await;
+    let (browser, mut key) = sign_in_admin(&app, ADA, Role::Administrator).await;
     with_scopes(&browser, PERSONNEL).await.invitations().invite(staff(GRACE)).await.done();
     app.advance(HOUR * 48);
 
@@ -254,8 +254,8 @@ async fn invitation_outlasts_the_expiry_of_its_token_and_the_revocation_of_anoth
 #[tokio::test]
 async fn report_revokes_only_the_invitations_since_the_reported_change() {
     let app = TestApp::open().await;
-    let (browser, _) = operator(&app, ROGUE, Role::Administrator).await;
-    let admin = browser.as_operator().await.expect("a role");
+    let (browser, _) = sign_in_admin(&app, ROGUE, Role::Administrator).await;
+    let admin = browser.as_admin().await.expect("a role");
     admin.invitations().invite(staff(BOB)).await.done();
     app.portal.accounts.export(&browser.context).await.done();
     let link = link_token_sent_to(&app, ROGUE).await;
@@ -267,10 +267,10 @@ async fn report_revokes_only_the_invitations_since_the_reported_change() {
 }
 
 #[tokio::test]
-async fn wrong_email_code_and_refused_operator_and_console_passkey_are_audited_with_their_accounts() {
+async fn wrong_email_code_and_refused_admin_and_console_passkey_are_audited_with_their_accounts() {
     let app = TestApp::open().await;
-    let (browser, _) = operator(&app, ADA, Role::Auditor).await;
-    let auditor = browser.as_operator().await.expect("a role");
+    let (browser, _) = sign_in_admin(&app, ADA, Role::Auditor).await;
+    let auditor = browser.as_admin().await.expect("a role");
     assert_eq!(auditor.accounts().disable(&ADA).await.refusal(), RequestRefusal::Forbidden.into());
     for address in [ADA, BOB] {
         let stranger = app.visitor().await;
@@ -288,7 +288,7 @@ async fn wrong_email_code_and_refused_operator_and_console_passkey_are_audited_w
 }
 
 #[tokio::test]
-async fn invitation_that_an_operator_has_resent_or_redirected_expires_with_their_role_and_keeps_its_groups() {
+async fn invitation_that_an_admin_has_resent_or_redirected_expires_with_their_role_and_keeps_its_groups() {
     for address in [GRACE, BOB] {
         let app = TestApp::open().await;
         let admin = &app.portal.admin;
@@ -314,7 +314,7 @@ async fn invitation_that_an_operator_has_resent_or_redirected_expires_with_their
 async fn help_desk_neither_takes_over_nor_revives_an_invitation_of_an_administrator() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
-    let help_desk = operator(&app, ROGUE, Role::HelpDesk).await.0.as_operator().await.expect("a role");
+    let help_desk = sign_in_admin(&app, ROGUE, Role::HelpDesk).await.0.as_admin().await.expect("a role");
     let plain = |address: &str| Invitee::new(address.parse().expect("an address"), Language::English);
     admin.invitations().invite(staff(BOB)).await.done();
     admin.accounts().disable(&BOB).await.done();
@@ -332,7 +332,7 @@ async fn help_desk_neither_takes_over_nor_revives_an_invitation_of_an_administra
 #[tokio::test]
 async fn administrator_whose_factors_were_just_reset_cannot_do_the_same_to_the_other() {
     let app = TestApp::open().await;
-    let ada = operator(&app, ADA, Role::Administrator).await.0.as_operator().await.expect("a role");
+    let ada = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin().await.expect("a role");
     let mallory = administrator(&app).await;
     ada.accounts().reset_factors(&ROGUE).await.done();
     assert_eq!(mallory.accounts().reset_factors(&ADA).await.refusal(), RequestRefusal::Forbidden.into());
@@ -356,7 +356,7 @@ async fn deleting_a_mistaken_invitation_leaves_the_api_keys_of_its_address_alone
     let admin = &app.portal.admin;
     let clients = &app.portal.clients;
     let address = BOB.parse().expect("an address");
-    let (key, secret) = clients.create_for_operator(&address, admin.operator().actor()).await.expect("an API key");
+    let (key, secret) = clients.create_for_admin(&address, admin.caller().actor()).await.expect("an API key");
     admin.invitations().invite(staff(BOB)).await.done();
     admin.accounts().delete(&BOB).await.done();
     assert!(clients.authenticate(Network::LOCAL, key.as_str(), secret.to_text().expose()).await.is_ok());

@@ -57,7 +57,7 @@ async fn api_keys_of_a_disabled_account_are_suspended_until_it_is_enabled() {
     let clients = &app.portal.clients;
     email_account(&app).await;
     let (key, secret) =
-        clients.create_for_operator(&ADA.parse().expect("an address"), admin.operator().actor()).await.expect("a key");
+        clients.create_for_admin(&ADA.parse().expect("an address"), admin.caller().actor()).await.expect("a key");
     let key = key.to_string();
     let secret = secret.to_text();
     let works = async || clients.authenticate(Network::LOCAL, &key, secret.expose()).await.is_ok();
@@ -87,8 +87,8 @@ async fn operator_can_forbid_address_changes_and_deletion() {
     let ada = email_account(&app).await;
     let accounts = &app.portal.accounts;
     app.advance(MINUTE);
-    assert_eq!(accounts.begin_address_change(&ada.context, BOB).await.refusal(), Refusal::OperatorOnly);
-    assert_eq!(accounts.delete(&ada.context, ADA, false).await.refusal(), Refusal::OperatorOnly);
+    assert_eq!(accounts.begin_address_change(&ada.context, BOB).await.refusal(), Refusal::AdminOnly);
+    assert_eq!(accounts.delete(&ada.context, ADA, false).await.refusal(), Refusal::AdminOnly);
 }
 
 #[tokio::test]

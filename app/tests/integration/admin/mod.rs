@@ -1,4 +1,4 @@
-//! What operators do: people, roles, applications, email and diagnosis.
+//! What admins do: people, roles, applications, email and diagnosis.
 
 pub mod applications;
 mod authentication;

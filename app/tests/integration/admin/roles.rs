@@ -12,7 +12,7 @@ use strum::VariantArray as _;
 use crate::harness::accounts::{
     BOB, HOUR, MINUTE, STEP_UP_WINDOW, link_token_in, report, report_latest, ticket, with_key,
 };
-use crate::harness::{ADA, ResultExt, TestApp, Visitor, operator};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, sign_in_admin};
 
 fn step_up<R: From<Refusal>>() -> R {
     Refusal::StepUp { with: vec![security_key::KIND] }.into()
@@ -25,25 +25,25 @@ async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
     let (ada, mut key) = with_key(&app).await;
     let approval_code = ada.approval_code(ada.factor(&security_key::KIND).await.expect("a key")).await;
     admin.accounts().approve_key(&ADA, &approval_code).await.done();
-    assert_eq!(ada.as_operator().await.err(), Some(RequestRefusal::Forbidden.into()));
+    assert_eq!(ada.as_admin().await.err(), Some(RequestRefusal::Forbidden.into()));
     let ticket = app.issue_recovery_token(ADA).await;
     admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done();
     assert!(app.visitor().await.redeem(&ticket).await.is_err(), "the help desk may have issued the link");
-    assert_eq!(ada.as_operator().await.err(), Some(AccessRefusal::KeyNotConfirmed));
+    assert_eq!(ada.as_admin().await.err(), Some(AccessRefusal::KeyNotConfirmed));
     admin.accounts().approve_key(&ADA, &approval_code).await.done();
     ada.step_up_with(&mut key).await;
-    assert!(ada.as_operator().await.is_ok());
+    assert!(ada.as_admin().await.is_ok());
 
     // A second key gives level 3 at once, but not the role.
     let mut second = Authenticator::new(2);
     ada.register(&mut second).await;
     app.advance(MINUTE);
     let other = app.visitor().await.sign_in_with_passkey(&mut second).await;
-    assert_eq!((other.level().await, other.as_operator().await.err()), (3, Some(step_up())));
+    assert_eq!((other.level().await, other.as_admin().await.err()), (3, Some(step_up())));
 
     admin.accounts().grant_role(&ADA, Role::Administrator, None).await.done();
     assert_eq!(
-        ada.as_operator().await.err(),
+        ada.as_admin().await.err(),
         Some(AccessRefusal::KeyNotConfirmed),
         "a promotion needs a new confirmation"
     );
@@ -65,26 +65,26 @@ async fn confirming_an_old_key_for_a_role_does_not_let_a_link_suspend_it() {
 
     let effects = report(&app, &links[0]).await;
     assert_eq!(effects.suspended, [""; 0]);
-    assert!(app.visitor().await.sign_in_with_passkey(&mut key).await.as_operator().await.is_ok());
+    assert!(app.visitor().await.sign_in_with_passkey(&mut key).await.as_admin().await.is_ok());
 }
 
 #[tokio::test]
 async fn changes_need_a_fresh_key_and_reading_does_not() {
     let app = TestApp::open().await;
-    let (ada, mut key) = operator(&app, ADA, Role::HelpDesk).await;
+    let (ada, mut key) = sign_in_admin(&app, ADA, Role::HelpDesk).await;
     app.visitor().await.sign_in(BOB).await;
     app.advance(STEP_UP_WINDOW + MINUTE);
-    let stale = ada.as_operator().await.expect("an operator");
+    let stale = ada.as_admin().await.expect("an admin");
     stale.inspection().account(&BOB).await.done();
     assert_eq!(stale.accounts().unblock(&BOB).await.refusal(), step_up());
     ada.step_up_with(&mut key).await;
-    ada.as_operator().await.expect("an operator").accounts().unblock(&BOB).await.done();
+    ada.as_admin().await.expect("an admin").accounts().unblock(&BOB).await.done();
 }
 
 #[tokio::test]
 async fn last_administrator_cannot_be_removed_even_by_two_at_once() {
     let app = TestApp::open().await;
-    let admin = operator(&app, ADA, Role::Administrator).await.0.as_operator().await.expect("an operator");
+    let admin = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin().await.expect("an admin");
     for result in [
         admin.accounts().revoke_role(&ADA).await,
         admin.accounts().grant_role(&ADA, Role::Auditor, None).await,
@@ -92,7 +92,7 @@ async fn last_administrator_cannot_be_removed_even_by_two_at_once() {
     ] {
         assert_eq!(result.refusal(), AccountRefusal::LastAdministrator);
     }
-    operator(&app, BOB, Role::Administrator).await;
+    sign_in_admin(&app, BOB, Role::Administrator).await;
     let accounts = admin.accounts();
     let (first, second) = tokio::join!(accounts.revoke_role(&ADA), accounts.disable(&BOB));
     assert!(first.is_ok() != second.is_ok(), "{first:?}, {second:?}");
@@ -101,7 +101,7 @@ async fn last_administrator_cannot_be_removed_even_by_two_at_once() {
 #[tokio::test]
 async fn command_line_can_disable_the_last_administrator() {
     let app = TestApp::open().await;
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     app.portal.admin.accounts().disable(&ADA).await.done();
     assert!(!ada.has_valid_session().await);
 }
@@ -111,8 +111,8 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let authorizer = Authorizer::new(&app.portal.admin);
-    operator(&app, BOB, Role::Administrator).await;
-    let ada = operator(&app, ADA, Role::Administrator).await.0.as_operator().await.expect("an operator");
+    sign_in_admin(&app, BOB, Role::Administrator).await;
+    let ada = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin().await.expect("an admin");
     let scopes = [Permission::ReadAccounts, Permission::ManageAccounts];
     let new = |days| NewAdminToken { name: "Personnel", scopes: &scopes, days };
     let short = ada.admin_tokens().create(new(1)).await.done();
@@ -122,7 +122,7 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
         let service = authorizer.for_token(token, Network::LOCAL).await.ok()?;
         assert_eq!(service.admin_tokens().create(new(1)).await.refusal(), RequestRefusal::Forbidden.into());
         let permissions = Permission::VARIANTS.iter().copied();
-        Some(permissions.filter(|permission| service.operator().has(*permission)).collect::<Vec<_>>())
+        Some(permissions.filter(|permission| service.caller().has(*permission)).collect::<Vec<_>>())
     };
     assert_eq!(permissions(short.expose()).await, Some(scopes.to_vec()));
     app.advance(HOUR * 24);
@@ -137,14 +137,14 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
 /// Creates an admin token that is valid for a day, and returns the use cases with its permissions.
 pub async fn with_scopes(browser: &Visitor, scopes: &[Permission]) -> Administration {
     let new = NewAdminToken { name: "Personnel", scopes, days: 1 };
-    let token = browser.as_operator().await.expect("an operator").admin_tokens().create(new).await.done();
+    let token = browser.as_admin().await.expect("an admin").admin_tokens().create(new).await.done();
     with_token(&browser.app, token.expose()).await.expect("a valid token")
 }
 
 /// Creates an admin token with all scopes.
 async fn create_token(browser: &Visitor) -> String {
     let new = NewAdminToken { name: "Personnel", scopes: Permission::VARIANTS, days: 30 };
-    browser.as_operator().await.expect("an operator").admin_tokens().create(new).await.done().expose().clone()
+    browser.as_admin().await.expect("an admin").admin_tokens().create(new).await.done().expose().clone()
 }
 
 async fn with_token(app: &TestApp, token: &str) -> Option<Administration> {
@@ -154,7 +154,7 @@ async fn with_token(app: &TestApp, token: &str) -> Option<Administration> {
 #[tokio::test]
 async fn admin_token_is_announced_listed_and_named_in_its_events() {
     let app = TestApp::open().await;
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     app.visitor().await.sign_in(BOB).await;
     let token = create_token(&ada).await;
     let email = app.notifications().await.pop().expect("a notification");
@@ -175,7 +175,7 @@ async fn admin_token_is_announced_listed_and_named_in_its_events() {
 #[tokio::test]
 async fn ending_sessions_revokes_admin_tokens() {
     let app = TestApp::open().await;
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let token = create_token(&ada).await;
     app.portal.accounts.end_other_sessions(&ada.context).await.done();
     assert!(with_token(&app, &token).await.is_none());
@@ -188,8 +188,8 @@ async fn ending_sessions_revokes_admin_tokens() {
 #[tokio::test]
 async fn admin_token_cannot_make_a_role_work() {
     let app = TestApp::open().await;
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
-    let (bob, _) = operator(&app, BOB, Role::Auditor).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
+    let (bob, _) = sign_in_admin(&app, BOB, Role::Auditor).await;
     let approval_code = bob.approval_code(bob.register(&mut Authenticator::new(2)).await).await;
     let service = with_token(&app, &create_token(&ada).await).await.expect("a valid token");
 
@@ -211,14 +211,14 @@ async fn admin_token_cannot_make_a_role_work() {
 #[tokio::test]
 async fn copied_cookie_cannot_use_the_role_to_outlast_a_report() {
     let app = TestApp::open().await;
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let owners_key = ada.factor(&security_key::KIND).await.expect("a key").to_string();
 
     let thief = ada.with_copied_cookie();
     let approval_code = thief.approval_code(thief.register(&mut Authenticator::new(2)).await).await;
     let link = ticket(&app).await;
 
-    let admin = thief.as_operator().await.expect("an administrator");
+    let admin = thief.as_admin().await.expect("an administrator");
     for (action, value) in [
         (AccountAction::SetAddress, ADA),
         (AccountAction::ConfirmAddress, BOB),
@@ -239,10 +239,10 @@ async fn copied_cookie_cannot_use_the_role_to_outlast_a_report() {
 #[tokio::test]
 async fn administrator_cannot_release_their_own_former_address() {
     let app = TestApp::open().await;
-    let (thief, _) = operator(&app, ADA, Role::Administrator).await;
+    let (thief, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     thief.change_address(BOB).await;
 
-    let accounts = thief.as_operator().await.expect("an administrator").accounts();
+    let accounts = thief.as_admin().await.expect("an administrator").accounts();
     let refusal = accounts.release_address(&ADA.parse().expect("an address")).await.refusal();
     assert_eq!(refusal, RequestRefusal::OWN_ACCOUNT.into());
 }

@@ -25,7 +25,7 @@ impl TestApp {
     /// Returns the ticket of a new set-up link, unless the portal has an administrator.
     pub async fn try_issue_setup_link(&self) -> Option<String> {
         let root = self.portal.admin.for_command("root");
-        let link = self.portal.setup.issue_link(root.operator().actor()).await.expect("a store")?;
+        let link = self.portal.setup.issue_link(root.caller().actor()).await.expect("a store")?;
         let ticket = link.url.expose().strip_prefix("https://door.example.org/setup?ticket=");
         Some(ticket.expect("a link to /setup").to_owned())
     }
@@ -81,7 +81,7 @@ async fn link_creates_an_administrator_whose_role_works_at_once_on_a_closed_port
     let app =
         TestApp::with(Settings { sign_up: SignUp::Closed, require_second_factor: true, ..Settings::default() }).await;
     let (ada, mut key) = first_administrator(&app, "ada@elsewhere.test").await;
-    let console = ada.as_operator().await.expect("a role that works");
+    let console = ada.as_admin().await.expect("a role that works");
     console.invitations().invite(Invitee::new(BOB.parse().expect("an address"), Language::English)).await.done();
 
     let account = app.portal.admin.inspection().account(&"ada@elsewhere.test").await.done();
@@ -89,7 +89,7 @@ async fn link_creates_an_administrator_whose_role_works_at_once_on_a_closed_port
     assert_eq!(account.display_name.as_deref(), Some("Ada Byron"));
     assert_eq!(account.role, Some(Role::Administrator));
     app.advance(HOUR * 24);
-    assert!(app.visitor().await.sign_in_with_passkey(&mut key).await.as_operator().await.is_ok());
+    assert!(app.visitor().await.sign_in_with_passkey(&mut key).await.as_admin().await.is_ok());
 }
 
 #[tokio::test]
@@ -281,7 +281,7 @@ async fn mistyped_address_gives_a_stranger_nothing_and_can_be_corrected() {
     app.advance(MINUTE);
     ada.change_address(ADA).await;
     assert_eq!(app.portal.admin.inspection().account(&ADA).await.done().role, Some(Role::Administrator));
-    assert!(ada.as_operator().await.is_ok());
+    assert!(ada.as_admin().await.is_ok());
 }
 
 #[tokio::test]

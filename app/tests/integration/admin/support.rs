@@ -1,4 +1,4 @@
-//! Operator use cases: inspecting accounts and helping locked-out users.
+//! Admin use cases: inspecting accounts and helping locked-out users.
 
 use std::time::Duration;
 
@@ -220,7 +220,7 @@ async fn deleted_account_keeps_its_email_address_reserved() {
 }
 
 #[tokio::test]
-async fn deletion_by_operator_notifies_current_and_recent_email_addresses() {
+async fn deletion_by_admin_notifies_current_and_recent_email_addresses() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     ada.change_address("new@example.net").await;

@@ -7,7 +7,7 @@ use strum::VariantArray as _;
 
 use super::{account, connect, count_accounts, follow_ada_and_bob, groups_of, is_disabled, kinds, link};
 use crate::harness::accounts::{BOB, MINUTE, email_account, with_totp};
-use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, operator};
+use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, sign_in_admin};
 
 const CAROL: &str = "carol@example.org";
 
@@ -99,8 +99,8 @@ async fn reserved_address_gets_no_account_until_it_is_released() {
 #[tokio::test]
 async fn resolution_does_not_follow_an_entry_to_another_address() {
     let app = TestApp::open().await;
-    operator(&app, ADA, Role::Auditor).await;
-    operator(&app, CAROL, Role::Administrator).await;
+    sign_in_admin(&app, ADA, Role::Auditor).await;
+    sign_in_admin(&app, CAROL, Role::Administrator).await;
     let directory = follow_ada_and_bob(&app).await;
     directory.edit("ada", |entry| entry.addresses = vec![CAROL.to_owned()]);
     assert_eq!(app.run_directory(link("ada", ADA)).await.run.outcome, Outcome::ChangedSincePreview);
@@ -110,8 +110,8 @@ async fn resolution_does_not_follow_an_entry_to_another_address() {
 #[tokio::test]
 async fn account_with_a_role_is_linked_only_singly_and_by_a_person() {
     let app = TestApp::open().await;
-    operator(&app, ADA, Role::Auditor).await;
-    let administrator = operator(&app, CAROL, Role::Administrator).await.0.as_operator_with_assertion().await;
+    sign_in_admin(&app, ADA, Role::Auditor).await;
+    let administrator = sign_in_admin(&app, CAROL, Role::Administrator).await.0.as_admin_with_assertion().await;
     follow_ada_and_bob(&app).await;
     assert_eq!(conflicts(&app.confirm_directory().await), [(ConflictKind::HasRole, "ada")]);
     let without_roles = with_token(&administrator, &[Permission::ManageAccounts]).await;
@@ -129,7 +129,7 @@ async fn account_with_a_role_is_linked_only_singly_and_by_a_person() {
 #[tokio::test]
 async fn help_desk_reads_the_status_but_neither_runs_nor_unlinks() {
     let app = TestApp::open().await;
-    let help_desk = operator(&app, CAROL, Role::HelpDesk).await.0.as_operator().await.expect("an operator");
+    let help_desk = sign_in_admin(&app, CAROL, Role::HelpDesk).await.0.as_admin().await.expect("an admin");
     follow_ada_and_bob(&app).await;
     assert!(help_desk.directory().status().await.done().is_some());
     for request in [DirectoryRequest::Test, DirectoryRequest::Sync, DirectoryRequest::ConfirmPrinted, link("bob", BOB)]
@@ -142,7 +142,7 @@ async fn help_desk_reads_the_status_but_neither_runs_nor_unlinks() {
 #[tokio::test]
 async fn administrator_who_loses_the_role_during_a_run_confirms_nothing() {
     let app = TestApp::open().await;
-    let administrator = operator(&app, CAROL, Role::Administrator).await.0.as_operator().await.expect("an operator");
+    let administrator = sign_in_admin(&app, CAROL, Role::Administrator).await.0.as_admin().await.expect("an admin");
     connect(&app).add(FakeDirectory::entry("ada", ADA, &[]));
     let digest = app.sync_directory().await.digest.expect("a digest");
     let run = administrator.directory().begin_run(DirectoryRequest::Confirm(digest)).await.done();
@@ -166,7 +166,7 @@ async fn disabled_entry_disables_the_account_that_it_adopts() {
 #[tokio::test]
 async fn linking_a_disabled_entry_disables_even_the_last_administrator() {
     let app = TestApp::open().await;
-    operator(&app, CAROL, Role::Administrator).await;
+    sign_in_admin(&app, CAROL, Role::Administrator).await;
     let directory = follow_ada_and_bob(&app).await;
     directory.add(Entry { is_disabled: true, ..FakeDirectory::entry("carol", CAROL, &[]) });
     assert_eq!(app.run_directory(link("carol", CAROL)).await.run.outcome, Outcome::Completed);
@@ -176,7 +176,7 @@ async fn linking_a_disabled_entry_disables_even_the_last_administrator() {
 #[tokio::test]
 async fn first_run_with_nothing_but_a_conflict_is_confirmed_by_resolving_it() {
     let app = TestApp::open().await;
-    operator(&app, CAROL, Role::Administrator).await;
+    sign_in_admin(&app, CAROL, Role::Administrator).await;
     let directory = connect(&app);
     directory.add(FakeDirectory::entry("carol", CAROL, &[]));
     assert_eq!(app.run_directory(link("carol", CAROL)).await.run.outcome, Outcome::Completed);
@@ -187,7 +187,7 @@ async fn first_run_with_nothing_but_a_conflict_is_confirmed_by_resolving_it() {
 #[tokio::test]
 async fn plan_that_was_confirmed_in_the_console_must_be_printed_again_when_it_recurs() {
     let app = TestApp::open().await;
-    let administrator = operator(&app, CAROL, Role::Administrator).await.0.as_operator().await.expect("an operator");
+    let administrator = sign_in_admin(&app, CAROL, Role::Administrator).await.0.as_admin().await.expect("an admin");
     let directory = follow_ada_and_bob(&app).await;
     let entries = [directory.remove("ada"), directory.remove("bob")];
     let digest = app.sync_directory().await.digest.expect("a digest");
@@ -204,17 +204,17 @@ async fn plan_that_was_confirmed_in_the_console_must_be_printed_again_when_it_re
 #[tokio::test]
 async fn unlinking_an_account_with_a_role_needs_an_assertion_and_alerts_administrators() {
     let app = TestApp::open().await;
-    operator(&app, ADA, Role::Auditor).await;
-    let (carol, _) = operator(&app, CAROL, Role::Administrator).await;
+    sign_in_admin(&app, ADA, Role::Auditor).await;
+    let (carol, _) = sign_in_admin(&app, CAROL, Role::Administrator).await;
     follow_ada_and_bob(&app).await;
     app.run_directory(link("ada", ADA)).await;
 
-    let by_cookie = carol.as_operator().await.expect("an administrator");
+    let by_cookie = carol.as_admin().await.expect("an administrator");
     assert!(AdminRefusal::from(by_cookie.directory().unlink(&ADA).await.refusal()).is_step_up());
     let by_token = with_token(&by_cookie, Permission::VARIANTS).await;
     assert_eq!(by_token.directory().unlink(&ADA).await.refusal(), RequestRefusal::NotWithToken.into());
 
-    let directory = carol.as_operator_with_assertion().await.directory();
+    let directory = carol.as_admin_with_assertion().await.directory();
     let emails = app.notifications_sent_by(async { directory.unlink(&ADA).await.done() }).await;
     assert_eq!(emails[0].to.to_string(), CAROL);
     assert!(emails[0].text.expose().contains("was unlinked from the directory"));

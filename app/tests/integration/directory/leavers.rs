@@ -12,7 +12,7 @@ use super::{GROUPS, account, count_disabled, follow_ada_and_bob, groups_of, is_d
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, invitation_token, with_key};
 use crate::harness::oidc::{Client, deliver_logouts, has_access, register, store_damaged_application};
 use crate::harness::restore::{back_up, restore_over};
-use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, operator};
+use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, sign_in_admin};
 use crate::sso::app_passwords::{CALENDAR, WIKI, send};
 use crate::sso::gate::{check, pass};
 
@@ -59,7 +59,7 @@ async fn leaver_loses_all_access_and_returning_revives_none() {
 }
 
 #[tokio::test]
-async fn leaver_who_has_more_than_the_directory_gives_is_enabled_only_by_an_operator() {
+async fn leaver_who_has_more_than_the_directory_gives_is_enabled_only_by_an_admin() {
     for privilege in ["role", "group", "rule", "damaged rule"] {
         let app = TestApp::open().await;
         let admin = &app.portal.admin;
@@ -97,7 +97,7 @@ async fn api_keys_are_suspended_while_either_mark_is_set() {
     email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
     let (key, secret) =
-        clients.create_for_operator(&ADA.parse().expect("an address"), admin.operator().actor()).await.expect("a key");
+        clients.create_for_admin(&ADA.parse().expect("an address"), admin.caller().actor()).await.expect("a key");
     let key = key.to_string();
     let secret = secret.to_text();
     let works = async || clients.authenticate(Network::LOCAL, &key, secret.expose()).await.is_ok();
@@ -134,7 +134,7 @@ async fn invitation_of_a_leaver_stays_void_after_their_return() {
     assert_eq!(app.visitor().await.accept_invitation(&token).await.refusal(), Refusal::LinkExpired);
 }
 
-/// Disables Ada both as an operator and in the directory, and Bob only in the directory.
+/// Disables Ada both as an admin and in the directory, and Bob only in the directory.
 async fn set_both_marks(app: &TestApp) -> FakeDirectory {
     let directory = follow_ada_and_bob(app).await;
     app.portal.admin.accounts().disable(&ADA).await.done();
@@ -144,7 +144,7 @@ async fn set_both_marks(app: &TestApp) -> FakeDirectory {
 }
 
 #[tokio::test]
-async fn operator_does_not_lift_the_mark_of_the_directory() {
+async fn admin_does_not_lift_the_mark_of_the_directory() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let directory = set_both_marks(&app).await;
@@ -156,7 +156,7 @@ async fn operator_does_not_lift_the_mark_of_the_directory() {
 }
 
 #[tokio::test]
-async fn directory_does_not_lift_the_mark_of_an_operator() {
+async fn directory_does_not_lift_the_mark_of_an_admin() {
     let app = TestApp::open().await;
     let directory = set_both_marks(&app).await;
     directory.edit("ada", |entry| entry.is_disabled = false);
@@ -185,7 +185,7 @@ async fn both_marks_survive_a_restore() {
 #[tokio::test]
 async fn missing_last_administrator_stays_enabled_until_there_is_another_but_loses_groups() {
     let app = TestApp::open().await;
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let directory = follow_ada_and_bob(&app).await;
     app.run_directory(link("ada", ADA)).await;
     assert_eq!(groups_of(&app, ADA).await, ["staff"]);
@@ -193,13 +193,13 @@ async fn missing_last_administrator_stays_enabled_until_there_is_another_but_los
     for _ in 0..2 {
         assert_eq!(problems(&app.sync_directory().await), [(EntryProblemKind::LastAdministrator, "ada")]);
     }
-    assert!(ada.as_operator().await.is_ok());
+    assert!(ada.as_admin().await.is_ok());
     assert_eq!(account(&app, ADA).await.groups, []);
 
     app.advance(MINUTE);
-    operator(&app, BOB, Role::Administrator).await;
+    sign_in_admin(&app, BOB, Role::Administrator).await;
     app.sync_directory().await;
-    assert!(is_disabled(&app, ADA).await && ada.as_operator().await.is_err());
+    assert!(is_disabled(&app, ADA).await && ada.as_admin().await.is_err());
 }
 
 #[tokio::test]
@@ -207,7 +207,7 @@ async fn one_of_two_administrators_who_go_missing_in_one_run_stays_enabled() {
     let app = TestApp::open().await;
     let directory = follow_ada_and_bob(&app).await;
     for (id, address) in [("ada", ADA), ("bob", BOB)] {
-        operator(&app, address, Role::Administrator).await;
+        sign_in_admin(&app, address, Role::Administrator).await;
         directory.remove(id);
     }
     directory.add(FakeDirectory::entry("carol", "carol@example.org", &[]));
@@ -219,16 +219,16 @@ async fn one_of_two_administrators_who_go_missing_in_one_run_stays_enabled() {
 async fn last_administrator_whose_entry_says_so_is_disabled_and_reported_until_there_is_another() {
     let app = TestApp::open().await;
     let directory = follow_ada_and_bob(&app).await;
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
 
     directory.edit("ada", |entry| entry.expires_at = Some(app.now()));
     for _ in 0..2 {
         assert_eq!(problems(&app.sync_directory().await), [(EntryProblemKind::NoAdministrator, "ada")]);
     }
-    assert!(is_disabled(&app, ADA).await && ada.as_operator().await.is_err());
+    assert!(is_disabled(&app, ADA).await && ada.as_admin().await.is_err());
     assert!(app.try_issue_setup_link().await.is_some());
 
-    operator(&app, BOB, Role::Administrator).await;
+    sign_in_admin(&app, BOB, Role::Administrator).await;
     assert_eq!(problems(&app.sync_directory().await), []);
 }
 
@@ -238,7 +238,7 @@ async fn only_administrator_without_an_end_date_counts_as_the_last() {
     let accounts = app.portal.admin.accounts();
     let directory = follow_ada_and_bob(&app).await;
     for address in [ADA, BOB] {
-        operator(&app, address, Role::Administrator).await;
+        sign_in_admin(&app, address, Role::Administrator).await;
     }
     accounts.set_end_date(&BOB, Some(app.now() + HOUR)).await.done();
 

@@ -16,7 +16,7 @@ fn group(name: &str) -> GroupName {
 }
 
 #[tokio::test]
-async fn mover_changes_applications_and_keeps_the_session_and_the_groups_from_operators() {
+async fn mover_changes_applications_and_keeps_the_session_and_the_groups_from_admins() {
     let app = TestApp::open().await;
     let intranet = Client { id: "intranet", level: 1, who: Some("group:staff") };
     let ledger = Client { id: "ledger", level: 1, who: Some("group:finance") };
@@ -72,12 +72,12 @@ async fn name_is_read_only_while_the_entry_has_one() {
     directory.edit("ada", |entry| entry.display_name = Some("Ada Lovelace".to_owned()));
     app.sync_directory().await;
     assert_eq!(admin.accounts().set_display_name(&ADA, "Ada").await.refusal(), AccountRefusal::NameFromDirectory);
-    assert_eq!(app.portal.accounts.set_display_name(&ada.context, "Ada").await.refusal(), Refusal::OperatorOnly);
+    assert_eq!(app.portal.accounts.set_display_name(&ada.context, "Ada").await.refusal(), Refusal::AdminOnly);
     assert_eq!(account(&app, ADA).await.display_name.as_deref(), Some("Ada Lovelace"));
 }
 
 #[tokio::test]
-async fn operators_cannot_take_away_rename_or_delete_a_group_from_the_directory() {
+async fn admins_cannot_take_away_rename_or_delete_a_group_from_the_directory() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     follow_ada_and_bob(&app).await;
@@ -92,12 +92,12 @@ async fn operators_cannot_take_away_rename_or_delete_a_group_from_the_directory(
 }
 
 #[tokio::test]
-async fn account_can_be_deleted_only_by_an_operator_and_after_its_entry_has_gone() {
+async fn account_can_be_deleted_only_by_an_admin_and_after_its_entry_has_gone() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let ada = email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
-    assert_eq!(app.portal.accounts.delete(&ada.context, ADA, false).await.refusal(), Refusal::OperatorOnly);
+    assert_eq!(app.portal.accounts.delete(&ada.context, ADA, false).await.refusal(), Refusal::AdminOnly);
     assert_eq!(admin.accounts().delete(&ADA).await.refusal(), AccountRefusal::StillInDirectory);
     directory.edit("ada", |entry| entry.is_disabled = true);
     app.sync_directory().await;
@@ -107,7 +107,7 @@ async fn account_can_be_deleted_only_by_an_operator_and_after_its_entry_has_gone
 }
 
 #[tokio::test]
-async fn unlinked_account_keeps_its_groups_and_stays_disabled_until_an_operator_enables_it() {
+async fn unlinked_account_keeps_its_groups_and_stays_disabled_until_an_admin_enables_it() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     follow_ada_and_bob(&app).await.remove("ada");

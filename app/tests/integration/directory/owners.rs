@@ -36,7 +36,7 @@ async fn owner_changes_the_name_only_while_the_entry_has_none() {
 
     directory.edit("ada", |entry| entry.display_name = Some("Ada King".to_owned()));
     app.sync_directory().await;
-    assert_eq!(app.portal.accounts.set_display_name(&ada.context, "Ada").await.refusal(), Refusal::OperatorOnly);
+    assert_eq!(app.portal.accounts.set_display_name(&ada.context, "Ada").await.refusal(), Refusal::AdminOnly);
     assert_eq!(account(&app, ADA).await.name(), "Ada King");
 }
 
@@ -46,11 +46,11 @@ async fn owner_who_may_not_change_the_address_can_confirm_only_the_proposed_one(
     let ada = email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
     let accounts = &app.portal.accounts;
-    assert_eq!(accounts.begin_address_change(&ada.context, PROPOSED).await.refusal(), Refusal::OperatorOnly);
+    assert_eq!(accounts.begin_address_change(&ada.context, PROPOSED).await.refusal(), Refusal::AdminOnly);
 
     propose(&app, &directory, PROPOSED).await;
-    assert_eq!(accounts.begin_address_change(&ada.context, OTHER).await.refusal(), Refusal::OperatorOnly);
-    assert_eq!(accounts.release_former_address(&ada.context, PROPOSED).await.refusal(), Refusal::OperatorOnly);
+    assert_eq!(accounts.begin_address_change(&ada.context, OTHER).await.refusal(), Refusal::AdminOnly);
+    assert_eq!(accounts.release_former_address(&ada.context, PROPOSED).await.refusal(), Refusal::AdminOnly);
     ada.change_address(PROPOSED).await;
     let changed = account(&app, PROPOSED).await;
     assert_eq!(changed.address.address, PROPOSED);
@@ -70,7 +70,7 @@ async fn code_for_an_address_that_is_no_longer_proposed_changes_nothing() {
 
         propose(&app, &directory, replacement).await;
         let refused = app.portal.accounts.finish_address_change(&ada.context, &digits).await;
-        assert_eq!(refused.refusal(), Refusal::OperatorOnly, "{replacement}");
+        assert_eq!(refused.refusal(), Refusal::AdminOnly, "{replacement}");
         assert_eq!(account(&app, ADA).await.former_addresses, Vec::<String>::new());
     }
 }

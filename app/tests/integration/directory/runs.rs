@@ -54,7 +54,7 @@ async fn instances_share_the_schedule_and_previews_do_not_put_it_off() {
 }
 
 #[tokio::test]
-async fn third_failure_in_a_row_needs_an_operator_until_a_run_succeeds() {
+async fn third_failure_in_a_row_needs_an_admin_until_a_run_succeeds() {
     let app = TestApp::open().await;
     let directory = follow_ada_and_bob(&app).await;
     let health_after_run = async || {

@@ -1,4 +1,4 @@
-//! What operators are shown of accounts and groups that follow the directory, and what bulk actions do to them.
+//! What admins are shown of accounts and groups that follow the directory, and what bulk actions do to them.
 
 use postern_admin::{AccountAction, DisabledBy, Reason, Selection, Skip};
 use postern_core::model::{GroupName, UserId};
@@ -79,7 +79,7 @@ async fn account_and_diagnosis_say_who_has_disabled_it() {
     assert_eq!(reasons(&app).await, [Reason::DisabledByDirectory]);
 
     assert_eq!(apply(&app, AccountAction::Disable, None).await, None);
-    assert_eq!(account(&app, BOB).await.disabled_by, [DisabledBy::Operator, DisabledBy::Directory]);
+    assert_eq!(account(&app, BOB).await.disabled_by, [DisabledBy::Admin, DisabledBy::Directory]);
     assert_eq!(reasons(&app).await, [Reason::Disabled, Reason::DisabledByDirectory]);
     assert_eq!(apply(&app, AccountAction::Disable, None).await, Some(Skip::AlreadyDisabled));
 }

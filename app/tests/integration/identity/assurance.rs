@@ -148,7 +148,7 @@ async fn recovery_session_without_a_new_factor_ends_after_ten_minutes() {
 }
 
 #[tokio::test]
-async fn address_of_an_expired_account_stays_reserved_until_an_operator_releases_it() {
+async fn address_of_an_expired_account_stays_reserved_until_an_admin_releases_it() {
     let app = TestApp::with(Settings { delete_unused_after: Some(HOUR * 24), ..Settings::default() }).await;
     with_totp(&app).await;
     assert_eq!(

@@ -43,7 +43,7 @@ async fn problems(app: &TestApp) -> Vec<String> {
     app.portal.admin.audit().verify().await.done().problems
 }
 
-/// Records `count` operator actions on Ada's account.
+/// Records `count` admin actions on Ada's account.
 async fn rename(app: &TestApp, count: usize) {
     for number in 0..count {
         app.portal.admin.accounts().set_display_name(&ADA, &format!("Ada {number}")).await.done();
@@ -313,7 +313,7 @@ async fn strangers_push_out_nothing_of_members_even_from_a_full_log() {
     let opened = actions(&app, &action("application.opened")).await.len();
     assert!((1..600).contains(&opened), "{opened}");
 
-    for flood in [Action::SignInFailed, Action::OperatorRefused, Action::QuorumRequested, Action::ApiKeyActivated] {
+    for flood in [Action::SignInFailed, Action::AdminRefused, Action::QuorumRequested, Action::ApiKeyActivated] {
         add(&app, flood, 200).await;
         prune(&app).await;
     }
@@ -355,7 +355,7 @@ async fn flood_of_a_member_pushes_out_neither_others_nor_what_it_has_opened() {
 }
 
 #[tokio::test]
-async fn members_push_out_nothing_of_operators() {
+async fn members_push_out_nothing_of_admins() {
     let app = TestApp::with(small_log()).await;
     add(&app, Action::RoleGranted, 1).await;
 
@@ -475,7 +475,7 @@ async fn last_day_of_a_period_includes_its_last_millisecond() {
     let day = app.now().rfc3339()[..10].to_owned();
     app.advance(app.now().until(format!("{day}T23:59:59.999Z").parse().expect("a time")));
     for _ in 0..2 {
-        app.portal.audit.record(app.portal.admin.operator().event(Action::CommandRun)).await.expect("a store");
+        app.portal.audit.record(app.portal.admin.caller().event(Action::CommandRun)).await.expect("a store");
         app.advance(MINUTE / 60_000);
     }
     assert_eq!(events(&app, &AuditQuery { until: Some(day), ..action("command") }).await.len(), 1);

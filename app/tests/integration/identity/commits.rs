@@ -10,7 +10,7 @@ use postern_identity::admission::Invitee;
 use strum::IntoEnumIterator as _;
 
 use crate::harness::accounts::{BOB, HOUR, email_account, with_key};
-use crate::harness::{ADA, ResultExt, TestApp, Visitor, code, operator};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, code, sign_in_admin};
 
 const NEW_ADDRESS: &str = "ada@example.com";
 
@@ -83,14 +83,14 @@ async fn import_token(app: &TestApp) {
 
 /// An administrator with a security key, a hardware token, an API key and an invitation that she has sent.
 async fn busy_administrator(app: &TestApp) {
-    let (ada, _) = operator(app, ADA, Role::Administrator).await;
+    let (ada, _) = sign_in_admin(app, ADA, Role::Administrator).await;
     let invitee = Invitee::new(BOB.parse().expect("an address"), Language::English);
-    ada.as_operator().await.expect("a role").invitations().invite(invitee).await.done();
+    ada.as_admin().await.expect("a role").invitations().invite(invitee).await.done();
     import_token(app).await;
     app.portal.admin.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
     app.portal
         .clients
-        .create_for_operator(&ADA.parse().expect("an address"), app.portal.admin.operator().actor())
+        .create_for_admin(&ADA.parse().expect("an address"), app.portal.admin.caller().actor())
         .await
         .expect("an API key");
 }
@@ -113,7 +113,7 @@ async fn sign_up_is_atomic() {
 #[tokio::test]
 async fn invitation_is_atomic() {
     let set_up =
-        async |app: &TestApp| operator(app, ADA, Role::Administrator).await.0.as_operator().await.expect("a role");
+        async |app: &TestApp| sign_in_admin(app, ADA, Role::Administrator).await.0.as_admin().await.expect("a role");
     let invite = async |_: &TestApp, admin: &postern_admin::Administration| {
         admin.invitations().invite(Invitee::new(BOB.parse().expect("an address"), Language::English)).await.is_ok()
     };

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use crate::harness::accounts::{BOB, DECADE, MILLISECOND, invitation_token, with_totp};
 use crate::harness::oidc::{Client, REDIRECT_URI, register};
-use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, operator};
+use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, sign_in_admin};
 
 const WINDOW: Duration = Duration::from_hours(7 * 24);
 const PAYROLL: Client = Client { id: "payroll", level: 3, who: Some("group:finance") };
@@ -43,7 +43,7 @@ async fn recover(app: &TestApp) -> Visitor {
 }
 
 #[tokio::test]
-async fn first_key_after_the_window_waits_for_an_operator() {
+async fn first_key_after_the_window_waits_for_an_admin() {
     let (app, phone) = after_the_window().await;
     let admin = &app.portal.admin;
     assert!(app.diagnose(ADA).await.contains(&Reason::FirstKeyNeedsApproval));
@@ -121,7 +121,7 @@ async fn only_joining_a_group_that_needs_level_3_opens_the_window() {
 async fn only_administrators_open_a_window() {
     for (role, expected) in [(Role::Administrator, 3), (Role::HelpDesk, 2)] {
         let (app, phone) = after_the_window().await;
-        let admin = operator(&app, BOB, role).await.0.as_operator().await.expect("an operator");
+        let admin = sign_in_admin(&app, BOB, role).await.0.as_admin().await.expect("an admin");
 
         let opened = admin.accounts().open_enrolment_window(&ADA).await;
 

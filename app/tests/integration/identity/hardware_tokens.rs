@@ -6,7 +6,7 @@ use postern_core::model::{FactorId, Refusal, Role, Secret};
 use postern_testing::otp;
 
 use crate::harness::accounts::{BOB, MINUTE, email_account, hotp, totp};
-use crate::harness::{ADA, ResultExt, TestApp, Visitor, code, operator};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, code, sign_in_admin};
 
 /// The seed of `TK0002` in the key files.
 const FILE_SEED: &str = "313233343536373839303132333435363738393031323334";
@@ -264,8 +264,8 @@ async fn clock_drift_is_found_at_confirmation_and_then_tracked() {
 #[tokio::test]
 async fn administrator_cannot_take_away_their_own_confirmed_token() {
     let app = TestApp::open().await;
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
-    let tokens = ada.as_operator().await.expect("an administrator").hardware_tokens();
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
+    let tokens = ada.as_admin().await.expect("an administrator").hardware_tokens();
     import(&app, PLAIN, "").await.done();
     tokens.assign("TK0002", Some(&ADA)).await.done();
     confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();

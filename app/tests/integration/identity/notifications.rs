@@ -14,7 +14,7 @@ use crate::harness::accounts::{
     BOB, MINUTE, email_account, link_token_sent_to, plain_codes, recovery, report, totp, with_key, with_recovery_codes,
     with_totp,
 };
-use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor, code, operator};
+use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor, code, sign_in_admin};
 
 /// Asserts that `action` sends the owner one email containing `parts`, the time, the IP address and the browser.
 async fn assert_notifies<T: Debug>(ada: &Visitor, action: impl Future<Output = Result<T>>, parts: &[&str]) -> Email {
@@ -51,7 +51,7 @@ async fn account_creation_notifies_owner() {
 }
 
 #[tokio::test]
-async fn provider_of_passkey_with_chosen_name_is_shown_to_owner_and_operator() {
+async fn provider_of_passkey_with_chosen_name_is_shown_to_owner_and_admin() {
     let app = TestApp::open().await;
     let ada = with_firefox(email_account(&app).await);
     let keys = &app.portal.security_keys;
@@ -251,7 +251,7 @@ async fn restoring_an_address_with_a_recovery_code_sends_one_email_to_each_addre
 #[tokio::test]
 async fn recovery_sends_one_email_each_for_the_link_its_use_and_the_new_method() {
     let app = TestApp::open().await;
-    let help_desk = operator(&app, BOB, Role::HelpDesk).await.0.as_operator().await.expect("a role");
+    let help_desk = sign_in_admin(&app, BOB, Role::HelpDesk).await.0.as_admin().await.expect("a role");
     let (ada, _, _) = with_recovery_codes(&app).await;
     let lost = [ada.factor(&app::KIND).await.expect("an app"), ada.factor(&recovery_codes::KIND).await.expect("codes")];
 

@@ -7,7 +7,7 @@ use postern_identity::Settings;
 use postern_identity::admission::Invitee;
 
 use crate::harness::accounts::BOB;
-use crate::harness::{ADA, ResultExt, TestApp, operator};
+use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
 
 const GRACE: &str = "grace@elsewhere.test";
 
@@ -35,7 +35,7 @@ fn invitee(address: &str) -> Invitee {
 }
 
 async fn help_desk(app: &TestApp) -> Administration {
-    operator(app, ADA, Role::HelpDesk).await.0.as_operator().await.expect("an operator")
+    sign_in_admin(app, ADA, Role::HelpDesk).await.0.as_admin().await.expect("an admin")
 }
 
 #[tokio::test]

@@ -251,7 +251,7 @@ async fn app_password_is_revoked_only_by_not_me_link_factor_reset_or_account_del
         ("address", true),
         ("factor removed", true),
         ("not me", false),
-        ("reset by an operator", false),
+        ("reset by an admin", false),
         ("account deleted", false),
     ] {
         let app = TestApp::open().await;
@@ -274,7 +274,7 @@ async fn app_password_is_revoked_only_by_not_me_link_factor_reset_or_account_del
                 let emails = app.notifications().await.pop().expect("an email");
                 assert!(emails.text.expose().contains("Your app password was removed"), "{}", emails.text.expose());
             }
-            "reset by an operator" => app.portal.admin.accounts().reset_factors(&address).await.done(),
+            "reset by an admin" => app.portal.admin.accounts().reset_factors(&address).await.done(),
             _ => app.portal.accounts.delete(&ada.context, ADA, true).await.done(),
         }
         assert_eq!(send(&app, WIKI, &password).await.is_ok(), survives, "{change}");

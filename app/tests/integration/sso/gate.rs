@@ -302,7 +302,7 @@ async fn gate_cookie_lasts_as_long_as_configured_session() {
 }
 
 #[tokio::test]
-async fn address_set_by_an_operator_opens_nothing_until_an_email_code_proves_it() {
+async fn address_set_by_an_admin_opens_nothing_until_an_email_code_proves_it() {
     let app = TestApp::open().await;
     let portal = &app.portal;
     let application = Client { id: "wiki", level: 1, who: None };

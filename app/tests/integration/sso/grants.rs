@@ -393,7 +393,7 @@ async fn removing_a_redirect_uri_from_a_file_ends_only_its_grants() {
 }
 
 #[tokio::test]
-async fn operator_is_told_of_used_applications_that_take_no_logout() {
+async fn admin_is_told_of_used_applications_that_take_no_logout() {
     let (app, _, _) = stored_wiki().await;
     let diagnosis = app.portal.admin.diagnosis();
     assert!(diagnosis.applications_without_logout(&ADA).await.done().is_empty());

@@ -232,7 +232,7 @@ impl Model {
             }
             Action::CreateAdminToken => {
                 let new = NewAdminToken { name: "Reports", scopes: &[Permission::ReadAuditLog], days: 365 };
-                let token = browser.as_operator().await.ok()?.admin_tokens().create(new).await.ok()?;
+                let token = browser.as_admin().await.ok()?.admin_tokens().create(new).await.ok()?;
                 assert_eq!(actor, Actor::Owner, "G7: the attacker created an admin token");
                 self.admin_tokens.push((token.expose().clone(), false));
             }

@@ -19,7 +19,7 @@ impl Model {
     pub async fn apply_to_device(&mut self, event: DeviceEvent, index: Index) -> Option<()> {
         match event {
             DeviceEvent::OwnerSignsOutAfterTimeout => self.sign_out_after_timeout().await,
-            DeviceEvent::OperatorSignsOut => self.sign_out_device(None, index).await,
+            DeviceEvent::AdminSignsOut => self.sign_out_device(None, index).await,
             DeviceEvent::RefreshResponseIsLost => self.lose_refresh_response(index).await,
             DeviceEvent::RefreshTokenIsReplayed => self.replay_refresh_token(index).await,
         }
@@ -66,7 +66,7 @@ impl Model {
         self.end_only(|it| it.belongs_to(browser), sign_out).await
     }
 
-    /// Signs out the device of a grant that works, from the session of `actor` or else as an operator.
+    /// Signs out the device of a grant that works, from the session of `actor` or else as an admin.
     pub async fn sign_out_device(&mut self, actor: Option<Actor>, index: Index) -> Option<()> {
         let own = actor.and_then(|actor| self.browser_of(actor));
         let at = self.choose_grant(index, |it| it.tokens.is_some() && own.is_none_or(|own| !it.belongs_to(own)))?;

@@ -48,7 +48,7 @@ impl Model {
         match event {
             DirectoryEvent::Runs => self.run_directory(DirectoryRequest::Sync).await,
             DirectoryEvent::AdministratorConfirms => self.confirm_directory().await,
-            DirectoryEvent::OperatorUnlinks => {
+            DirectoryEvent::AdminUnlinks => {
                 self.followed_entry().await;
                 self.app.portal.admin.directory().unlink(&self.address).await.done();
                 self.directory.followed = None;

@@ -1,4 +1,4 @@
-//! What operators, applications, strangers and the clock do.
+//! What admins, applications, strangers and the clock do.
 
 use postern_core::model::{Refusal, Role};
 use postern_testing::Authenticator;
@@ -54,7 +54,7 @@ impl Model {
         self.app.portal.admin.accounts().grant_role(&self.address, Role::Administrator, None).await.done();
         self.console_passkeys.get_or_insert_default();
         self.setup_links.void_all();
-        Box::pin(self.apply(Event::OperatorApproves, index)).await?;
+        Box::pin(self.apply(Event::AdminApproves, index)).await?;
         self.next_step().await;
         Box::pin(self.act(Actor::Owner, Action::SignInWithPasskey, index)).await
     }
@@ -141,43 +141,43 @@ impl Model {
             Event::ConfirmationIsReported => Box::pin(self.report_confirmations(index)).await?,
             Event::PhisherReviewsKey => Box::pin(self.review_key_as_phisher(index)).await?,
             Event::StrangerFloods => self.flood(index).await?,
-            Event::OperatorResets => {
+            Event::AdminResets => {
                 portal.admin.accounts().reset_factors(&address).await.done();
                 self.set_status(Status::Removed, |_| true);
                 self.revoke_access();
             }
-            Event::OperatorRemoves => {
+            Event::AdminRemoves => {
                 let at = self.choose(index, |it| it.status != Status::Removed)?;
                 portal.admin.accounts().remove_factor(&address, self.credentials[at].id).await.done();
                 self.record_removal(at);
             }
-            Event::OperatorApproves => {
+            Event::AdminApproves => {
                 let at = self.choose(index, |it| it.user == Actor::Owner && matches!(it.device, Device::Key(_)))?;
                 portal.admin.accounts().approve_key(&address, &self.approval_code(at).await?).await.done();
                 self.record_approval(at);
                 self.console_passkeys.iter_mut().for_each(|keys| keys.push(self.credentials[at].id));
             }
-            Event::OperatorOpensEnrolmentWindow => {
+            Event::AdminOpensEnrolmentWindow => {
                 portal.admin.accounts().open_enrolment_window(&address).await.done();
                 self.window_opened_at = self.app.now();
             }
-            Event::OperatorDisables => {
+            Event::AdminDisables => {
                 portal.admin.accounts().disable(&address).await.done();
                 self.expect_disabled(index).await;
                 portal.admin.accounts().enable(&address).await.done();
             }
             Event::EndDatePasses => Box::pin(self.pass_end_date(index)).await?,
-            Event::OperatorGrantsRole => {
+            Event::AdminGrantsRole => {
                 self.grant_role(index).await?;
                 self.change(Actor::Owner, Action::CreateAdminToken, index).await?;
             }
-            Event::OperatorRevokesRole => {
+            Event::AdminRevokesRole => {
                 self.console_passkeys.take()?;
                 self.owner_confirmations.clear();
                 portal.admin.accounts().revoke_role(&address).await.done();
                 self.revoke_admin_tokens();
             }
-            Event::OperatorChangesGroup => self.change_group().await,
+            Event::AdminChangesGroup => self.change_group().await,
             Event::ApplicationGetsTokens => self.get_tokens(self.choose_grant(index, |_| true)?).await?,
             Event::CodeIsReplayed => {
                 let at = self.choose_grant(index, |it| it.tokens.is_some())?;
@@ -189,7 +189,7 @@ impl Model {
             Event::Stored(change) => Box::pin(self.change_stored(change, index)).await,
             Event::Setup(event) => Box::pin(self.apply_to_setup(event)).await?,
             Event::Directory(event) => Box::pin(self.apply_to_directory(event, index)).await?,
-            Event::OperatorSetsAddress => {
+            Event::AdminSetsAddress => {
                 self.record_address(format!("step{}@example.org", self.step));
                 portal.admin.accounts().set_address(&address, &self.mail_address()).await.done();
                 self.recovery_links.void_all();

@@ -72,19 +72,19 @@ pub enum Event {
     PhisherReviewsKey,
     HelpDesk(Abuse),
     StrangerFloods,
-    OperatorResets,
-    OperatorRemoves,
-    OperatorApproves,
-    OperatorOpensEnrolmentWindow,
-    OperatorSetsAddress,
+    AdminResets,
+    AdminRemoves,
+    AdminApproves,
+    AdminOpensEnrolmentWindow,
+    AdminSetsAddress,
     /// Disables the account, lets both actors try to get in, and enables it again.
-    OperatorDisables,
+    AdminDisables,
     /// The same by an end date, with or without the upkeep.
     EndDatePasses,
-    OperatorGrantsRole,
-    OperatorRevokesRole,
+    AdminGrantsRole,
+    AdminRevokesRole,
     /// Removes the account from its group, or adds it again.
-    OperatorChangesGroup,
+    AdminChangesGroup,
     /// Redeems a code or a refresh token.
     ApplicationGetsTokens,
     CodeIsReplayed,
@@ -101,14 +101,14 @@ pub enum Event {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum DeviceEvent {
     OwnerSignsOutAfterTimeout,
-    OperatorSignsOut,
+    AdminSignsOut,
     /// A public client misses a response and asks again. Somebody else may then present the token that it has missed.
     RefreshResponseIsLost,
     /// A refresh token is presented again after two refreshes.
     RefreshTokenIsReplayed,
 }
 
-/// What an operator does to the stored application and its group.
+/// What an admin does to the stored application and its group.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum StoredChange {
     /// Changes who is admitted, and at which level.
@@ -123,8 +123,8 @@ pub enum StoredChange {
 /// What happens to set-up links. Each of these needs a portal without an administrator.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum SetupEvent {
-    OperatorIssuesLink,
-    OperatorUsesLink,
+    AdminIssuesLink,
+    AdminUsesLink,
     /// The owner gets the role while a link is valid, and loses it again.
     AdministratorComesAndGoes,
     LinkExpires,
@@ -133,7 +133,7 @@ pub enum SetupEvent {
 /// What happens to recovery links and their access codes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum RecoveryEvent {
-    OperatorIssuesLink,
+    AdminIssuesLink,
     OwnerUsesLink,
     /// The owner enters the code after the attacker has tried to use up the attempts.
     OwnerUsesCode,
@@ -146,7 +146,7 @@ pub enum RecoveryEvent {
 pub enum DirectoryEvent {
     Runs,
     AdministratorConfirms,
-    OperatorUnlinks,
+    AdminUnlinks,
     /// Disables the owner's entry, lets both actors try to get in, and enables it again.
     DisablesOwner,
     AttackerEditsOwnEntry,
@@ -266,38 +266,38 @@ const ENVIRONMENT: [(Event, u32); 43] = [
     (Event::Wait(Duration::from_hours(8 * 24)), 3),
     (Event::StrangerFloods, 3),
     (Event::ConfirmationIsReported, 3),
-    (Event::OperatorResets, 2),
-    (Event::OperatorRemoves, 3),
-    (Event::OperatorApproves, 3),
-    (Event::OperatorOpensEnrolmentWindow, 2),
-    (Event::OperatorSetsAddress, 3),
-    (Event::OperatorDisables, 3),
+    (Event::AdminResets, 2),
+    (Event::AdminRemoves, 3),
+    (Event::AdminApproves, 3),
+    (Event::AdminOpensEnrolmentWindow, 2),
+    (Event::AdminSetsAddress, 3),
+    (Event::AdminDisables, 3),
     (Event::EndDatePasses, 3),
-    (Event::OperatorGrantsRole, 8),
-    (Event::OperatorRevokesRole, 3),
-    (Event::OperatorChangesGroup, 5),
+    (Event::AdminGrantsRole, 8),
+    (Event::AdminRevokesRole, 3),
+    (Event::AdminChangesGroup, 5),
     (Event::ApplicationGetsTokens, 5),
     (Event::CodeIsReplayed, 5),
     (Event::Device(DeviceEvent::OwnerSignsOutAfterTimeout), 2),
-    (Event::Device(DeviceEvent::OperatorSignsOut), 4),
+    (Event::Device(DeviceEvent::AdminSignsOut), 4),
     (Event::Device(DeviceEvent::RefreshResponseIsLost), 4),
     (Event::Device(DeviceEvent::RefreshTokenIsReplayed), 4),
     (Event::Stored(StoredChange::Requirement), 3),
     (Event::Stored(StoredChange::Membership), 2),
     (Event::Stored(StoredChange::RenameGroup), 2),
     (Event::Stored(StoredChange::RecreateGroup), 2),
-    (Event::Setup(SetupEvent::OperatorIssuesLink), 4),
-    (Event::Setup(SetupEvent::OperatorUsesLink), 2),
+    (Event::Setup(SetupEvent::AdminIssuesLink), 4),
+    (Event::Setup(SetupEvent::AdminUsesLink), 2),
     (Event::Setup(SetupEvent::AdministratorComesAndGoes), 2),
     (Event::Setup(SetupEvent::LinkExpires), 2),
     (Event::Directory(DirectoryEvent::Runs), 2),
     (Event::Directory(DirectoryEvent::AdministratorConfirms), 2),
-    (Event::Directory(DirectoryEvent::OperatorUnlinks), 2),
+    (Event::Directory(DirectoryEvent::AdminUnlinks), 2),
     (Event::Directory(DirectoryEvent::DisablesOwner), 2),
     (Event::Directory(DirectoryEvent::AttackerEditsOwnEntry), 4),
     (Event::Directory(DirectoryEvent::AttackerEditsOwnersEntry), 2),
     (Event::Directory(DirectoryEvent::AttackerRecreatesOwnersEntry), 3),
-    (Event::Recovery(RecoveryEvent::OperatorIssuesLink), 3),
+    (Event::Recovery(RecoveryEvent::AdminIssuesLink), 3),
     (Event::Recovery(RecoveryEvent::OwnerUsesLink), 3),
     (Event::Recovery(RecoveryEvent::OwnerUsesCode), 3),
     (Event::Recovery(RecoveryEvent::AttackerTriesCodes), 3),

@@ -40,12 +40,12 @@ impl Model {
         for (token, _) in self.admin_tokens.iter().filter(|(_, is_revoked)| *is_revoked) {
             assert!(authorizer.for_token(token, Network::LOCAL).await.is_err(), "G6, G7: a revoked admin token works");
         }
-        if self.browsers[0].as_operator().await.is_ok() {
+        if self.browsers[0].as_admin().await.is_ok() {
             let has_key = self.credentials.iter().any(|it| it.status == Status::Usable && self.is_confirmed(it.id));
             assert!(has_key, "G7: a role works without a console passkey");
         }
-        let is_attacker_operator = self.threat != Threat::StaleCookie && self.browsers[1].as_operator().await.is_ok();
-        assert!(!is_attacker_operator, "G7: the attacker uses the role");
+        let is_attacker_admin = self.threat != Threat::StaleCookie && self.browsers[1].as_admin().await.is_ok();
+        assert!(!is_attacker_admin, "G7: the attacker uses the role");
         let accomplice = self.app.portal.admin.inspection().account(&ACCOMPLICE).await.done();
         assert_eq!(accomplice.role, self.threat.attackers_role(), "G7: the attacker's role changed");
         for factor in self.account().await.factors {

@@ -1,4 +1,4 @@
-//! Model-based test of security guarantees G1 to G8 in `docs/security/README.md`. Owner, attacker, operator, directory
+//! Model-based test of security guarantees G1 to G8 in `docs/security/README.md`. Owner, attacker, admin, directory
 //! and clock events run in random order. The model tracks only credential ownership and revocation, independently of the
 //! policy under test. Add an [`Action`] or [`Event`] for every new way to sign in or change an account.
 
@@ -98,7 +98,7 @@ async fn security_guarantees_hold_through_each_directory_event() {
         || Threat::MailboxOnly.required_events().filter(|event| matches!(event, Event::Directory(_)));
     let mut runner = TestRunner::deterministic();
     let mut any_index = || any::<Index>().new_tree(&mut runner).expect("an index").current();
-    let events = directory_events().chain([Event::OperatorSetsAddress]).chain(directory_events());
+    let events = directory_events().chain([Event::AdminSetsAddress]).chain(directory_events());
     let events: Vec<_> = events.map(|event| (event, any_index())).collect();
     let successes = Box::pin(run(Threat::MailboxOnly, &[Action::AddTotp], 0, &events)).await;
     assert_eq!(successes.len(), events.len(), "{successes:?}");
@@ -107,7 +107,7 @@ async fn security_guarantees_hold_through_each_directory_event() {
 #[tokio::test]
 async fn security_guarantees_hold_when_an_administrator_leaves_and_returns() {
     let index = any::<Index>().new_tree(&mut TestRunner::deterministic()).expect("an index").current();
-    let events = [Event::OperatorGrantsRole, Event::Directory(DirectoryEvent::DisablesOwner)];
+    let events = [Event::AdminGrantsRole, Event::Directory(DirectoryEvent::DisablesOwner)];
     let successes = Box::pin(run(Threat::MailboxOnly, &[Action::AddKey], 0, &events.map(|it| (it, index)))).await;
     assert_eq!(successes, events);
 }
@@ -115,15 +115,15 @@ async fn security_guarantees_hold_when_an_administrator_leaves_and_returns() {
 #[tokio::test]
 async fn whatever_voids_a_recovery_link_voids_its_access_code() {
     let index = any::<Index>().new_tree(&mut TestRunner::deterministic()).expect("an index").current();
-    let issue = Event::Recovery(RecoveryEvent::OperatorIssuesLink);
+    let issue = Event::Recovery(RecoveryEvent::AdminIssuesLink);
     let attack = Event::Recovery(RecoveryEvent::AttackerTriesCodes);
 
     for ending in [
         issue,
         Event::Recovery(RecoveryEvent::OwnerUsesLink),
         Event::Recovery(RecoveryEvent::OwnerUsesCode),
-        Event::OperatorDisables,
-        Event::OperatorSetsAddress,
+        Event::AdminDisables,
+        Event::AdminSetsAddress,
         Event::Wait(HOUR * 24),
     ] {
         let events = [issue, ending, attack];

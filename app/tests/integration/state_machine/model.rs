@@ -129,7 +129,7 @@ pub struct Model {
     pub app_passwords: Vec<String>,
     /// Lengths of the revoked prefixes of `sessions` and `app_passwords`.
     pub revoked: (usize, usize),
-    /// The keys that the operator has confirmed for the account's role. `None` without a role.
+    /// The keys that the admin has confirmed for the account's role. `None` without a role.
     pub console_passkeys: Option<Vec<FactorId>>,
     /// The keys that were confirmed with another key, each with its model step.
     pub owner_confirmations: Vec<(FactorId, usize)>,

@@ -34,7 +34,7 @@ impl RecoveryLinks {
 impl Model {
     pub async fn apply_to_recovery(&mut self, event: RecoveryEvent, index: Index) -> Option<()> {
         match event {
-            RecoveryEvent::OperatorIssuesLink => {
+            RecoveryEvent::AdminIssuesLink => {
                 self.issue_recovery_link().await;
             }
             RecoveryEvent::OwnerUsesLink => {

@@ -13,7 +13,7 @@ use crate::harness::accounts::{MILLISECOND, link_token_in};
 use crate::harness::oidc::accepted;
 
 /// The seeds of the passkeys with which links are used.
-const OPERATORS_KEY: u8 = 97;
+const ADMINS_KEY: u8 = 97;
 const ATTACKERS_KEY: u8 = 98;
 
 struct SetupLink {
@@ -44,10 +44,10 @@ impl SetupLinks {
 impl Model {
     pub async fn apply_to_setup(&mut self, event: SetupEvent) -> Option<()> {
         match event {
-            SetupEvent::OperatorIssuesLink => {
+            SetupEvent::AdminIssuesLink => {
                 self.issue_setup_link().await?;
             }
-            SetupEvent::OperatorUsesLink => self.use_setup_link().await?,
+            SetupEvent::AdminUsesLink => self.use_setup_link().await?,
             SetupEvent::AdministratorComesAndGoes => {
                 self.valid_setup_link().await?;
                 self.app.portal.admin.accounts().grant_role(&self.address, Role::Administrator, None).await.done();
@@ -96,14 +96,14 @@ impl Model {
     /// Creates an administrator whose mailbox the attacker reads, and deletes that account again.
     async fn use_setup_link(&mut self) -> Option<()> {
         let ticket = self.valid_setup_link().await?;
-        let mut key = Authenticator::new(OPERATORS_KEY);
+        let mut key = Authenticator::new(ADMINS_KEY);
         let taken_over = self.app.visitor().await.set_up(&ticket, &self.address, &mut key).await;
         assert!(taken_over.is_err(), "G7: a set-up link gave the role to an existing account");
 
         let address = format!("first{}@example.org", self.step);
         let administrator = self.app.visitor().await.set_up(&ticket, &address, &mut key).await.done();
         self.setup_links.void_all();
-        assert!(administrator.as_operator().await.is_ok(), "the first administrator's role works");
+        assert!(administrator.as_admin().await.is_ok(), "the first administrator's role works");
         assert_eq!(self.app.try_issue_setup_link().await, None, "G7: a link was issued beside an administrator");
 
         let emails = self.app.emails().await;

@@ -151,7 +151,7 @@ async fn email_address_is_limited_to_50_api_keys() {
     app.advance(Duration::from_hours(1));
     let key = app.emailed_api_key(ADA).await;
     assert_eq!(app.portal.clients.activate(network(1), ADA, &key).await.refusal(), ClientRefusal::TooManyApiKeys);
-    app.portal.clients.delete_for_operator(&first.expect("a service").key, &Actor::ANONYMOUS).await.done();
+    app.portal.clients.delete_for_admin(&first.expect("a service").key, &Actor::ANONYMOUS).await.done();
     app.portal.clients.activate(network(1), ADA, &key).await.done();
 }
 
@@ -181,7 +181,7 @@ async fn list_has_the_clients_of_every_page_oldest_first() {
     let mut keys = Vec::new();
     for number in 0..501 {
         let owner = format!("ops{number}@example.org").parse().expect("an address");
-        keys.push(app.portal.clients.create_for_operator(&owner, &Actor::ANONYMOUS).await.done().0.to_string());
+        keys.push(app.portal.clients.create_for_admin(&owner, &Actor::ANONYMOUS).await.done().0.to_string());
         app.advance(Duration::from_secs(1));
     }
     let listed: Vec<String> =

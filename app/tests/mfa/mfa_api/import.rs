@@ -120,7 +120,7 @@ async fn client_import_requires_matching_api_secret() {
     let app = TestApp::open().await;
     // Both portals use the same seed, so the first client here gets the exported client's credentials.
     app.service(ADA).await;
-    app.portal.clients.delete_for_operator(&exported.service.key, &Actor::ANONYMOUS).await.done();
+    app.portal.clients.delete_for_admin(&exported.service.key, &Actor::ANONYMOUS).await.done();
     let other = app.service(ADA).await;
     let import = async |key: &str, secret: &str, client: Option<&PortableClient>| {
         let pair = postern_mfa_api::ApiCredentials { key, secret };

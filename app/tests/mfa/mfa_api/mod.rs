@@ -1,12 +1,12 @@
 //! The client API: API keys, users' factors, rotation and import.
 
+mod admins;
 mod api_keys;
 mod callers;
 mod dump;
 mod email_codes;
 mod flash_messages;
 mod import;
-mod operators;
 mod owners;
 mod rotation;
 mod rotation_model;

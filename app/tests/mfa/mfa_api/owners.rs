@@ -21,7 +21,7 @@ struct Service<'a> {
 impl<'a> Service<'a> {
     async fn create(app: &'a TestApp, owner: &str) -> Self {
         let clients = &app.portal.clients;
-        let (key, secret) = clients.create_for_operator(&address(owner), &Actor::ANONYMOUS).await.expect("a key");
+        let (key, secret) = clients.create_for_admin(&address(owner), &Actor::ANONYMOUS).await.expect("a key");
         let owned = clients.list_owned(&address(owner)).await.expect("a list");
         let id = owned.last().expect("the new key").client.id.to_string();
         Self { app, id, key: key.to_string(), secret: secret.to_text().expose().clone() }
@@ -129,7 +129,7 @@ async fn no_key_is_activated_imported_or_resumed_for_a_disabled_account() {
     let credentials = ApiCredentials { key: key.as_str(), secret: &service.secret };
     let refusals = [
         clients.activate(Network::LOCAL, ADA, &requested).await.refusal(),
-        clients.create_for_operator(&address(ADA), &Actor::ANONYMOUS).await.refusal(),
+        clients.create_for_admin(&address(ADA), &Actor::ANONYMOUS).await.refusal(),
         clients.import(credentials, Some(&portable), Vec::new(), false, &Actor::ANONYMOUS).await.refusal(),
     ];
     assert!(refusals.iter().all(|it| *it == ClientRefusal::Shared(Refusal::AccountDisabled)), "{refusals:?}");
@@ -138,7 +138,7 @@ async fn no_key_is_activated_imported_or_resumed_for_a_disabled_account() {
 }
 
 #[tokio::test]
-async fn only_an_operator_resumes_the_keys_of_a_deleted_account() {
+async fn only_an_admin_resumes_the_keys_of_a_deleted_account() {
     let app = TestApp::open().await;
     let before_account = Service::create(&app, ADA).await;
     email_account(&app).await;

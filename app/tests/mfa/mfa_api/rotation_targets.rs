@@ -263,13 +263,13 @@ async fn target_of_unfinished_rotation_cannot_be_deleted_before_source() {
     interrupt_rotation(&old, &new, 8).await;
     let clients = &old.app.portal.clients;
     assert_eq!(
-        clients.delete_for_operator(&new.key, &Actor::ANONYMOUS).await.refusal(),
+        clients.delete_for_admin(&new.key, &Actor::ANONYMOUS).await.refusal(),
         ClientRefusal::RotationUnfinished
     );
     assert!(is_authorized(&new).await, "a refusal changes nothing");
-    clients.delete_for_operator(&old.key, &Actor::ANONYMOUS).await.done();
+    clients.delete_for_admin(&old.key, &Actor::ANONYMOUS).await.done();
     assert!(is_authorized(&new).await);
-    clients.delete_for_operator(&new.key, &Actor::ANONYMOUS).await.done();
+    clients.delete_for_admin(&new.key, &Actor::ANONYMOUS).await.done();
     assert_eq!(clients.list().await.expect("a store"), []);
 }
 

@@ -129,7 +129,7 @@ impl ApiClient {
     }
 }
 
-/// Returns what operators name the client's key by.
+/// Returns what admins name the client's key by.
 pub fn handle(client: &ApiClient) -> String {
     client.app.portal.admin.api_keys().handle(&client.key.parse().expect("a key"))
 }

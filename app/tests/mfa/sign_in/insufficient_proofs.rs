@@ -5,14 +5,14 @@ use postern_testing::Authenticator;
 use serde_json::json;
 
 use crate::harness::accounts::{MINUTE, STEP_UP_WINDOW};
-use crate::harness::{ADA, CookieJar, ORIGIN, Pages, ResultExt, TestApp, operator};
+use crate::harness::{ADA, CookieJar, ORIGIN, Pages, ResultExt, TestApp, sign_in_admin};
 
 #[tokio::test]
 async fn console_form_keeps_waiting_and_says_why_until_a_console_passkey_is_used() {
     const FORM: &str = "/forms/admin/person/role";
 
     let app = TestApp::open().await;
-    let (ada, key) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, key) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let mut spare = Authenticator::new(2);
     ada.register(&mut spare).await;
     app.advance(STEP_UP_WINDOW + MINUTE);
@@ -38,7 +38,7 @@ async fn console_form_keeps_waiting_and_says_why_until_a_console_passkey_is_used
 #[tokio::test]
 async fn step_up_after_a_sign_in_by_code_says_that_a_code_is_too_weak() {
     let app = TestApp::open().await;
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let phone = ada.enrol_totp().await;
     app.advance(MINUTE);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;

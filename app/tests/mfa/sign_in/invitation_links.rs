@@ -7,7 +7,7 @@ use postern_identity::admission::Invitee;
 use postern_identity::people::LifecycleState;
 
 use crate::harness::accounts::{BOB, HOUR, MILLISECOND, invitation_token, link_token_in, report};
-use crate::harness::{ADA, ResultExt, TestApp, concurrently, operator};
+use crate::harness::{ADA, ResultExt, TestApp, concurrently, sign_in_admin};
 
 const INVITER: &str = "grace@example.org";
 
@@ -18,7 +18,7 @@ async fn invite(app: &TestApp, admin: &Administration) -> String {
 }
 
 async fn administrator(app: &TestApp) -> Administration {
-    operator(app, INVITER, Role::Administrator).await.0.as_operator().await.expect("a role")
+    sign_in_admin(app, INVITER, Role::Administrator).await.0.as_admin().await.expect("a role")
 }
 
 /// Asserts that a link can neither be read nor used.
@@ -150,7 +150,7 @@ async fn malformed_link_and_links_of_other_kinds_are_refused() {
 async fn note_is_marked_as_that_of_its_author_who_need_not_be_the_inviter() {
     let app = TestApp::open().await;
     invite(&app, &administrator(&app).await).await;
-    let help_desk = operator(&app, BOB, Role::HelpDesk).await.0.as_operator().await.expect("a role");
+    let help_desk = sign_in_admin(&app, BOB, Role::HelpDesk).await.0.as_admin().await.expect("a role");
     app.take_emails().await;
 
     let invitee = Invitee::new(ADA.parse().expect("an address"), Language::English);
@@ -180,7 +180,7 @@ async fn inviter_whose_name_has_a_link_is_named_by_address_even_after_somebody_e
 }
 
 #[tokio::test]
-async fn link_is_neither_returned_to_the_operator_nor_stored_in_plaintext() {
+async fn link_is_neither_returned_to_the_admin_nor_stored_in_plaintext() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let sent =

@@ -79,7 +79,7 @@ async fn security_sensitive_changes_revoke_browser_trust() {
         "factor removed",
         "address",
         "sign-out everywhere",
-        "sessions ended by the operator",
+        "sessions ended by the admin",
         "recovery code",
         "revoked",
         "all",
@@ -96,7 +96,7 @@ async fn security_sensitive_changes_revoke_browser_trust() {
                 ada.change_address(ADA).await;
             }
             "sign-out everywhere" => app.portal.accounts.end_other_sessions(&ada.context).await.done(),
-            "sessions ended by the operator" => {
+            "sessions ended by the admin" => {
                 app.portal.admin.accounts().end_all_sessions(&ADA).await.done();
             }
             "recovery code" => drop(app.visitor().await.sign_in_with(ADA, &recovery(&codes[0])).await),

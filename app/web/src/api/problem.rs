@@ -339,7 +339,7 @@ impl ToProblem for Refusal {
             Self::AccountRequired => kind::ACCOUNT_REQUIRED.into(),
             Self::SignUpClosed
             | Self::InvitationExpired
-            | Self::OperatorOnly
+            | Self::AdminOnly
             | Self::NoSignIn
             | Self::LinkExpired
             | Self::LinkUsed

@@ -1,4 +1,4 @@
-//! Describes the events and browsers of an account, for its owner and for operators.
+//! Describes the events and browsers of an account, for its owner and for admins.
 
 use postern_core::factor::email_code;
 use postern_core::model::{BrowserName, Event, EventKind, EventSource, RadiusRefusal, Timestamp};
@@ -23,8 +23,8 @@ pub fn describe_activity(event: &Event, catalog: &FactorCatalog) -> String {
     }
     match event.kind {
         EventKind::SignedIn if event.factor == email_code::KIND => describe_event(event.kind, ""),
-        // What an operator does is logged without the kind of factor.
-        EventKind::Removed if event.source == EventSource::Operator => t!("activity-factor-removed-by-operator"),
+        // What an admin does is logged without the kind of factor.
+        EventKind::Removed if event.source == EventSource::Admin => t!("activity-factor-removed-by-admin"),
         kind => describe_event(kind, &catalog.label(&event.factor).name),
     }
 }

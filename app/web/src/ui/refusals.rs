@@ -156,7 +156,7 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
         Refusal::SignUpClosed => NoteView::refused(wording.sign_up_closed()),
         Refusal::AccountDisabled => NoteView::refused(message!("refusal-account-disabled", contact = contact())),
         Refusal::AccountRequired => NoteView::refused(message!("refusal-account-required")),
-        Refusal::OperatorOnly => NoteView::refused(message!("refusal-operator-only", contact = contact())),
+        Refusal::AdminOnly => NoteView::refused(message!("refusal-admin-only", contact = contact())),
         Refusal::NoSignIn => {
             NoteView::wait(message!("sign-in-expired", lifetime = time::timeout(limits::PENDING_SIGN_IN_LIFETIME)))
         }

@@ -8,8 +8,8 @@ use postern_directory::{DirectoryReader as _, EntryProblem, EntryProblemKind, Re
 use postern_ldap::{LdapReader, ReadLimits};
 use postern_platform::SystemClock;
 
-use crate::operator::directory::{DirectorySummary, read_problem, read_summary};
-use crate::operator::{self, Request};
+use crate::commands::directory::{DirectorySummary, read_problem, read_summary};
+use crate::commands::{self, Request};
 use crate::portal::Portal;
 
 /// Returns nothing if the portal has no directory, and no account is linked to one.
@@ -20,7 +20,7 @@ pub(super) async fn check(portal: &dyn Portal, config: &Config) -> Vec<Finding> 
         findings.extend(check_plaintext(ldap));
     }
     // The store check reports a store that cannot be read.
-    if let Ok(summary) = operator::fetch(portal, config, Request::DirectorySummary).await {
+    if let Ok(summary) = commands::fetch(portal, config, Request::DirectorySummary).await {
         findings.extend(check_connected(&summary, config.ldap.is_some()));
         findings.extend(check_login_names(&summary));
     }

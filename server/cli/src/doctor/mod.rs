@@ -25,7 +25,7 @@ use rsntp::AsyncSntpClient;
 use serde_json::json;
 
 use super::{VERSION, check};
-use crate::operator::{self, AppsCommand, Request};
+use crate::commands::{self, AppsCommand, Request};
 use crate::output::outln;
 use crate::portal::Portal;
 
@@ -85,7 +85,7 @@ async fn diagnose(portal: &dyn Portal, config: &Config, args: &DoctorArgs) -> Ch
     findings.extend(settings::check(config));
     // A store that is empty or unavailable has nothing to add, and the store check reports it.
     let known_applications =
-        operator::fetch(portal, config, Request::Apps(AppsCommand::List)).await.unwrap_or_default();
+        commands::fetch(portal, config, Request::Apps(AppsCommand::List)).await.unwrap_or_default();
     findings.extend(judge_applications(config, known_applications));
     findings.extend(directory::check(portal, config).await);
     findings.extend(config.certificate_files().map(|files| check_certificate(files, config.public_origin.host())));

@@ -8,7 +8,7 @@ use postern_config::Config;
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
 
-use crate::operator::{Connection, Request};
+use crate::commands::{Connection, Request};
 use crate::portal::Portal;
 
 /// Asks the portal that runs in `data_dir`. Returns whether it answers, and its report if it does.

@@ -5,7 +5,7 @@ use postern_admin::checks::{Check, Finding};
 use postern_config::{Config, MasterKeys, PublicOrigin};
 use postern_core::rules::{Availability, SignUp};
 
-use crate::operator::is_world_writable;
+use crate::commands::is_world_writable;
 
 pub(super) fn check(config: &Config) -> Vec<Finding> {
     let mut findings =

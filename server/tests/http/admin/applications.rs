@@ -8,7 +8,7 @@ use testkit::account::{GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::TestResponse;
 
-use crate::admin::roles::{call, create_token, operator};
+use crate::admin::roles::{call, create_token, sign_in_admin};
 use crate::sso::gate::{app_passwords, flow};
 
 /// A portal with a rules file, and an administrator's token.
@@ -21,7 +21,7 @@ struct Api {
 impl Api {
     async fn open() -> Self {
         let (app, rules) = flow::open(Backend::Embedded, &[]).await;
-        let mut browser = operator(&app, Some(Role::Administrator)).await;
+        let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
         let token = create_token(&mut browser, Role::Administrator).await;
         Self { app, token, _rules: rules }
     }

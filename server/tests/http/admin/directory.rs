@@ -10,7 +10,7 @@ use testkit::fake_directory::{FakeDirectory, entry};
 use testkit::prometheus::Scrape;
 use testkit::wait::until;
 
-use crate::admin::roles::{call, create_token, operator};
+use crate::admin::roles::{call, create_token, sign_in_admin};
 
 const BOB: &str = "bob@example.org";
 
@@ -29,7 +29,7 @@ impl Api {
     async fn connect(app: TestApp) -> Self {
         let directory = FakeDirectory::connect(&app.services().directory, &["staff"]);
         directory.set_entries([entry(BOB, &["staff"])]);
-        let token = create_token(&mut operator(&app, Some(Role::Administrator)).await, Role::Administrator).await;
+        let token = create_token(&mut sign_in_admin(&app, Some(Role::Administrator)).await, Role::Administrator).await;
         Self { app, directory, token }
     }
 

@@ -6,14 +6,14 @@ use serde_json::{Value, json};
 use testkit::account::ADA;
 use testkit::app::{Backend, TestApp};
 
-use super::roles::{call, create_token, operator};
+use super::roles::{call, create_token, sign_in_admin};
 
 const INVITED: &str = "bob@example.org";
 
 /// Returns a portal whose only account is Ada, its administrator, and her token.
 async fn portal_with_token() -> (TestApp, String) {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let token = create_token(&mut browser, Role::Administrator).await;
     (app, token)
 }

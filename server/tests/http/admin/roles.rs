@@ -32,19 +32,19 @@ const FORBIDDEN: &str = "You do not have permission";
 const GRANT_ROLE: &str = "/forms/admin/person/role";
 
 /// Returns a portal with the account `grace.hopper`, and Ada's browser, which her key has proved.
-async fn portal_with_operator(role: Option<Role>) -> (TestApp, Browser) {
+async fn portal_with_admin(role: Option<Role>) -> (TestApp, Browser) {
     let app = TestApp::open(Backend::Embedded).await;
     signed_in(&app, GRACE).await;
-    let browser = operator(&app, role).await;
+    let browser = sign_in_admin(&app, role).await;
     (app, browser)
 }
 
 /// Creates Ada's account with a role, and returns a browser that her key has proved.
-pub async fn operator(app: &TestApp, role: Option<Role>) -> Browser {
-    operator_with_key(app, role).await.0
+pub async fn sign_in_admin(app: &TestApp, role: Option<Role>) -> Browser {
+    sign_in_admin_with_key(app, role).await.0
 }
 
-pub async fn operator_with_key(app: &TestApp, role: Option<Role>) -> (Browser, Authenticator) {
+pub async fn sign_in_admin_with_key(app: &TestApp, role: Option<Role>) -> (Browser, Authenticator) {
     let mut browser = signed_in(app, ADA).await;
     let mut key = Authenticator::new(1);
     add_key(&mut browser, &mut key).await;
@@ -75,7 +75,7 @@ pub async fn register_application(app: &TestApp, name: &str, is_public: bool) ->
     app.services().admin.applications().register(&fields).await.expect("an application").id
 }
 
-/// Creates an admin token with all scopes of the operator's role.
+/// Creates an admin token with all scopes of the admin's role.
 pub async fn create_token(browser: &mut Browser, role: Role) -> String {
     let mut fields = vec![("name", "Everything"), ("days", "30")];
     fields.extend(role.permissions().iter().copied().map(Permission::scope).map(|scope| ("scope", scope)));
@@ -140,7 +140,7 @@ async fn api_routes_allow_exactly_their_roles() {
         (get, "/audit/verification", "", none.clone(), AUDIT, 200),
     ];
     for &role in ALL {
-        let (app, mut browser) = portal_with_operator(Some(role)).await;
+        let (app, mut browser) = portal_with_admin(Some(role)).await;
         let token = create_token(&mut browser, role).await;
         register_application(&app, "Wiki", false).await;
         for (method, route, query, body, roles, status) in &routes {
@@ -171,7 +171,7 @@ async fn api_routes_allow_exactly_their_roles() {
 async fn only_somebody_with_a_role_can_upload_a_large_file() {
     let padding = "\n".repeat(100_000);
     for (role, status) in [(None, 413), (Some(HelpDesk), 200)] {
-        let (_app, mut browser) = portal_with_operator(role).await;
+        let (_app, mut browser) = portal_with_admin(role).await;
         let fields = [("file", &*format!("new@example.org{padding}"))];
         assert_eq!(browser.post_form("/forms/admin/invitations/import", &fields).await.status, status);
     }
@@ -179,7 +179,7 @@ async fn only_somebody_with_a_role_can_upload_a_large_file() {
 
 #[tokio::test]
 async fn api_imports_accept_a_large_file() {
-    let (app, mut browser) = portal_with_operator(Some(Administrator)).await;
+    let (app, mut browser) = portal_with_admin(Some(Administrator)).await;
     let token = create_token(&mut browser, Administrator).await;
     let padding = "\n".repeat(100_000);
 
@@ -196,7 +196,7 @@ async fn api_imports_accept_a_large_file() {
 async fn upload_and_api_refuse_a_file_that_is_not_utf_8_and_list_what_an_import_did() {
     const ANSI: &[u8] = b"email;name\r\njuergen@example.org;J\xfcrgen";
     const PEOPLE: &str = "email,groups,status,office\nnew@example.org,staff,active,1\nold@example.org,,suspended,2";
-    let (app, mut browser) = portal_with_operator(Some(Administrator)).await;
+    let (app, mut browser) = portal_with_admin(Some(Administrator)).await;
     let mut upload = async |file: &[u8]| {
         let head = b"--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.csv\"\r\n\r\n";
         let request = browser.request(Method::POST, "/forms/admin/invitations/preview");
@@ -253,7 +253,7 @@ async fn step_up_resumes_and_names_only_the_form_of_its_own_browser() {
     for (thief_posts_before, resumes) in [(0, true), (40, false)] {
         let app = TestApp::open(Backend::Embedded).await;
         signed_in(&app, GRACE).await;
-        let (mut ada, mut key) = operator_with_key(&app, Some(Administrator)).await;
+        let (mut ada, mut key) = sign_in_admin_with_key(&app, Some(Administrator)).await;
         app.advance(STALE_SECS);
         let mut thief = ada.clone();
         for _ in 0..thief_posts_before {
@@ -298,7 +298,7 @@ async fn each_use_of_a_role_is_granted_by_its_own_assertion_and_emailed_to_admin
     let grace = async || admin.inspection().account(&GRACE).await.expect("an account");
     let approval_code = grace().await.factors.into_iter().find_map(|factor| factor.fingerprint).expect("a key");
     admin.accounts().set_end_date(&GRACE, "2098-01-01T00:00:00Z".parse().ok()).await.expect("an end date");
-    let (mut ada, mut key) = operator_with_key(&app, Some(Administrator)).await;
+    let (mut ada, mut key) = sign_in_admin_with_key(&app, Some(Administrator)).await;
 
     let changes = [
         ("role", Some(("role", "auditor"))),
@@ -328,7 +328,7 @@ async fn each_use_of_a_role_is_granted_by_its_own_assertion_and_emailed_to_admin
 async fn assertion_for_a_role_covers_no_other_change_and_a_code_does_not_replace_it() {
     let app = TestApp::open(Backend::Embedded).await;
     signed_in(&app, GRACE).await;
-    let (mut ada, mut key) = operator_with_key(&app, Some(Administrator)).await;
+    let (mut ada, mut key) = sign_in_admin_with_key(&app, Some(Administrator)).await;
     let phone = enrol_totp(&app, &mut ada).await;
 
     let interrupted = ada.post_form(GRANT_ROLE, &[("id", GRACE), ("role", "auditor")]).await;
@@ -349,7 +349,7 @@ async fn assertion_for_a_role_covers_no_other_change_and_a_code_does_not_replace
 async fn concurrent_copies_of_a_form_share_no_assertion() {
     let app = TestApp::open(Backend::Embedded).await;
     signed_in(&app, GRACE).await;
-    let (mut ada, mut key) = operator_with_key(&app, Some(Administrator)).await;
+    let (mut ada, mut key) = sign_in_admin_with_key(&app, Some(Administrator)).await;
     post_grant_role(&mut ada).await;
     let options = ada.api_post("/security-keys/authentication", json!({})).await.expect(200);
     let answer = key.get(&options, &ada.origin, |_| {}).to_string();
@@ -367,7 +367,7 @@ async fn concurrent_copies_of_a_form_share_no_assertion() {
 #[tokio::test]
 async fn refused_values_are_shown_only_in_the_browser_that_sent_them() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut ada = operator(&app, Some(Administrator)).await;
+    let mut ada = sign_in_admin(&app, Some(Administrator)).await;
     let mut thief = ada.clone();
     let fields = [("address", "eve@example.net"), ("groups", "admins"), ("username", "not valid")];
     let refused = thief.post_form("/forms/admin/invitations/invite", &fields).await;
@@ -378,7 +378,7 @@ async fn refused_values_are_shown_only_in_the_browser_that_sent_them() {
 #[tokio::test]
 async fn approval_code_is_shown_only_to_a_session_that_used_the_key() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut ada = operator(&app, Some(Administrator)).await;
+    let mut ada = sign_in_admin(&app, Some(Administrator)).await;
     let token = create_token(&mut ada, Administrator).await;
     let mut grace = Owner::sign_up(&app, GRACE).await;
     add_key(&mut grace.browser, &mut Authenticator::new(2)).await;

@@ -12,7 +12,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use url::form_urlencoded::Serializer;
 
-use crate::admin::roles::operator_with_key;
+use crate::admin::roles::sign_in_admin_with_key;
 use crate::sign_in::step_up::STALE_SECS;
 use crate::sso::gate::flow;
 
@@ -20,7 +20,7 @@ const REVIEW: &str = "/admin/applications/review";
 const SAVE: &str = "/forms/admin/applications/access";
 const CHANGED_MEANWHILE: &str = "has been changed since you opened this page";
 
-/// A portal with the application Notes, which admits `staff` at level 1. Ada, the operator, has a passkey and Grace has
+/// A portal with the application Notes, which admits `staff` at level 1. Ada, the admin, has a passkey and Grace has
 /// no factor. Both are in `staff`, and nobody is in `it`.
 struct Console {
     app: TestApp,
@@ -38,7 +38,7 @@ impl Console {
     async fn with_role(role: Role) -> Self {
         let (app, rules) = flow::open(Backend::Embedded, &[]).await;
         signed_in(&app, GRACE).await;
-        let (browser, key) = operator_with_key(&app, Some(role)).await;
+        let (browser, key) = sign_in_admin_with_key(&app, Some(role)).await;
         let admin = &app.services().admin;
         for name in ["staff", "it"] {
             admin.groups().create(&GroupFields { name: Some(name.into()), description: None }).await.expect("a group");

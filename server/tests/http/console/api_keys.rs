@@ -5,14 +5,14 @@ use postern_identity::audit::Actor;
 use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 
-use crate::admin::roles::operator;
+use crate::admin::roles::sign_in_admin;
 
 const HAND_OVER: &str = "/forms/admin/api-keys/hand-over";
 
 /// Creates a key of Grace's, and returns its handle.
 pub async fn create_key(app: &TestApp) -> String {
     let owner = GRACE.parse().expect("an address");
-    let (key, _) = app.services().clients.create_for_operator(&owner, &Actor::ANONYMOUS).await.expect("a key");
+    let (key, _) = app.services().clients.create_for_admin(&owner, &Actor::ANONYMOUS).await.expect("a key");
     app.services().admin.api_keys().handle(&key)
 }
 
@@ -23,7 +23,7 @@ async fn disabling_one_or_several_people_names_the_services_that_still_work() {
     let keys = app.services().admin.api_keys();
     let working = keys.get(&create_key(&app).await).await.expect("a key");
     keys.suspend(&create_key(&app).await).await.expect("a key");
-    let mut browser = operator(&app, Some(HelpDesk)).await;
+    let mut browser = sign_in_admin(&app, Some(HelpDesk)).await;
 
     for page in ["person/confirm?id=grace.hopper&action=disable", "change?action=disable&all=yes"] {
         let page = browser.open(&format!("/admin/people/{page}")).await;
@@ -37,7 +37,7 @@ async fn refused_hand_over_returns_to_the_form_of_its_key() {
     let app = TestApp::open(Backend::Embedded).await;
     signed_in(&app, GRACE).await;
     let key = create_key(&app).await;
-    let mut browser = operator(&app, Some(Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Administrator)).await;
     let form = browser.open(&format!("/admin/api-keys/hand-over?id={key}")).await;
 
     let refused = browser.submit(&form, HAND_OVER, &[]).await;

@@ -9,7 +9,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::visit::assert_shows;
 
-use crate::admin::roles::{operator, operator_with_key};
+use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key};
 use crate::sign_in::step_up::STALE_SECS;
 use crate::sso::gate::flow;
 use crate::sso::oidc::client::{
@@ -31,7 +31,7 @@ const REMOVE: &str = "/forms/admin/applications/remove";
 
 async fn console() -> (TestApp, Browser) {
     let app = TestApp::open(Backend::Embedded).await;
-    let browser = operator(&app, Some(Role::Administrator)).await;
+    let browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     (app, browser)
 }
 
@@ -148,7 +148,7 @@ async fn refused_form_keeps_its_values_and_marks_the_field() {
 #[tokio::test]
 async fn application_behind_the_proxy_is_added_with_the_tested_configuration() {
     let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let form = browser.open(NEW_PROXY).await;
     let form = browser.submit(&form, ADD_PROXY, &[("name", "Notes"), ("hosts", "wiki.example.org")]).await;
     assert_shows(&form, "gate.rules_file");
@@ -168,7 +168,7 @@ async fn application_behind_the_proxy_is_added_with_the_tested_configuration() {
 async fn connection_tab_warns_only_while_no_proxy_is_trusted() {
     for (proxies, warns) in [("", true), ("192.0.2.1", false)] {
         let (app, _rules) = flow::open(Backend::Embedded, &[("POSTERN_TRUSTED_PROXIES", proxies)]).await;
-        let mut browser = operator(&app, Some(Role::Administrator)).await;
+        let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
         let form = browser.open(NEW_PROXY).await;
         let page = browser.submit(&form, ADD_PROXY, &[("name", "Notes"), ("hosts", "notes.example.org")]).await;
         assert_shows(&page, "Notes was added.");
@@ -187,7 +187,7 @@ async fn portal_without_https_says_what_a_proxy_needs_instead_of_a_form() {
 #[tokio::test]
 async fn settings_allow_app_passwords_at_level_3_and_withdraw_that() {
     let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let applications = app.services().admin.applications();
     applications.register(&behind_proxy("Git", "git.example.org", 3)).await.expect("an application");
 
@@ -204,7 +204,7 @@ async fn settings_allow_app_passwords_at_level_3_and_withdraw_that() {
 #[tokio::test]
 async fn deleting_an_application_behind_a_proxy_warns_that_app_passwords_end() {
     let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let fields = behind_proxy("Notes", "notes.example.org", 2);
     app.services().admin.applications().register(&fields).await.expect("an application");
     Client::register(&app, settings("Forge")).await;
@@ -218,7 +218,7 @@ async fn deleting_an_application_behind_a_proxy_warns_that_app_passwords_end() {
 #[tokio::test]
 async fn list_has_stored_and_declared_applications_and_filters_them() {
     let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
-    let mut browser = operator(&app, Some(Role::Auditor)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Auditor)).await;
     Client::register(&app, settings("Forge")).await;
     for number in 10..60 {
         let fields = behind_proxy(&format!("Tool {number}"), &format!("tool{number}.example.org"), 2);
@@ -325,7 +325,7 @@ async fn check_says_whether_a_person_has_access_and_shows_their_claims() {
 #[tokio::test]
 async fn check_behind_the_proxy_follows_the_path_rules() {
     let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
-    let mut browser = operator(&app, Some(Role::HelpDesk)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::HelpDesk)).await;
     signed_in(&app, GRACE).await;
     let paths = serde_json::from_str(r#"[{ "path": "/admin", "level": 3 }]"#).expect("a rule");
     let fields = ApplicationFields { paths, ..behind_proxy("Notes", "notes.example.org", 1) };
@@ -340,7 +340,7 @@ async fn check_behind_the_proxy_follows_the_path_rules() {
 async fn other_roles_get_no_controls_and_only_auditors_see_events() {
     for (role, sees_events) in [(Role::HelpDesk, false), (Role::Auditor, true)] {
         let app = TestApp::open(Backend::Embedded).await;
-        let mut browser = operator(&app, Some(role)).await;
+        let mut browser = sign_in_admin(&app, Some(role)).await;
         Client::register(&app, settings("Wiki")).await;
         let page = open(&mut browser, "application", &[("id", "Wiki")]).await;
         assert!(["delete", "replace-secret"].iter().all(|target| page.texts(&link_to(target)).is_empty()));
@@ -504,7 +504,7 @@ async fn step_up_has_no_summary_if_it_could_name_only_some_of_the_groups() {
 #[tokio::test]
 async fn application_without_a_checked_group_is_added_after_a_step_up() {
     let app = TestApp::open(Backend::Embedded).await;
-    let (mut browser, mut key) = operator_with_key(&app, Some(Role::Administrator)).await;
+    let (mut browser, mut key) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
     app.advance(STALE_SECS);
     let fields = [("name", "Wiki"), ("redirect_uris", CALLBACK), ("level", "2"), ("everyone", "true")];
     let interrupted = browser.post_form(ADD_OPENID, &fields).await;
@@ -536,7 +536,7 @@ async fn values_of_a_new_application_include_the_scopes() {
 #[tokio::test]
 async fn url_is_accepted_as_a_host_only_if_it_has_nothing_but_the_host() {
     let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let hosts =
         async || app.services().admin.applications().get("Notes").await.expect("Notes").application.settings.hosts;
     let mut form = browser.open(NEW_PROXY).await;

@@ -10,13 +10,13 @@ use testkit::account::{GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
-use crate::admin::roles::{call, create_token, may_submit, operator, register_application};
+use crate::admin::roles::{call, create_token, may_submit, register_application, sign_in_admin};
 
 /// Returns a portal with Grace's account, and the browser of an auditor.
 async fn portal() -> (TestApp, Browser) {
     let app = TestApp::open(Backend::Embedded).await;
     signed_in(&app, GRACE).await;
-    let browser = operator(&app, Some(Role::Auditor)).await;
+    let browser = sign_in_admin(&app, Some(Role::Auditor)).await;
     (app, browser)
 }
 
@@ -136,7 +136,7 @@ async fn verification_says_how_many_events_it_has_checked() {
 async fn end_dates_are_shown_in_the_portals_time_zone_and_exported_in_utc() {
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_TIME_ZONE", "Europe/Berlin")]).await;
     signed_in(&app, GRACE).await;
-    let mut browser = operator(&app, Some(Role::Auditor)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Auditor)).await;
     for time in ["2099-01-31T23:00:00Z", "2099-06-30T22:00:00Z"] {
         let ends_at = time.parse().expect("a time");
         app.services().admin.accounts().set_end_date(&GRACE, Some(ends_at)).await.expect("a change");

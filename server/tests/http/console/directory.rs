@@ -11,7 +11,7 @@ use testkit::browser::{Browser, TestResponse};
 use testkit::fake_directory::{FakeDirectory, entry};
 use testkit::wait;
 
-use crate::admin::roles::{operator, operator_with_key, verify_key};
+use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key, verify_key};
 use crate::sign_in::step_up::STALE_SECS;
 
 const PAGE: &str = "/admin/directory";
@@ -33,7 +33,7 @@ struct Portal {
 impl Portal {
     async fn open(role: Role, entries: impl IntoIterator<Item = Entry>) -> Self {
         let app = TestApp::open(Backend::Embedded).await;
-        let (browser, key) = operator_with_key(&app, Some(role)).await;
+        let (browser, key) = sign_in_admin_with_key(&app, Some(role)).await;
         let directory = FakeDirectory::connect(&app.services().directory, &["staff"]);
         directory.set_entries(entries);
         Self { app, directory, browser, key }
@@ -88,7 +88,7 @@ fn assert_says(page: &TestResponse, text: &str) {
 #[tokio::test]
 async fn sidebar_has_the_directory_only_if_one_is_connected() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let has_link = |page: TestResponse| page.attributes("nav a", "href").contains(&PAGE.to_owned());
     assert!(!has_link(browser.open("/admin").await));
     for path in [PAGE, "/admin/settings"] {

@@ -9,7 +9,7 @@ use testkit::browser::{Browser, TestResponse};
 use testkit::smtp::SmtpBehavior;
 use testkit::wait;
 
-use crate::admin::roles::operator;
+use crate::admin::roles::sign_in_admin;
 use crate::demo::sample_company;
 
 const SETTINGS: &str = "/admin/settings";
@@ -43,7 +43,7 @@ async fn send_test(browser: &mut Browser, address: &str) -> TestResponse {
 #[tokio::test]
 async fn invitation_rejected_with_550_shows_the_reply_until_it_is_sent_again() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::Auditor)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Auditor)).await;
     app.mail.set_behavior(SmtpBehavior::RejectsRecipient(550));
     let person = invite_grace(&app).await;
     wait_for_last_email(&app, |email| email.status == EmailStatus::Rejected).await;
@@ -62,7 +62,7 @@ async fn invitation_rejected_with_550_shows_the_reply_until_it_is_sent_again() {
 #[tokio::test]
 async fn refused_sender_is_shown_for_the_person_and_in_the_settings_until_a_test_passes() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::HelpDesk)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::HelpDesk)).await;
     // If one of these were refused first, the invitation would wait for the end of the pause.
     wait_for_emails(&app, ADA, "Welcome", 1).await;
     wait_for_emails(&app, ADA, "role", 1).await;
@@ -83,7 +83,7 @@ async fn refused_sender_is_shown_for_the_person_and_in_the_settings_until_a_test
 #[tokio::test]
 async fn test_email_reports_the_reply_and_is_audited() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::HelpDesk)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::HelpDesk)).await;
     let mut inbox = app.mail.inbox("postmaster@example.net");
     let text = send_test(&mut browser, "postmaster@example.net").await.text();
     assert!(text.contains("The mail server accepted a test email"), "{text}");
@@ -104,7 +104,7 @@ async fn test_email_reports_the_reply_and_is_audited() {
 #[tokio::test]
 async fn failed_test_email_to_a_person_returns_to_their_page_with_the_reason() {
     let mut app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::HelpDesk)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::HelpDesk)).await;
     let person = invite_grace(&app).await;
     wait_for_last_email(&app, |email| email.status == EmailStatus::Sent).await;
     app.mail.stop().await;
@@ -117,7 +117,7 @@ async fn failed_test_email_to_a_person_returns_to_their_page_with_the_reason() {
 #[tokio::test]
 async fn auditor_can_neither_see_nor_submit_the_test_forms() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::Auditor)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Auditor)).await;
     let person = invite_grace(&app).await;
     let (_, id) = person.split_once('=').expect("an id");
     for (path, form, field) in [(SETTINGS, TEST_ADDRESS, ("address", GRACE)), (&person, TEST_PERSON, ("id", id))] {
@@ -132,7 +132,7 @@ async fn auditor_can_neither_see_nor_submit_the_test_forms() {
 #[tokio::test]
 async fn settings_page_shows_the_values_in_effect_under_their_names() {
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_SESSION_IDLE_TIMEOUT", "45m")]).await;
-    let mut browser = operator(&app, Some(Role::Auditor)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Auditor)).await;
     let page = browser.open(SETTINGS).await;
     let rows = page.texts(".setting-list > div");
     let value = |name: &str| rows.iter().find(|row| row.ends_with(name)).expect("a row");

@@ -7,7 +7,7 @@ use testkit::account::{GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
-use crate::admin::roles::{application_fields, operator};
+use crate::admin::roles::{application_fields, sign_in_admin};
 use crate::sso::oidc::client::declare;
 
 const CREATE: &str = "/forms/admin/groups/create";
@@ -25,7 +25,7 @@ async fn portal_with_staff() -> (TestApp, Browser, String) {
     signed_in(&app, GRACE).await;
     let id = create_group(&app, "staff").await;
     app.services().admin.groups().add_member(&GRACE, &"staff".parse().expect("a name")).await.expect("a member");
-    let browser = operator(&app, Some(Administrator)).await;
+    let browser = sign_in_admin(&app, Some(Administrator)).await;
     (app, browser, id)
 }
 
@@ -43,7 +43,7 @@ async fn only_administrators_get_the_controls_pages_and_forms_that_change_groups
         let app = TestApp::open(Backend::Embedded).await;
         let id = create_group(&app, "staff").await;
         let other = create_group(&app, "other").await;
-        let mut browser = operator(&app, Some(role)).await;
+        let mut browser = sign_in_admin(&app, Some(role)).await;
         let may_change = role == Administrator;
         let list = browser.open("/admin/groups").await;
         let group = browser.open(&format!("/admin/groups/group?id={id}")).await;
@@ -148,7 +148,7 @@ async fn list_of_groups_has_pages_and_a_search() {
     for number in 10..=60 {
         create_group(&app, &format!("team-{number}")).await;
     }
-    let mut browser = operator(&app, Some(Auditor)).await;
+    let mut browser = sign_in_admin(&app, Some(Auditor)).await;
     let first = browser.open("/admin/groups").await;
     assert_eq!(first.texts("tbody a").len(), 50);
     let second = browser.open(&first.attribute("a[rel=next]", "href").expect("a next page")).await;

@@ -6,7 +6,7 @@ use testkit::account::ADA;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
-use crate::admin::roles::{operator, operator_with_key, verify_key};
+use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key, verify_key};
 use crate::sign_in::step_up::STALE_SECS;
 
 const DETAILS: &str = "/forms/admin/person/details";
@@ -15,7 +15,7 @@ const JOSE: &str = "jose@example.org";
 /// Returns a portal that has invited the people in a CSV file, and the browser of its administrator.
 async fn portal(file: &str) -> (TestApp, Browser) {
     let app = TestApp::open(Backend::Embedded).await;
-    let browser = operator(&app, Some(Role::Administrator)).await;
+    let browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     app.services().admin.invitations().import(file, &[], Language::English, None).await.expect("invitations");
     (app, browser)
 }
@@ -114,7 +114,7 @@ async fn search_and_selection_survive_a_language_switch() {
 #[tokio::test]
 async fn invitation_list_with_a_mistake_is_shown_again_after_a_step_up() {
     let app = TestApp::open(Backend::Embedded).await;
-    let (mut browser, mut key) = operator_with_key(&app, Some(Role::Administrator)).await;
+    let (mut browser, mut key) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
     let page = browser.open("/admin/people/invite").await;
     app.advance(STALE_SECS);
 
@@ -131,7 +131,7 @@ async fn proposed_user_names_wait_for_confirmation_through_a_mistake_and_a_step_
     const INVITE: &str = "/forms/admin/invitations/invite";
     let app = TestApp::open(Backend::Embedded).await;
     let invitations = app.services().admin.invitations();
-    let (mut browser, mut key) = operator_with_key(&app, Some(Role::Administrator)).await;
+    let (mut browser, mut key) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
     let list = ("address", "mia@gmail.com, mia@gmx.de, zed@example.org");
     let confirm = |name| [list, ("user_names", name)];
 
@@ -154,7 +154,7 @@ async fn proposed_user_names_wait_for_confirmation_through_a_mistake_and_a_step_
 #[tokio::test]
 async fn restored_tab_says_that_nobody_was_invited() {
     let app = TestApp::open(Backend::Embedded).await;
-    let (mut browser, _) = operator_with_key(&app, Some(Role::Administrator)).await;
+    let (mut browser, _) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
     let page = browser.open("/admin/people/invite").await;
     let asked = browser.post(&page, "/forms/admin/invitations/invite", &[("address", "mia@gmx.de")]).await;
 

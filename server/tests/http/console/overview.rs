@@ -12,7 +12,7 @@ use testkit::browser::{Browser, TestResponse};
 use testkit::smtp::SmtpBehavior;
 use testkit::wait::until;
 
-use crate::admin::roles::{operator, register_application};
+use crate::admin::roles::{register_application, sign_in_admin};
 use crate::demo::sample_company;
 use crate::sign_in::step_up::add_key;
 
@@ -57,7 +57,7 @@ async fn figures_agree_with_the_lists_that_they_link_to() {
     let (page, code) = request_sign_in_code(&app, &mut stranger, "bruno@example.org").await;
     let wrong_code = (if code.starts_with('0') { "1" } else { "0" }).repeat(code.len());
     stranger.submit(&page, "/forms/sign-in/check", &[("code", &wrong_code)]).await;
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
 
     let overview = browser.open("/admin").await;
     let mut rows = Vec::new();
@@ -101,7 +101,7 @@ async fn previous_secret_needs_attention_until_it_is_removed() {
     let app = TestApp::open(Backend::Embedded).await;
     register_application(&app, "Wiki", false).await;
     app.services().admin.applications().replace_secret("Wiki").await.expect("a secret");
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     assert_eq!(problems(&mut browser).await, ["1 application’s previous secret still works", SINGLE_ADMINISTRATOR]);
 
     resolve_first_problem(&mut browser, "/forms/admin/applications/remove-previous-secret").await;
@@ -113,7 +113,7 @@ async fn year_old_signing_keys_need_attention_until_they_are_rotated() {
     let app = TestApp::open(Backend::Embedded).await;
     app.services().admin.applications().rotate_signing_keys(true).await.expect("keys");
     app.advance(365 * 24 * 3600);
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     assert_eq!(problems(&mut browser).await, [SINGLE_ADMINISTRATOR], "no application uses them");
 
     register_application(&app, "Wiki", false).await;
@@ -138,7 +138,7 @@ async fn month_without_sign_ins_has_no_chart() {
 #[tokio::test]
 async fn checklist_follows_the_portal_until_it_is_hidden() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let overview = browser.open("/admin").await;
     assert_eq!(overview.texts(".checklist [aria-current] a"), ["Send a test email"]);
     assert_eq!(overview.texts(".checklist .complete").len(), 0);
@@ -160,7 +160,7 @@ async fn checklist_follows_the_portal_until_it_is_hidden() {
 #[tokio::test]
 async fn steps_without_a_form_of_their_own_lead_to_instructions() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let links = links(&browser.open("/admin").await, "main a");
     for (label, instruction) in [
         ("Add a second administrator", "“Grant role”"),
@@ -176,7 +176,7 @@ async fn steps_without_a_form_of_their_own_lead_to_instructions() {
 #[tokio::test]
 async fn second_administrator_counts_only_with_a_console_passkey() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let admin = &app.services().admin;
     let mut grace = signed_in(&app, GRACE).await;
     add_key(&mut grace, &mut Authenticator::new(2)).await;
@@ -195,7 +195,7 @@ async fn second_administrator_counts_only_with_a_console_passkey() {
 #[tokio::test]
 async fn rejected_invitation_needs_attention() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::Auditor)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Auditor)).await;
     app.mail.set_behavior(SmtpBehavior::RejectsRecipient(550));
     invite(&app, GRACE).await;
     while app.services().admin.overview().load().await.expect("a store").rejected_invitations.total == 0 {
@@ -211,7 +211,7 @@ async fn rejected_invitation_needs_attention() {
 #[tokio::test]
 async fn failed_backup_needs_attention() {
     let app = TestApp::with(Backend::redis(), &[("POSTERN_BACKUP_DIR", "/dev/null/backups")]).await;
-    let mut browser = operator(&app, Some(Role::Auditor)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Auditor)).await;
 
     until("the first attempt ends", async || problems(&mut browser).await != ["There is no backup yet"]).await;
     assert_eq!(problems(&mut browser).await, ["Backups are not working"]);
@@ -220,11 +220,11 @@ async fn failed_backup_needs_attention() {
 #[tokio::test]
 async fn audit_log_near_its_limit_needs_attention() {
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_AUDIT_MAX_BYTES", "65536")]).await;
-    let mut browser = operator(&app, Some(Role::Auditor)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Auditor)).await;
     assert_eq!(problems(&mut browser).await.len(), 0);
     let services = app.services();
     while services.audit.usage().await.expect("a store").warning(None).is_none() {
-        let events = (0..10).map(|_| services.admin.operator().event(Action::SignedIn)).collect();
+        let events = (0..10).map(|_| services.admin.caller().event(Action::SignedIn)).collect();
         services.audit.record_all(events).await.expect("a store");
         services.audit.chain_pending().await.expect("a store");
     }
@@ -234,7 +234,7 @@ async fn audit_log_near_its_limit_needs_attention() {
 #[tokio::test]
 async fn refused_page_says_why_within_the_console() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::HelpDesk)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::HelpDesk)).await;
     for (path, status, heading) in [
         ("/admin/audit", 403, "You do not have access to this page"),
         ("/admin/people/person?id=nobody", 404, "This page cannot be shown"),

@@ -6,7 +6,7 @@ use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
-use crate::admin::roles::{operator, operator_with_key};
+use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key};
 use crate::sign_in::step_up::STALE_SECS;
 
 const CHANGE: &str = "/forms/admin/people/change";
@@ -18,7 +18,7 @@ const NAMES: &str = "tbody .named";
 async fn portal(role: Role) -> (TestApp, Browser) {
     let app = TestApp::open(Backend::Embedded).await;
     signed_in(&app, GRACE).await;
-    let browser = operator(&app, Some(role)).await;
+    let browser = sign_in_admin(&app, Some(role)).await;
     (app, browser)
 }
 
@@ -107,7 +107,7 @@ async fn row_menu_does_not_offer_help_desk_to_revoke_an_administrators_invitatio
 }
 
 #[tokio::test]
-async fn row_menu_does_not_offer_operators_to_disable_themselves() {
+async fn row_menu_does_not_offer_admins_to_disable_themselves() {
     let (app, mut browser) = portal(Role::Administrator).await;
     assert_eq!(
         row_actions(&app, &mut browser, GRACE).await,
@@ -150,7 +150,7 @@ async fn permission_is_checked_for_each_person_when_the_form_is_posted() {
 #[tokio::test]
 async fn selection_survives_a_refusal_and_a_step_up() {
     let app = TestApp::open(Backend::Embedded).await;
-    let (mut browser, mut key) = operator_with_key(&app, Some(Role::Administrator)).await;
+    let (mut browser, mut key) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
     import(&app, "email,groups\nbruno@example.org,staff\ncarmen@example.org,").await;
     let carmen = id_of(&app, "carmen@example.org").await;
     let page = browser.open(&format!("/admin/people/change?action=add-group&person={carmen}")).await;
@@ -207,7 +207,7 @@ async fn import_is_previewed_and_then_does_what_the_preview_said() {
 #[tokio::test]
 async fn preview_warns_of_addresses_at_other_domains() {
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_ACCOUNTS_DOMAINS", "example.org")]).await;
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let page = browser.post_form(PREVIEW, &[("file", "bruno@example.org\ncarmen@exmaple.org")]).await;
     let warning = page.texts("main .banner").concat();
     assert!(warning.contains("carmen@exmaple.org") && !warning.contains("bruno"), "{}", page.text());

@@ -12,18 +12,18 @@ use testkit::browser::{Browser, TestResponse};
 use testkit::smtp::SmtpBehavior;
 use testkit::wait::until;
 
-use crate::admin::roles::{application_fields, call, create_token, operator, operator_with_key};
+use crate::admin::roles::{application_fields, call, create_token, sign_in_admin, sign_in_admin_with_key};
 use crate::sign_in::step_up::STALE_SECS;
 
 const PAGE: &str = "/admin/people/person?id=grace.hopper";
 const SET_GROUPS: &str = "/forms/admin/person/groups";
 const CHANGE: &str = "/forms/admin/person/change";
 
-/// Returns a portal, an operator's browser, and Grace, who has an authenticator app.
+/// Returns a portal, an admin's browser, and Grace, who has an authenticator app.
 async fn portal(role: Role) -> (TestApp, Browser, Owner) {
     let app = TestApp::open(Backend::Embedded).await;
     let grace = Owner::sign_up(&app, GRACE).await;
-    let browser = operator(&app, Some(role)).await;
+    let browser = sign_in_admin(&app, Some(role)).await;
     (app, browser, grace)
 }
 
@@ -243,7 +243,7 @@ async fn diagnosis_of_the_api_reports_that_the_mail_server_is_down() {
 async fn link_to_a_person_still_names_them_after_signing_in_and_verifying_a_key() {
     let app = TestApp::open(Backend::Embedded).await;
     Owner::sign_up(&app, GRACE).await;
-    let (_, mut key) = operator_with_key(&app, Some(Role::Auditor)).await;
+    let (_, mut key) = sign_in_admin_with_key(&app, Some(Role::Auditor)).await;
     let mut browser = app.browser();
     let sign_in = browser.open(PAGE).await;
     let challenge = pass_email_step_on(&app, &mut browser, &sign_in, ADA).await;
@@ -257,7 +257,7 @@ async fn link_to_a_person_still_names_them_after_signing_in_and_verifying_a_key(
 async fn step_up_names_the_groups_to_join_and_resumes_the_form() {
     let app = TestApp::open(Backend::Embedded).await;
     Owner::sign_up(&app, GRACE).await;
-    let (mut browser, mut key) = operator_with_key(&app, Some(Role::Administrator)).await;
+    let (mut browser, mut key) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
     app.services().admin.groups().add_member(&ADA, &group("staff")).await.expect("a group");
     app.advance(STALE_SECS);
     let interrupted = browser.post_form(SET_GROUPS, &[("id", GRACE), ("group", "staff")]).await;
@@ -281,7 +281,7 @@ async fn leaving_a_group_that_was_renamed_meanwhile_is_refused_and_not_reported_
 #[tokio::test]
 async fn invitation_is_not_offered_again_after_the_end_date() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let ends_at = Some(Timestamp::from_secs(app.unix_time().cast_signed() + 10));
     let invitee = Invitee { ends_at, ..Invitee::new(GRACE.parse().expect("an address"), Language::English) };
     app.services().admin.invitations().invite(invitee).await.expect("an invitation");

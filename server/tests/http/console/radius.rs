@@ -9,7 +9,7 @@ use testkit::browser::{Browser, TestResponse};
 use testkit::radius::{RadiusClient, Verdict};
 use testkit::visit::assert_shows;
 
-use crate::admin::roles::operator;
+use crate::admin::roles::sign_in_admin;
 use crate::sso::oidc::client::click;
 
 const NEW: &str = "/admin/applications/new/radius";
@@ -21,7 +21,7 @@ const EXCEPTION: &str = "allow_missing_message_authenticator";
 
 async fn console() -> (TestApp, Browser) {
     let app = TestApp::open(Backend::Embedded).await;
-    let browser = operator(&app, Some(Role::Administrator)).await;
+    let browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     (app, browser)
 }
 
@@ -158,7 +158,7 @@ async fn help_desk_sees_a_back_off_and_ends_it() {
         client.log_in(GRACE, &grace.phone.wrong_code_at(app.unix_time())).await;
     }
 
-    let mut browser = operator(&app, Some(Role::HelpDesk)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::HelpDesk)).await;
     let page = browser.open("/admin/people/person?id=grace.hopper").await;
     assert_shows(&page, "After wrong codes, SSH refuses their codes until");
     let recent = page.texts(".activity li");
@@ -176,7 +176,7 @@ async fn help_desk_sees_a_lockout_and_lifts_it() {
         client.log_in(GRACE, &grace.phone.wrong_code_at(app.unix_time())).await;
     }
 
-    let mut browser = operator(&app, Some(Role::HelpDesk)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::HelpDesk)).await;
     assert_shows(&browser.open(OVERVIEW).await, "Wrong code");
     let page = browser.open("/admin/people/person?id=grace.hopper").await;
     assert_shows(&page, "After 50 wrong codes, SSH is locked for them.");

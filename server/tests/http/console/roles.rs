@@ -18,11 +18,11 @@ use url::form_urlencoded::{Serializer, parse};
 
 use super::api_keys::create_key;
 use crate::admin::roles::{
-    ALL, AUDIT, Fields, MANAGE, REDIRECT_URI, SUPPORT, create_token, may_submit, operator, register_application,
+    ALL, AUDIT, Fields, MANAGE, REDIRECT_URI, SUPPORT, create_token, may_submit, register_application, sign_in_admin,
 };
 use crate::sso::gate::flow;
 
-/// An account with a role, which is not the operator's.
+/// An account with a role, which is not the admin's.
 const COLLEAGUE: &str = "colleague@example.org";
 
 /// The pages under `/admin`, and the roles that may open them. [`Portal::fill_in`] replaces what is in braces.
@@ -237,7 +237,7 @@ impl Portal {
         let key = create_key(&app).await;
         admin.api_keys().suspend(&create_key(&app).await).await.expect("a key");
 
-        let mut browser = operator(&app, role).await;
+        let mut browser = sign_in_admin(&app, role).await;
         if let Some(role) = role {
             create_token(&mut browser, role).await;
         }

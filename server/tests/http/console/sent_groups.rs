@@ -5,14 +5,14 @@ use postern_core::model::Role;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
-use crate::admin::roles::{operator, register_application};
+use crate::admin::roles::{register_application, sign_in_admin};
 
 const FORM: &str = "/forms/admin/applications/groups";
 
 /// Returns the connection tab of an application, after the group `it` was added to its list as `admin`.
 async fn tab_with_list() -> (TestApp, Browser, TestResponse) {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let group = GroupFields { name: Some("it".to_owned()), description: None };
     app.services().admin.groups().create(&group).await.expect("a group");
     register_application(&app, "Wiki", false).await;

@@ -9,7 +9,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::fake_directory::{FakeDirectory, entry};
 
-use crate::admin::roles::{operator_with_key, verify_key};
+use crate::admin::roles::{sign_in_admin_with_key, verify_key};
 
 const PAGE: &str = "/admin/people/person?id=grace.hopper";
 const CHANGE: &str = "/forms/admin/person/change";
@@ -28,7 +28,7 @@ impl Portal {
     async fn open() -> Self {
         let app = TestApp::open(Backend::Embedded).await;
         let grace = Owner::sign_up(&app, GRACE).await;
-        let (administrator, key) = operator_with_key(&app, Some(Role::Administrator)).await;
+        let (administrator, key) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
         let directory = FakeDirectory::connect(&app.services().directory, &["staff"]);
         let portal = Self { app, directory, administrator, key, grace };
         portal.sync([graces_entry()]).await;
@@ -97,14 +97,14 @@ async fn name_has_no_form_until_the_account_is_unlinked() {
 }
 
 #[tokio::test]
-async fn operator_can_add_and_lift_only_their_own_mark_of_disabling() {
+async fn admin_can_add_and_lift_only_their_own_mark_of_disabling() {
     let mut portal = Portal::open().await;
     portal.sync([Entry { is_disabled: true, ..graces_entry() }]).await;
     assert!(portal.ask("enable").await.is_none());
 
     let question = portal.ask("disable").await.expect("a link");
     portal.administrator.submit(&question, CHANGE, &[]).await;
-    assert_eq!(portal.account().await.disabled_by, [DisabledBy::Operator, DisabledBy::Directory]);
+    assert_eq!(portal.account().await.disabled_by, [DisabledBy::Admin, DisabledBy::Directory]);
 
     let question = portal.ask("enable").await.expect("a link");
     assert!(question.text().contains("stays disabled until the directory enables the person"));

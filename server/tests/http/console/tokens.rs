@@ -6,7 +6,7 @@ use serde_json::Value;
 use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 
-use crate::admin::roles::{call, create_token, operator};
+use crate::admin::roles::{call, create_token, sign_in_admin};
 use crate::sign_in::step_up::STALE_SECS;
 
 const ASSIGN: &str = "/forms/admin/hardware-tokens/assign";
@@ -34,7 +34,7 @@ async fn inventory(app: &TestApp) -> Vec<String> {
 async fn each_role_gets_only_the_hardware_token_controls_that_it_can_use() {
     for (role, allowed) in [(Administrator, 5), (HelpDesk, 2), (Auditor, 0)] {
         let app = portal_with_tokens().await;
-        let mut browser = operator(&app, Some(role)).await;
+        let mut browser = sign_in_admin(&app, Some(role)).await;
         let list = browser.open("/admin/hardware-tokens").await;
         let links = list.attributes("main a", "href");
         for (index, page) in ["assign?id=TK2", "take-back?id=TK1", "delete?id=TK2", "import", "new"].iter().enumerate()
@@ -51,7 +51,7 @@ async fn each_role_gets_only_the_hardware_token_controls_that_it_can_use() {
 #[tokio::test]
 async fn assignment_from_a_persons_page_preselects_them_and_offers_only_free_tokens() {
     let app = portal_with_tokens().await;
-    let mut browser = operator(&app, Some(HelpDesk)).await;
+    let mut browser = sign_in_admin(&app, Some(HelpDesk)).await;
     let grace = app.services().admin.inspection().account(&GRACE).await.expect("an account").id;
     let form = browser.open(&format!("/admin/hardware-tokens/assign?person={grace}")).await;
     assert_eq!(form.attributes("select[name=serial] option", "value"), ["", "TK2"]);
@@ -65,7 +65,7 @@ async fn assignment_from_a_persons_page_preselects_them_and_offers_only_free_tok
 #[tokio::test]
 async fn token_is_taken_only_from_the_person_whom_the_confirmation_named() {
     let app = portal_with_tokens().await;
-    let mut browser = operator(&app, Some(Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Administrator)).await;
     let confirmation = browser.open("/admin/hardware-tokens/take-back?id=TK1").await;
     assert_eq!(confirmation.texts("main a.named"), ["grace.hopper"]);
     app.services().admin.hardware_tokens().assign("TK1", Some(&ADA)).await.expect("a token");
@@ -82,7 +82,7 @@ async fn token_is_taken_only_from_the_person_whom_the_confirmation_named() {
 #[tokio::test]
 async fn admin_token_works_until_its_revocation_is_confirmed() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Auditor)).await;
+    let mut browser = sign_in_admin(&app, Some(Auditor)).await;
     let token = create_token(&mut browser, Auditor).await;
     let status = async || call(&app, &token, &Method::GET, "/groups", &Value::Null).await.status;
     let list = browser.open("/admin/api-tokens").await;
@@ -99,7 +99,7 @@ async fn admin_token_works_until_its_revocation_is_confirmed() {
 #[tokio::test]
 async fn stale_session_steps_up_before_it_gets_the_form_for_an_admin_token() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Auditor)).await;
+    let mut browser = sign_in_admin(&app, Some(Auditor)).await;
     app.advance(STALE_SECS);
     assert_eq!(browser.get("/admin/api-tokens").await.status, 200);
     assert_eq!(browser.get("/admin/api-tokens/new").await.location().as_deref(), Some("/step-up"));
@@ -108,7 +108,7 @@ async fn stale_session_steps_up_before_it_gets_the_form_for_an_admin_token() {
 #[tokio::test]
 async fn refused_form_names_the_field_by_its_label() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Administrator)).await;
     for (page, action, field, label) in [
         ("/admin/api-tokens/new", "/forms/admin/api-tokens/create", ("name", "CI"), "“Scopes”"),
         ("/admin/hardware-tokens/new", "/forms/admin/hardware-tokens/add", ("serial", "TK 1"), "“Serial number”"),
@@ -124,7 +124,7 @@ async fn seed_in_another_encoding_is_refused_with_a_hint_and_not_shown_again() {
     const ADD: &str = "/forms/admin/hardware-tokens/add";
     const SEED: &str = "3132333435363738393031323334353637383930";
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Administrator)).await;
     let form = browser.open("/admin/hardware-tokens/new").await;
     let refused = browser.submit(&form, ADD, &[("serial", "TK1"), ("seed", SEED), ("encoding", "base32")]).await;
     assert!(refused.text().contains("is usually hexadecimal"), "{}", refused.text());

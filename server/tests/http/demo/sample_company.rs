@@ -342,7 +342,7 @@ mod slow {
         services.sample_company.create().await.expect("a company");
         let owners = [ZOE, ADDRESS].map(|address| address.parse::<EmailAddress>().expect("an address"));
         for owner in &owners {
-            services.clients.create_for_operator(owner, &Actor::ANONYMOUS).await.expect("a key");
+            services.clients.create_for_admin(owner, &Actor::ANONYMOUS).await.expect("a key");
         }
 
         services.sample_company.reset().await.expect("a new company");

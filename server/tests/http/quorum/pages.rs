@@ -10,7 +10,7 @@ use testkit::wait::within;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
-use crate::admin::roles::operator;
+use crate::admin::roles::sign_in_admin;
 use crate::quorum::api::{KEY, URI, age_encrypt, expected_totp, phone_with};
 
 /// Splits the test secret on `/quorum/split` and returns the shares.
@@ -353,7 +353,7 @@ async fn lookalike_domain_of_a_requester_is_shown_in_punycode() {
     let events = app.services().admin.audit().events(&query, None).await.expect("a store").items;
     assert_eq!(events[0].address.as_deref(), Some(punycode));
 
-    let mut auditor = operator(&app, Some(Role::Auditor)).await;
+    let mut auditor = sign_in_admin(&app, Some(Role::Auditor)).await;
     let log = auditor.open("/admin/audit?search=xn--exmple").await;
     assert!(log.body.contains(punycode) && !log.body.contains('\u{430}'), "{}", log.text());
 }

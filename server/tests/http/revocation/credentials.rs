@@ -15,7 +15,7 @@ use testkit::radius::{RadiusClient, Verdict};
 use testkit::service::Service;
 use testkit::visit::enrol_totp;
 
-use crate::admin::roles::{call, create_token, operator_with_key};
+use crate::admin::roles::{call, create_token, sign_in_admin_with_key};
 use crate::sso::gate::app_passwords;
 use crate::sso::gate::flow::{self, ProxyFamily, auth_request, portal_path, send};
 use crate::sso::oidc::client::{ALL_SCOPES, Client, HOUR, Tokens, settings};
@@ -140,7 +140,7 @@ impl Credentials {
         let web_application = Client::register(&app, settings("Notes")).await;
         let program = Client::register_program(&app, settings("Command line")).await;
 
-        let (mut other_device, mut passkey) = operator_with_key(&app, Some(Role::Administrator)).await;
+        let (mut other_device, mut passkey) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
         let phone = enrol_totp(&app, &mut other_device).await;
         let recovery_code = new_recovery_codes(&mut other_device).await.remove(0);
         let recovery_link = app.services().admin.accounts().issue_recovery_link(&ADA).await.expect("a link");

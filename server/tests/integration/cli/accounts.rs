@@ -8,7 +8,7 @@ use std::path::Path;
 use postern_core::port::{Clock, Expect, Key, Write};
 use postern_platform::SystemClock;
 use serde_json::json;
-use testkit::operator::{ADA, Postern};
+use testkit::commands::{ADA, Postern};
 use testkit::wait;
 
 /// Runs the `accounts` subcommands on one account, ending with its deletion.
@@ -184,7 +184,7 @@ async fn commands_reach_portal_in_world_writable_directory() {
     assert!(output.contains("@example.org"), "{output}");
 }
 
-/// Sends bytes to the operator socket and returns the response.
+/// Sends bytes to the command socket and returns the response.
 fn send_raw(socket: &Path, bytes: &[u8]) -> String {
     let mut stream = UnixStream::connect(socket).expect("a portal that listens");
     // The server may close the connection before reading everything.

@@ -3,7 +3,7 @@
 use reqwest::Method;
 use serde_json::json;
 use testkit::browser::Browser;
-use testkit::operator::{ADA, Postern};
+use testkit::commands::{ADA, Postern};
 
 /// Lists, suspends and deletes one API key.
 fn exercise_commands(postern: &Postern, key: &str, secret: &str) {

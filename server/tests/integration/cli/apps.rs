@@ -1,7 +1,7 @@
 //! `postern apps`: registers, lists and removes applications, and rotates the signing keys.
 
 use serde_json::{Value, json};
-use testkit::operator::Postern;
+use testkit::commands::Postern;
 
 const URI: &str = "https://wiki.example.org/callback";
 

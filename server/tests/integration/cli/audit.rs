@@ -6,7 +6,7 @@ use postern_core::port::{Clock as _, Entropy};
 use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, Subject};
 use postern_platform::process::current_user_name;
 use postern_platform::{SystemClock, SystemEntropy};
-use testkit::operator::{ADA, Postern};
+use testkit::commands::{ADA, Postern};
 use testkit::redis::RedisServer;
 use testkit::wait::until;
 

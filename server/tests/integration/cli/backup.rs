@@ -8,7 +8,7 @@ use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
 use postern_platform::process::current_user_name;
 use serde_json::{Value, json};
-use testkit::operator::{ADA, MASTER, Postern};
+use testkit::commands::{ADA, MASTER, Postern};
 
 /// Saves a backup of a running portal, and returns its path.
 pub fn back_up(postern: &Postern) -> PathBuf {

@@ -8,7 +8,7 @@ use postern_core::port::{Clock as _, Key};
 use postern_platform::SystemClock;
 use serde_json::json;
 use tempfile::TempDir;
-use testkit::operator::{ADA, MASTER, Postern};
+use testkit::commands::{ADA, MASTER, Postern};
 
 use crate::cli::backup::restore;
 

@@ -10,7 +10,7 @@ use postern_backup_files::list_backups;
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
 use tempfile::TempDir;
-use testkit::operator::{ADA, Postern};
+use testkit::commands::{ADA, Postern};
 
 use crate::cli::backup::restore;
 use crate::cli::backup_directory::{as_scheduled, back_up, start_and_await_backup, with_directory};

@@ -7,7 +7,7 @@ use std::os::unix::process::CommandExt as _;
 use std::process::{Command, Stdio};
 
 use data_encoding::BASE64;
-use testkit::operator::{MASTER, Postern};
+use testkit::commands::{MASTER, Postern};
 
 const OTHER_KEY: &str = "QUJDREVGR0hJSktMTU5PUFFSU1RVVldYWVphYmNkZWY=";
 const CHECK: &[&str] = &["check-config", "--connect"];

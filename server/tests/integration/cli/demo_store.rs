@@ -1,7 +1,7 @@
 //! The store of a demo when a mail server is configured later, and that of a real portal when none is.
 
 use data_encoding::BASE64;
-use testkit::operator::{ADA, MASTER, Postern};
+use testkit::commands::{ADA, MASTER, Postern};
 use testkit::process::Process;
 
 const REAL_PORTAL: [(&str, &str); 2] =

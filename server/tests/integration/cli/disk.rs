@@ -1,6 +1,6 @@
 //! Commands when the disk of the embedded store is full, or its file is damaged.
 
-use testkit::operator::{ADA, Postern};
+use testkit::commands::{ADA, Postern};
 
 use crate::cli::backup::{back_up, restore};
 

@@ -4,7 +4,7 @@ use std::net::UdpSocket;
 
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
-use testkit::operator::Postern;
+use testkit::commands::Postern;
 
 fn findings(postern: &Postern, variables: &[(&str, &str)]) -> (i32, serde_json::Value) {
     findings_with(postern, &[], variables)

@@ -15,7 +15,7 @@ use postern_identity::audit::Action;
 use postern_identity::portal_key;
 use postern_platform::SystemClock;
 use strum::VariantArray as _;
-use testkit::operator::{ADA, MASTER, Postern};
+use testkit::commands::{ADA, MASTER, Postern};
 use testkit::process::Process;
 use testkit::prometheus::Scrape;
 use testkit::redis::RedisServer;
@@ -471,7 +471,7 @@ async fn audit_log_fills_up(check: Check) {
     expect(&postern, check, Good).await;
 
     while services.audit.usage().await.expect("a store").bytes < 50_000 {
-        let events = (0..10).map(|_| services.admin.operator().event(Action::SignedIn)).collect();
+        let events = (0..10).map(|_| services.admin.caller().event(Action::SignedIn)).collect();
         services.audit.record_all(events).await.expect("a store");
         services.audit.chain_pending().await.expect("a store");
     }

@@ -8,7 +8,7 @@ use std::process::{Command, Stdio};
 use postern_backup_files::{Decoder, Encoder};
 use postern_core::port::{Content, Key, LoadedRecord, Revision, StoredValue};
 use serde_json::json;
-use testkit::operator::{ADA, Postern};
+use testkit::commands::{ADA, Postern};
 use testkit::wait::until;
 
 use crate::cli::backup::{back_up, restore};

@@ -1,7 +1,7 @@
 //! The commands for invitations, leavers, roles, hardware tokens, the gate and the audit log.
 
 use serde_json::{Value, json};
-use testkit::operator::{ADA, Postern};
+use testkit::commands::{ADA, Postern};
 use testkit::smtp::SmtpServer;
 
 async fn exercise(mut postern: Postern, is_running: bool) {

@@ -1,6 +1,6 @@
 //! Long-running commands show their progress on a terminal, and only there.
 
-use testkit::operator::Postern;
+use testkit::commands::Postern;
 use testkit::terminal::Terminal;
 
 #[tokio::test]

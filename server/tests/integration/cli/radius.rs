@@ -4,7 +4,7 @@ use postern_core::model::FAILURES_FOR_LOCKOUT;
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
 use serde_json::Value;
-use testkit::operator::Postern;
+use testkit::commands::Postern;
 use testkit::radius::{RadiusClient, Verdict};
 
 use super::stored_apps::expect;

@@ -5,7 +5,7 @@ use std::process::Command;
 use data_encoding::BASE64;
 use serde_json::Value;
 use testkit::browser::Browser;
-use testkit::operator::{ADA, MASTER, Postern};
+use testkit::commands::{ADA, MASTER, Postern};
 use testkit::smtp::SmtpServer;
 
 const HINT: &str = " setup-link` to create one";

@@ -202,7 +202,7 @@ async fn startup_disables_core_dumps_and_raises_open_file_limit() {
 }
 
 #[tokio::test]
-async fn operator_command_is_logged_with_its_os_user() {
+async fn command_is_logged_with_its_os_user() {
     let mut process = Process::start(&[]);
     let invite = ["accounts", "invite", "ada@example.org", "--json"];
     let output = process.command(&invite).stderr(Stdio::null()).output().expect("the binary is built");

@@ -1,6 +1,6 @@
 //! `postern apps`: applications behind a proxy, the settings of OpenID clients, and changes with their dry runs.
 
-use testkit::operator::Postern;
+use testkit::commands::Postern;
 
 /// Returns a portal that can have applications behind a proxy. Ada's account has a TOTP factor.
 pub async fn portal() -> Postern {

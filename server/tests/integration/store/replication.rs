@@ -5,7 +5,7 @@ use postern_core::port::{Content, Key, Store as _, StoredValue};
 use postern_store::{Reads, RedisSettings, RedisStore};
 use reqwest::Method;
 use testkit::browser::Browser;
-use testkit::operator::{ADA, Postern};
+use testkit::commands::{ADA, Postern};
 use testkit::redis::RedisServer;
 use testkit::wait::until;
 

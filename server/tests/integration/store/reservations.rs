@@ -39,7 +39,7 @@ async fn keep_writing(records: &Records, owner: &str) {
     }
 }
 
-/// Disables Mallory in a transaction that also depends on the operator's record. Returns the number of attempts.
+/// Disables Mallory in a transaction that also depends on the admin's record. Returns the number of attempts.
 async fn disable_slowly(records: &Records) -> u32 {
     let mut tx = Transaction::new(records, NOW);
     let mut attempts = 0;
@@ -59,9 +59,9 @@ async fn disable_slowly(records: &Records) -> u32 {
     }
 }
 
-async fn assert_slow_transaction_gets_through(of_operator: &Records, of_writers: &Records) {
+async fn assert_slow_transaction_gets_through(of_admin: &Records, of_writers: &Records) {
     let writers = join_all(["mallory", "operator"].repeat(4).into_iter().map(|owner| keep_writing(of_writers, owner)));
-    let (attempts, _) = tokio::join!(disable_slowly(of_operator), writers);
+    let (attempts, _) = tokio::join!(disable_slowly(of_admin), writers);
     assert!(attempts <= 4, "the fourth attempt has a reservation, but it took {attempts}");
 }
 

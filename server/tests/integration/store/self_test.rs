@@ -11,7 +11,7 @@ use futures::future::try_join_all;
 use postern_core::model::Timestamp;
 use postern_core::port::{Key, Lane, NewJob, Store as _};
 use postern_store::{RedisSettings, RedisStore};
-use testkit::operator::Postern;
+use testkit::commands::Postern;
 use testkit::redis::RedisServer;
 
 const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);

@@ -1,9 +1,9 @@
 //! `postern directory sync` with OpenLDAP and 389 Directory Server.
 
 use serde_json::{Value, json};
+use testkit::commands::Postern;
 use testkit::directory_server::Variables;
 use testkit::dirsrv::Dirsrv;
-use testkit::operator::Postern;
 use testkit::slapd::{DATABASE_DN, Slapd, group, group_dn, person, person_dn};
 
 use super::{MAIL, delete, replace};

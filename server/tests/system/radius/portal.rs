@@ -5,7 +5,7 @@ use std::net::{SocketAddr, UdpSocket};
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
 use serde_json::Value;
-use testkit::operator::Postern;
+use testkit::commands::Postern;
 use testkit::phone::Phone;
 
 use super::{SSH_GUIDE, block, substitute};

@@ -21,7 +21,7 @@ pub enum Lane {
     Logout,
     /// What a change to an account means for other records, where that is too much for the change's own commit.
     FollowUp,
-    /// Invitations and reminders, of which an operator can queue thousands at once.
+    /// Invitations and reminders, of which an admin can queue thousands at once.
     Invitation,
     /// The email codes that services send to their own users.
     Service,

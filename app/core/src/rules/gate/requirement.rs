@@ -176,7 +176,7 @@ impl Requirement {
         other.members.iter().all(|member| self.includes(member))
     }
 
-    /// Returns whether level 3 is asked of accounts that no operator had to put into a group. Where people sign up by
+    /// Returns whether level 3 is asked of accounts that no admin had to put into a group. Where people sign up by
     /// themselves, a mailbox is then enough to create such an account and add a key to it.
     pub fn has_level_3_without_groups(&self) -> bool {
         let is_by_group = |it: &Self| it.members.iter().all(|member| member.group().is_some());

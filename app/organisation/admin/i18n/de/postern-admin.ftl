@@ -91,7 +91,7 @@ admin-refusal-address-taken = Für diese Adresse gibt es schon ein Konto.
 admin-refusal-address-not-reserved = Das ist keine reservierte frühere Adresse.
 admin-refusal-other = Die Anfrage wurde abgelehnt ({ $code }).
 
-## OpenID Connect: what operators see
+## OpenID Connect: what admins see
 
 application-radius-client-taken = Die Quelladresse { $client } gehört zur Anwendung { $name }.
 admin-application-read-only = Diese Anwendung ist in einer Konfigurationsdatei oder durch die Demo festgelegt und lässt sich hier nicht ändern.

@@ -91,7 +91,7 @@ admin-refusal-address-taken = An account with this address already exists.
 admin-refusal-address-not-reserved = This is not a reserved former address.
 admin-refusal-other = The request was refused ({ $code }).
 
-## OpenID Connect: what operators see
+## OpenID Connect: what admins see
 
 application-radius-client-taken = The source address { $client } belongs to the application { $name }.
 admin-application-read-only = This application is defined in a configuration file or by the demo, and cannot be changed here.

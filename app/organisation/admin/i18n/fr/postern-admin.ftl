@@ -91,7 +91,7 @@ admin-refusal-address-taken = Un compte existe déjà avec cette adresse.
 admin-refusal-address-not-reserved = Ce n’est pas une ancienne adresse réservée.
 admin-refusal-other = La requête a été refusée ({ $code }).
 
-## OpenID Connect: what operators see
+## OpenID Connect: what admins see
 
 application-radius-client-taken = L’adresse source { $client } appartient à l’application { $name }.
 admin-application-read-only = Cette application est définie dans un fichier de configuration ou par la démo, et ne peut pas être modifiée ici.

@@ -1,4 +1,4 @@
-//! Decides who an operator is and what they may do.
+//! Decides who an admin is and what they may do.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,9 +20,9 @@ use postern_web::session::Notes;
 use strum::VariantArray as _;
 
 use super::error::{AccessRefusal, Result};
+use crate::admin::{Identity, step_up};
 use crate::administration::Administration;
 use crate::error::RequestRefusal;
-use crate::operator::{Identity, step_up};
 use crate::targets::has_console_passkey;
 
 /// The session note that makes a session the demo's administrator.

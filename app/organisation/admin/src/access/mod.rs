@@ -1,4 +1,4 @@
-//! Authenticates operators, and binds the use cases to their permissions.
+//! Authenticates admins, and binds the use cases to their permissions.
 
 mod authorizer;
 mod error;

@@ -17,10 +17,10 @@ use postern_identity::people::People;
 use super::format::ReviewFormat;
 use super::row::{ReviewedApplication, Row};
 use super::sections::sections;
+use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::applications::ApplicationRefusal;
 use crate::error::AdminError;
-use crate::operator::Operator;
 
 /// The maximum number of accounts in a batch.
 const BATCH_ACCOUNTS: usize = 250;
@@ -34,7 +34,7 @@ pub type AccessReview = BoxStream<'static, Result<String, InternalError>>;
 /// Exports access reviews.
 #[derive(Clone)]
 pub struct AccessReviewService {
-    operator: Operator,
+    admin: Admin,
     backend: Arc<Backend>,
     repository: UserRepository,
     people: People,
@@ -46,7 +46,7 @@ impl Administration {
     /// Returns the use case for access reviews.
     pub fn access_review(&self) -> AccessReviewService {
         AccessReviewService {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             backend: self.dependencies.backend.clone(),
             repository: self.dependencies.repository.clone(),
             people: self.dependencies.people.clone(),
@@ -62,17 +62,17 @@ impl AccessReviewService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read both accounts and the audit log, there is no such application, or the list of
+    /// Fails if the admin may not read both accounts and the audit log, there is no such application, or the list of
     /// people is being rebuilt.
     pub async fn export(
         &self,
         application: Option<&str>,
         format: ReviewFormat,
     ) -> Result<AccessReview, AdminError<ApplicationRefusal>> {
-        self.operator.require(ReadAccounts)?;
-        self.operator.require(ReadAuditLog)?;
+        self.admin.require(ReadAccounts)?;
+        self.admin.require(ReadAuditLog)?;
         let catalog = self.registry.refresh().await?;
-        let mut event = self.operator.event(Action::AccessReviewExported);
+        let mut event = self.admin.event(Action::AccessReviewExported);
         let mut selected: Vec<&Application> = catalog.applications().collect();
         if let Some(name) = application {
             let application = catalog.find(name).ok_or(ApplicationRefusal::NotFound)?;

@@ -24,7 +24,7 @@ impl AccountService {
     /// # Errors
     ///
     /// `LastAdministrator` if no other would remain.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn disable(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_leaver(AccountAction::Disable, account).await?;
 
@@ -34,7 +34,7 @@ impl AccountService {
             self.require_successor(&mut tx, &edit).await?;
             assurance::disable(&mut edit.user, tx.now);
             self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::Disabled).await?;
-            self.targets.save(&mut tx, edit, self.operator.event(Action::AccountDisabled).into()).await?;
+            self.targets.save(&mut tx, edit, self.admin.event(Action::AccountDisabled).into()).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }
@@ -47,7 +47,7 @@ impl AccountService {
     /// # Errors
     ///
     /// `DisabledByDirectory`, `EndDatePassed`, `NotWithToken` for an account with a role, or an address that is taken.
-    /// Also fails if the account is not found, or the operator could not grant what it has.
+    /// Also fails if the account is not found, or the admin could not grant what it has.
     pub async fn enable(&self, account: AccountRef<'_>) -> Result<LifecycleState> {
         let id = self.targets.find_for(AccountAction::Enable, account).await?.id;
 
@@ -67,7 +67,7 @@ impl AccountService {
             self.resume_if_enabled(&mut tx, &edit).await?;
 
             let state = LifecycleState::of(&edit.user);
-            self.targets.save(&mut tx, edit, self.operator.event(Action::AccountEnabled).into()).await?;
+            self.targets.save(&mut tx, edit, self.admin.event(Action::AccountEnabled).into()).await?;
             if tx.commit().await?.is_done() {
                 return Ok(state);
             }
@@ -80,7 +80,7 @@ impl AccountService {
     /// # Errors
     ///
     /// `EndDateInPast`, `OwnEndDate`, or `LastAdministrator` if no other without an end date would remain.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn set_end_date(&self, account: AccountRef<'_>, ends_at: Option<Timestamp>) -> Result<LifecycleState> {
         let id = self.targets.find_for(AccountAction::SetEndDate, account).await?.id;
 
@@ -102,7 +102,7 @@ impl AccountService {
             self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::EndDateChanged).await?;
 
             let state = LifecycleState::of(&edit.user);
-            self.targets.save(&mut tx, edit, change.event(&self.operator).into()).await?;
+            self.targets.save(&mut tx, edit, change.event(&self.admin).into()).await?;
             if tx.commit().await?.is_done() {
                 return Ok(state);
             }
@@ -110,25 +110,25 @@ impl AccountService {
     }
 
     async fn check_may_extend(&self, edit: &UserEdit<'_>) -> Result<()> {
-        if self.operator.actor().id == Some(edit.id) {
-            return Err(self.operator.refuse(AccountRefusal::OwnEndDate, "own end date").into());
+        if self.admin.actor().id == Some(edit.id) {
+            return Err(self.admin.refuse(AccountRefusal::OwnEndDate, "own end date").into());
         }
         self.check_may_enable(edit).await
     }
 
-    /// Checks that the operator could grant everything that the account would get back.
+    /// Checks that the admin could grant everything that the account would get back.
     pub(crate) async fn check_may_enable(&self, edit: &UserEdit<'_>) -> Result<()> {
         let catalog = self.registry.refresh().await?;
         for permission in permissions_to_enable(&self.backend, &catalog, edit.id, &edit.user) {
-            self.operator.require(permission)?;
+            self.admin.require(permission)?;
         }
         if edit.user.role().is_some() {
-            self.operator.require_assertion()?;
+            self.admin.require_assertion()?;
         }
         Ok(())
     }
 
-    /// Resumes the API keys of an account, unless an operator or the directory still has it disabled.
+    /// Resumes the API keys of an account, unless an admin or the directory still has it disabled.
     pub(crate) async fn resume_if_enabled(&self, tx: &mut Transaction<'_>, edit: &UserEdit<'_>) -> Result<()> {
         if edit.user.is_disabled() {
             return Ok(());
@@ -147,7 +147,7 @@ impl AccountService {
     /// # Errors
     ///
     /// `StillInDirectory`, or `LastAdministrator` if no other would remain.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn delete(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_leaver(AccountAction::Delete, account).await?;
 
@@ -158,9 +158,9 @@ impl AccountService {
             if account_mut(&mut edit.user)?.source_entry().is_some_and(SourceEntry::is_enabled) {
                 return Err(AccountRefusal::StillInDirectory.into());
             }
-            edit.effects.notify_of_operator(&edit.user, &AccountChange::Deleted)?;
+            edit.effects.notify_of_admin(&edit.user, &AccountChange::Deleted)?;
             let reason = DeletionReason::Requested { releases_address: false };
-            self.deletion.stage(&mut tx, edit, reason, self.operator.event(Action::AccountDeleted)).await?;
+            self.deletion.stage(&mut tx, edit, reason, self.admin.event(Action::AccountDeleted)).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }
@@ -169,7 +169,7 @@ impl AccountService {
 
     /// Like [`require_other_administrator`], except for the command line, which can appoint one at any time.
     pub(super) async fn require_successor(&self, tx: &mut Transaction<'_>, leaver: &UserEdit<'_>) -> Result<()> {
-        if self.operator.is_command_line() { Ok(()) } else { require_other_administrator(tx, leaver).await }
+        if self.admin.is_command_line() { Ok(()) } else { require_other_administrator(tx, leaver).await }
     }
 }
 

@@ -17,12 +17,12 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `NotWithToken`, `UnknownFingerprint`, `OWN_ACCOUNT` for a key of the operator's own, or `LastAdministrator` if no
+    /// `NotWithToken`, `UnknownFingerprint`, `OWN_ACCOUNT` for a key of the admin's own, or `LastAdministrator` if no
     /// other would remain. A session needs a step-up for this request.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn grant_role(&self, account: AccountRef<'_>, role: Role, approval_code: Option<&str>) -> Result<()> {
         let id = self.targets.find_for(AccountAction::GrantRole, account).await?.id;
-        self.operator.require_person()?;
+        self.admin.require_person()?;
 
         let mut tx = self.backend.begin();
         loop {
@@ -47,14 +47,14 @@ impl AccountService {
 
             account.role.get_or_insert_with(|| RoleGrant::new(role)).role = role;
             if let Some(approval_code) = approval_code {
-                self.operator.check_own_account(AccountAction::ApproveKey, id)?;
+                self.admin.check_own_account(AccountAction::ApproveKey, id)?;
                 self.confirm_key(&mut edit, approval_code)?;
             }
 
             if old != Some(role) && edit.user.ends_at().is_some() {
                 require_other_administrator(&mut tx, &edit).await?;
             }
-            self.operator.require_assertion()?;
+            self.admin.require_assertion()?;
 
             self.targets
                 .save(&mut tx, edit, self.targets.notified_change(AccountChange::RoleChanged(Some(role))))
@@ -70,7 +70,7 @@ impl AccountService {
     /// # Errors
     ///
     /// An account without a role, or `LastAdministrator` if no other would remain.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn revoke_role(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_for(AccountAction::RevokeRole, account).await?.id;
 
@@ -83,7 +83,7 @@ impl AccountService {
             let grant = account.role.take().ok_or_else(|| RequestRefusal::invalid("role"))?;
             account.changes.withdraw_all(tx.now);
 
-            let event = self.operator.event(Action::RoleRevoked).detail(grant.role.name());
+            let event = self.admin.event(Action::RoleRevoked).detail(grant.role.name());
             self.targets
                 .save(&mut tx, edit, Change { event, notification: Some(AccountChange::RoleChanged(None)) })
                 .await?;

@@ -1,5 +1,5 @@
-//! Changes to accounts by operators. Each is one commit with its audit event. Owners are notified of changes to their
-//! factors, address and role, which exposes social engineering of operators.
+//! Changes to accounts by admins. Each is one commit with its audit event. Owners are notified of changes to their
+//! factors, address and role, which exposes social engineering of admins.
 
 use std::sync::Arc;
 
@@ -30,11 +30,11 @@ use utoipa::ToSchema;
 
 use super::error::{AccountRefusal, Result};
 use crate::account_action::AccountAction;
+use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::email::EmailService;
 use crate::error::RequestRefusal;
 use crate::invitations::InvitationService;
-use crate::operator::Operator;
 use crate::targets::{AccountRef, Change, Targets, account_mut, record_change};
 
 /// A recovery link, which the caller must deliver out of band.
@@ -62,7 +62,7 @@ impl IssuedRecoveryLink {
 /// Changes accounts: their factors, sessions, names, addresses, roles and state.
 #[derive(Clone)]
 pub struct AccountService {
-    pub(super) operator: Operator,
+    pub(super) admin: Admin,
     pub(super) targets: Targets,
     invitations: InvitationService,
     email_service: EmailService,
@@ -80,7 +80,7 @@ impl Administration {
     /// Returns the use cases for changes to accounts.
     pub fn accounts(&self) -> AccountService {
         AccountService {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             targets: self.targets(),
             invitations: self.invitations(),
             email_service: self.email(),
@@ -101,8 +101,8 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `TooManyUnlocks`, unless the operator has `accounts:manage`.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// `TooManyUnlocks`, unless the admin has `accounts:manage`.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn unblock(&self, account: AccountRef<'_>) -> Result<()> {
         let found = self.targets.find_for(AccountAction::Unblock, account).await?;
         self.targets.update_account(found.id, |edit| self.unlock(edit)).await?;
@@ -110,9 +110,9 @@ impl AccountService {
     }
 
     fn unlock(&self, edit: &mut UserEdit<'_>) -> Result<Change> {
-        if !self.operator.has(ManageAccounts) {
+        if !self.admin.has(ManageAccounts) {
             let unlocks = &mut account_mut(&mut edit.user)?.help_desk_unlocks;
-            let refuse = |until| self.operator.refuse(AccountRefusal::TooManyUnlocks { until }, ManageAccounts.scope());
+            let refuse = |until| self.admin.refuse(AccountRefusal::TooManyUnlocks { until }, ManageAccounts.scope());
             unlocks.count(self.backend.now()).map_err(refuse)?;
         }
 
@@ -126,8 +126,8 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `OWN_ACCOUNT` for the operator's own.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// `OWN_ACCOUNT` for the admin's own.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn reset_factors(&self, account: AccountRef<'_>) -> Result<()> {
         let found = self.targets.find_for(AccountAction::ResetFactors, account).await?;
         self.targets
@@ -147,8 +147,8 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// An unknown factor, or `OWN_ACCOUNT` for the operator's own.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// An unknown factor, or `OWN_ACCOUNT` for the admin's own.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn remove_factor(&self, account: AccountRef<'_>, id: FactorId) -> Result<()> {
         let account = self.targets.find_for(AccountAction::RemoveFactor, account).await?.id;
         self.targets.update_account(account, |edit| self.revoke_factor(&mut edit.user, id)).await
@@ -168,9 +168,9 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `UnknownFingerprint`, `OWN_ACCOUNT` for the operator's own, or for an account with a role `NotWithToken` or a
+    /// `UnknownFingerprint`, `OWN_ACCOUNT` for the admin's own, or for an account with a role `NotWithToken` or a
     /// step-up.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn approve_key(&self, account: AccountRef<'_>, approval_code: &str) -> Result<()> {
         self.targets
             .update_account(self.targets.find_for(AccountAction::ApproveKey, account).await?.id, |edit| {
@@ -183,13 +183,13 @@ impl AccountService {
     pub(super) fn confirm_key(&self, edit: &mut UserEdit<'_>, approval_code: &str) -> Result<AccountChange> {
         let UserEdit { id, user, effects, .. } = edit;
         if user.role().is_some() {
-            self.operator.require_person()?;
+            self.admin.require_person()?;
         }
 
         let key = security_key::find_by_approval_code(user.all_factors(), approval_code);
         let key = key.ok_or(AccountRefusal::UnknownFingerprint)?.clone();
         if user.role().is_some() {
-            self.operator.require_assertion()?;
+            self.admin.require_assertion()?;
         }
 
         let was_approved = assurance::is_approved_key(user, key.id);
@@ -201,7 +201,7 @@ impl AccountService {
             grant.confirmed_keys.push(key.id);
             grant.owner_confirmations.retain(|confirmation| confirmation.key != key.id);
             // The approval code stays out of the log, because whoever confirms a key must get it from its owner.
-            let event = self.operator.event(Action::RoleKeyConfirmed).about(*id, user);
+            let event = self.admin.event(Action::RoleKeyConfirmed).about(*id, user);
             effects.audit.push(event.detail(format_args!("{} ({})", key.name, key.id)));
         }
 
@@ -214,13 +214,13 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not manage it.
+    /// Fails if the account is not found, or the admin may not manage it.
     pub async fn open_enrolment_window(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_for(AccountAction::OpenEnrolment, account).await?.id;
         self.targets
             .update_account(id, |UserEdit { user, effects, .. }| {
                 account_mut(user)?.enrolment_window = EnrolmentWindow::starting_at(effects.now);
-                Ok(self.operator.event(Action::EnrolmentWindowOpened).into())
+                Ok(self.admin.event(Action::EnrolmentWindowOpened).into())
             })
             .await
     }
@@ -230,8 +230,8 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// A disabled account, or `OWN_ACCOUNT` for the operator's own.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// A disabled account, or `OWN_ACCOUNT` for the admin's own.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn issue_recovery_link(&self, account: AccountRef<'_>) -> Result<IssuedRecoveryLink> {
         self.recover(account, &[]).await
     }
@@ -240,14 +240,14 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// A disabled account, an unknown factor, or `OWN_ACCOUNT` for the operator's own.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// A disabled account, an unknown factor, or `OWN_ACCOUNT` for the admin's own.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn recover(&self, account: AccountRef<'_>, lost: &[FactorId]) -> Result<IssuedRecoveryLink> {
         let found = self.targets.find_for(AccountAction::RecoveryLink, account).await?;
 
         let mut tx = self.backend.begin();
         let link = loop {
-            let issuer = self.operator.issue(&mut tx).await?;
+            let issuer = self.admin.issue(&mut tx).await?;
             let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: tx.now, issuer };
 
             let mut edit = self.targets.edit(&mut tx, found.id).await?;
@@ -281,7 +281,7 @@ impl AccountService {
         for id in lost {
             let Change { event, .. } = self.revoke_factor(&mut edit.user, *id)?;
             record_change(edit, event.into())?;
-            edit.effects.log_external(EventKind::Removed, EventSource::Operator)?;
+            edit.effects.log_external(EventKind::Removed, EventSource::Admin)?;
         }
 
         let removed = before.iter().filter(|factor| edit.user.any_factor(factor.id).is_none());
@@ -294,7 +294,7 @@ impl AccountService {
     /// # Errors
     ///
     /// An address that is taken or reserved, `OWN_ACCOUNT`, or `TooManyEmails` for an invited account.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn set_address(&self, account: AccountRef<'_>, new: &EmailAddress) -> Result<()> {
         self.set_address_and_name(account, new, None).await
     }
@@ -323,7 +323,7 @@ impl AccountService {
 
             let UserEdit { user, effects, .. } = &mut edit;
             if !has_address(user, new)? {
-                effects.notify_of_operator(user, &AccountChange::AddressReplaced(new.masked()))?;
+                effects.notify_of_admin(user, &AccountChange::AddressReplaced(new.masked()))?;
             }
 
             set_address(user, new, None, self.backend.entropy.id(), tx.now)?;
@@ -342,7 +342,7 @@ impl AccountService {
             if let Some(invitation) = account.invitation
                 && is_valid_invitation(&mut tx, invitation).await?
             {
-                let resent_by = self.operator.issue(&mut tx).await?;
+                let resent_by = self.admin.issue(&mut tx).await?;
                 let catalog = self.registry.current().await?;
                 let invitation = PendingInvitation { resent_by, ..invitation };
                 self.invitations.send_invitation(&mut tx, &mut edit, invitation, catalog.groups(), None).await?;
@@ -365,17 +365,17 @@ impl AccountService {
     /// # Errors
     ///
     /// [`Refusal::AddressNotReserved`] if the address is free or is the current address of an account.
-    /// `OWN_ACCOUNT` for a former address of the operator, which its owner may need to restore.
+    /// `OWN_ACCOUNT` for a former address of the admin, which its owner may need to restore.
     pub async fn release_address(&self, address: &EmailAddress) -> Result<()> {
-        self.operator.require(ManageAccounts)?;
+        self.admin.require(ManageAccounts)?;
 
         let mut tx = self.backend.begin();
         loop {
             let owner = self.repository.address_owner(&mut tx, address).await?.ok_or(Refusal::AddressNotReserved)?;
             self.editor.release_address(&mut tx, address, None).await?;
-            self.operator.check_own_account(AccountAction::SetAddress, owner)?;
+            self.admin.check_own_account(AccountAction::SetAddress, owner)?;
 
-            self.audit.stage(&mut tx, self.operator.event(Action::AddressReleased).address(address))?;
+            self.audit.stage(&mut tx, self.admin.event(Action::AddressReleased).address(address))?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }
@@ -386,7 +386,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not change it.
+    /// Fails if the account is not found, or the admin may not change it.
     pub async fn end_all_sessions(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_for(AccountAction::EndSessions, account).await?.id;
         self.targets
@@ -401,7 +401,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not change it. A device that is not signed in is an
+    /// Fails if the account is not found, or the admin may not change it. A device that is not signed in is an
     /// invalid value.
     pub async fn sign_out_device(&self, account: AccountRef<'_>, device: DeviceHandle) -> Result<()> {
         let id = self.targets.find_for(AccountAction::SignOutDevice, account).await?.id;
@@ -421,7 +421,7 @@ impl AccountService {
     /// # Errors
     ///
     /// An invalid name, or `NameFromDirectory`.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn set_display_name(&self, account: AccountRef<'_>, name: &str) -> Result<()> {
         let found = self.targets.find_for(AccountAction::SetName, account).await?;
         self.targets.update_account(found.id, |edit| self.rename(&mut edit.user, name)).await
@@ -435,7 +435,7 @@ impl AccountService {
         }
 
         let old_name = std::mem::replace(&mut account.display_name, name.clone());
-        let new_event = |action| self.operator.event(action);
+        let new_event = |action| self.admin.event(action);
         Ok(AuditEvent::account_renamed(new_event, old_name.as_deref(), name.as_deref()).into())
     }
 

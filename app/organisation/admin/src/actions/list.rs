@@ -69,19 +69,19 @@ pub enum Skip {
     NotSent,
     /// The person has had an approved key, so an enrolment window would allow nothing.
     HasHadKey,
-    /// Operators who disabled themselves could not finish the action.
+    /// Admins who disabled themselves could not finish the action.
     OwnAccount,
-    /// The account has a role, and the operator may not manage roles.
+    /// The account has a role, and the admin may not manage roles.
     HasRole,
     Refused(AdminRefusal),
 }
 
 impl Administration {
-    /// Runs the use case of an action, which checks the operator's permissions.
+    /// Runs the use case of an action, which checks the admin's permissions.
     ///
     /// # Errors
     ///
-    /// Fails if the operator lacks the permission or needs a step-up, if no account or more than one matches, if a
+    /// Fails if the admin lacks the permission or needs a step-up, if no account or more than one matches, if a
     /// value is invalid or taken, or if the change would remove the last administrator.
     pub async fn apply(&self, account: AccountRef<'_>, operation: &AccountOperation) -> Result<ActionOutcome> {
         let value = operation.value.as_deref().unwrap_or_default().trim();
@@ -133,7 +133,7 @@ impl Administration {
 
     /// Returns the address by which the use cases for invitations find an account.
     async fn invited_address(&self, account: AccountRef<'_>) -> Result<EmailAddress> {
-        self.operator().require(SupportAccounts)?;
+        self.caller().require(SupportAccounts)?;
         let found = self.targets().find_account(account).await?;
         Ok(address_of(&found.user)?.ok_or(RequestRefusal::NoAccount)?)
     }
@@ -162,7 +162,7 @@ impl Administration {
             }
             // An account that only the directory has disabled would be enabled again with its entry.
             AccountAction::Disable if account.disabled_at.is_some() => Some(Skip::AlreadyDisabled),
-            AccountAction::Disable => (self.operator().actor().id == Some(found.id)).then_some(Skip::OwnAccount),
+            AccountAction::Disable => (self.caller().actor().id == Some(found.id)).then_some(Skip::OwnAccount),
             _ => None,
         }
     }

@@ -1,4 +1,4 @@
-//! Creates and revokes the admin tokens of the operator.
+//! Creates and revokes the admin tokens of the admin.
 
 mod error;
 pub(crate) mod problems;

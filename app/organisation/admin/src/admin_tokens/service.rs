@@ -14,9 +14,9 @@ use postern_identity::email::AccountChange;
 use strum::VariantArray as _;
 
 use super::error::{AdminTokenRefusal, Result};
+use crate::admin::{Admin, step_up};
 use crate::administration::Administration;
 use crate::error::RequestRefusal;
-use crate::operator::{Operator, step_up};
 use crate::targets::account_mut;
 
 /// The maximum number of admin tokens of an account.
@@ -35,10 +35,10 @@ pub struct NewAdminToken<'a> {
     pub days: u64,
 }
 
-/// Creates and revokes the admin tokens of the operator.
+/// Creates and revokes the admin tokens of the admin.
 #[derive(Clone)]
 pub struct AdminTokenService {
-    operator: Operator,
+    admin: Admin,
     backend: Arc<Backend>,
     editor: Arc<AccountEditor>,
 }
@@ -47,7 +47,7 @@ impl Administration {
     /// Returns the use cases for admin tokens.
     pub fn admin_tokens(&self) -> AdminTokenService {
         AdminTokenService {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             backend: self.dependencies.backend.clone(),
             editor: self.dependencies.editor.clone(),
         }
@@ -55,27 +55,27 @@ impl Administration {
 }
 
 impl AdminTokenService {
-    /// Returns the operator's session and key. Only a session with a fresh key manages tokens, never another token.
+    /// Returns the admin's session and key. Only a session with a fresh key manages tokens, never another token.
     ///
     /// # Errors
     ///
-    /// `Forbidden` unless the operator is a session, and a step-up unless it is fresh.
+    /// `Forbidden` unless the admin is a session, and a step-up unless it is fresh.
     pub fn owner(&self) -> Result<(&SessionContext, FactorId), RequestRefusal> {
-        let identity = &self.operator.identity;
+        let identity = &self.admin.identity;
         let owner = identity.session.as_ref().zip(identity.key).ok_or(RequestRefusal::Forbidden)?;
         if identity.is_stale { Err(step_up()) } else { Ok(owner) }
     }
 
-    /// Creates an admin token for the operator, notifies them, and returns its value, which is not stored.
+    /// Creates an admin token for the admin, notifies them, and returns its value, which is not stored.
     ///
     /// # Errors
     ///
-    /// Fails if a parameter is invalid, the account has 10 tokens, or the operator is not a session with a fresh key.
+    /// Fails if a parameter is invalid, the account has 10 tokens, or the admin is not a session with a fresh key.
     pub async fn create(&self, new: NewAdminToken<'_>) -> Result<Secret<String>> {
         let (context, key) = self.owner()?;
         let id = context.session.user;
         let name = checked_name(new.name)?;
-        if new.scopes.is_empty() || !new.scopes.iter().all(|scope| self.operator.has(*scope)) {
+        if new.scopes.is_empty() || !new.scopes.iter().all(|scope| self.admin.has(*scope)) {
             return Err(RequestRefusal::invalid("scope").into());
         }
         if !(1..=MAX_TOKEN_DAYS).contains(&new.days) {
@@ -89,7 +89,7 @@ impl AdminTokenService {
         loop {
             let mut edit = self.editor.edit(&mut tx, id).await?.ok_or(RequestRefusal::Forbidden)?;
             // The session may have been ended since it was authorised, and the token must not outlive that.
-            let is_current = self.operator.is_still_authorised(&edit.user);
+            let is_current = self.admin.is_still_authorised(&edit.user);
             let grant = account_mut(&mut edit.user)?.role.as_mut().filter(|_| is_current);
             let tokens = &mut grant.ok_or(RequestRefusal::Forbidden)?.tokens;
 
@@ -117,18 +117,18 @@ impl AdminTokenService {
         }
     }
 
-    /// Revokes one of the operator's admin tokens, with the invitations and recovery links that it has issued. Does
+    /// Revokes one of the admin's admin tokens, with the invitations and recovery links that it has issued. Does
     /// nothing if there is none with this id.
     ///
     /// # Errors
     ///
-    /// Fails unless the operator is a session with a fresh key.
+    /// Fails unless the admin is a session with a fresh key.
     pub async fn revoke(&self, token: AppPasswordId) -> Result<()> {
         let (context, _) = self.owner()?;
         let id = context.session.user;
         let revoked = self.editor.update_account(id, |user, effects| {
             if let Some(token) = user.admin_tokens().iter().find(|it| it.id == token) {
-                effects.audit.push(self.operator.event(Action::AdminTokenRevoked).about(id, user).detail(&token.name));
+                effects.audit.push(self.admin.event(Action::AdminTokenRevoked).about(id, user).detail(&token.name));
             }
             if let Some(account) = &mut user.account {
                 account.revoke_admin_tokens_if(|it| it.id == token);

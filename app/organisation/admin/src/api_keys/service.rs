@@ -14,8 +14,8 @@ use postern_identity::{ApiKeys, Backend, HandOver};
 
 use super::error::{ApiKeyRefusal, Result};
 use super::views::{ApiKeyFilter, ApiKeyStatus, ApiKeyView};
+use crate::admin::Admin;
 use crate::administration::Administration;
-use crate::operator::Operator;
 use crate::targets::{AccountRef, Change, Targets, account_mut};
 use crate::views::PAGE_SIZE;
 
@@ -25,7 +25,7 @@ const MAX_SEARCHED_PAGES: usize = 20;
 /// Lists and changes API keys.
 #[derive(Clone)]
 pub struct ApiKeyService {
-    operator: Operator,
+    admin: Admin,
     targets: Targets,
     backend: Arc<Backend>,
     repository: UserRepository,
@@ -37,7 +37,7 @@ impl Administration {
     /// Returns the use cases for the keys of the MFA API.
     pub fn api_keys(&self) -> ApiKeyService {
         ApiKeyService {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             targets: self.targets(),
             backend: self.dependencies.backend.clone(),
             repository: self.dependencies.repository.clone(),
@@ -58,9 +58,9 @@ impl ApiKeyService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn find(&self, filter: &ApiKeyFilter, mut cursor: Option<String>) -> Result<Paged<ApiKeyView>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
 
         let is_match = filter.predicate();
         let mut clients: Vec<Client> = Vec::new();
@@ -84,9 +84,9 @@ impl ApiKeyService {
     ///
     /// # Errors
     ///
-    /// `NotFound` or `Ended`. Also fails if the operator may not read accounts.
+    /// `NotFound` or `Ended`. Also fails if the admin may not read accounts.
     pub async fn get(&self, handle: &str) -> Result<ApiKeyView> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let client = self.load(&mut self.backend.begin(), handle).await?;
         let account = self.find_owner(&client.address).await?;
         Ok(self.view(client, account).await?)
@@ -96,9 +96,9 @@ impl ApiKeyService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn depending_on(&self, accounts: &[UserId]) -> Result<Vec<ApiKeyView>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
 
         let mut views = Vec::new();
         for account in self.repository.load_accounts(accounts).await? {
@@ -109,19 +109,19 @@ impl ApiKeyService {
         Ok(views)
     }
 
-    /// Suspends a key until an operator resumes it. Its owner can only replace it.
+    /// Suspends a key until an admin resumes it. Its owner can only replace it.
     ///
     /// # Errors
     ///
-    /// `NotFound` or `Ended`. Also fails if the operator may not manage applications.
+    /// `NotFound` or `Ended`. Also fails if the admin may not manage applications.
     pub async fn suspend(&self, handle: &str) -> Result<()> {
-        self.operator.require(ManageApplications)?;
+        self.admin.require(ManageApplications)?;
 
         let mut tx = self.backend.begin();
         loop {
             let mut client = self.load(&mut tx, handle).await?;
             if matches!(client.suspended_by, None | Some(SuspensionCause::Report)) {
-                client.suspended_by = Some(SuspensionCause::Operator);
+                client.suspended_by = Some(SuspensionCause::Admin);
                 self.save(&mut tx, &client, self.event(Action::ApiKeySuspended, &client)).await?;
             }
             if tx.commit().await?.is_done() {
@@ -134,9 +134,9 @@ impl ApiKeyService {
     ///
     /// # Errors
     ///
-    /// `NotFound`, `Ended` or `OwnerDisabled`. Also fails if the operator may not manage applications.
+    /// `NotFound`, `Ended` or `OwnerDisabled`. Also fails if the admin may not manage applications.
     pub async fn resume(&self, handle: &str) -> Result<()> {
-        self.operator.require(ManageApplications)?;
+        self.admin.require(ManageApplications)?;
 
         let mut tx = self.backend.begin();
         loop {
@@ -166,9 +166,9 @@ impl ApiKeyService {
     ///
     /// # Errors
     ///
-    /// `EmailPermission`, `NotFound`, `Ended` or `Rotating`. Also fails if the operator may not manage applications.
+    /// `EmailPermission`, `NotFound`, `Ended` or `Rotating`. Also fails if the admin may not manage applications.
     pub async fn allow_email(&self, handle: &str, service: &str, per_day: u32) -> Result<()> {
-        self.operator.require(ManageApplications)?;
+        self.admin.require(ManageApplications)?;
         let permission = EmailPermission::new(service, per_day).map_err(ApiKeyRefusal::EmailPermission)?;
 
         let mut tx = self.backend.begin();
@@ -200,7 +200,7 @@ impl ApiKeyService {
     /// # Errors
     ///
     /// `NotFound`, `Ended`, `Rotating`, `InactiveRecipient`, `SameOwner` or `TooMany`.
-    /// Also fails if the account is not found, or the operator may not manage applications.
+    /// Also fails if the account is not found, or the admin may not manage applications.
     pub async fn hand_over(&self, handle: &str, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_target(ManageApplications, account).await?.id;
 
@@ -245,13 +245,13 @@ impl ApiKeyService {
     }
 
     async fn save(&self, tx: &mut Transaction<'_>, client: &Client, event: AuditEvent) -> Result<()> {
-        self.operator.authorise_again(tx).await?;
+        self.admin.authorise_again(tx).await?;
         self.keys.put(tx, client)?;
         Ok(self.audit.stage(tx, event)?)
     }
 
     fn event(&self, action: Action, client: &Client) -> AuditEvent {
-        self.operator.event(action).address(&client.address).detail(client.key.prefix())
+        self.admin.event(action).address(&client.address).detail(client.key.prefix())
     }
 
     async fn find_owner(&self, address: &EmailAddress) -> Result<Option<UserId>, InternalError> {

@@ -1,4 +1,4 @@
-//! API keys as operators see them. That is never the whole key, which is half of a credential.
+//! API keys as admins see them. That is never the whole key, which is half of a credential.
 
 use postern_core::model::{Client, ClientState, EmailPermission, SuspensionCause, Timestamp, UserId};
 use postern_identity::search::fold;
@@ -49,7 +49,7 @@ pub enum ApiKeyStatus {
 
 impl ApiKeyStatus {
     pub(super) fn of(client: &Client) -> Self {
-        // A disabled key can finish its rotation, so until then operators must be able to suspend and resume it.
+        // A disabled key can finish its rotation, so until then admins must be able to suspend and resume it.
         let is_rotating = client.rotated.as_ref().is_some_and(|rotated| rotated.finished_at.is_none());
         let state = if is_rotating { ClientState::Rotating } else { client.state() };
 

@@ -47,7 +47,7 @@ impl ApplicationAdmins {
     }
 }
 
-/// Fails if the operator has asked for all groups, because only a list can give a group another name.
+/// Fails if the admin has asked for all groups, because only a list can give a group another name.
 fn send_as(fields: &mut ApplicationFields, group: &GroupName, role: String) -> Result<(), InvalidField> {
     let Some(SentGroups::Listed(mut entries)) = fields.send_groups.as_deref().and_then(SentGroups::parse) else {
         return Err(InvalidField::SendGroups);

@@ -1,4 +1,4 @@
-//! The accounts that an application names. Operators write and read addresses, but the store has ids, because an address
+//! The accounts that an application names. Admins write and read addresses, but the store has ids, because an address
 //! can pass to another person.
 
 use std::collections::{BTreeMap, BTreeSet};

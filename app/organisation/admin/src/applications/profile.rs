@@ -133,7 +133,7 @@ impl ApplicationService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts, or there is no such application.
+    /// Fails if the admin may not read accounts, or there is no such application.
     pub async fn profile(&self, application: &str) -> Result<ApplicationProfile> {
         let ApplicationDetails { application, refusals } = self.get(application).await?;
         let catalog = self.registry.current().await?;
@@ -147,14 +147,14 @@ impl ApplicationService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts, there is no such application, or the cursor is invalid.
+    /// Fails if the admin may not read accounts, there is no such application, or the cursor is invalid.
     pub async fn admitted_people(
         &self,
         application: &str,
         search: Option<String>,
         cursor: Option<String>,
     ) -> Result<AdmittedPeople> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let catalog = self.registry.current().await?;
         let application = catalog.find(application).ok_or(ApplicationRefusal::NotFound)?;
 
@@ -199,9 +199,9 @@ impl ApplicationService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn refused_person(&self, refusal: &RefusalView) -> Result<Option<NamedPerson>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let Some(user_name) = &refusal.account else { return Ok(None) };
         match self.targets.find_account(user_name).await {
             Ok(found) => Ok(NamedPerson::of(&found)),
@@ -214,9 +214,9 @@ impl ApplicationService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn connection_settings(&self) -> Result<ConnectionSettings> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let catalog = self.registry.current().await?;
         Ok(ConnectionSettings {
             name: self.backend.settings.name.clone(),

@@ -1,4 +1,4 @@
-//! Saves a change to an application that an operator has reviewed, and helps those who have to add a factor.
+//! Saves a change to an application that an admin has reviewed, and helps those who have to add a factor.
 
 use postern_core::metrics;
 use postern_core::model::Permission::ManageApplications;
@@ -10,7 +10,7 @@ use super::views::{AffectedPerson, ApplicationView, Impact};
 use crate::email::Reminder;
 use crate::error::AdminError;
 
-/// A change to an application, and what the operator has chosen in its review.
+/// A change to an application, and what the admin has chosen in its review.
 pub struct ReviewedChange<'a> {
     /// The settings of the preview, in which a new level applies at once.
     pub settings: ApplicationFields,
@@ -55,7 +55,7 @@ impl ApplicationService {
     /// As [`Self::change_version`], `ChangedSincePreview` if the change would admit other groups or accounts than in
     /// the preview, and `Invalid` if a stricter level has no start.
     pub async fn save_reviewed_change(&self, application: &str, change: ReviewedChange<'_>) -> Result<ChangeReport> {
-        self.operator.require(ManageApplications)?;
+        self.admin.require(ManageApplications)?;
         let ReviewedChange { mut settings, version, digest, start, sends_reminders, opens_enrolment } = change;
         let before = self.get(application).await?.application;
         // These are the people of the review. The change itself leaves out those for whom its date is not new.
@@ -97,7 +97,7 @@ impl ApplicationService {
         })
     }
 
-    /// Opens the enrolment windows of those whom a saved rule affects, as far as the operator may, and returns how many.
+    /// Opens the enrolment windows of those whom a saved rule affects, as far as the admin may, and returns how many.
     pub async fn open_enrolment_windows(&self, people: &[AffectedPerson]) -> usize {
         count_successes("enrolment window", people, |person| self.accounts.open_enrolment_window(&person.id)).await
     }

@@ -23,19 +23,19 @@ use super::error::{ApplicationRefusal, MAX_APPLICATIONS, Result};
 use super::named_accounts::{Addresses, load_named_account_addresses, named_addresses, resolve_addresses};
 use super::views::{ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView, ConnectionKind};
 use crate::accounts::AccountService;
+use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::digest::plan_digest;
 use crate::email::EmailService;
 use crate::error::RequestRefusal;
 use crate::groups::GroupService;
-use crate::operator::Operator;
 use crate::recipes::{Recipe, RegisteredClient, apply_recipe};
 use crate::targets::{AccountRef, Targets};
 
 /// Registers, changes and shows applications.
 #[derive(Clone)]
 pub struct ApplicationService {
-    pub(super) operator: Operator,
+    pub(super) admin: Admin,
     pub(super) targets: Targets,
     pub(super) accounts: AccountService,
     groups: GroupService,
@@ -53,7 +53,7 @@ impl Administration {
     /// Returns the use cases for applications.
     pub fn applications(&self) -> ApplicationService {
         ApplicationService {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             targets: self.targets(),
             accounts: self.accounts(),
             groups: self.groups(),
@@ -73,9 +73,9 @@ impl ApplicationService {
     /// Returns all applications, ordered by name.
     ///
     /// # Errors
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn list(&self) -> Result<Vec<ApplicationView>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let catalog = self.registry.refresh().await?;
         let applications: Vec<&Application> = catalog.applications().collect();
         let ids: Vec<&str> = applications.iter().map(|application| application.id.as_str()).collect();
@@ -89,9 +89,9 @@ impl ApplicationService {
     /// Returns an application. Here and below, `application` is an id or a name.
     ///
     /// # Errors
-    /// Fails if the operator may not read accounts, or there is no such application.
+    /// Fails if the admin may not read accounts, or there is no such application.
     pub async fn get(&self, application: &str) -> Result<ApplicationDetails> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let catalog = self.registry.refresh().await?;
         let application = catalog.find(application).ok_or(ApplicationRefusal::NotFound)?;
         let refusals = self.monitor.refusals(&application.id).await?.into_iter().map(Into::into).collect();
@@ -102,9 +102,9 @@ impl ApplicationService {
     /// the application uses OpenID Connect.
     ///
     /// # Errors
-    /// Fails if the operator may not read accounts, or there is no such application or account.
+    /// Fails if the admin may not read accounts, or there is no such application or account.
     pub async fn preview_claims(&self, application: &str, account: AccountRef<'_>) -> Result<(AccessVerdict, Claims)> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let catalog = self.registry.refresh().await?;
         let application = catalog.find(application).ok_or(ApplicationRefusal::NotFound)?;
         let found = self.targets.find_account(account).await?;
@@ -119,7 +119,7 @@ impl ApplicationService {
     /// Registers an application under a new id. A recipe gives the settings that `fields` leave out.
     ///
     /// # Errors
-    /// Fails if the operator may not manage applications, a field is invalid, a group or an address is unknown, or the
+    /// Fails if the admin may not manage applications, a field is invalid, a group or an address is unknown, or the
     /// name or a host is not available.
     pub async fn register(&self, fields: &ApplicationFields) -> Result<ApplicationCredentials> {
         self.register_with(fields, None).await
@@ -134,9 +134,9 @@ impl ApplicationService {
         fields: &ApplicationFields,
         administrators: Option<&ApplicationAdmins>,
     ) -> Result<ApplicationCredentials> {
-        self.operator.require(ManageApplications)?;
+        self.admin.require(ManageApplications)?;
         let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
-        let fields = apply_recipe(fields, &self.backend.settings.name, self.operator.is_command_line())
+        let fields = apply_recipe(fields, &self.backend.settings.name, self.admin.is_command_line())
             .map_err(ApplicationRefusal::Invalid)?;
         let id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
         let secret = if fields.radius_clients.is_some() {
@@ -181,7 +181,7 @@ impl ApplicationService {
     /// # Errors
     /// Fails as that does, except that reading accounts is permission enough.
     pub async fn preview_change(&self, application: &str, fields: &ApplicationFields) -> Result<ApplicationChange> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let catalog = self.registry.refresh().await?;
         let current = find_stored(&catalog, application)?;
         let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
@@ -226,7 +226,7 @@ impl ApplicationService {
         digest: Option<&str>,
         fields: &ApplicationFields,
     ) -> Result<ApplicationChange> {
-        self.operator.require(ManageApplications)?;
+        self.admin.require(ManageApplications)?;
 
         let mut tx = self.backend.begin();
         loop {
@@ -261,10 +261,10 @@ impl ApplicationService {
     /// Sets the icon of an application, or removes it.
     ///
     /// # Errors
-    /// Fails if the operator may not manage applications, the file cannot be an icon, or the application is not in the
+    /// Fails if the admin may not manage applications, the file cannot be an icon, or the application is not in the
     /// store.
     pub async fn set_icon(&self, application: &str, file: Option<Vec<u8>>) -> Result<()> {
-        self.operator.require(ManageApplications)?;
+        self.admin.require(ManageApplications)?;
         let image = file.map(IconImage::new).transpose().map_err(ApplicationRefusal::InvalidIcon)?;
         let icon_id = image.is_some().then(|| HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>()));
 
@@ -295,7 +295,7 @@ impl ApplicationService {
     /// Gives an application a new secret. The previous one works until it is [removed](Self::remove_previous_secret).
     ///
     /// # Errors
-    /// Fails if the operator may not manage applications, or the application is not in the store, has no secret, or
+    /// Fails if the admin may not manage applications, or the application is not in the store, has no secret, or
     /// still has a previous one.
     pub async fn replace_secret(&self, application: &str) -> Result<ApplicationCredentials> {
         let replace = |connection: &mut Connection| match connection {
@@ -319,7 +319,7 @@ impl ApplicationService {
     /// Ends the secret that an application had before its current one.
     ///
     /// # Errors
-    /// Fails if the operator may not manage applications, or the application is not in the store or has no such secret.
+    /// Fails if the admin may not manage applications, or the application is not in the store or has no such secret.
     pub async fn remove_previous_secret(&self, application: &str) -> Result<()> {
         let remove = |connection: &mut Connection| {
             let removed = match connection {
@@ -338,7 +338,7 @@ impl ApplicationService {
         action: Action,
         change: impl Fn(&mut Connection) -> Result<T, ApplicationRefusal>,
     ) -> Result<(Application, T)> {
-        self.operator.require(ManageApplications)?;
+        self.admin.require(ManageApplications)?;
 
         let mut tx = self.backend.begin();
         loop {
@@ -359,13 +359,13 @@ impl ApplicationService {
     /// Removes an application. Its OpenID Connect tokens end, and no rule of its own covers its hosts any more.
     ///
     /// # Errors
-    /// Fails if the operator may not manage applications, or the application is not in the store.
+    /// Fails if the admin may not manage applications, or the application is not in the store.
     pub async fn remove(&self, application: &str) -> Result<()> {
-        self.operator.require(ManageApplications)?;
+        self.admin.require(ManageApplications)?;
 
         let mut tx = self.backend.begin();
         loop {
-            self.operator.authorise_again(&mut tx).await?;
+            self.admin.authorise_again(&mut tx).await?;
             let catalog = self.registry.read(&mut tx).await?;
             let application = find_stored(&catalog, application)?;
             self.registry.delete_application(&mut tx, &application.id)?;
@@ -382,10 +382,10 @@ impl ApplicationService {
     /// `drop_old`, they sign at once and all others are withdrawn.
     ///
     /// # Errors
-    /// Fails if the operator may not manage applications.
+    /// Fails if the admin may not manage applications.
     pub async fn rotate_signing_keys(&self, drop_old: bool) -> Result<Timestamp> {
-        self.operator.require(ManageApplications)?;
-        Ok(self.provider.rotate_keys(drop_old, self.operator.event(Action::SigningKeysRotated)).await?)
+        self.admin.require(ManageApplications)?;
+        Ok(self.provider.rotate_keys(drop_old, self.admin.event(Action::SigningKeysRotated)).await?)
     }
 
     /// Checks an application against the others, the groups and the configuration, and returns its stored form. What it
@@ -420,9 +420,9 @@ impl ApplicationService {
         if current.is_none() && application.proxy().is_some() && !self.backend.settings.origin.starts_with("https:") {
             return Err(ApplicationRefusal::GateNeedsHttps);
         }
-        // Otherwise an operator could make the portal post to a service that trusts this machine.
+        // Otherwise an admin could make the portal post to a service that trusts this machine.
         let new_uri = logout_uri(application).filter(|uri| Some(*uri) != current.and_then(logout_uri));
-        if new_uri.is_some_and(is_local_url) && !self.operator.is_command_line() {
+        if new_uri.is_some_and(is_local_url) && !self.admin.is_command_line() {
             return Err(ApplicationRefusal::Invalid(InvalidField::LocalBackchannelLogoutUri));
         }
 
@@ -435,7 +435,7 @@ impl ApplicationService {
         application: &Application<GroupId>,
         event: AuditEvent,
     ) -> Result<()> {
-        self.operator.authorise_again(tx).await?;
+        self.admin.authorise_again(tx).await?;
         self.registry.put_application(tx, application)?;
         Ok(self.audit.stage(tx, event)?)
     }
@@ -485,7 +485,7 @@ impl ApplicationService {
     }
 
     fn application_event(&self, action: Action, application: &Application) -> AuditEvent {
-        self.operator.event(action).application(application.audited()).detail(&application.id)
+        self.admin.event(action).application(application.audited()).detail(&application.id)
     }
 
     /// Returns 256 random bits in letters and digits, which every client sends unchanged.

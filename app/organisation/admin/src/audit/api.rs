@@ -85,7 +85,7 @@ async fn export_events(
 ///
 /// # Errors
 ///
-/// Fails if the operator may not read the audit log, or a member of the query is invalid.
+/// Fails if the admin may not read the audit log, or a member of the query is invalid.
 pub async fn export_response(admin: &Administration, query: &AuditQuery, export: ExportQuery) -> Result<Response> {
     let format = export.format.unwrap_or_default();
     let (media_type, extension) = format.file_type();

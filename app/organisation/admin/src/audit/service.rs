@@ -24,9 +24,9 @@ use utoipa::IntoParams;
 
 use super::error::Result;
 use super::export::ExportFormat;
+use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::error::{RequestRefusal, read_optional};
-use crate::operator::Operator;
 use crate::targets::Targets;
 use crate::upkeep::Upkeep;
 use crate::views::{NamedPerson, PAGE_SIZE};
@@ -97,7 +97,7 @@ pub struct AuditChoices {
 /// Reads, exports and verifies the audit log.
 #[derive(Clone)]
 pub struct AuditService {
-    operator: Operator,
+    admin: Admin,
     targets: Targets,
     repository: UserRepository,
     people: People,
@@ -111,7 +111,7 @@ impl Administration {
     /// Returns the use cases for the audit log.
     pub fn audit(&self) -> AuditService {
         AuditService {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             targets: self.targets(),
             repository: self.dependencies.repository.clone(),
             people: self.dependencies.people.clone(),
@@ -128,7 +128,7 @@ impl AuditService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read the audit log, or a member of the query is invalid.
+    /// Fails if the admin may not read the audit log, or a member of the query is invalid.
     pub async fn events(&self, query: &AuditQuery, cursor: Option<String>) -> Result<Paged<AuditRecord>> {
         let filter = self.prepare_query(query).await?;
         Ok(self.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?.map(AuditRecord::from))
@@ -158,9 +158,9 @@ impl AuditService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read the audit log.
+    /// Fails if the admin may not read the audit log.
     pub async fn choices(&self, mut relevant: BTreeSet<UserId>) -> Result<AuditChoices> {
-        self.operator.require(ReadAuditLog)?;
+        self.admin.require(ReadAuditLog)?;
         if self.people.total().await? <= MAX_OFFERED_PEOPLE {
             self.people.for_each(|id, _| relevant.extend([id])).await?;
         }
@@ -190,7 +190,7 @@ impl AuditService {
     ) -> Result<BoxStream<'static, Result<String, InternalError>>> {
         let filter = Arc::new(self.prepare_query(query).await?);
         let audit = self.audit.clone();
-        metrics::best_effort("audit event", audit.record(self.operator.event(Action::AuditExported)).await);
+        metrics::best_effort("audit event", audit.record(self.admin.event(Action::AuditExported)).await);
         // The state is the cursor. `None` ends the stream.
         let batches = stream::try_unfold(Some(None), move |state| {
             let filter = Arc::clone(&filter);
@@ -208,15 +208,15 @@ impl AuditService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read the audit log.
+    /// Fails if the admin may not read the audit log.
     pub async fn verify(&self) -> Result<Verification> {
-        self.operator.require(ReadAuditLog)?;
+        self.admin.require(ReadAuditLog)?;
         self.upkeep.flush_failures().await;
         Ok(self.audit.verify().await?)
     }
 
     async fn prepare_query(&self, query: &AuditQuery) -> Result<AuditFilter> {
-        self.operator.require(ReadAuditLog)?;
+        self.admin.require(ReadAuditLog)?;
         self.upkeep.flush_failures().await;
         let catalog = self.registry.current().await?;
         let account = match non_blank(query.account.as_ref()) {

@@ -39,14 +39,14 @@ pub struct Person {
     pub inviter: Option<String>,
     /// Whether the invitation is one that only an administrator may revoke or replace.
     pub has_administrators_grants: bool,
-    /// What an operator needs to enable the account.
+    /// What an admin needs to enable the account.
     pub permissions_to_enable: Vec<Permission>,
     /// Whether an email code alone does not sign the person in.
     pub requires_second_factor: bool,
     /// Whether the enrolment window has closed before the person added the second factor that the portal requires.
     pub has_missed_enrolment: bool,
-    /// Whether this is the operator's own account.
-    pub is_operator: bool,
+    /// Whether this is the admin's own account.
+    pub is_caller: bool,
 }
 
 impl DiagnosisService {
@@ -54,9 +54,9 @@ impl DiagnosisService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts, or no single account matches.
+    /// Fails if the admin may not read accounts, or no single account matches.
     pub async fn applications_without_logout(&self, account: AccountRef<'_>) -> Result<Vec<String>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let found = self.targets.find_account(account).await?;
         Ok(self.provider.applications_without_logout(found.id, &found.user).await?)
     }
@@ -66,9 +66,9 @@ impl DiagnosisService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts, or no single account matches.
+    /// Fails if the admin may not read accounts, or no single account matches.
     pub async fn person(&self, account: AccountRef<'_>, mail_failure: Option<String>) -> Result<Person> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let found = self.targets.find_account(account).await?;
         let user = &found.user;
         let now = self.backend.now();
@@ -100,7 +100,7 @@ impl DiagnosisService {
             permissions_to_enable: permissions_to_enable(&self.backend, &catalog, found.id, user),
             requires_second_factor: assurance::requires_second_factor(user),
             has_missed_enrolment: self.policy.has_missed_enrolment(user, now),
-            is_operator: self.operator.actor().id == Some(found.id),
+            is_caller: self.admin.actor().id == Some(found.id),
         })
     }
 }

@@ -30,11 +30,11 @@ use postern_sso::oidc::Provider;
 use postern_sso::radius;
 
 use super::views::{Diagnosis, Reason, SignInMethod};
+use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::error::{AdminError, RequestRefusal, Result};
 use crate::groups::GroupService;
 use crate::inspection::{DisabledBy, EmailStatus, InspectionService, LastEmail};
-use crate::operator::Operator;
 use crate::targets::{AccountRef, Targets, has_console_passkey, second_factors};
 
 /// What the store does not know about a sign-in.
@@ -57,7 +57,7 @@ pub struct Findings {
 /// Explains whether somebody can sign in, and what they can open.
 #[derive(Clone)]
 pub struct DiagnosisService {
-    pub(super) operator: Operator,
+    pub(super) admin: Admin,
     pub(super) targets: Targets,
     pub(super) groups: GroupService,
     pub(super) inspection: InspectionService,
@@ -77,7 +77,7 @@ impl Administration {
     /// Returns the use cases for diagnosing sign-ins.
     pub fn diagnosis(&self) -> DiagnosisService {
         DiagnosisService {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             targets: self.targets(),
             groups: self.groups(),
             inspection: self.inspection(),
@@ -102,14 +102,14 @@ impl DiagnosisService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts, or no single account matches.
+    /// Fails if the admin may not read accounts, or no single account matches.
     pub async fn diagnose(
         &self,
         account: AccountRef<'_>,
         source: Option<IpAddr>,
         mail_failure: Option<String>,
     ) -> Result<Diagnosis> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let circumstances = Circumstances { network: source.map(Network::from), mail_failure };
         let given = account.to_string().parse::<EmailAddress>().ok();
 
@@ -174,7 +174,7 @@ impl DiagnosisService {
         if user.is_disabled() {
             let awaits_enabling = user.account.as_ref().is_some_and(Account::awaits_enabling);
             let reasons = user.account.iter().flat_map(|account| DisabledBy::of(account, now)).map(|by| match by {
-                DisabledBy::Operator | DisabledBy::EndDate => Reason::Disabled,
+                DisabledBy::Admin | DisabledBy::EndDate => Reason::Disabled,
                 DisabledBy::Directory if awaits_enabling => Reason::AwaitsEnabling,
                 DisabledBy::Directory => Reason::DisabledByDirectory,
             });
@@ -381,9 +381,9 @@ impl DiagnosisService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts, or no single account matches, or if the URL is malformed.
+    /// Fails if the admin may not read accounts, or no single account matches, or if the URL is malformed.
     pub async fn check_access(&self, account: AccountRef<'_>, url: &str) -> Result<AccessVerdict> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let (scheme, rest) = url.trim().split_once("://").unwrap_or(("https", url.trim()));
         let (host, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
         let path = format!("/{}", path.split('#').next().unwrap_or_default().strip_prefix('/').unwrap_or(path));

@@ -19,11 +19,11 @@ use postern_identity::people::{PersonRow, has_unverified_address};
 use postern_identity::{ApiKeys, Backend, Suspension};
 
 use crate::accounts::{AccountRefusal, AccountService, require_other_administrator};
+use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::error::{AdminError, RequestRefusal, wraps};
 use crate::groups::{GroupRefusal, GroupService};
 use crate::invitations::InvitationService;
-use crate::operator::Operator;
 use crate::privileges;
 use crate::targets::{Targets, account_mut, record_change};
 
@@ -44,7 +44,7 @@ type Result<T, E = AdminError<ApplyRefusal>> = std::result::Result<T, E>;
 /// Applies the changes of a plan, as one actor.
 #[derive(Clone)]
 pub(super) struct Applier {
-    pub(super) operator: Operator,
+    pub(super) admin: Admin,
     targets: Targets,
     groups: GroupService,
     accounts: AccountService,
@@ -58,7 +58,7 @@ pub(super) struct Applier {
 impl Administration {
     pub(super) fn applier(&self) -> Applier {
         Applier {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             targets: self.targets(),
             groups: self.groups(),
             accounts: self.accounts(),
@@ -94,10 +94,10 @@ impl Applier {
         }
     }
 
-    /// Checks that the operator may let an entry decide about this account, which includes enabling it.
+    /// Checks that the admin may let an entry decide about this account, which includes enabling it.
     pub(super) fn check_may_link(&self, user: &User) -> Result<(), RequestRefusal> {
-        self.operator.check_target(user)?;
-        if user.role().is_some() { self.operator.require_assertion() } else { Ok(()) }
+        self.admin.check_target(user)?;
+        if user.role().is_some() { self.admin.require_assertion() } else { Ok(()) }
     }
 
     /// Applies a change. Returns why it could not, if the reason is this account's alone.
@@ -197,7 +197,7 @@ impl Applier {
         let link = account_mut(&mut edit.user)?.directory.as_mut().ok_or(ApplyRefusal::Outdated)?;
         link.give_login_name(name);
 
-        let event = self.operator.event(Action::DirectoryNameGiven).detail(name);
+        let event = self.admin.event(Action::DirectoryNameGiven).detail(name);
         Ok(self.targets.save(tx, edit, event.into()).await?)
     }
 
@@ -205,13 +205,13 @@ impl Applier {
         let link = account_mut(&mut edit.user)?.directory.as_mut().ok_or(ApplyRefusal::Outdated)?;
         link.drop_login_name(name);
 
-        let event = self.operator.event(Action::DirectoryNameDropped).detail(name);
+        let event = self.admin.event(Action::DirectoryNameDropped).detail(name);
         Ok(self.targets.save(tx, edit, event.into()).await?)
     }
 
     /// Begins the account of a joiner. Nobody can sign in to it until its invitation is sent.
     async fn create_joiner(&self, tx: &mut Transaction<'_>, change: &Change<'_>) -> Result<UserEdit<'_>> {
-        self.operator.authorise_again(tx).await?;
+        self.admin.authorise_again(tx).await?;
         let address = change.after.address.as_ref().ok_or_else(|| RequestRefusal::invalid("address"))?;
         let id = self.backend.entropy.id();
         let user_name = user_names::generate_from(&self.backend, tx, id, change.user_name.as_deref()).await?;
@@ -258,16 +258,16 @@ impl Applier {
         let mut events = Vec::new();
         match change.kind() {
             ChangeKind::Create => {
-                events.push(self.operator.event(Action::DirectoryAccountAdded).address(&address).detail(&entry.dn));
+                events.push(self.admin.event(Action::DirectoryAccountAdded).address(&address).detail(&entry.dn));
             }
-            ChangeKind::Adopt => events.push(self.operator.event(Action::DirectoryLinked).detail(&entry.dn)),
+            ChangeKind::Adopt => events.push(self.admin.event(Action::DirectoryLinked).detail(&entry.dn)),
             ChangeKind::Disable | ChangeKind::Update | ChangeKind::Enable | ChangeKind::LoginName => {}
         }
 
         if entry.display_name.is_some() && entry.display_name != account.display_name {
             let old_name = std::mem::replace(&mut account.display_name, entry.display_name.clone());
             if change.kind() != ChangeKind::Create {
-                let new_event = |action| self.operator.event(action);
+                let new_event = |action| self.admin.event(action);
                 events.push(AuditEvent::account_renamed(new_event, old_name.as_deref(), entry.display_name.as_deref()));
             }
         }
@@ -275,10 +275,10 @@ impl Applier {
         if let Some(proposed) = entry.proposed_address(&address.normalized())
             && account.source_entry().and_then(|before| before.address.as_ref()) != Some(proposed)
         {
-            events.push(self.operator.event(Action::AddressProposed).address(proposed));
+            events.push(self.admin.event(Action::AddressProposed).address(proposed));
         }
         for (action, name) in follow_groups(account, &entry.groups, groups)? {
-            events.push(self.operator.event(action).detail(name));
+            events.push(self.admin.event(action).detail(name));
         }
 
         let disabled_at = account.disabled_by_directory_at();
@@ -300,11 +300,11 @@ impl Applier {
                 assurance::disable(&mut edit.user, tx.now);
             } else {
                 self.accounts.resume_if_enabled(tx, edit).await?;
-                events.push(self.operator.event(Action::AccountEnabled));
+                events.push(self.admin.event(Action::AccountEnabled));
             }
         } else if !is_enabled && disabled_at.is_none() {
             self.mark_disabled(tx, edit, change.after.status).await?;
-            events.push(self.operator.event(Action::AccountDisabled));
+            events.push(self.admin.event(Action::AccountDisabled));
         }
 
         Ok(events.into_iter().try_for_each(|event| record_change(edit, event.into()))?)
@@ -348,7 +348,7 @@ impl Applier {
 }
 
 /// Replaces the groups that the directory gives with `wanted`, and returns those that the account has left and joined.
-/// Others stay. One that an operator gave and the directory gives too is the directory's from now on.
+/// Others stay. One that an admin gave and the directory gives too is the directory's from now on.
 fn follow_groups<'g>(
     account: &mut Account,
     wanted: &[GroupId],

@@ -16,8 +16,8 @@ use utoipa::ToSchema;
 use super::apply::Applier;
 use super::error::{DirectoryRefusal, Result};
 use crate::account_action::AccountAction;
+use crate::admin::{Admin, Identity};
 use crate::administration::Administration;
-use crate::operator::{Identity, Operator};
 use crate::targets::{AccountRef, Targets, account_mut};
 
 /// The state of the directory runs, and their latest plan.
@@ -31,7 +31,7 @@ pub struct DirectoryDetails {
 /// Shows the state of the directory, starts its runs and unlinks accounts.
 #[derive(Clone)]
 pub struct DirectoryService {
-    pub(super) operator: Operator,
+    pub(super) admin: Admin,
     pub(super) targets: Targets,
     pub(super) backend: Arc<Backend>,
     pub(super) repository: UserRepository,
@@ -39,8 +39,8 @@ pub struct DirectoryService {
     pub(super) audit: AuditLog,
     pub(super) registry: Registry,
     pub(super) directory: DirectorySync,
-    /// Is recorded for what the operator decides.
-    pub(super) as_operator: Arc<Applier>,
+    /// Is recorded for what the admin decides.
+    pub(super) as_admin: Arc<Applier>,
     /// Is recorded for all other changes.
     pub(super) as_directory: Arc<Applier>,
 }
@@ -49,7 +49,7 @@ impl Administration {
     /// Returns the use cases for the directory.
     pub fn directory(&self) -> DirectoryService {
         DirectoryService {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             targets: self.targets(),
             backend: self.dependencies.backend.clone(),
             repository: self.dependencies.repository.clone(),
@@ -57,7 +57,7 @@ impl Administration {
             audit: self.dependencies.audit.clone(),
             registry: self.dependencies.registry.clone(),
             directory: self.dependencies.directory.clone(),
-            as_operator: Arc::new(self.applier()),
+            as_admin: Arc::new(self.applier()),
             as_directory: Arc::new(self.acting_as(Identity::unrestricted(ActorKind::Directory, None)).applier()),
         }
     }
@@ -72,25 +72,25 @@ impl DirectoryService {
     /// Returns the state of the directory runs, or `None` if the portal has no directory.
     ///
     /// # Errors
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn status(&self) -> Result<Option<DirectoryStatus>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         Ok(self.directory.status().await?)
     }
 
     /// Returns the report of the latest run or preview that could read the directory.
     ///
     /// # Errors
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn report(&self) -> Result<Option<Report>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         Ok(self.directory.report().await?)
     }
 
     /// Returns both the status and the report.
     ///
     /// # Errors
-    /// `NotConfigured`. Fails if the operator may not read accounts.
+    /// `NotConfigured`. Fails if the admin may not read accounts.
     pub async fn details(&self) -> Result<DirectoryDetails> {
         let status = self.status().await?.ok_or(DirectoryRefusal::NotConfigured)?;
         Ok(DirectoryDetails { status, report: self.report().await? })
@@ -99,9 +99,9 @@ impl DirectoryService {
     /// Counts the accounts that are linked to an entry, even if the portal has no directory any more.
     ///
     /// # Errors
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn linked_accounts(&self) -> Result<usize> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let mut count = 0;
         self.people.for_each(|_, row| count += usize::from(row.entry.is_some())).await?;
         Ok(count)
@@ -110,9 +110,9 @@ impl DirectoryService {
     /// Returns the principal names that are also another account's address, each with the address of its holder.
     ///
     /// # Errors
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn contested_names(&self) -> Result<Vec<(String, String)>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
 
         let mut addresses = HashSet::new();
         let mut names: Vec<(String, String)> = Vec::new();
@@ -128,11 +128,11 @@ impl DirectoryService {
     }
 
     /// Makes an account independent of the directory. It keeps its name and its groups. If the directory has disabled it,
-    /// it stays disabled until an operator enables it. An entry that still exists can adopt it again.
+    /// it stays disabled until an admin enables it. An entry that still exists can adopt it again.
     ///
     /// # Errors
     /// `NotLinked` or `OWN_ACCOUNT`. For an account with a role, which then outlasts its entry, `NotWithToken` or a step-up.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn unlink(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_for(AccountAction::Unlink, account).await?.id;
         self.targets
@@ -141,9 +141,9 @@ impl DirectoryService {
                 account.disabled_at = account.disabled_since();
                 let link = account.directory.take().ok_or(DirectoryRefusal::NotLinked)?;
                 if account.role.is_some() {
-                    self.operator.require_assertion()?;
+                    self.admin.require_assertion()?;
                 }
-                Ok(self.operator.event(Action::DirectoryUnlinked).detail(link.entry.dn).into())
+                Ok(self.admin.event(Action::DirectoryUnlinked).detail(link.entry.dn).into())
             })
             .await
     }

@@ -60,7 +60,7 @@ impl EmailService {
     ///
     /// `NoReminderNeeded` if the person has such a factor, `NeverSignedIn` if they are only invited,
     /// `EnrolmentMissed`, `TooManyEmails` and [`Refusal::AccountDisabled`].
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn remind(&self, account: AccountRef<'_>, reminder: &Reminder) -> Result<()> {
         let id = self.targets.find_for(AccountAction::Remind, account).await?.id;
         let catalog = self.registry.current().await?;
@@ -74,7 +74,7 @@ impl EmailService {
             if !tx.is_retry() {
                 self.count_email_to(&address).await?;
             }
-            let mut event = self.operator.event(Action::ReminderSent).address(&address);
+            let mut event = self.admin.event(Action::ReminderSent).address(&address);
             if let Some(application) = reminder.application.as_ref().and_then(|name| catalog.find(name)) {
                 event = event.application(application.audited());
             }

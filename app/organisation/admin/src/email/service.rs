@@ -17,11 +17,11 @@ use postern_identity::{Backend, i18n};
 
 use super::error::{EmailRefusal, Result};
 use super::tables;
+use crate::admin::Admin;
 use crate::administration::Administration;
-use crate::operator::Operator;
 use crate::targets::Targets;
 
-/// The rate limit on the test emails of one operator.
+/// The rate limit on the test emails of one admin.
 const TEST_EMAILS: Window = Window::new(10, Duration::from_mins(10));
 
 /// What all instances know about the mail server.
@@ -36,7 +36,7 @@ pub struct MailStatus {
 /// Sends test emails and reminders, and limits the emails to a mailbox.
 #[derive(Clone)]
 pub struct EmailService {
-    pub(super) operator: Operator,
+    pub(super) admin: Admin,
     pub(super) targets: Targets,
     pub(super) backend: Arc<Backend>,
     editor: Arc<AccountEditor>,
@@ -51,7 +51,7 @@ impl Administration {
     /// Returns the use cases for test emails and reminders.
     pub fn email(&self) -> EmailService {
         EmailService {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             targets: self.targets(),
             backend: self.dependencies.backend.clone(),
             editor: self.dependencies.editor.clone(),
@@ -69,9 +69,9 @@ impl EmailService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn status(&self) -> Result<MailStatus> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let tested_at = InternalError::skip_unreadable(self.backend.get(&tables::email_tested()).await)?;
         Ok(MailStatus { last_sent_at: self.emails.last_sent_at().await?, tested_at })
     }
@@ -83,16 +83,16 @@ impl EmailService {
     ///
     /// `TestEmailFailed` with the reply, and `TooManyTestEmails` after 10 in 10 minutes. Needs `accounts:support`.
     pub async fn send_test(&self, mailer: &dyn Mailer, to: &EmailAddress, session: Option<&Session>) -> Result<()> {
-        self.operator.require(SupportAccounts)?;
+        self.admin.require(SupportAccounts)?;
         let now = self.backend.now();
-        let counter = tables::test_emails(self.operator.actor().id);
+        let counter = tables::test_emails(self.admin.actor().id);
         let count = self.backend.count(&counter, &TEST_EMAILS, now).await?;
         count.or_refuse(|until| EmailRefusal::TooManyTestEmails { until })?;
         let found = self.repository.find_by_address(to, now).await?;
         let stored_spelling = found.as_ref().and_then(|found| address_of(&found.user).ok().flatten());
         let to = stored_spelling.as_ref().unwrap_or(to);
         let subject = found.as_ref().and_then(|found| Subject::new(found.id, &found.user));
-        self.commit_event(AuditEvent { subject, ..self.operator.event(Action::TestEmailSent).address(to) }).await?;
+        self.commit_event(AuditEvent { subject, ..self.admin.event(Action::TestEmailSent).address(to) }).await?;
 
         let language = found.and_then(|found| found.user.account).map_or_else(i18n::current, |it| it.language);
         let email =
@@ -102,7 +102,7 @@ impl EmailService {
         let email = Email { requested_by, session_expires_at, expires_at: now, ..email };
         let id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
         let result = mailer.deliver(&email, &id).await;
-        // The operator learns the result even if it cannot be stored.
+        // The admin learns the result even if it cannot be stored.
         metrics::best_effort("last email", self.editor.record_delivery(&email, result.as_ref().copied()).await);
         result.map_err(|error| EmailRefusal::TestEmailFailed { reply: error.reason().to_owned() })?;
         metrics::best_effort("passed test email", self.record_passed_test(now).await);
@@ -118,7 +118,7 @@ impl EmailService {
     async fn commit_event(&self, event: AuditEvent) -> Result<()> {
         let mut tx = self.backend.begin();
         loop {
-            self.operator.authorise_again(&mut tx).await?;
+            self.admin.authorise_again(&mut tx).await?;
             self.audit.stage(&mut tx, event.clone())?;
             if tx.commit().await?.is_done() {
                 return Ok(());

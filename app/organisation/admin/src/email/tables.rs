@@ -9,7 +9,7 @@ pub(super) fn email_tested() -> RecordKey<Timestamp> {
     RecordKey::new(PORTAL_SLOT, "email-tested", KIB)
 }
 
-/// The window of an operator's test emails. Operators without an account share one.
-pub(super) fn test_emails(operator: Option<UserId>) -> Key {
-    Key::new(operator.map_or_else(|| PORTAL_SLOT.to_owned(), |id| id.to_string()), "test-emails")
+/// The window of an admin's test emails. Admins without an account share one.
+pub(super) fn test_emails(admin: Option<UserId>) -> Key {
+    Key::new(admin.map_or_else(|| PORTAL_SLOT.to_owned(), |id| id.to_string()), "test-emails")
 }

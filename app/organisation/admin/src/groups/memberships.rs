@@ -18,7 +18,7 @@ impl GroupService {
     ///
     /// # Errors
     /// `TooMany` if the group cannot be created, or `TooManyMemberships`.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn add_member(&self, account: AccountRef<'_>, group: &GroupName) -> Result<bool> {
         let group = slice::from_ref(group);
         self.commit_memberships(account, MembershipChange { create: group, join: group, leave: &[] }).await
@@ -38,7 +38,7 @@ impl GroupService {
     /// `NotFound` unless all these groups exist, `FromDirectory` for leaving one that the directory gives, and
     /// `TooManyMemberships`
     /// if the account would be in more than 32.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// Also fails if the account is not found, or the admin may not change it.
     pub async fn change_memberships(
         &self,
         account: AccountRef<'_>,
@@ -96,7 +96,7 @@ impl GroupService {
         }
 
         for (action, group) in changes {
-            record_change(&mut edit, self.operator.event(action).detail(&group.name).into())?;
+            record_change(&mut edit, self.admin.event(action).detail(&group.name).into())?;
         }
         self.editor.save(tx, edit).await?;
         Ok(true)

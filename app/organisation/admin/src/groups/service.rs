@@ -16,9 +16,9 @@ use postern_identity::people::People;
 
 use super::error::{GroupRefusal, MAX_GROUPS, Result};
 use super::views::{GroupApplication, GroupDetails, GroupFields, GroupView};
+use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::error::{AdminError, RequestRefusal};
-use crate::operator::Operator;
 use crate::targets::Targets;
 
 /// The groups that a transaction gives to an account.
@@ -34,7 +34,7 @@ pub(crate) struct StagedGroups {
 /// Manages groups and their members.
 #[derive(Clone)]
 pub struct GroupService {
-    pub(super) operator: Operator,
+    pub(super) admin: Admin,
     pub(super) targets: Targets,
     pub(super) backend: Arc<Backend>,
     pub(super) editor: Arc<AccountEditor>,
@@ -48,7 +48,7 @@ impl Administration {
     /// Returns the use cases for groups.
     pub fn groups(&self) -> GroupService {
         GroupService {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             targets: self.targets(),
             backend: self.dependencies.backend.clone(),
             editor: self.dependencies.editor.clone(),
@@ -64,9 +64,9 @@ impl GroupService {
     /// Returns all groups, ordered by name.
     ///
     /// # Errors
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn list(&self) -> Result<Vec<GroupView>, AdminError<RequestRefusal>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let catalog = self.registry.refresh().await?;
         let members = self.people.group_sizes().await?;
         let applications = applications_by_group(&catalog);
@@ -80,9 +80,9 @@ impl GroupService {
     /// Returns the names of all groups, in order. Unlike [`Self::list`], it counts no members.
     ///
     /// # Errors
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn names(&self) -> Result<Vec<String>, AdminError<RequestRefusal>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let catalog = self.registry.current().await?;
         Ok(catalog.groups().iter().map(|group| group.name.to_string()).collect())
     }
@@ -90,9 +90,9 @@ impl GroupService {
     /// Returns the group with this id.
     ///
     /// # Errors
-    /// Fails if the operator may not read accounts, or there is no such group.
+    /// Fails if the admin may not read accounts, or there is no such group.
     pub async fn get(&self, id: &str) -> Result<GroupDetails> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let catalog = self.registry.refresh().await?;
         let id = id.parse::<GroupId>().ok();
         let group = catalog.groups().iter().find(|group| Some(group.id) == id).ok_or(GroupRefusal::UnknownId)?;
@@ -109,15 +109,15 @@ impl GroupService {
     /// Creates a group without members.
     ///
     /// # Errors
-    /// Fails if the operator may not manage accounts, a field is invalid, or the name is taken.
+    /// Fails if the admin may not manage accounts, a field is invalid, or the name is taken.
     pub async fn create(&self, fields: &GroupFields) -> Result<GroupView> {
-        self.operator.require(ManageAccounts)?;
+        self.admin.require(ManageAccounts)?;
         let name = fields.name()?.ok_or_else(|| RequestRefusal::invalid("name"))?;
         let group = Group { id: self.backend.entropy.id(), name, description: fields.description(None)? };
 
         let mut tx = self.backend.begin();
         loop {
-            self.operator.authorise_again(&mut tx).await?;
+            self.admin.authorise_again(&mut tx).await?;
             let catalog = self.registry.read(&mut tx).await?;
             self.stage_new_group(&mut tx, catalog.groups(), &group)?;
             if tx.commit().await?.is_done() {
@@ -131,11 +131,11 @@ impl GroupService {
     /// # Errors
     /// Fails as [`Self::create`] does, if there is no such group, or if a file has the old or the new name.
     pub async fn change(&self, group: &GroupName, fields: &GroupFields) -> Result<GroupView> {
-        self.operator.require(ManageAccounts)?;
+        self.admin.require(ManageAccounts)?;
 
         let mut tx = self.backend.begin();
         loop {
-            self.operator.authorise_again(&mut tx).await?;
+            self.admin.authorise_again(&mut tx).await?;
             let catalog = self.registry.read(&mut tx).await?;
             let current = find_group(catalog.groups(), group)?;
 
@@ -154,7 +154,7 @@ impl GroupService {
 
             self.registry.put_group(&mut tx, &changed)?;
             let event = self
-                .operator
+                .admin
                 .event(Action::GroupChanged)
                 .detail(detail)
                 .change("name", Some(current.name.as_str()), Some(changed.name.as_str()))
@@ -170,13 +170,13 @@ impl GroupService {
     /// Deletes a group, which takes it from all its members. Returns what it was.
     ///
     /// # Errors
-    /// Fails if the operator may not manage accounts, there is no such group, or an application uses it.
+    /// Fails if the admin may not manage accounts, there is no such group, or an application uses it.
     pub async fn delete(&self, group: &GroupName) -> Result<GroupView> {
-        self.operator.require(ManageAccounts)?;
+        self.admin.require(ManageAccounts)?;
 
         let mut tx = self.backend.begin();
         loop {
-            self.operator.authorise_again(&mut tx).await?;
+            self.admin.authorise_again(&mut tx).await?;
             let catalog = self.registry.read(&mut tx).await?;
             let group = find_group(catalog.groups(), group)?;
 
@@ -187,7 +187,7 @@ impl GroupService {
             }
 
             self.registry.delete_group(&mut tx, group.id)?;
-            self.audit.stage(&mut tx, self.operator.event(Action::GroupDeleted).detail(&group.name))?;
+            self.audit.stage(&mut tx, self.admin.event(Action::GroupDeleted).detail(&group.name))?;
             if tx.commit().await?.is_done() {
                 return Ok(view);
             }
@@ -234,7 +234,7 @@ impl GroupService {
             return Err(GroupRefusal::TooMany.into());
         }
         self.registry.put_group(tx, group)?;
-        Ok(self.audit.stage(tx, self.operator.event(Action::GroupCreated).detail(&group.name))?)
+        Ok(self.audit.stage(tx, self.admin.event(Action::GroupCreated).detail(&group.name))?)
     }
 
     /// Files name groups, so a change of name would change whom they admit, or which group the directory fills.

@@ -1,4 +1,4 @@
-//! Groups, as operators see and enter them.
+//! Groups, as admins see and enter them.
 
 use postern_core::model::GroupName;
 use postern_core::rules::gate::Requirement;

@@ -19,8 +19,8 @@ use postern_identity::{Backend, i18n};
 use super::error::{HardwareTokenRefusal, Result};
 use super::views::{HardwareTokenView, InventoryToken, TokenImportReport};
 use crate::account_action::AccountAction;
+use crate::admin::Admin;
 use crate::administration::Administration;
-use crate::operator::Operator;
 use crate::targets::{AccountRef, Change, Targets, account_mut};
 
 /// The number of tokens on a page.
@@ -50,7 +50,7 @@ impl TokenFilter {
 /// Imports hardware tokens, and assigns them to accounts.
 #[derive(Clone)]
 pub struct HardwareTokenService {
-    operator: Operator,
+    admin: Admin,
     targets: Targets,
     backend: Arc<Backend>,
     editor: Arc<AccountEditor>,
@@ -63,7 +63,7 @@ impl Administration {
     /// Returns the use cases for hardware tokens.
     pub fn hardware_tokens(&self) -> HardwareTokenService {
         HardwareTokenService {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             targets: self.targets(),
             backend: self.dependencies.backend.clone(),
             editor: self.dependencies.editor.clone(),
@@ -81,7 +81,7 @@ impl HardwareTokenService {
     ///
     /// `InvalidFile` with the problems of the file.
     pub async fn import(&self, file: Secret<String>, password: Secret<String>) -> Result<TokenImportReport> {
-        self.operator.require(ManageAccounts)?;
+        self.admin.require(ManageAccounts)?;
         let language = i18n::current();
         let now = self.backend.now();
         let read = move || i18n::with_language(language, || read_seed_file(file.expose(), password.expose(), now));
@@ -101,7 +101,7 @@ impl HardwareTokenService {
         &self,
         SeedFile { tokens, skipped, ignored_columns }: SeedFile,
     ) -> Result<TokenImportReport> {
-        self.operator.require(ManageAccounts)?;
+        self.admin.require(ManageAccounts)?;
 
         let mut report = TokenImportReport { skipped, ignored_columns, ..TokenImportReport::default() };
         let mut problems = Vec::new();
@@ -151,7 +151,7 @@ impl HardwareTokenService {
         let is_seed_free = tx.get(&seed_key).await?.is_none_or(|owner| owner == serial);
         let is_serial_free = tx.get(&key).await?.is_none_or(|known| is_replaceable(&known));
         tx.put(&seed_key, &serial, None)?;
-        self.audit.stage(&mut tx, self.operator.event(Action::HardwareTokenImported).detail(&serial))?;
+        self.audit.stage(&mut tx, self.admin.event(Action::HardwareTokenImported).detail(&serial))?;
         tx.put(&key, &InventoryRecord { serial, state, was_used: false, user: None }, None)?;
         if is_seed_free && is_serial_free && tx.commit().await?.is_done() {
             Ok(())
@@ -165,9 +165,9 @@ impl HardwareTokenService {
     ///
     /// # Errors
     ///
-    /// `NotFound`, or if the account is not found, or the operator may not change it or the previous one.
+    /// `NotFound`, or if the account is not found, or the admin may not change it or the previous one.
     pub async fn assign(&self, serial: &str, account: Option<AccountRef<'_>>) -> Result<()> {
-        self.operator.require(SupportAccounts)?;
+        self.admin.require(SupportAccounts)?;
         let target = match account {
             Some(account) => Some(self.targets.find_for(AccountAction::AssignToken, account).await?.id),
             None => None,
@@ -208,7 +208,7 @@ impl HardwareTokenService {
 
         let mut tx = self.backend.begin();
         loop {
-            self.operator.authorise_again(&mut tx).await?;
+            self.admin.authorise_again(&mut tx).await?;
             let record = tx.get(&key).await?.ok_or(HardwareTokenRefusal::NotFound)?;
             check(assignee(&mut tx, &record).await?)?;
 
@@ -231,14 +231,14 @@ impl HardwareTokenService {
     async fn take_token_from(&self, tx: &mut Transaction<'_>, id: UserId, serial: &str) -> Result<()> {
         // After a restore, the inventory can name an account that is gone.
         let Some(mut edit) = self.editor.edit(tx, id).await? else { return Ok(()) };
-        self.operator.check_target(&edit.user)?;
+        self.admin.check_target(&edit.user)?;
         let notification =
             HardwareTokens::take_back(tx, &mut edit.user, serial).await?.map(AccountChange::FactorRemoved);
         if notification.is_some() {
-            self.operator.check_own_account(AccountAction::RemoveFactor, id)?;
+            self.admin.check_own_account(AccountAction::RemoveFactor, id)?;
         }
 
-        let event = self.operator.event(Action::HardwareTokenWithdrawn).detail(serial);
+        let event = self.admin.event(Action::HardwareTokenWithdrawn).detail(serial);
         Ok(self.targets.save(tx, edit, Change { event, notification }).await?)
     }
 
@@ -263,14 +263,14 @@ impl HardwareTokenService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not manage accounts, there is no such token, or somebody has it.
+    /// Fails if the admin may not manage accounts, there is no such token, or somebody has it.
     pub async fn delete(&self, serial: &str) -> Result<()> {
-        self.operator.require(ManageAccounts)?;
+        self.admin.require(ManageAccounts)?;
         let key = tables::token(serial);
 
         let mut tx = self.backend.begin();
         loop {
-            self.operator.authorise_again(&mut tx).await?;
+            self.admin.authorise_again(&mut tx).await?;
             let record = tx.get(&key).await?.ok_or(HardwareTokenRefusal::NotFound)?;
             if assignee(&mut tx, &record).await?.is_some() {
                 return Err(HardwareTokenRefusal::Assigned.into());
@@ -284,7 +284,7 @@ impl HardwareTokenService {
             }
             tx.delete(&key);
 
-            self.audit.stage(&mut tx, self.operator.event(Action::HardwareTokenDeleted).detail(serial))?;
+            self.audit.stage(&mut tx, self.admin.event(Action::HardwareTokenDeleted).detail(serial))?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }
@@ -295,9 +295,9 @@ impl HardwareTokenService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts, or there is no such token.
+    /// Fails if the admin may not read accounts, or there is no such token.
     pub async fn get(&self, serial: &str) -> Result<InventoryToken> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let record = self.hardware_tokens.load(serial).await?.ok_or(HardwareTokenRefusal::NotFound)?;
         let accounts = self.repository.load_accounts(record.user.as_slice()).await?;
         Ok(InventoryToken::new(record, &accounts))
@@ -307,7 +307,7 @@ impl HardwareTokenService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn list(&self, cursor: Option<String>) -> Result<Paged<HardwareTokenView>> {
         Ok(self.find(&TokenFilter::default(), cursor).await?.map(HardwareTokenView::from))
     }
@@ -316,9 +316,9 @@ impl HardwareTokenService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn find(&self, filter: &TokenFilter, cursor: Option<String>) -> Result<Paged<InventoryToken>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
 
         let mut records = Vec::new();
         let mut next = cursor;

@@ -1,4 +1,4 @@
-//! What became of the last email to a person, as operators see it.
+//! What became of the last email to a person, as admins see it.
 
 use postern_core::model::{EmailKind, Timestamp};
 use postern_identity::accounts::records::{EmailOutcome, EmailRecord};

@@ -24,9 +24,9 @@ use utoipa::IntoParams;
 
 use super::last_email::LastEmail;
 use super::views::{AccountPage, AccountSummary, AccountView, DisabledBy, EventView, FactorView, SessionView};
+use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::error::{RequestRefusal, Result, read_optional};
-use crate::operator::Operator;
 use crate::targets::{AccountRef, Targets, second_factors};
 use crate::views::PAGE_SIZE;
 
@@ -82,7 +82,7 @@ impl AccountQuery {
 /// Lists and shows accounts, and changes nothing.
 #[derive(Clone)]
 pub struct InspectionService {
-    operator: Operator,
+    admin: Admin,
     targets: Targets,
     backend: Arc<Backend>,
     repository: UserRepository,
@@ -96,7 +96,7 @@ impl Administration {
     /// Returns the use cases for listing and showing accounts.
     pub fn inspection(&self) -> InspectionService {
         InspectionService {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             targets: self.targets(),
             backend: self.dependencies.backend.clone(),
             repository: self.dependencies.repository.clone(),
@@ -113,9 +113,9 @@ impl InspectionService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn accounts(&self, query: &AccountQuery, cursor: Option<String>) -> Result<AccountPage> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let page = self.find_people(query, cursor, PAGE_SIZE).await?;
         let items = self.load_summaries(&page.ids).await?;
         Ok(AccountPage { items, next: page.next, total: page.total })
@@ -130,7 +130,7 @@ impl InspectionService {
         &self,
         query: &AccountQuery,
     ) -> Result<BoxStream<'_, Result<Vec<AccountSummary>, InternalError>>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let ids = self.find_people(query, None, usize::MAX).await?.ids;
         let batches = stream::iter(ids).chunks(PAGE_SIZE);
         Ok(batches.then(move |ids| async move { self.load_summaries(&ids).await }).boxed())
@@ -140,9 +140,9 @@ impl InspectionService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn account_summaries(&self, ids: &[String]) -> Result<Vec<AccountSummary>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let ids: Vec<UserId> = ids.iter().filter_map(|id| id.parse().ok()).collect();
         Ok(self.load_summaries(&ids).await?)
     }
@@ -167,7 +167,7 @@ impl InspectionService {
         Ok(items)
     }
 
-    /// Returns the ids of up to `limit` matching accounts. The caller checks the operator's permission.
+    /// Returns the ids of up to `limit` matching accounts. The caller checks the admin's permission.
     pub(crate) async fn find_people(
         &self,
         query: &AccountQuery,
@@ -216,15 +216,15 @@ impl InspectionService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts, or if no account or more than one matches.
+    /// Fails if the admin may not read accounts, or if no account or more than one matches.
     pub async fn account(&self, account: AccountRef<'_>) -> Result<AccountView> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let found = self.targets.find_account(account).await?;
         let (activity, devices) = self.load_activity_and_devices(&found).await?;
         self.account_view(&found, &activity, &devices).await
     }
 
-    /// Unreadable devices are left out. The caller checks the operator's permission.
+    /// Unreadable devices are left out. The caller checks the admin's permission.
     pub(crate) async fn load_activity_and_devices(
         &self,
         found: &FoundAccount,
@@ -234,7 +234,7 @@ impl InspectionService {
         Ok((activity, devices.unwrap_or_default()))
     }
 
-    /// Returns the details of an account that is loaded already. The caller checks the operator's permission.
+    /// Returns the details of an account that is loaded already. The caller checks the admin's permission.
     pub(crate) async fn account_view(
         &self,
         found: &FoundAccount,
@@ -249,7 +249,7 @@ impl InspectionService {
 
         let factors = second_factors(user)
             .chain(user.suspended())
-            .map(|record| factor(user, record, self.operator.is_command_line()));
+            .map(|record| factor(user, record, self.admin.is_command_line()));
         let factors = factors.collect::<Result<_, InternalError>>()?;
         let history = user.account.iter().flat_map(Account::address_history);
 

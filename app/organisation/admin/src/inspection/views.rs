@@ -14,7 +14,8 @@ use crate::views::AddressMembers;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum DisabledBy {
-    Operator,
+    #[serde(rename = "operator")]
+    Admin,
     Directory,
     EndDate,
 }
@@ -22,10 +23,10 @@ pub enum DisabledBy {
 impl DisabledBy {
     pub fn of(account: &Account, now: Timestamp) -> Vec<Self> {
         let ended_at = account.ends_at.filter(|ends_at| *ends_at <= now);
-        // The end date sets the same mark as an operator, but never before it has passed.
-        let operator = account.disabled_at.filter(|at| !at.has_reached(ended_at)).map(|_| Self::Operator);
+        // The end date sets the same mark as an admin, but never before it has passed.
+        let admin = account.disabled_at.filter(|at| !at.has_reached(ended_at)).map(|_| Self::Admin);
         let directory = account.disabled_by_directory_at().map(|_| Self::Directory);
-        operator.into_iter().chain(directory).chain(ended_at.map(|_| Self::EndDate)).collect()
+        admin.into_iter().chain(directory).chain(ended_at.map(|_| Self::EndDate)).collect()
     }
 }
 
@@ -106,7 +107,7 @@ account_view! {
 }
 
 impl AccountSummary {
-    /// Returns whether the directory gives this group, so that no operator can take it away.
+    /// Returns whether the directory gives this group, so that no admin can take it away.
     pub fn has_group_from_directory(&self, group: &GroupName) -> bool {
         self.directory.as_ref().is_some_and(|link| link.groups.contains(group))
     }
@@ -144,13 +145,13 @@ impl AccountView {
         self.factors.iter().any(|factor| factor.needs_approval)
     }
 
-    /// Returns whether the account's entry is disabled or missing, so that no operator can let the person in.
+    /// Returns whether the account's entry is disabled or missing, so that no admin can let the person in.
     pub fn has_left_directory(&self) -> bool {
         self.directory.as_ref().is_some_and(|link| link.status != LinkStatus::Enabled)
     }
 
-    /// Returns the groups that operators have given, and can take away.
-    pub fn operator_groups(&self) -> impl Iterator<Item = &GroupName> {
+    /// Returns the groups that admins have given, and can take away.
+    pub fn admin_groups(&self) -> impl Iterator<Item = &GroupName> {
         self.groups.iter().filter(|group| self.directory.as_ref().is_none_or(|link| !link.groups.contains(group)))
     }
 }

@@ -18,9 +18,9 @@ pub enum InvitationRefusal {
     Email(EmailRefusal),
     Group(GroupRefusal),
     NotFound,
-    /// The operator may send this invitation again, but not change or revoke it.
+    /// The admin may send this invitation again, but not change or revoke it.
     FromAdministrator,
-    /// The operator may invite only at the organisation's domains.
+    /// The admin may invite only at the organisation's domains.
     OutsideAddress,
     /// Another account has or had the user name.
     UserNameTaken,

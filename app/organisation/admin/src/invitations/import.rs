@@ -84,7 +84,7 @@ impl InvitationService {
     ///
     /// `InvalidFile` with the people who cannot be invited.
     pub async fn invite_all(&self, invitees: Vec<Invitee>) -> Result<InvitationReport> {
-        self.operator.require(SupportAccounts)?;
+        self.admin.require(SupportAccounts)?;
         let rows = invitees.into_iter().map(|invitee| (invitee.address.to_string(), invitee)).collect();
 
         let plan = self.try_rows(rows, InvitationReport::default(), EarlierGroups::KeepUnlessGiven).await?;
@@ -129,7 +129,7 @@ impl InvitationService {
         language: Language,
         ends_at: Option<Timestamp>,
     ) -> Result<ImportPlan> {
-        self.operator.require(SupportAccounts)?;
+        self.admin.require(SupportAccounts)?;
         let InviteeFile { mut rows, skipped, ignored_columns } =
             InviteeFile::read(csv, groups, language, &self.backend.settings.time_zone)
                 .map_err(InvitationRefusal::from)?;

@@ -24,12 +24,12 @@ use postern_identity::{Backend, i18n};
 use super::error::{InvitationRefusal, Result};
 use super::views::Invitation;
 use crate::account_action::AccountAction;
+use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::email::EmailService;
 use crate::end_date::EndDateChange;
 use crate::error::{AdminError, RequestRefusal};
 use crate::groups::{GroupRefusal, GroupService};
-use crate::operator::Operator;
 use crate::privileges::{is_outside, permissions_to_enable};
 use crate::targets::{AccountRef, Targets, account_mut};
 
@@ -46,7 +46,7 @@ pub struct PlannedInvitation {
     pub is_repetition: bool,
     /// Whether the invitation creates the account.
     pub is_new: bool,
-    /// Whether the operator gives the user name. One that Postern chooses can differ from that of a preview.
+    /// Whether the admin gives the user name. One that Postern chooses can differ from that of a preview.
     pub has_chosen_user_name: bool,
 }
 
@@ -61,7 +61,7 @@ pub(super) enum EarlierGroups {
 /// Invites people, one at a time or from a file.
 #[derive(Clone)]
 pub struct InvitationService {
-    pub(super) operator: Operator,
+    pub(super) admin: Admin,
     targets: Targets,
     pub(super) groups: GroupService,
     email_service: EmailService,
@@ -77,7 +77,7 @@ impl Administration {
     /// Returns the use cases for invitations.
     pub fn invitations(&self) -> InvitationService {
         InvitationService {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             targets: self.targets(),
             groups: self.groups(),
             email_service: self.email(),
@@ -112,10 +112,10 @@ impl InvitationService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not invite these people.
+    /// Fails if the admin may not invite these people.
     pub async fn propose_user_names(&self, invitees: &[Invitee]) -> Result<Vec<(EmailAddress, UserName)>> {
         let mut proposals = Vec::new();
-        if !self.operator.has(ManageAccounts) {
+        if !self.admin.has(ManageAccounts) {
             return Ok(proposals);
         }
 
@@ -139,17 +139,17 @@ impl InvitationService {
     }
 
     /// Sends an invitation again with a new link, even an expired one, and extends it. Nothing else changes, not even
-    /// who vouches for it. The extension ends with the operator's role.
+    /// who vouches for it. The extension ends with the admin's role.
     ///
     /// # Errors
     ///
     /// `NotFound` if the address has none, or it was accepted or revoked, `OutsideAddress` and `TooManyEmails`.
     pub async fn resend(&self, address: &EmailAddress) -> Result<Invitation> {
-        self.operator.require(SupportAccounts)?;
+        self.admin.require(SupportAccounts)?;
 
         let mut tx = self.backend.begin();
         loop {
-            let resent_by = self.operator.issue(&mut tx).await?;
+            let resent_by = self.admin.issue(&mut tx).await?;
             let (mut edit, invitation) = self.edit_invitation(&mut tx, address).await?;
             if !invitation.is_from_administrator {
                 self.check_may_invite(address)?;
@@ -175,19 +175,19 @@ impl InvitationService {
     ///
     /// As [`Self::resend`]. Revoking an administrator's invitation needs `accounts:manage`.
     pub async fn revoke(&self, address: &EmailAddress) -> Result<()> {
-        self.operator.require(SupportAccounts)?;
+        self.admin.require(SupportAccounts)?;
 
         let mut tx = self.backend.begin();
         loop {
-            self.operator.authorise_again(&mut tx).await?;
+            self.admin.authorise_again(&mut tx).await?;
             let (mut edit, _) = self.edit_invitation(&mut tx, address).await?;
-            if has_administrators_grants(&edit.user) && !self.operator.has(ManageAccounts) {
-                return Err(self.operator.refuse(InvitationRefusal::FromAdministrator, ManageAccounts.scope()).into());
+            if has_administrators_grants(&edit.user) && !self.admin.has(ManageAccounts) {
+                return Err(self.admin.refuse(InvitationRefusal::FromAdministrator, ManageAccounts.scope()).into());
             }
 
             revoke_invitation(&self.backend, &mut tx, &mut edit).await?;
             self.targets
-                .save(&mut tx, edit, self.operator.event(Action::InvitationRevoked).address(address).into())
+                .save(&mut tx, edit, self.admin.event(Action::InvitationRevoked).address(address).into())
                 .await?;
             if tx.commit().await?.is_done() {
                 return Ok(());
@@ -199,9 +199,9 @@ impl InvitationService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn list(&self, cursor: Option<String>) -> Result<Paged<Invitation>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let filter = AccountFilter { has_invitation: true, ..AccountFilter::default() };
         let page = self
             .people
@@ -215,13 +215,13 @@ impl InvitationService {
     }
 
     pub(super) fn require_for(&self, invitee: &Invitee) -> Result<(), RequestRefusal> {
-        self.operator.require(SupportAccounts)?;
-        if invitee.needs_administrator() { self.operator.require(ManageAccounts) } else { Ok(()) }
+        self.admin.require(SupportAccounts)?;
+        if invitee.needs_administrator() { self.admin.require(ManageAccounts) } else { Ok(()) }
     }
 
     fn check_may_invite(&self, address: &EmailAddress) -> Result<(), InvitationRefusal> {
-        if is_outside(&self.backend, address) && !self.operator.has(ManageAccounts) {
-            return Err(self.operator.refuse(InvitationRefusal::OutsideAddress, ManageAccounts.scope()));
+        if is_outside(&self.backend, address) && !self.admin.has(ManageAccounts) {
+            return Err(self.admin.refuse(InvitationRefusal::OutsideAddress, ManageAccounts.scope()));
         }
         Ok(())
     }
@@ -249,7 +249,7 @@ impl InvitationService {
         invitee: &Invitee,
         earlier_groups: EarlierGroups,
     ) -> Result<PlannedInvitation> {
-        let issuer = self.operator.issue(tx).await?;
+        let issuer = self.admin.issue(tx).await?;
         let invited = self.edit_invited(tx, &invitee.address).await?;
         let is_new = invited.is_none();
         let mut edit = match invited {
@@ -263,7 +263,7 @@ impl InvitationService {
 
         let earlier = account.clone();
         let new_end_date = invitee.ends_at.filter(|ends_at| Some(*ends_at) != earlier.ends_at);
-        let is_from_administrator = self.operator.has(ManageAccounts);
+        let is_from_administrator = self.admin.has(ManageAccounts);
 
         let invitation = if is_from_administrator || !has_administrators_grants(&edit.user) {
             self.check_may_invite(&invitee.address)?;
@@ -289,7 +289,7 @@ impl InvitationService {
             let changes_name = invitee.display_name.is_some() && invitee.display_name != earlier.display_name;
             let is_unchanged = !changes_name && new_end_date.is_none();
             let Some(invitation) = earlier.invitation.filter(|it| !it.is_revoked && is_unchanged) else {
-                return Err(self.operator.refuse(InvitationRefusal::FromAdministrator, ManageAccounts.scope()).into());
+                return Err(self.admin.refuse(InvitationRefusal::FromAdministrator, ManageAccounts.scope()).into());
             };
             PendingInvitation { resent_by: issuer, ..invitation }
         };
@@ -336,12 +336,12 @@ impl InvitationService {
         if change.is_extension() {
             let catalog = self.registry.refresh().await?;
             for permission in permissions_to_enable(&self.backend, &catalog, edit.id, &edit.user) {
-                self.operator.require(permission)?;
+                self.admin.require(permission)?;
             }
         }
 
         account_mut(&mut edit.user)?.ends_at = change.new;
-        edit.effects.audit.push(change.event(&self.operator).about(edit.id, &edit.user));
+        edit.effects.audit.push(change.event(&self.admin).about(edit.id, &edit.user));
         Ok(())
     }
 
@@ -374,7 +374,7 @@ impl InvitationService {
         if edit.user.is_disabled_or_ended(tx.now) {
             return Err(Refusal::AccountDisabled.into());
         }
-        self.operator.check_target(&edit.user)?;
+        self.admin.check_target(&edit.user)?;
         end_withdrawn_invitation(&self.backend, tx, &mut edit).await?;
         Ok(Some(edit))
     }
@@ -424,7 +424,7 @@ impl InvitationService {
         account.invitation =
             Some(PendingInvitation { expires_at, link_nonce, is_rejected: false, is_unsent: false, ..invitation });
 
-        let mut event = self.operator.event(Action::InvitationSent).address(&address);
+        let mut event = self.admin.event(Action::InvitationSent).address(&address);
         let names: Vec<String> = groups.names(&account.groups).into_iter().map(String::from).collect();
         event.detail = (!names.is_empty()).then(|| names.join(" "));
 
@@ -458,7 +458,7 @@ impl InvitationService {
 }
 
 fn replace_groups(account: &mut Account, groups: &[GroupId]) -> Result<(), GroupRefusal> {
-    account.replace_operator_groups(groups);
+    account.replace_admin_groups(groups);
     if account.groups.len() > MAX_MEMBERSHIPS { Err(GroupRefusal::TooManyMemberships) } else { Ok(()) }
 }
 

@@ -16,10 +16,10 @@ use postern_identity::settings::Settings;
 use postern_sso::oidc::Provider;
 
 use super::tables;
+use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::error::Result;
 use crate::inspection::{AccountSummary, InspectionService};
-use crate::operator::Operator;
 use crate::targets::has_console_passkey;
 use crate::upkeep::Upkeep;
 
@@ -76,7 +76,7 @@ pub struct Totals {
 /// Counts what the portal has, and keeps the set-up checklist.
 #[derive(Clone)]
 pub struct OverviewService {
-    operator: Operator,
+    admin: Admin,
     backend: Arc<Backend>,
     repository: UserRepository,
     policy: Arc<AccountPolicy>,
@@ -92,7 +92,7 @@ impl Administration {
     /// Returns the use cases for the overview.
     pub fn overview(&self) -> OverviewService {
         OverviewService {
-            operator: self.operator().clone(),
+            admin: self.caller().clone(),
             backend: self.dependencies.backend.clone(),
             repository: self.dependencies.repository.clone(),
             policy: self.dependencies.policy.clone(),
@@ -107,7 +107,7 @@ impl Administration {
 }
 
 impl OverviewService {
-    /// Returns the totals, which every operator may see.
+    /// Returns the totals, which every admin may see.
     pub async fn totals(&self) -> Result<Totals, InternalError> {
         let catalog = self.registry.current().await?;
         Ok(Totals {
@@ -126,9 +126,9 @@ impl OverviewService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn load(&self) -> Result<Overview> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         self.upkeep.flush_failures().await;
 
         let now = self.backend.now();
@@ -173,9 +173,9 @@ impl OverviewService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not manage accounts.
+    /// Fails if the admin may not manage accounts.
     pub async fn hide_checklist(&self) -> Result<()> {
-        self.operator.require(ManageAccounts)?;
+        self.admin.require(ManageAccounts)?;
         self.backend.put(&tables::checklist_hidden(), &(), None).await?;
         Ok(())
     }

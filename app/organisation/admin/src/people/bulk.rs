@@ -22,7 +22,7 @@ use crate::views::NamedPerson;
 /// The most people whom one request changes. A form has a field for each, and a flash message a result.
 pub const MAX_BULK: usize = 500;
 
-/// The people whom an operator has chosen.
+/// The people whom an admin has chosen.
 #[derive(Clone, Debug)]
 pub enum Selection {
     /// Up to [`MAX_BULK`] accounts.
@@ -72,7 +72,7 @@ impl PeopleService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator lacks the action's permission or needs a step-up, if the group does not exist, or if the
+    /// Fails if the admin lacks the action's permission or needs a step-up, if the group does not exist, or if the
     /// action or the selection is invalid.
     pub async fn preview_bulk_action(
         &self,
@@ -143,20 +143,20 @@ impl PeopleService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn name_bulk_results(&self, results: BulkResults) -> Result<Vec<BulkEntry>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let ids: Vec<UserId> = results.iter().map(|(id, _)| *id).collect();
         let accounts = self.load_accounts(&ids).await?;
         Ok(results.into_iter().map(|(id, skip)| BulkEntry::new(id, accounts.get(&id), skip)).collect())
     }
 
-    /// Checks that the action is one for several people, and that the operator may use it now.
+    /// Checks that the action is one for several people, and that the admin may use it now.
     fn require_bulk_action(&self, action: AccountAction) -> Result<(), RequestRefusal> {
         if !AccountAction::BULK.contains(&action) {
             return Err(RequestRefusal::invalid("action"));
         }
-        self.operator.require(action.permission())
+        self.admin.require(action.permission())
     }
 
     async fn apply_to_person(
@@ -166,36 +166,32 @@ impl PeopleService {
         found: Option<&FoundAccount>,
     ) -> Result<Option<Skip>> {
         let found = found.ok_or(RequestRefusal::NoAccount)?;
-        if let Some(skip) = self.admin.skip(action, group, found) {
+        if let Some(skip) = self.administration.skip(action, group, found) {
             return Ok(Some(skip));
         }
 
         let operation = AccountOperation::new(action, group.map_or("", |group| group.name.as_str()));
-        Box::pin(self.admin.apply(&found.id, &operation)).await?;
+        Box::pin(self.administration.apply(&found.id, &operation)).await?;
         Ok(None)
     }
 
-    /// Returns the actions that this operator may apply to a person, and that would not skip them.
+    /// Returns the actions that this admin may apply to a person, and that would not skip them.
     pub(super) fn applicable_actions(&self, found: &FoundAccount) -> Vec<AccountAction> {
         let applies = |action: &AccountAction| self.predict_skip(*action, None, found).is_none();
-        AccountAction::BULK
-            .into_iter()
-            .filter(|action| self.operator.has(action.permission()))
-            .filter(applies)
-            .collect()
+        AccountAction::BULK.into_iter().filter(|action| self.admin.has(action.permission())).filter(applies).collect()
     }
 
     fn predict_skip(&self, action: AccountAction, group: Option<&Group>, found: &FoundAccount) -> Option<Skip> {
-        self.forbidden(action, &found.user).or_else(|| self.admin.skip(action, group, found))
+        self.forbidden(action, &found.user).or_else(|| self.administration.skip(action, group, found))
     }
 
-    /// Predicts that the use case will refuse this operator. Unlike the use case, it records no refusal.
+    /// Predicts that the use case will refuse this admin. Unlike the use case, it records no refusal.
     fn forbidden(&self, action: AccountAction, user: &User) -> Option<Skip> {
-        if user.role().is_some() && !self.operator.has(ManageRoles) {
+        if user.role().is_some() && !self.admin.has(ManageRoles) {
             return Some(Skip::HasRole);
         }
         let revokes = action == AccountAction::RevokeInvitation && user.invitation().is_some_and(|it| !it.is_revoked);
-        let is_forbidden = revokes && has_administrators_grants(user) && !self.operator.has(ManageAccounts);
+        let is_forbidden = revokes && has_administrators_grants(user) && !self.admin.has(ManageAccounts);
         is_forbidden.then_some(Skip::Refused(InvitationRefusal::FromAdministrator.into()))
     }
 

@@ -43,7 +43,7 @@ pub struct ListedPerson {
     pub last_sign_in: Option<Timestamp>,
     /// `None` if the invitation was accepted or revoked.
     pub invitation_expires_at: Option<Timestamp>,
-    /// What the operator can do to this person.
+    /// What the admin can do to this person.
     pub actions: Vec<AccountAction>,
 }
 
@@ -52,9 +52,9 @@ impl PeopleService {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts, or a member of the query is invalid.
+    /// Fails if the admin may not read accounts, or a member of the query is invalid.
     pub async fn list(&self, query: &AccountQuery, cursor: Option<String>) -> Result<PeopleList> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let page = self.inspection.find_people(query, cursor, PAGE_SIZE).await?;
         let mut people = self.load_people(&page.ids).await?;
         // The index knows only the day of a sign-in, and the list shows its time.
@@ -72,7 +72,7 @@ impl PeopleService {
     ///
     /// As [`Self::list`].
     pub async fn export(&self, query: &AccountQuery) -> Result<BoxStream<'static, Result<String, InternalError>>> {
-        self.operator.require(ReadAccounts)?;
+        self.admin.require(ReadAccounts)?;
         let ids = self.inspection.find_people(query, None, usize::MAX).await?.ids;
         let service = self.clone();
         let batches = stream::iter(ids).chunks(EXPORT_BATCH).then(move |ids| {

@@ -3,15 +3,15 @@
 use postern_identity::accounts::UserRepository;
 use postern_identity::applications::Registry;
 
+use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::inspection::InspectionService;
-use crate::operator::Operator;
 
 /// Lists people with the actions that apply to them, and applies one to several.
 #[derive(Clone)]
 pub struct PeopleService {
-    pub(super) operator: Operator,
-    pub(super) admin: Administration,
+    pub(super) admin: Admin,
+    pub(super) administration: Administration,
     pub(super) inspection: InspectionService,
     pub(super) repository: UserRepository,
     pub(super) registry: Registry,
@@ -21,8 +21,8 @@ impl Administration {
     /// Returns the use cases for the list of people.
     pub fn people(&self) -> PeopleService {
         PeopleService {
-            operator: self.operator().clone(),
-            admin: self.clone(),
+            admin: self.caller().clone(),
+            administration: self.clone(),
             inspection: self.inspection(),
             repository: self.dependencies.repository.clone(),
             registry: self.dependencies.registry.clone(),

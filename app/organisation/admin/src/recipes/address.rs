@@ -1,4 +1,4 @@
-//! The address of an application, as an operator types it.
+//! The address of an application, as an admin types it.
 //!
 //! Somebody else may paste it into a shell, YAML, JSON or PHP. Instead of being escaped for each of them, it may only
 //! have characters that end no word and no string in any.

@@ -6,7 +6,7 @@
 //! | file | contents |
 //! |---|---|
 //! | `recipe` | the files |
-//! | `address` | the one value that an operator types |
+//! | `address` | the one value that an admin types |
 //! | `portal_name` | the name on the sign-in button |
 //! | `template` | placeholders and their values |
 //! | `settings` | what a recipe sets in Postern |

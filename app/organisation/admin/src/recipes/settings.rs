@@ -11,7 +11,7 @@ use super::template::Values;
 
 /// Fills in what `fields` leave out from their recipe, if they name one.
 ///
-/// Unless the operator `may_use_local_urls`, an application on this machine gets no back-channel logout URI, for which
+/// Unless the admin `may_use_local_urls`, an application on this machine gets no back-channel logout URI, for which
 /// it would be refused.
 pub fn apply_recipe(
     fields: ApplicationFields,
@@ -76,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn roles_complete_the_list_of_groups_unless_the_operator_has_chosen_otherwise() {
+    fn roles_complete_the_list_of_groups_unless_the_admin_has_chosen_otherwise() {
         for (admin, user, given, expected) in [
             (None, None, None, None),
             (Some("admin"), None, None, Some("*=")),

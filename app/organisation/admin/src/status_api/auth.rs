@@ -31,7 +31,7 @@ const FAILURES_PER_NETWORK: Window = Window::new(20, Duration::from_mins(10));
 
 /// The configured admin credentials.
 #[derive(Clone, Debug)]
-pub struct Admin {
+pub struct StatusCredentials {
     pub user: String,
     pub password: PasswordHash,
 }
@@ -44,7 +44,7 @@ pub struct Login {
 
 pub struct AdminAuthenticator {
     backend: Arc<Backend>,
-    admin: Admin,
+    operator: StatusCredentials,
     /// Random per-process key. Credentials are compared by keyed hash to prevent timing attacks.
     key: LookupKey,
     /// Keyed hash and cache expiry of the last valid credentials.
@@ -54,17 +54,17 @@ pub struct AdminAuthenticator {
 }
 
 impl AdminAuthenticator {
-    pub fn new(backend: Arc<Backend>, admin: Admin) -> Self {
+    pub fn new(backend: Arc<Backend>, operator: StatusCredentials) -> Self {
         let mut key = [0; 32];
         backend.entropy.fill(&mut key);
         let last_accepted = Mutex::new(None);
         let local_attempts = Mutex::new(ThrottleState::NONE);
-        Self { backend, admin, key: LookupKey::new(Secret::new(key)), last_accepted, local_attempts }
+        Self { backend, operator, key: LookupKey::new(Secret::new(key)), last_accepted, local_attempts }
     }
 
     /// Returns who has authenticated, for audit events.
     pub(super) fn actor(&self) -> Actor {
-        Actor { kind: ActorKind::AdminPassword, name: Some(self.admin.user.clone()), ..Actor::ANONYMOUS }
+        Actor { kind: ActorKind::AdminPassword, name: Some(self.operator.user.clone()), ..Actor::ANONYMOUS }
     }
 
     /// Returns whether the credentials are valid.
@@ -147,8 +147,8 @@ impl AdminAuthenticator {
     /// Verifies the credentials. Always hashes the password, to prevent username enumeration by timing.
     async fn verify_password(&self, login: Login, slot: Box<dyn WorkSlot>) -> Result<bool> {
         let hash = |name: &str| self.key.hash("user", &[name.as_bytes()]);
-        let same_user = hash(login.user.expose()) == hash(&self.admin.user);
-        let expected = self.admin.password.clone();
+        let same_user = hash(login.user.expose()) == hash(&self.operator.user);
+        let expected = self.operator.password.clone();
         let password = login.password;
         let work = move || expected.matches(password.expose().as_bytes());
         let same_password = slot.execute(work).await?;

@@ -55,7 +55,7 @@ impl FromRequestParts<Operators> for Authenticated {
             Ok(false) => {
                 let audit = &state.log_filters.audit;
                 audit.count_failure(
-                    audit.event(Action::OperatorRefused, Actor::ANONYMOUS, Some(network)).detail("password"),
+                    audit.event(Action::AdminRefused, Actor::ANONYMOUS, Some(network)).detail("password"),
                 );
                 Err(unauthorized())
             }

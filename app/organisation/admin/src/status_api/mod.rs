@@ -9,7 +9,7 @@ mod process;
 mod tables;
 
 pub use api::routes;
-pub use auth::{Admin, AdminAuthenticator, Login};
+pub use auth::{AdminAuthenticator, Login, StatusCredentials};
 pub use guard::{AdminState, Operators};
 pub use healthy_process::HealthyProcess;
 pub use log_filter::LogFilters;

@@ -63,7 +63,7 @@ admin-invited = Eine Einladung wurde an { $address } gesendet.
     .demo = Die Einladung an { $address } liegt im Postausgang der Demo. Sie können sie dort annehmen.
 admin-refusal-no-account = Dieses Konto gibt es nicht.
 
-## OpenID Connect: what operators see
+## OpenID Connect: what admins see
 
 application-radius-client-taken = Die Quelladresse { $client } gehört zur Anwendung { $name }.
 admin-application-read-only = Diese Anwendung ist in einer Konfigurationsdatei oder durch die Demo festgelegt und lässt sich hier nicht ändern.
@@ -565,7 +565,7 @@ console-person-method = Passkey
     .recovery-link = Link zur Wiederherstellung
     .invitation = Einladung
 console-reason-disabled = Das Konto ist deaktiviert.
-    .operator = Das Konto wurde manuell deaktiviert.
+    .admin = Das Konto wurde manuell deaktiviert.
     .entry-disabled = Das Verzeichnis hat das Konto deaktiviert, weil der Eintrag deaktiviert oder abgelaufen ist. Aktivieren Sie die Person dort.
     .entry-missing = Das Verzeichnis hat das Konto deaktiviert, weil der Eintrag fehlt. Stellen Sie ihn dort wieder her, oder heben Sie die Verknüpfung auf und aktivieren Sie dann das Konto.
     .entry-back = Der Eintrag ist wieder im Verzeichnis aktiv. Ein Administrator muss das Konto aktivieren, weil es eine Rolle oder Zugriff hat, der nicht aus dem Verzeichnis stammt.
@@ -1685,8 +1685,8 @@ console-event-token-withdrawn = { $actor } hat das Hardware-Token { $name } von 
 console-event-invitation-revoked = { $actor } hat die Einladung von { $subject } widerrufen.
 console-event-invitation-sent = { $actor } hat { $subject } eingeladen.
 console-event-log-level-changed = { $actor } hat das Log-Level auf { $name } gesetzt.
-console-event-operator-refused = { $actor } hat ohne Berechtigung eine Verwaltungsaktion versucht.
-console-event-operator-refused-for = { $actor } hat ohne Berechtigung eine Aktion am Konto von { $subject } versucht.
+console-event-admin-refused = { $actor } hat ohne Berechtigung eine Verwaltungsaktion versucht.
+console-event-admin-refused-for = { $actor } hat ohne Berechtigung eine Aktion am Konto von { $subject } versucht.
 console-event-quorum-code-shown = { $actor } hat einen Code des Quorums { $name } erhalten.
 console-event-quorum-dealt = { $actor } hat die Anteile des Quorums { $name } erstellt.
 console-event-quorum-redealt = { $actor } hat die Anteile des Quorums { $name } ersetzt.

@@ -64,7 +64,7 @@ admin-invited = An invitation was sent to { $address }.
     .demo = The invitation to { $address } is in the demo’s outbox. You can accept it there.
 admin-refusal-no-account = There is no such account.
 
-## OpenID Connect: what operators see
+## OpenID Connect: what admins see
 
 application-radius-client-taken = The source address { $client } belongs to the application { $name }.
 admin-application-read-only = This application is defined in a configuration file or by the demo, and cannot be changed here.
@@ -567,7 +567,7 @@ console-person-method = passkey
     .recovery-link = recovery link
     .invitation = invitation
 console-reason-disabled = The account is disabled.
-    .operator = The account was disabled manually.
+    .admin = The account was disabled manually.
     .entry-disabled = The directory has disabled the account, because the entry is disabled or has expired. Enable the person there.
     .entry-missing = The directory has disabled the account, because the entry is gone. Restore it there, or unlink the account and then enable it.
     .entry-back = The entry is back in the directory. An administrator must enable the account, because it has a role or access that the directory did not give.
@@ -1687,8 +1687,8 @@ console-event-token-withdrawn = { $actor } took back the hardware token { $name 
 console-event-invitation-revoked = { $actor } revoked the invitation of { $subject }.
 console-event-invitation-sent = { $actor } invited { $subject }.
 console-event-log-level-changed = { $actor } set the log level to { $name }.
-console-event-operator-refused = { $actor } tried an administrative action without permission.
-console-event-operator-refused-for = { $actor } tried an action on the account of { $subject } without permission.
+console-event-admin-refused = { $actor } tried an administrative action without permission.
+console-event-admin-refused-for = { $actor } tried an action on the account of { $subject } without permission.
 console-event-quorum-code-shown = { $actor } received a code of the quorum { $name }.
 console-event-quorum-dealt = { $actor } created the shares of the quorum { $name }.
 console-event-quorum-redealt = { $actor } replaced the shares of the quorum { $name }.

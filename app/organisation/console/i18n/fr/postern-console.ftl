@@ -63,7 +63,7 @@ admin-invited = Une invitation a été envoyée à { $address }.
     .demo = L’invitation pour { $address } est dans la boîte d’envoi de la démo. Vous pouvez l’y accepter.
 admin-refusal-no-account = Ce compte n’existe pas.
 
-## OpenID Connect: what operators see
+## OpenID Connect: what admins see
 
 application-radius-client-taken = L’adresse source { $client } appartient à l’application { $name }.
 admin-application-read-only = Cette application est définie dans un fichier de configuration ou par la démo, et ne peut pas être modifiée ici.
@@ -566,7 +566,7 @@ console-person-method = clé d’accès
     .recovery-link = lien de récupération
     .invitation = invitation
 console-reason-disabled = Le compte est désactivé.
-    .operator = Le compte a été désactivé manuellement.
+    .admin = Le compte a été désactivé manuellement.
     .entry-disabled = L’annuaire a désactivé le compte, car l’entrée est désactivée ou a expiré. Activez la personne dans l’annuaire.
     .entry-missing = L’annuaire a désactivé le compte, car l’entrée a disparu. Rétablissez-la dans l’annuaire, ou dissociez le compte puis activez-le.
     .entry-back = L’entrée est de retour dans l’annuaire. Un administrateur doit activer le compte, car il a un rôle ou un accès qui ne vient pas de l’annuaire.
@@ -1686,8 +1686,8 @@ console-event-token-withdrawn = { $actor } a repris le jeton matériel { $name }
 console-event-invitation-revoked = { $actor } a révoqué l’invitation de { $subject }.
 console-event-invitation-sent = { $actor } a invité { $subject }.
 console-event-log-level-changed = { $actor } a réglé le niveau de journalisation sur { $name }.
-console-event-operator-refused = { $actor } a tenté une action d’administration sans autorisation.
-console-event-operator-refused-for = { $actor } a tenté une action sur le compte de { $subject } sans autorisation.
+console-event-admin-refused = { $actor } a tenté une action d’administration sans autorisation.
+console-event-admin-refused-for = { $actor } a tenté une action sur le compte de { $subject } sans autorisation.
 console-event-quorum-code-shown = { $actor } a obtenu un code du quorum { $name }.
 console-event-quorum-dealt = { $actor } a créé les parts du quorum { $name }.
 console-event-quorum-redealt = { $actor } a remplacé les parts du quorum { $name }.

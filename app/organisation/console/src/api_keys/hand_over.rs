@@ -20,7 +20,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageApplications)?;
+    admin.caller().require(ManageApplications)?;
 
     let key = admin.api_keys().get(&requested_id()).await?;
     let chosen = frame.entered(HandOverKey::PATH, field!(HandOverKey.account), "");
@@ -33,7 +33,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 #[server(prefix = "/forms", endpoint = "admin/api-keys/hand-over", protocol = HtmlForm)]
 async fn hand_over_key(id: Input, account: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(ManageApplications)?;
+    admin.caller().require(ManageApplications)?;
 
     let account = account.optional().ok_or(ApiKeyRefusal::InactiveRecipient)?;
     let keys = admin.api_keys();

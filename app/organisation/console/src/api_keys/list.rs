@@ -3,7 +3,7 @@
 use postern_admin::{Administration, ApiKeyFilter, ApiKeyStatus, ApiKeyView, Result};
 use postern_core::engine::Paged;
 use postern_core::model::Permission::ManageApplications;
-use postern_core::model::SuspensionCause::{Deletion, ForgottenAddress, Operator, Report};
+use postern_core::model::SuspensionCause::{Admin, Deletion, ForgottenAddress, Report};
 use postern_identity::i18n;
 use postern_web::ui::prelude::*;
 
@@ -103,7 +103,7 @@ fn status(status: ApiKeyStatus) -> AnyView {
             return view! { <Status text=t!("console-api-key-status") tone=Tone::Positive /> }.into_any();
         }
         ApiKeyStatus::Rotating => t!("console-api-key-status", "rotating"),
-        ApiKeyStatus::Suspended(Operator) => t!("console-api-key-status", "suspended"),
+        ApiKeyStatus::Suspended(Admin) => t!("console-api-key-status", "suspended"),
         ApiKeyStatus::Suspended(Report) => t!("console-api-key-status", "reported"),
         ApiKeyStatus::Suspended(Deletion) => t!("console-api-key-status", "owner-deleted"),
         ApiKeyStatus::Suspended(ForgottenAddress) => t!("console-api-key-status", "former-address"),

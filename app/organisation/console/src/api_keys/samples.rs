@@ -12,7 +12,7 @@ use crate::samples::{api_key, summary};
 use crate::{Frame, paths};
 
 pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
-    let status = ApiKeyStatus::Suspended(SuspensionCause::Operator);
+    let status = ApiKeyStatus::Suspended(SuspensionCause::Admin);
     let suspended = ApiKeyView { status, is_handed_over: true, prefix: "347a15dc".into(), ..api_key() };
     let unused = ApiKeyView {
         status: ApiKeyStatus::Disabled,

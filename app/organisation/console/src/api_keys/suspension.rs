@@ -24,13 +24,13 @@ pub fn routes() -> Routes {
 }
 
 async fn load_suspend(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageApplications)?;
+    admin.caller().require(ManageApplications)?;
     let key = admin.api_keys().get(&requested_id()).await?;
     Ok(page_reply(t!("console-suspend-key", "question"), suspend_view(frame, key)))
 }
 
 async fn load_resume(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageApplications)?;
+    admin.caller().require(ManageApplications)?;
     let key = admin.api_keys().get(&requested_id()).await?;
     Ok(page_reply(t!("console-resume-key", "question"), resume_view(frame, key)))
 }

@@ -24,7 +24,7 @@ pub fn routes(authorizer: &Authorizer) -> Routes {
     Routes::new().route(PATH, get(export))
 }
 
-/// Returns the link to the review of the application with this id, or else of all, if the operator may have it.
+/// Returns the link to the review of the application with this id, or else of all, if the admin may have it.
 pub fn review_link(frame: &Frame, id: Option<&str>) -> Option<AnyView> {
     let href = id_url(PATH, id.unwrap_or_default());
     let label = t!("console-app-access-review");
@@ -47,7 +47,7 @@ async fn export(
 ) -> Response {
     let page = id.as_deref().map_or_else(|| paths::APPLICATIONS.to_string(), application_url);
     let file = |admin: Administration| async move {
-        if !admin.operator().has(ReadAuditLog) {
+        if !admin.caller().has(ReadAuditLog) {
             // Unlike `page`, this one needs the same permission, and says so.
             return Ok(Redirect::to(paths::AUDIT.path()).into_response());
         }

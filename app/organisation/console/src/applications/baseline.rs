@@ -1,6 +1,6 @@
-//! The base of a three-way merge between what an operator has entered and what somebody else has saved meanwhile.
+//! The base of a three-way merge between what an admin has entered and what somebody else has saved meanwhile.
 //!
-//! The result of a merge is only ever shown. The operator has to submit it again.
+//! The result of a merge is only ever shown. The admin has to submit it again.
 
 use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
@@ -32,7 +32,7 @@ impl Baseline {
         self.position(field, value).is_some()
     }
 
-    /// Returns `entered` if the operator has changed the field, or else `saved`.
+    /// Returns `entered` if the admin has changed the field, or else `saved`.
     pub fn merge<T: Serialize>(&self, field: &str, entered: T, saved: T) -> T {
         if self.contains(field, &entered) { saved } else { entered }
     }

@@ -48,7 +48,7 @@ impl<'a> Fields<'a> {
         Self { baseline, ..self }
     }
 
-    /// Returns the refused form, unless the operator has left this field alone.
+    /// Returns the refused form, unless the admin has left this field alone.
     fn entered(&self, name: &str) -> Option<&FlashMessage> {
         let flash = self.entered?;
         let is_untouched =

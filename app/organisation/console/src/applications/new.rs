@@ -86,18 +86,18 @@ pub fn client_type(is_public: bool) -> String {
 }
 
 async fn load_proxy_form(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageApplications)?;
+    admin.caller().require(ManageApplications)?;
     let page = proxy_view(frame, admin.groups().list().await?, &admin.applications().connection_settings().await?);
     Ok(page_reply(t!("console-app-add"), page))
 }
 
 async fn load_openid_form(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageApplications)?;
+    admin.caller().require(ManageApplications)?;
     Ok(page_reply(t!("console-app-add"), openid_view(frame, admin.groups().list().await?)))
 }
 
 async fn load_radius_form(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageApplications)?;
+    admin.caller().require(ManageApplications)?;
     Ok(page_reply(t!("console-app-add"), radius_view(frame, admin.groups().list().await?)))
 }
 

@@ -14,7 +14,7 @@ use crate::{ConsoleRoutes, Frame, authorize, paths, requested_id};
 
 const PAGE: Page = paths::NEW_RECIPE_APPLICATION;
 
-/// The value of `administrators` for the operator's own account. No group can have this name.
+/// The value of `administrators` for the admin's own account. No group can have this name.
 const ME: &str = "@me";
 
 /// The groups come last, because only the first values of a refused form are kept.
@@ -35,7 +35,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageApplications)?;
+    admin.caller().require(ManageApplications)?;
     let Some(recipe) = Recipe::find(&requested_id()) else {
         return Ok(Reply::redirect_to(paths::NEW_APPLICATION.path()));
     };
@@ -62,9 +62,7 @@ async fn add_from_recipe(
 
     let name = name.text().trim().to_owned();
     let administrators = match administrators.optional() {
-        Some(ME) => {
-            Some(ApplicationAdmins::Account(admin.operator().actor().id.ok_or(UiError::BadRequest)?.to_string()))
-        }
+        Some(ME) => Some(ApplicationAdmins::Account(admin.caller().actor().id.ok_or(UiError::BadRequest)?.to_string())),
         Some(group) => Some(ApplicationAdmins::Group(parse(group, "administrators")?)),
         None => None,
     };

@@ -61,7 +61,7 @@ pub fn can_change(frame: &Frame, application: &ApplicationView) -> bool {
     frame.has(ManageApplications) && application.source == Source::Store
 }
 
-/// Returns the link to replacing the secret, if the operator can do that now.
+/// Returns the link to replacing the secret, if the admin can do that now.
 pub fn replace_secret_link(frame: &Frame, application: &ApplicationView) -> Option<AnyView> {
     let can_replace = application.settings.public != Some(true)
         && can_change(frame, application)
@@ -127,7 +127,7 @@ pub fn view(frame: &Frame, profile: &ApplicationProfile, current: Tab, content: 
     view! { <ConsolePage frame title emblem badge lede actions tabs>{content}</ConsolePage> }.into_any()
 }
 
-/// Renders the icon, as a link to changing it if the operator can do that.
+/// Renders the icon, as a link to changing it if the admin can do that.
 fn emblem(frame: &Frame, application: &ApplicationView) -> AnyView {
     let icon = view! { <ApplicationIcon name=application.name.clone() /> }.into_any();
     if !can_change(frame, application) {

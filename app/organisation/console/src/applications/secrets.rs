@@ -32,7 +32,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageApplications)?;
+    admin.caller().require(ManageApplications)?;
     let application = admin.applications().get(&requested_id()).await?.application;
     let is_confidential = application.settings.public == Some(false);
     let has_secret =

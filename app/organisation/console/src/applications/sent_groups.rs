@@ -37,7 +37,7 @@ async fn send_groups(
 ) -> UiResult {
     let form = SendGroups { id, tab, baseline, radius_groups, new_group, new_name, send_all, remove, sent_as };
     let admin = authorize().await?;
-    admin.operator().require(ManageApplications)?;
+    admin.caller().require(ManageApplications)?;
     let saved = admin.applications().get(form.id.text()).await?.application;
 
     let fields = ApplicationFields {

@@ -45,7 +45,7 @@ pub fn routes() -> Routes {
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let profile = admin.applications().profile(&requested_id()).await?;
     if can_change(&frame, &profile.application) {
-        admin.operator().require(ManageApplications)?;
+        admin.caller().require(ManageApplications)?;
     }
     let content = settings_tab(&frame, &profile.application);
     Ok(page_reply(&profile.application.name, page::view(&frame, &profile, Tab::Settings, content)))
@@ -72,7 +72,7 @@ async fn change(
     allow_missing_message_authenticator: Input,
 ) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(ManageApplications)?;
+    admin.caller().require(ManageApplications)?;
     let saved = admin.applications().get(id.text()).await?.application;
     // The form sends every setting, so an old one would undo what somebody else has changed.
     if baseline.optional().is_some_and(|shown| shown != baseline_of(&saved.settings).0) {

@@ -18,7 +18,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageApplications)?;
+    admin.caller().require(ManageApplications)?;
     Ok(page_reply(t!("console-rotate-keys"), view(frame)))
 }
 

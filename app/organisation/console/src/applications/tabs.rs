@@ -80,7 +80,7 @@ pub fn overview_tab(
     view! { {warnings(frame, application)}<Columns side>{main}</Columns> }.into_any()
 }
 
-/// `events` is `None` if the operator may not read the audit log.
+/// `events` is `None` if the admin may not read the audit log.
 pub fn activity_tab(
     frame: &Frame,
     id: &str,

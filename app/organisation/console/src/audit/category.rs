@@ -62,7 +62,7 @@ impl Category {
             | Action::FactorCloned
             | Action::FactorLocked
             | Action::FactorThrottled
-            | Action::OperatorRefused
+            | Action::AdminRefused
             | Action::RefreshTokenReused => Self::Warnings,
             Action::AppPasswordCreated
             | Action::AppPasswordRemoved
@@ -168,7 +168,7 @@ pub fn mark(action: Action) -> (IconName, Tone) {
         | Action::ApplicationLocked
         | Action::FactorCloned
         | Action::FactorLocked
-        | Action::OperatorRefused
+        | Action::AdminRefused
         | Action::RefreshTokenReused => (IconName::Ban, Tone::Negative),
         _ if matches!(category, Category::Failures | Category::Warnings) => (category.icon(), Tone::Warning),
         _ => (category.icon(), Tone::Neutral),

@@ -51,7 +51,7 @@ struct Listing {
 }
 
 async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
-    admin.operator().require(Permission::ReadAuditLog)?;
+    admin.caller().require(Permission::ReadAuditLog)?;
     let filters = AuditFilters::of_page();
     let cursor = query("cursor");
     let is_first_page = cursor.is_none();

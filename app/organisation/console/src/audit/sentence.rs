@@ -129,10 +129,10 @@ fn template(event: &AuditEvent) -> String {
         Action::InvitationRevoked => with_slots!("console-event-invitation-revoked", actor, subject),
         Action::InvitationSent => with_slots!("console-event-invitation-sent", actor, subject),
         Action::LogLevelChanged => with_slots!("console-event-log-level-changed", actor, name),
-        Action::OperatorRefused if event.subject.is_some() => {
-            with_slots!("console-event-operator-refused-for", actor, subject)
+        Action::AdminRefused if event.subject.is_some() => {
+            with_slots!("console-event-admin-refused-for", actor, subject)
         }
-        Action::OperatorRefused => with_slots!("console-event-operator-refused", actor),
+        Action::AdminRefused => with_slots!("console-event-admin-refused", actor),
         Action::QuorumCodeShown => with_slots!("console-event-quorum-code-shown", actor, name),
         Action::QuorumDealt => with_slots!("console-event-quorum-dealt", actor, name),
         Action::QuorumRedealt => with_slots!("console-event-quorum-redealt", actor, name),

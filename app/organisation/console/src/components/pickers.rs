@@ -81,7 +81,7 @@ fn more_groups(chips: Vec<AnyView>) -> AnyView {
 ///
 /// # Errors
 ///
-/// Fails if the operator may not read accounts.
+/// Fails if the admin may not read accounts.
 pub async fn find_people(admin: &Administration, search: &str) -> Result<AccountPage> {
     let sort = Some(AccountOrder::Name.name().to_owned());
     Ok(admin

@@ -35,7 +35,7 @@ impl TickedPeople {
     ///
     /// # Errors
     ///
-    /// Fails if the operator may not read accounts.
+    /// Fails if the admin may not read accounts.
     pub async fn load(admin: &Administration, query: &str) -> Result<Self> {
         let mut ids = ticked_ids(query);
         if ids.is_empty() {

@@ -56,7 +56,7 @@ impl Action {
 #[server(prefix = "/forms", endpoint = "admin/directory/run", protocol = HtmlForm)]
 async fn start_run(action: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(ManageAccounts)?;
+    admin.caller().require(ManageAccounts)?;
     start(&admin, Action::parse(action.text())?.request()).await
 }
 

@@ -10,10 +10,10 @@ use postern_web::ui::prelude::*;
 use super::counts::counts_in_words;
 use crate::components::{Column, Panel, Place, Status, Table, empty_line, quiet_suffix, time_or_never};
 
-/// How long the page answers what an operator has asked for. After that, the run is only in the table.
+/// How long the page answers what an admin has asked for. After that, the run is only in the table.
 const ANSWER_LIFETIME: Duration = Duration::from_mins(30);
 
-/// Returns the last run that an operator has started, if that was a short while ago.
+/// Returns the last run that an admin has started, if that was a short while ago.
 pub fn recently_requested(status: &DirectoryStatus, now: Timestamp) -> Option<&Run> {
     let run = status.runs.iter().find(|run| run.kind != RunKind::Scheduled)?;
     let started_at: Timestamp = run.started_at.parse().ok()?;
@@ -39,8 +39,8 @@ pub fn panel(runs: &[Run], now: Timestamp) -> AnyView {
 fn row(run: &Run, now: Timestamp) -> Vec<AnyView> {
     let repetitions =
         (run.repetitions > 0).then(|| t_count!("console-directory-runs", "repeated", count = run.repetitions));
-    let operator = run.started_by.as_deref().map(|name| t!("console-directory-runs", "by", name = name));
-    let remark = operator.or(repetitions).map(quiet_suffix);
+    let started_by = run.started_by.as_deref().map(|name| t!("console-directory-runs", "by", name = name));
+    let remark = started_by.or(repetitions).map(quiet_suffix);
     vec![
         (kind_name(run.kind), remark).into_any(),
         time_or_never(Some(&run.started_at), now),

@@ -58,7 +58,7 @@ impl Candidate {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.caller().require(ManageAccounts)?;
     let entry = query("entry").unwrap_or_default();
     let address = query("address").unwrap_or_default();
     Ok(match Candidate::find(&admin, &entry, &address).await? {
@@ -71,7 +71,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 #[server(prefix = "/forms", endpoint = "admin/directory/link", protocol = HtmlForm)]
 async fn link_entry(entry: Input, address: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(ManageAccounts)?;
+    admin.caller().require(ManageAccounts)?;
     let address = parse(address.text(), "address")?;
     start(&admin, DirectoryRequest::Link { entry: entry.text().to_owned(), address }).await
 }

@@ -20,7 +20,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.caller().require(ManageAccounts)?;
     let details = requested_group(&admin).await?;
     let members = members_of(&admin, &details.name, "", None).await?.items;
     Ok(page_reply(t!("console-delete-group"), view(frame, details, members)))
@@ -29,7 +29,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 #[server(prefix = "/forms", endpoint = "admin/groups/delete", protocol = HtmlForm)]
 async fn delete_group(group: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(ManageAccounts)?;
+    admin.caller().require(ManageAccounts)?;
     let name = admin.groups().get(group.text()).await?.name;
     let deleted = admin.groups().delete(&name).await?;
     Ok(done(paths::GROUPS, t!("console-group-deleted", name = deleted.name)))

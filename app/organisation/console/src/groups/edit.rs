@@ -22,12 +22,12 @@ pub fn routes() -> Routes {
 }
 
 async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.caller().require(ManageAccounts)?;
     Ok(page_reply(t!("console-create-group"), new_view(frame)))
 }
 
 async fn load_edit(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.caller().require(ManageAccounts)?;
     Ok(page_reply(t!("console-edit-group"), edit_view(frame, requested_group(&admin).await?)))
 }
 
@@ -46,7 +46,7 @@ async fn summarize_create(form: CreateGroup) -> UiResult<ActionSummary> {
 #[server(prefix = "/forms", endpoint = "admin/groups/change", protocol = HtmlForm)]
 async fn change_group(id: Input, name: Input, description: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(ManageAccounts)?;
+    admin.caller().require(ManageAccounts)?;
     let old = admin.groups().get(id.text()).await?.name;
     let group = admin.groups().change(&old, &fields(&name, &description)).await?;
     let outcome = if group.name == old.as_str() {

@@ -18,7 +18,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.caller().require(ManageAccounts)?;
     let details = requested_group(&admin).await?;
     let search = query("search").unwrap_or_default();
     let people = find_people(&admin, &search).await?;

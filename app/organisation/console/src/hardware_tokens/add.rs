@@ -25,12 +25,12 @@ pub fn routes() -> Routes {
 }
 
 async fn load_import(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.caller().require(ManageAccounts)?;
     Ok(page_reply(t!("console-import-tokens"), import_view(frame)))
 }
 
 async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.caller().require(ManageAccounts)?;
     Ok(page_reply(t!("console-add-token"), new_view(frame)))
 }
 
@@ -45,7 +45,7 @@ async fn import(file: Input, password: Input) -> UiResult {
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/add", protocol = HtmlForm)]
 async fn add(serial: Input, seed: Input, encoding: Input, kind: Input, algorithm: Input, digits: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(ManageAccounts)?;
+    admin.caller().require(ManageAccounts)?;
 
     let encoding = if encoding.text() == "hex" { SeedEncoding::Hex } else { SeedEncoding::Base32 };
     let mut kind = kind.text().split('-');

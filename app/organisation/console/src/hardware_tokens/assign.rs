@@ -31,7 +31,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(SupportAccounts)?;
+    admin.caller().require(SupportAccounts)?;
     let given = |field, parameter| frame.entered(Assign::PATH, field, &query(parameter).unwrap_or_default());
     let serial = given(field!(Assign.serial), "id");
     let person = given(field!(Assign.account), "person");
@@ -52,7 +52,7 @@ async fn assign(serial: Input, account: Input, search: Input, find: Input) -> Ui
         return Ok(Reply::redirect(PAGE).with_query(query.trim_start_matches('?')));
     }
 
-    admin.operator().require(SupportAccounts)?;
+    admin.caller().require(SupportAccounts)?;
     let person = admin.inspection().account(&account.optional().ok_or(HardwareTokenRefusal::NobodyChosen)?).await?;
     let serial = serial.optional().ok_or_else(|| RequestRefusal::invalid("serial"))?;
     admin.hardware_tokens().assign_free(serial, &person.id).await?;

@@ -22,7 +22,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_take_back(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(SupportAccounts)?;
+    admin.caller().require(SupportAccounts)?;
     let token = admin.hardware_tokens().get(&requested_id()).await?;
     let Some(assignee) = token.assignee else { return Ok(show_in_list(&token.serial)) };
     require_to_change(&admin, assignee.has_role, SupportAccounts)?;
@@ -30,7 +30,7 @@ async fn load_take_back(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 async fn load_delete(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.caller().require(ManageAccounts)?;
     let token = admin.hardware_tokens().get(&requested_id()).await?;
     if token.assignee.is_some() {
         return Ok(show_in_list(&token.serial));
@@ -47,7 +47,7 @@ fn show_in_list(serial: &str) -> Reply {
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/unassign", protocol = HtmlForm)]
 async fn take_back(serial: Input, account: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(SupportAccounts)?;
+    admin.caller().require(SupportAccounts)?;
     let person = admin.inspection().account(&account.text()).await?;
     admin.hardware_tokens().take_back(serial.text(), &person.id).await?;
     let name = person.name();

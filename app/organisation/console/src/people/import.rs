@@ -34,7 +34,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(SupportAccounts)?;
+    admin.caller().require(SupportAccounts)?;
     Ok(page_reply(t!("console-import"), view(frame, admin.groups().list().await?)))
 }
 

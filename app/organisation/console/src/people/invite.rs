@@ -32,7 +32,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
-    admin.operator().require(SupportAccounts)?;
+    admin.caller().require(SupportAccounts)?;
     if let Some(id) = query("id") {
         let account = admin.inspection().account(&id).await?;
         frame.flash = FlashMessage::default()
@@ -59,7 +59,7 @@ async fn invite(
     #[server(default)] user_names: Vec<String>,
 ) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(SupportAccounts)?;
+    admin.caller().require(SupportAccounts)?;
     let fields = InviteeFields {
         address: address.text().to_owned(),
         name: Some(name.text().to_owned()),

@@ -88,7 +88,7 @@ fn no_match() -> AnyView {
     view! { <EmptyState icon=IconName::Search title=t!("console-people-no-match")>{link}</EmptyState> }.into_any()
 }
 
-/// `selected` is `None` if the operator may not act on anybody.
+/// `selected` is `None` if the admin may not act on anybody.
 fn people(frame: &Frame, query: &ListQuery, list: &PeopleList, selected: Option<&Preselection>) -> AnyView {
     let row = |person: &ListedPerson| {
         let mut cells = cells(person, frame.now);

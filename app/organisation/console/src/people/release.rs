@@ -17,7 +17,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.caller().require(ManageAccounts)?;
     Ok(page_reply(t!("console-release"), view(frame)))
 }
 

@@ -46,7 +46,7 @@ impl Preselection {
     }
 }
 
-/// Returns the actions that the operator may use on a list that shows these people.
+/// Returns the actions that the admin may use on a list that shows these people.
 pub fn actions(frame: &Frame, people: &[ListedPerson], selected: &Preselection) -> Vec<AccountAction> {
     let mut accounts = people.iter().map(|person| &person.account).chain(selected.people());
     let has_joiners = accounts.any(|account| account.directory.is_some() || account.has_unsent_invitation);

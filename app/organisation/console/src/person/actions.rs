@@ -61,7 +61,7 @@ pub const fn button_kind(action: AccountAction) -> Kind {
     }
 }
 
-/// Returns whether the operator may take the action, and it would do something.
+/// Returns whether the admin may take the action, and it would do something.
 pub fn is_offered(action: AccountAction, context: &PersonContext) -> bool {
     let person = &context.person;
     let account = &person.account;
@@ -102,7 +102,7 @@ pub fn is_offered(action: AccountAction, context: &PersonContext) -> bool {
         RevokeRole => account.role.is_some(),
         // The background task may not have marked an account whose date has just passed.
         Disable if context.is_disabled_by(DisabledBy::EndDate) => account.state != LifecycleState::Disabled,
-        Disable => !context.is_disabled_by(DisabledBy::Operator),
+        Disable => !context.is_disabled_by(DisabledBy::Admin),
         Enable => may_enable && context.has_reason(|it| matches!(it, Reason::Disabled | Reason::AwaitsEnabling)),
         ConfirmAddress => context.proposed_address().is_some(),
         Unlink => context.link().is_some(),
@@ -115,7 +115,7 @@ pub fn is_offered(action: AccountAction, context: &PersonContext) -> bool {
 pub fn question(action: AccountAction, context: &PersonContext, item: &str) -> Option<Question> {
     let name = context.name();
     let account = context.account();
-    let own = context.person.is_operator.then(|| t!("console-person-own-account"));
+    let own = context.person.is_caller.then(|| t!("console-person-own-account"));
     let tokens = account.admin_tokens.len();
     let tokens = (tokens > 0).then(|| t!("console-person-loses-api-tokens", count = tokens));
     let issued = account.role.map(|_| t!("console-person-loses-issued"));

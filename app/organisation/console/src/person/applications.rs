@@ -14,7 +14,7 @@ use crate::paths;
 /// How many applications the overview lists.
 const MAX_IN_OVERVIEW: usize = 3;
 
-/// A URL that the operator has asked about, and the verdict unless it is malformed.
+/// A URL that the admin has asked about, and the verdict unless it is malformed.
 #[derive(Default)]
 pub struct CheckedUrl {
     pub url: String,

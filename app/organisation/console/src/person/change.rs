@@ -59,7 +59,7 @@ pub fn button(action: AccountAction, context: &PersonContext, kind: Kind) -> Opt
 pub async fn change_person(id: Input, action: Input, item: Input) -> UiResult {
     let admin = authorize().await?;
     let action = parse_action(action.text()).ok_or(UiError::BadRequest)?;
-    admin.operator().require(action.permission())?;
+    admin.caller().require(action.permission())?;
     let account = admin.inspection().account(&id.text()).await?;
     require_to_change(&admin, account.role.is_some(), action.permission())?;
 

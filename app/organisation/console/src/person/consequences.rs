@@ -102,7 +102,7 @@ pub fn open_sessions(context: &PersonContext) -> Option<String> {
 }
 
 pub fn lost_groups(context: &PersonContext) -> Option<String> {
-    let groups: Vec<_> = context.account().operator_groups().map(ToString::to_string).collect();
+    let groups: Vec<_> = context.account().admin_groups().map(ToString::to_string).collect();
     (!groups.is_empty()).then(|| t!("console-person-loses-groups", names = list(groups)))
 }
 

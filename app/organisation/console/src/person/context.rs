@@ -1,4 +1,4 @@
-//! The person whom a page is about, as its operator may see and change them.
+//! The person whom a page is about, as its admin may see and change them.
 
 use std::sync::Arc;
 
@@ -45,14 +45,14 @@ impl PersonContext {
         self.account().name()
     }
 
-    /// Returns whether the operator may use a permission on this person.
+    /// Returns whether the admin may use a permission on this person.
     pub fn may(&self, permission: Permission) -> bool {
         self.frame.may_change(self.account().role.is_some(), permission)
     }
 
-    /// Returns whether the operator may take an action on this person.
+    /// Returns whether the admin may take an action on this person.
     pub fn may_take(&self, action: AccountAction) -> bool {
-        self.may(action.permission()) && (action.is_allowed_on_own_account() || !self.person.is_operator)
+        self.may(action.permission()) && (action.is_allowed_on_own_account() || !self.person.is_caller)
     }
 
     /// Returns the entry of the directory that the person follows.

@@ -87,7 +87,7 @@ async fn set_details(id: Input, name: Input, shown_name: Input, address: Input) 
     let admin = authorize().await?;
     let name = edited_name(&name, &shown_name);
     let address = address.optional();
-    admin.operator().require(if address.is_some() { ManageAccounts } else { SupportAccounts })?;
+    admin.caller().require(if address.is_some() { ManageAccounts } else { SupportAccounts })?;
 
     if let Some(address) = address {
         admin.accounts().set_address_and_name(&id.text(), &parse(address, "address")?, name).await?;

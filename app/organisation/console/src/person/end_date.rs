@@ -37,11 +37,11 @@ pub fn title(context: &PersonContext) -> String {
     }
 }
 
-/// Returns whether the operator may give the person access for longer.
+/// Returns whether the admin may give the person access for longer.
 pub fn may_extend(context: &PersonContext) -> bool {
     let person = &context.person;
     let may_grant = person.permissions_to_enable.iter().all(|permission| context.may(*permission));
-    context.may(SupportAccounts) && may_grant && !person.is_operator
+    context.may(SupportAccounts) && may_grant && !person.is_caller
 }
 
 pub fn view(context: &PersonContext) -> Subpage {
@@ -75,7 +75,7 @@ fn removal_form(context: &PersonContext) -> AnyView {
 #[server(prefix = "/forms", endpoint = "admin/person/end-date", protocol = HtmlForm)]
 async fn set_end_date(id: Input, end_date: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(SupportAccounts)?;
+    admin.caller().require(SupportAccounts)?;
     let ends_at = parse_end_date(end_date.text(), admin.time_zone())?;
     save(&admin, id.text(), Some(ends_at)).await
 }
@@ -83,7 +83,7 @@ async fn set_end_date(id: Input, end_date: Input) -> UiResult {
 #[server(prefix = "/forms", endpoint = "admin/person/remove-end-date", protocol = HtmlForm)]
 async fn remove_end_date(id: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(SupportAccounts)?;
+    admin.caller().require(SupportAccounts)?;
     save(&admin, id.text(), None).await
 }
 

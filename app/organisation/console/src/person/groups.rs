@@ -26,7 +26,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 pub fn view(context: &PersonContext, groups: Vec<GroupView>) -> Subpage {
-    let current: Vec<_> = context.account().operator_groups().map(ToString::to_string).collect();
+    let current: Vec<_> = context.account().admin_groups().map(ToString::to_string).collect();
     let chosen = context.frame.entered_values(SetGroups::PATH, field!(SetGroups.group), &current);
     let shown = context.frame.entered_values(SetGroups::PATH, field!(SetGroups.shown), &current);
     let fixed: Vec<_> = context.link().into_iter().flat_map(|link| &link.groups).map(ToString::to_string).collect();
@@ -45,7 +45,7 @@ pub fn view(context: &PersonContext, groups: Vec<GroupView>) -> Subpage {
 }
 
 /// `shown` are the groups that were checked when the page was loaded. Only the difference is applied, so that what
-/// another operator has changed meanwhile stays.
+/// another admin has changed meanwhile stays.
 #[server(prefix = "/forms", endpoint = "admin/person/groups", protocol = HtmlForm)]
 async fn set_groups(
     id: Input,
@@ -53,7 +53,7 @@ async fn set_groups(
     #[server(default)] shown: Vec<String>,
 ) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(ManageAccounts)?;
+    admin.caller().require(ManageAccounts)?;
     let account = admin.inspection().account(&id.text()).await?;
 
     let join = difference(&group, &shown)?;

@@ -17,7 +17,7 @@ pub fn routes() -> Routes {
         .with_summary(summarize_key)
 }
 
-/// Returns whether the operator may approve a key, and the person has one that would gain by it.
+/// Returns whether the admin may approve a key, and the person has one that would gain by it.
 pub fn offers_approval(context: &PersonContext) -> bool {
     let has_role = context.account().role.is_some();
     let mut keys = context.account().factors.iter().filter(|factor| is_key(factor));

@@ -1,4 +1,4 @@
-//! `/admin/people/person`: one person, and what an operator can do for them.
+//! `/admin/people/person`: one person, and what an admin can do for them.
 //!
 //! | file | contents |
 //! |---|---|

@@ -76,7 +76,7 @@ pub fn view(context: &PersonContext) -> Subpage {
 #[server(prefix = "/forms", endpoint = "admin/person/recover", protocol = HtmlForm)]
 async fn recover(id: Input, #[server(default)] lost: Vec<String>) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(SupportAccounts)?;
+    admin.caller().require(SupportAccounts)?;
     // Nothing may fail between issuing the link and showing it.
     let context = PersonContext {
         frame: Frame::load(&admin, PAGE).await?,

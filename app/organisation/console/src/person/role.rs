@@ -63,7 +63,7 @@ pub fn role_label(context: &PersonContext) -> String {
 #[server(prefix = "/forms", endpoint = "admin/person/role", protocol = HtmlForm)]
 async fn grant_role(id: Input, role: Input, fingerprint: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(ManageRoles)?;
+    admin.caller().require(ManageRoles)?;
     let account = admin.inspection().account(&id.text()).await?;
     let role = parse(role.text(), "role")?;
     admin.accounts().grant_role(&id.text(), role, fingerprint.optional()).await?;

@@ -34,7 +34,7 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog, frame: &dyn Fn(Pa
 
     add("", paths::PERSON, Role::Administrator, bruno, &overview);
     add("-read-only", paths::PERSON, Role::Auditor, bruno, &overview);
-    add("-locked", paths::PERSON, Role::Administrator, locked_operator, &overview);
+    add("-locked", paths::PERSON, Role::Administrator, locked_admin, &overview);
     add("-invited", paths::PERSON, Role::Administrator, invited, &overview);
 
     add("-synced", paths::PERSON, Role::Administrator, synced, &overview);
@@ -58,7 +58,7 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog, frame: &dyn Fn(Pa
         let checked = CheckedUrl { url: "shop.example.org".into(), verdict: Some(AccessVerdict::NoRule) };
         page::view(context, Tab::Applications(checked), catalog)
     });
-    add("-devices", paths::PERSON, Role::Administrator, locked_operator, &|it| page::view(it, Tab::Devices, catalog));
+    add("-devices", paths::PERSON, Role::Administrator, locked_admin, &|it| page::view(it, Tab::Devices, catalog));
     add("-activity", paths::PERSON, Role::Administrator, bruno, &|it| page::view(it, Tab::Activity, catalog));
     for (name, action, item) in
         [("-remove-factor", AccountAction::RemoveFactor, "app"), ("-disable", AccountAction::Disable, "")]
@@ -69,7 +69,7 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog, frame: &dyn Fn(Pa
         });
     }
 
-    add("-remove-vault-key", paths::PERSON_CONFIRM, Role::Administrator, locked_operator, &|it| {
+    add("-remove-vault-key", paths::PERSON_CONFIRM, Role::Administrator, locked_admin, &|it| {
         confirm::view(it, AccountAction::RemoveFactor, "key", &[]).expect("a question").view
     });
 
@@ -86,8 +86,8 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog, frame: &dyn Fn(Pa
     add("-groups", paths::PERSON_GROUPS, Role::Administrator, bruno, &|it| groups::view(it, bruno().groups).view);
     add("-ended", paths::PERSON, Role::Administrator, former_contractor, &overview);
     add("-end-date", paths::PERSON_END_DATE, Role::Administrator, former_contractor, &|it| end_date::view(it).view);
-    add("-role", paths::PERSON_ROLE, Role::Administrator, locked_operator, &|it| role::view(it).view);
-    add("-key", paths::PERSON_KEY, Role::Administrator, locked_operator, &|it| key::view(it).view);
+    add("-role", paths::PERSON_ROLE, Role::Administrator, locked_admin, &|it| role::view(it).view);
+    add("-key", paths::PERSON_KEY, Role::Administrator, locked_admin, &|it| key::view(it).view);
 }
 
 fn factor(id: &str, kind: &str, name: &str) -> FactorView {
@@ -182,7 +182,7 @@ fn bruno() -> Person {
         devices: vec![device],
         activity: vec![
             Event::new(at(), EventKind::WrongAnswers, totp::KIND, EventSource::Network("192.0.2.7".into())),
-            Event::new(at(), EventKind::Removed, email_code::KIND, EventSource::Operator),
+            Event::new(at(), EventKind::Removed, email_code::KIND, EventSource::Admin),
         ],
         groups: vec![staff],
         token_factors: Vec::new(),
@@ -191,7 +191,7 @@ fn bruno() -> Person {
         permissions_to_enable: Vec::new(),
         requires_second_factor: true,
         has_missed_enrolment: false,
-        is_operator: false,
+        is_caller: false,
     }
 }
 
@@ -231,7 +231,7 @@ fn leaver() -> Person {
     person
 }
 
-fn locked_operator() -> Person {
+fn locked_admin() -> Person {
     let mut person = bruno();
     let key = factor("key", security_key::KIND.as_str(), "Laptop");
     let scopes = vec!["audit:read".into()];

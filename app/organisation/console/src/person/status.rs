@@ -124,7 +124,7 @@ fn describe(reason: &Reason, context: &PersonContext) -> String {
     };
 
     match reason {
-        Reason::Disabled if context.is_disabled_by(DisabledBy::Directory) => t!("console-reason-disabled", "operator"),
+        Reason::Disabled if context.is_disabled_by(DisabledBy::Directory) => t!("console-reason-disabled", "admin"),
         Reason::Disabled => t!("console-reason-disabled"),
         Reason::DisabledByDirectory if context.link().is_some_and(|link| link.status == LinkStatus::Missing) => {
             t!("console-reason-disabled", "entry-missing")

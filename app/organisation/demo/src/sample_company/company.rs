@@ -1,4 +1,4 @@
-//! The people, groups and applications of the sample company. Like anything that an operator enters, they are not
+//! The people, groups and applications of the sample company. Like anything that an admin enters, they are not
 //! translated.
 
 use postern_core::model::Role;

@@ -70,7 +70,7 @@ async fn remove_account(
     loop {
         if let Some(edit) = identity.editor.edit(&mut tx, id).await? {
             let reason = DeletionReason::Requested { releases_address: true };
-            deletion.stage(&mut tx, edit, reason, admin.operator().event(Action::AccountDeleted)).await?;
+            deletion.stage(&mut tx, edit, reason, admin.caller().event(Action::AccountDeleted)).await?;
         }
 
         if tx.get(&address_key).await?.is_some_and(|entry| entry.user == id) {
@@ -91,7 +91,7 @@ async fn remove_account(
 async fn remove_api_keys(simulation: &Simulation, address: &EmailAddress) -> Result<()> {
     let UseCases { clients, admin, .. } = &simulation.use_cases;
     for owned in clients.list_owned(address).await? {
-        none_if_refused(clients.delete_for_operator(owned.client.key.as_str(), admin.operator().actor()).await)?;
+        none_if_refused(clients.delete_for_admin(owned.client.key.as_str(), admin.caller().actor()).await)?;
     }
     Ok(())
 }

@@ -25,9 +25,9 @@ pub struct KnownAccount {
     /// Whether the account has signed in, and has an address that it has not verified.
     pub has_unverified_address: bool,
     pub has_role: bool,
-    /// Whether it has something that the directory cannot grant, so that only an operator can enable it.
+    /// Whether it has something that the directory cannot grant, so that only an admin can enable it.
     pub is_privileged: bool,
-    /// Whether its entry came back in an earlier run, and no operator has enabled or disabled it.
+    /// Whether its entry came back in an earlier run, and no admin has enabled or disabled it.
     pub has_undecided_return: bool,
     /// All its groups.
     pub groups: Vec<GroupName>,
@@ -40,7 +40,7 @@ impl KnownAccount {
         self.entry.as_ref().map_or(&[], |entry| &entry.groups)
     }
 
-    pub(super) fn groups_from_operators(&self) -> impl Iterator<Item = &GroupName> {
+    pub(super) fn groups_from_admins(&self) -> impl Iterator<Item = &GroupName> {
         self.groups.iter().filter(|group| !self.groups_from_directory().contains(group))
     }
 }

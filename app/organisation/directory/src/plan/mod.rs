@@ -50,7 +50,7 @@ pub struct Plan<'a> {
     /// Those that an administrator must confirm.
     pub waiting_names: Vec<LoginNameChange>,
     pub hold: Option<Hold>,
-    /// The [returning accounts](Self::returning_accounts) that an operator or their end date keeps disabled.
+    /// The [returning accounts](Self::returning_accounts) that an admin or their end date keeps disabled.
     pub kept_disabled: HashSet<UserId>,
     /// The mapped groups to create.
     pub new_groups: Vec<GroupName>,
@@ -301,7 +301,7 @@ impl<'a> Plan<'a> {
         if self.hold.is_some() { Outcome::Held } else { Outcome::Completed }
     }
 
-    /// Returns what operators see of the plan, with complete lists.
+    /// Returns what admins see of the plan, with complete lists.
     pub fn into_report(mut self, is_preview: bool) -> Report {
         // Applying the plan may have added problems.
         self.problems.sort_by_key(|problem| problem.kind);
@@ -325,11 +325,11 @@ impl<'a> Plan<'a> {
     }
 }
 
-/// Returns as many of the `wanted` groups as fit beside those that operators gave. An account keeps the ones it has.
+/// Returns as many of the `wanted` groups as fit beside those that admins gave. An account keeps the ones it has.
 fn groups_within_limit(wanted: &[GroupName], account: Option<&KnownAccount>) -> Vec<GroupName> {
     let current = account.map_or(&[][..], |account| &account.groups);
-    let from_operators = account.into_iter().flat_map(KnownAccount::groups_from_operators);
-    let room = MAX_MEMBERSHIPS.saturating_sub(from_operators.filter(|group| !wanted.contains(group)).count());
+    let from_admins = account.into_iter().flat_map(KnownAccount::groups_from_admins);
+    let room = MAX_MEMBERSHIPS.saturating_sub(from_admins.filter(|group| !wanted.contains(group)).count());
     let mut groups = wanted.to_vec();
     groups.sort_by_key(|group| !current.contains(group));
     groups.truncate(room);

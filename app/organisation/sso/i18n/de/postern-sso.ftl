@@ -107,6 +107,6 @@ oidc-confirm = Bei { $name } anmelden?
 oidc-bad-request = Dieser Anmeldelink funktioniert nicht
     .text = Die Anwendung, die Sie hierher geschickt hat, ist nicht richtig eingerichtet, oder der Link ist unvollständig. Wenn das wieder passiert, wenden Sie sich an { $contact } und nennen Sie diesen Fehler: { $error }.
 
-## OpenID Connect: what operators see
+## OpenID Connect: what admins see
 
 admin-applications = Anwendungen

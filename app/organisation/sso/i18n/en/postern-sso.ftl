@@ -107,6 +107,6 @@ oidc-confirm = Sign in to { $name }?
 oidc-bad-request = This sign-in link does not work
     .text = The application that sent you here is not set up correctly, or the link is incomplete. If this happens again, contact { $contact } and quote this error: { $error }.
 
-## OpenID Connect: what operators see
+## OpenID Connect: what admins see
 
 admin-applications = Applications

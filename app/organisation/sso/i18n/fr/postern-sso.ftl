@@ -107,6 +107,6 @@ oidc-confirm = Se connecter à { $name } ?
 oidc-bad-request = Ce lien de connexion ne fonctionne pas
     .text = L’application d’où vous venez n’est pas configurée correctement, ou le lien est incomplet. Si cela se reproduit, contactez { $contact } en indiquant cette erreur : { $error }.
 
-## OpenID Connect: what operators see
+## OpenID Connect: what admins see
 
 admin-applications = Applications

@@ -39,7 +39,7 @@ impl GateRefusal {
         !matches!(self, Self::Unmatched(_) | Self::Session(Shortfall::Account))
     }
 
-    /// Returns whether the account stays refused until it gets another factor, or an operator acts.
+    /// Returns whether the account stays refused until it gets another factor, or an admin acts.
     pub(crate) const fn is_final_for(self, principal: &Principal) -> bool {
         match self {
             Self::Unmatched(_) | Self::Session(Shortfall::Account) | Self::SecondFactorNeeded => true,
@@ -48,7 +48,7 @@ impl GateRefusal {
         }
     }
 
-    /// Describes the refusal of a request for `path`, for operators.
+    /// Describes the refusal of a request for `path`, for admins.
     pub(crate) fn to_record(self, state: Option<&SessionState>, path: Option<&str>, at: Timestamp) -> RefusedRequest {
         let description = match self {
             Self::Unmatched(Unmatched::NoRule) => "no rule covers the request".to_owned(),

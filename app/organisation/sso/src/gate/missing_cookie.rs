@@ -1,4 +1,4 @@
-//! Tells operators why the scripts of an application have no gate cookie, where a [prefetch](super::prefetch) cannot
+//! Tells admins why the scripts of an application have no gate cookie, where a [prefetch](super::prefetch) cannot
 //! bring it.
 
 use http::{HeaderMap, header};
@@ -47,7 +47,7 @@ impl MissingCookie {
         (is_protected && pass == PassState::Missing).then(|| Self::OtherHost(page.host().to_owned()))
     }
 
-    /// Describes the cause and its cure, for operators.
+    /// Describes the cause and its cure, for admins.
     fn into_record(self, at: Timestamp) -> RefusedRequest {
         let (error, description, value) = match self {
             Self::NotExchanged => (

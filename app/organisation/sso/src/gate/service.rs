@@ -166,7 +166,7 @@ impl Gate {
         checked.map(|()| principal)
     }
 
-    /// Keeps a refusal for operators, if the host belongs to an application.
+    /// Keeps a refusal for admins, if the host belongs to an application.
     pub(super) async fn record_refusal(
         &self,
         catalog: &Catalog,

@@ -44,7 +44,7 @@ pub(super) fn about(
         && let Some(address) = address_of(user)?
     {
         add("email", json!(address.normalized()));
-        // An address that an operator has set is unverified until its first email code.
+        // An address that an admin has set is unverified until its first email code.
         let is_verified = user.find_by_kind(&email_code::KIND).is_some_and(|email| email.last_used_at.is_some());
         add("email_verified", json!(is_verified));
     }

@@ -46,7 +46,7 @@ pub struct OAuthError {
     pub code: ErrorCode,
     /// The `error_description`: English, in ASCII without quotation marks.
     pub description: String,
-    /// The value that was refused. Only operators see it.
+    /// The value that was refused. Only admins see it.
     pub value: Option<String>,
 }
 
@@ -55,7 +55,7 @@ impl OAuthError {
         Self { value: Some(value.into()), ..self }
     }
 
-    /// Logs the refusal, and keeps it for the operators of its application.
+    /// Logs the refusal, and keeps it for the admins of its application.
     pub(super) async fn record(&self, monitor: &Monitor, client_id: &str, network: Network) {
         let Self { code, description, value } = self.clone();
         tracing::info!(target: "postern::oidc", client_id, error = code.name(), description, %network, "refused");

@@ -405,7 +405,7 @@ impl Provider {
         };
         let owner = token.grant.client_id.as_str();
         if owner != application.id {
-            // Only operators learn the reason.
+            // Only admins learn the reason.
             let refusal = InvalidToken.because("the access token belongs to another application");
             refusal.with_value(owner).record(&self.monitor, &application.id, client.network).await;
             return inactive();

@@ -1,4 +1,4 @@
-//! Lifts the lockout of an application. Only the owner and operators can.
+//! Lifts the lockout of an application. Only the owner and admins can.
 
 use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, Result};

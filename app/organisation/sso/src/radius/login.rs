@@ -60,7 +60,7 @@ impl Rejection {
 }
 
 impl Radius {
-    /// Verifies a code, and records the result for the owner and for operators. Success returns the account's groups.
+    /// Verifies a code, and records the result for the owner and for admins. Success returns the account's groups.
     pub(super) async fn log_in(
         &self,
         login: &Login<'_>,
@@ -181,7 +181,7 @@ impl Radius {
     }
 }
 
-/// Returns whether a text may be shown to operators. People also type their passwords as a name.
+/// Returns whether a text may be shown to admins. People also type their passwords as a name.
 fn looks_like_name(text: &str) -> bool {
     is_lower_case_name(text) || QualifiedName::parse(text).is_some_and(|it| is_lower_case_name(it.name))
 }

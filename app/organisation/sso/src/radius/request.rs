@@ -36,7 +36,7 @@ impl Discard {
         self.into()
     }
 
-    /// Tells operators what helps, because the client sees only a timeout.
+    /// Tells admins what helps, because the client sees only a timeout.
     pub const fn description(self) -> &'static str {
         match self {
             Self::UnknownClient => "no single application has this source address in its radius_clients",

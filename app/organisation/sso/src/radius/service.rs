@@ -281,7 +281,7 @@ impl Radius {
         self.report(application, client, reason.name(), reason.description()).await;
     }
 
-    /// Tells operators about a problem with a client, at most once a minute, because source addresses can be forged.
+    /// Tells admins about a problem with a client, at most once a minute, because source addresses can be forged.
     async fn report(&self, application: Option<&Application>, client: IpAddr, error: &'static str, description: &str) {
         let at = self.backend.now();
         if !self.memory.logged_problems.insert((application.map(|it| it.id.clone()), error), at) {

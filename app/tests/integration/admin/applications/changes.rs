@@ -11,12 +11,12 @@ use super::setup::{
     outcome, pass, portal, with_file,
 };
 use crate::admin::roles::with_scopes;
-use crate::harness::{ADA, ResultExt, operator};
+use crate::harness::{ADA, ResultExt, sign_in_admin};
 
 #[tokio::test]
 async fn token_changes_applications_only_with_their_own_scope() {
     let app = portal().await;
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let forge = fields(json!({ "name": "Forge", "redirect_uris": ["https://forge.example.org/callback"] }));
     let redirect = fields(json!({ "redirect_uris": ["https://elsewhere.test/callback"] }));
 
@@ -39,7 +39,7 @@ async fn every_role_reads_and_previews_and_only_administrators_change() {
         member(&app, CAROL, &[]).await;
         app.portal.admin.groups().create(&named("staff")).await.done();
         add(&app, json!({})).await.done();
-        let admin = operator(&app, ADA, role).await.0.as_operator().await.expect("an operator");
+        let admin = sign_in_admin(&app, ADA, role).await.0.as_admin().await.expect("an admin");
         let stricter = fields(json!({ "level": 2 }));
         admin.groups().list().await.done();
         admin.applications().list().await.done();
@@ -70,7 +70,7 @@ async fn every_role_reads_and_previews_and_only_administrators_change() {
 #[tokio::test]
 async fn only_the_command_line_names_a_local_logout_uri() {
     let app = portal().await;
-    let admin = operator(&app, ADA, Role::Administrator).await.0.as_operator().await.expect("an operator");
+    let admin = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin().await.expect("an admin");
     let forge = |uri: &str| {
         fields(json!({ "name": "Forge", "redirect_uris": ["https://example.org/"], "backchannel_logout_uri": uri }))
     };

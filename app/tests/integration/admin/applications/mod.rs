@@ -1,4 +1,4 @@
-//! Groups and applications: who may change them, whom they admit, and what operators learn about them.
+//! Groups and applications: who may change them, whom they admit, and what admins learn about them.
 
 pub mod setup;
 

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::setup::{fields, named, portal, with_file};
 use crate::admin::roles::with_scopes;
 use crate::harness::accounts::BOB;
-use crate::harness::{ADA, ResultExt, TestApp, operator};
+use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
 
 async fn add(app: &TestApp, settings: Value) -> Result<ApplicationCredentials, AdminError<ApplicationRefusal>> {
     app.portal.admin.applications().register(&fields(settings)).await
@@ -70,9 +70,9 @@ async fn unknown_recipe_and_missing_or_unsafe_address_are_refused() {
 }
 
 #[tokio::test]
-async fn recipe_sets_no_local_logout_uri_for_an_operator_who_may_not() {
+async fn recipe_sets_no_local_logout_uri_for_an_admin_who_may_not() {
     let app = portal().await;
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let token = with_scopes(&ada, &[ManageApplications]).await;
     token.applications().register(&fields(nextcloud("http://localhost:8080"))).await.expect("an application");
 
@@ -147,18 +147,18 @@ async fn administrator_gets_a_new_group_whose_name_no_group_or_file_has() {
 async fn refused_application_with_an_administrator_leaves_nothing_behind() {
     let app = portal().await;
     let admin = &app.portal.admin;
-    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let token = with_scopes(&ada, &[ManageApplications]).await;
     add(&app, nextcloud("example.org")).await.expect("an application");
 
-    for (operator, account, recipe, refusal) in [
+    for (caller, account, recipe, refusal) in [
         (admin, ADA, "nextcloud", ApplicationRefusal::NameTaken),
         (admin, ADA, "outline", ApplicationRefusal::NoAdminRole),
         (admin, BOB, "grafana", RequestRefusal::NoAccount.into()),
         (&token, ADA, "grafana", RequestRefusal::Forbidden.into()),
     ] {
         let settings = json!({ "recipe": { "id": recipe, "url": "example.com" } });
-        assert_eq!(add_for(operator, account, settings).await.refusal(), refusal);
+        assert_eq!(add_for(caller, account, settings).await.refusal(), refusal);
     }
 
     assert!(admin.groups().list().await.done().is_empty());

@@ -120,7 +120,7 @@ async fn enrolment_cannot_be_confirmed() {
 }
 
 #[tokio::test]
-async fn what_cannot_be_a_code_is_not_counted_and_the_operator_is_told_once() {
+async fn what_cannot_be_a_code_is_not_counted_and_the_admin_is_told_once() {
     let (ssh, ada, phone) = ssh_and_ada().await;
     assert_eq!(ssh.log_in(ADA, format!("Winter.2026{}", phone.code(ssh.app.now()))).await, Reject);
     let shown = ssh.app.portal.admin.applications().get(&ssh.id).await.done().refusals;
@@ -139,7 +139,7 @@ async fn what_cannot_be_a_code_is_not_counted_and_the_operator_is_told_once() {
 }
 
 #[tokio::test]
-async fn chap_ms_chap_and_eap_are_rejected_and_the_operator_is_told() {
+async fn chap_ms_chap_and_eap_are_rejected_and_the_admin_is_told() {
     let ms_chap = |vendor_type: u8| [[0, 0, 1, 55, vendor_type, 52].as_slice(), &[0; 50]].concat();
     let methods = [
         (CHAP_PASSWORD, vec![1; 17]),

@@ -178,7 +178,7 @@ async fn unlocking_lifts_no_other_lockout() {
 }
 
 #[tokio::test]
-async fn operator_lifts_the_lockout_and_the_back_off() {
+async fn admin_lifts_the_lockout_and_the_back_off() {
     let (ssh, _, phone) = ssh_and_ada().await;
     let vpn = Client::vpn(&ssh.app).await;
     lock(&ssh, &phone).await;

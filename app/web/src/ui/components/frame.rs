@@ -36,7 +36,7 @@ pub fn SidebarPage(sidebar: Sidebar, children: Children) -> impl IntoView {
 pub struct Sidebar {
     /// The links, in lists that rules divide.
     pub lists: Vec<Vec<SidebarLink>>,
-    /// The name of the operator's role.
+    /// The name of the admin's role.
     pub role: String,
 }
 

@@ -179,7 +179,7 @@ async fn access_by_domain_asks_a_passkey_user_for_an_email_code_after_90_days() 
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn address_set_by_an_operator_needs_an_email_code_for_applications_and_api_keys() {
+async fn address_set_by_an_admin_needs_an_email_code_for_applications_and_api_keys() {
     let (app, _rules) = open(Backend::redis(), &[]).await;
     let address = "https://wiki.example.org/";
     let mut key = Authenticator::new(1);

@@ -282,7 +282,7 @@ async fn account_page_signs_out_one_device_whose_session_has_timed_out() {
 }
 
 #[tokio::test]
-async fn operator_signs_out_one_device_of_the_named_account() {
+async fn admin_signs_out_one_device_of_the_named_account() {
     let (app, receiver, notes, mut lost) = portal_with_logouts().await;
     let admin = &app.services().admin;
     let ended = notes.sign_in(&mut lost, &[ALL_SCOPES]).await;

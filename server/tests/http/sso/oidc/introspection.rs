@@ -42,7 +42,7 @@ async fn own_access_token_is_active_with_the_claims_of_its_scopes() {
 }
 
 #[tokio::test]
-async fn token_of_another_client_is_inactive_and_operators_see_why() {
+async fn token_of_another_client_is_inactive_and_admins_see_why() {
     let (app, wiki, mut browser) = portal().await;
     let mail = Client::register(&app, settings("Mail")).await;
     let tokens = wiki.sign_in(&mut browser, &[ALL_SCOPES]).await;

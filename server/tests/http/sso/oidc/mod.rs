@@ -1,4 +1,4 @@
-//! The OpenID provider, as applications, browsers and operators use it.
+//! The OpenID provider, as applications, browsers and admins use it.
 
 pub mod client;
 mod conformance;

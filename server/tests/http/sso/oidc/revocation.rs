@@ -26,7 +26,7 @@ enum Cause {
     FactorsReset,
     SignedOut,
     EndedByOtherSession,
-    EndedByOperator,
+    EndedByAdmin,
     DeviceSignedOut,
     Deleted,
 }
@@ -54,7 +54,7 @@ impl Cause {
             Self::EndedByOtherSession => {
                 owner.sign_in_again(app, address).await.post_form(forms::END_OTHERS, &[]).await;
             }
-            Self::EndedByOperator => admin.accounts().end_all_sessions(&address).await.expect("an account"),
+            Self::EndedByAdmin => admin.accounts().end_all_sessions(&address).await.expect("an account"),
             Self::DeviceSignedOut => {
                 let device = admin.inspection().account(&address).await.expect("an account").devices.remove(0);
                 admin
@@ -235,7 +235,7 @@ async fn stricter_settings_stop_tokens_at_once_and_send_logouts() {
 /// Waits until the page of the application "Notes" shows a logout that failed with this status.
 async fn wait_for_refusal(app: &TestApp, status: &str) {
     app.services().upkeep.catch_up().await.expect("a store");
-    until("the failure is shown to operators", async || {
+    until("the failure is shown to admins", async || {
         let refusals = app.services().admin.applications().get("Notes").await.expect("an application").refusals;
         refusals.iter().any(|refusal| refusal.value.as_deref() == Some(status))
     })

@@ -12,7 +12,7 @@ use testkit::openapi::OpenApi;
 use testkit::phone::Phone;
 use testkit::portal::with_unknown_ids;
 
-use crate::admin::roles::{create_token, operator};
+use crate::admin::roles::{create_token, sign_in_admin};
 use crate::vault::api::oversized_len;
 use crate::web::input::invalid::enrolled_visitor;
 
@@ -34,7 +34,8 @@ impl Sender {
         let (mut browser, before) = enrolled_visitor(app).await;
         let description = browser.openapi_document().await;
         let client = client(app, &mut browser).await;
-        let admin_token = create_token(&mut operator(app, Some(Role::Administrator)).await, Role::Administrator).await;
+        let admin_token =
+            create_token(&mut sign_in_admin(app, Some(Role::Administrator)).await, Role::Administrator).await;
         let mut sender = Self {
             browser,
             before,

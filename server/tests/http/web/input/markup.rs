@@ -14,7 +14,7 @@ use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::visit::{begin_totp, enrol_totp, request_email_code, verify_address, visitor};
 
-use crate::admin::roles::{operator, register_application};
+use crate::admin::roles::{register_application, sign_in_admin};
 use crate::mfa_api::page::{activate_new_key, verified_visitor};
 
 const OWNER: &str = "owner@example.org";
@@ -195,7 +195,7 @@ impl Crawler {
 
     /// Submits every payload to the admin console: in forms, in filters, and as a name that its pages show.
     async fn admin_console(&mut self, app: &TestApp) {
-        let mut browser = operator(app, Some(Role::Administrator)).await;
+        let mut browser = sign_in_admin(app, Some(Role::Administrator)).await;
         self.post_forms(&mut browser, &ADMIN_FORMS).await;
         let id = app.services().admin.inspection().account(&ADA).await.expect("an account").id;
         let client_id = register_application(app, "Wiki", false).await;

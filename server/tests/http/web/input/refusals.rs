@@ -13,7 +13,7 @@ use testkit::browser::Browser;
 use testkit::phone::Phone;
 use testkit::visit::{enrol_totp, visitor};
 
-use crate::admin::roles::{REDIRECT_URI, application_fields, operator, register_application};
+use crate::admin::roles::{REDIRECT_URI, application_fields, register_application, sign_in_admin};
 use crate::console::api_keys::create_key;
 use crate::sign_in::step_up::add_key;
 use crate::sso::oidc::client::{declare, settings};
@@ -105,10 +105,10 @@ async fn every_form_rejection_shows_a_distinct_message() {
     assert_eq!(all_forms, seen);
 }
 
-/// Checks the form with which an operator would remove their own end date.
+/// Checks the form with which an admin would remove their own end date.
 async fn check_own_end_date(collector: &mut ErrorCollector) {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let admin = &app.services().admin;
 
     // The last administrator gets no end date.
@@ -175,7 +175,7 @@ async fn check_adding_methods(collector: &mut ErrorCollector) {
 /// Checks the forms of the admin console, and those for names and hardware tokens.
 async fn check_administrator(collector: &mut ErrorCollector) {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let interns = GroupFields { name: Some("interns".into()), description: None };
     let interns = app.services().admin.groups().create(&interns).await.expect("a group");
     let id = &*app.services().admin.inspection().account(&ADA).await.expect("an account").id;

@@ -1,4 +1,4 @@
-//! Decides whether the operator has confirmed the changes that wait in a plan, and records that they have.
+//! Decides whether the admin has confirmed the changes that wait in a plan, and records that they have.
 
 use postern_core::engine::InternalError;
 use postern_directory::plan::Plan;
@@ -12,11 +12,11 @@ use crate::error::AdminError;
 /// What a request means for the changes that wait.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Confirmation {
-    /// The operator has confirmed nothing, or nothing waits any more.
+    /// The admin has confirmed nothing, or nothing waits any more.
     Absent,
-    /// The operator has confirmed exactly these changes.
+    /// The admin has confirmed exactly these changes.
     Valid,
-    /// The operator has confirmed other changes, or has lost their role since the run began.
+    /// The admin has confirmed other changes, or has lost their role since the run began.
     Outdated,
 }
 
@@ -50,12 +50,12 @@ impl DirectoryRun {
     }
 
     async fn commit_confirmation(&self, changes: usize) -> Result<()> {
-        let DirectoryService { operator, backend, audit, .. } = &self.service;
+        let DirectoryService { admin, backend, audit, .. } = &self.service;
         let mut tx = backend.begin();
         loop {
-            operator.authorise_again(&mut tx).await?;
+            admin.authorise_again(&mut tx).await?;
             self.active.stage_confirmation(&mut tx).await?;
-            audit.stage(&mut tx, operator.event(Action::DirectoryConfirmed).detail(changes))?;
+            audit.stage(&mut tx, admin.event(Action::DirectoryConfirmed).detail(changes))?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }

@@ -21,7 +21,7 @@ use self::confirmation::Confirmation;
 use super::error::{DirectoryRefusal, Result};
 use super::service::DirectoryService;
 
-/// What an operator wants of a run.
+/// What an admin wants of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DirectoryRequest {
     /// Read the directory, and count what it has.
@@ -70,17 +70,17 @@ impl DirectoryService {
     /// Begins a run.
     ///
     /// # Errors
-    /// `NotConfigured`, or `Busy` during another run. Fails if the operator may not manage accounts, or may not
+    /// `NotConfigured`, or `Busy` during another run. Fails if the admin may not manage accounts, or may not
     /// change the account that is to be linked.
     pub async fn begin_run(&self, request: DirectoryRequest) -> Result<DirectoryRun> {
-        self.operator.require(ManageAccounts)?;
+        self.admin.require(ManageAccounts)?;
         self.directory.settings().ok_or(DirectoryRefusal::NotConfigured)?;
         if let DirectoryRequest::Link { address, .. } = &request
             && let Some(found) = self.repository.find_by_address(address, self.backend.now()).await?
         {
-            self.as_operator.check_may_link(&found.user)?;
+            self.as_admin.check_may_link(&found.user)?;
         }
-        let active = self.directory.begin(request.kind(), self.operator.actor().name.clone()).await?;
+        let active = self.directory.begin(request.kind(), self.admin.actor().name.clone()).await?;
         Ok(DirectoryRun { service: self.clone(), request, active: active.ok_or(DirectoryRefusal::Busy)? })
     }
 
@@ -99,9 +99,9 @@ impl DirectoryService {
     pub async fn run_if_due(&self) -> Result<Option<RunResult>, InternalError> {
         let Some(active) = self.directory.begin(RunKind::Scheduled, None).await? else { return Ok(None) };
 
-        // Nobody has asked for this run, so the directory is its operator too.
-        let operator = self.as_directory.operator.clone();
-        let service = Self { operator, as_operator: Arc::clone(&self.as_directory), ..self.clone() };
+        // Nobody has asked for this run, so the directory is its actor too.
+        let admin = self.as_directory.admin.clone();
+        let service = Self { admin, as_admin: Arc::clone(&self.as_directory), ..self.clone() };
         DirectoryRun { service, request: DirectoryRequest::Sync, active }.finish().await.map(Some)
     }
 }
@@ -125,7 +125,7 @@ impl DirectoryRun {
             run.fail(Failure::Store);
             None
         });
-        let run = self.active.end(run, report.as_ref(), self.service.operator.is_command_line()).await?;
+        let run = self.active.end(run, report.as_ref(), self.service.admin.is_command_line()).await?;
         log(&run);
         Ok(RunResult { run, report })
     }
@@ -166,7 +166,7 @@ impl DirectoryRun {
         Ok(Some(report))
     }
 
-    /// Applies what needs no confirmation, and what the operator has confirmed. Sets the outcome of `run`.
+    /// Applies what needs no confirmation, and what the admin has confirmed. Sets the outcome of `run`.
     async fn confirm_and_apply(&self, plan: &mut Plan<'_>, run: &mut Run) -> Result<(), InternalError> {
         let confirmation = self.record_confirmation(plan).await?;
         if confirmation == Confirmation::Valid {
@@ -201,7 +201,7 @@ impl DirectoryRun {
 
         let mut failure = None;
         for change in std::mem::take(&mut plan.changes) {
-            let actor = if change.is_resolution { &self.service.as_operator } else { &self.service.as_directory };
+            let actor = if change.is_resolution { &self.service.as_admin } else { &self.service.as_directory };
             let problem = actor.apply_directory_change(&change, invites).await?;
             if problem == Some(EntryProblemKind::NotApplied) && change.takes_access() {
                 failure = Some(Failure::AccessNotEnded);

@@ -153,7 +153,7 @@ impl Draft {
         Self { baseline, ..self }
     }
 
-    /// Applies what the operator has changed in a form to settings that somebody else has saved since. A rule is
+    /// Applies what the admin has changed in a form to settings that somebody else has saved since. A rule is
     /// recognised by its path and methods. If it is gone, the draft adds a new one.
     pub fn rebase(self, application: &ApplicationView) -> Self {
         let shown = &self.baseline;

@@ -25,7 +25,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageApplications)?;
+    admin.caller().require(ManageApplications)?;
     let (link, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
         return Ok(back_to(&application, ApplicationRefusal::ReadOnly));

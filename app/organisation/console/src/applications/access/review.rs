@@ -68,7 +68,7 @@ impl Review {
 }
 
 async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageApplications)?;
+    admin.caller().require(ManageApplications)?;
     let (draft, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
         return Ok(back_to(&application, ApplicationRefusal::ReadOnly));
@@ -238,7 +238,7 @@ async fn save(
     opens_enrolment: bool,
 ) -> Result<ChangeReport> {
     let admin = authorize().await?;
-    admin.operator().require(ManageApplications)?;
+    admin.caller().require(ManageApplications)?;
     let application = admin.applications().get(&draft.id).await?.application;
     let settings = draft.settings(&admin, &application).await?;
     let change = ReviewedChange { settings, version: &draft.version, digest, start, sends_reminders, opens_enrolment };

@@ -48,7 +48,7 @@ use crate::portal::Portal;
 
 #[derive(Debug, Args)]
 #[command(arg_required_else_help = false)]
-pub struct OperatorArgs<C: Subcommand> {
+pub struct CommandArgs<C: Subcommand> {
     #[command(subcommand)]
     pub command: C,
     /// Prints JSON
@@ -76,7 +76,7 @@ pub enum ApiKeysSubcommand {
 /// # Errors
 ///
 /// Fails as [`run`] does, or if an input file is unreadable or belongs to another API key.
-pub async fn api_keys(portal: &dyn Portal, config: &Config, args: OperatorArgs<ApiKeysSubcommand>) -> Result<()> {
+pub async fn api_keys(portal: &dyn Portal, config: &Config, args: CommandArgs<ApiKeysSubcommand>) -> Result<()> {
     match args.command {
         ApiKeysSubcommand::Request(command) => run(portal, config, Request::ApiKeys(command), args.json).await,
         ApiKeysSubcommand::Rotate(keys) => run(portal, config, keys.into_request()?, args.json).await,
@@ -158,7 +158,7 @@ mod tests {
     fn parse(line: &str) -> Result<(Request, bool), clap::Error> {
         Ok(match crate::parse(format!("postern {line} --address 127.0.0.1:0").split_whitespace())?.command {
             Command::Accounts(args) => (Request::Accounts(args.command), args.json),
-            Command::ApiKeys(OperatorArgs { command: ApiKeysSubcommand::Request(command), json }) => {
+            Command::ApiKeys(CommandArgs { command: ApiKeysSubcommand::Request(command), json }) => {
                 (Request::ApiKeys(command), json)
             }
             other => panic!("{other:?}"),

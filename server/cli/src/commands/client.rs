@@ -47,7 +47,7 @@ pub(super) async fn send(
     }
 
     let services = portal.open(config).await?;
-    let user = process::current_operator();
+    let user = process::current_actor_name();
     let needs_backup = config.backup.is_some() && !request.is_read_only();
     // Only the embedded store has commit numbers, and a journal.
     let commit_before = if needs_backup { services.maintenance.last_commit().await.ok().flatten() } else { None };
@@ -92,7 +92,7 @@ async fn receive(replies: impl Stream<Item = Reply>, mut on_reply: impl FnMut(Re
     bail!(Failure("the portal stopped before the command finished".to_owned()))
 }
 
-/// A connection to the operator socket, for one request.
+/// A connection to the command socket, for one request.
 pub(crate) struct Connection(UnixStream);
 
 impl Connection {

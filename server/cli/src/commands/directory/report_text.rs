@@ -9,7 +9,7 @@ use postern_directory::{
 };
 use postern_platform::shell;
 
-use crate::operator::text::{lines, list};
+use crate::commands::text::{lines, list};
 
 /// More joiners than this are summarised. All other changes are always listed.
 pub(super) const MAX_LISTED_JOINERS: usize = 50;

@@ -1,4 +1,4 @@
-//! Runs operator commands of the real binary against a seeded store, with or without a running server.
+//! Runs commands of the real binary against a seeded store, with or without a running server.
 
 use std::fs;
 use std::path::PathBuf;

@@ -28,7 +28,7 @@ pub(crate) struct Identity {
 }
 
 impl Identity {
-    /// Returns an operator who may do everything.
+    /// Returns an admin who may do everything.
     pub fn unrestricted(kind: ActorKind, name: Option<String>) -> Self {
         let actor = Actor { kind, name, ..Actor::ANONYMOUS };
         Self {
@@ -42,9 +42,9 @@ impl Identity {
     }
 }
 
-/// Checks what one operator may do, and attributes audit events to them.
+/// Checks what one admin may do, and attributes audit events to them.
 #[derive(Clone)]
-pub struct Operator {
+pub struct Admin {
     pub(crate) identity: Arc<Identity>,
     pub(crate) attempt: Arc<Attempt>,
     /// Whether the session's console passkey was verified for this request alone.
@@ -54,7 +54,7 @@ pub struct Operator {
     audit: AuditLog,
 }
 
-impl Operator {
+impl Admin {
     pub(crate) fn new(identity: Identity, backend: Arc<Backend>, editor: Arc<AccountEditor>, audit: AuditLog) -> Self {
         Self { identity: Arc::new(identity), attempt: Arc::default(), has_own_assertion: false, backend, editor, audit }
     }
@@ -63,17 +63,17 @@ impl Operator {
         &self.identity.actor
     }
 
-    /// Returns whether the operator has access to the store itself.
+    /// Returns whether the admin has access to the store itself.
     pub(crate) fn is_command_line(&self) -> bool {
         self.identity.actor.kind == ActorKind::CommandLine
     }
 
-    /// Returns whether the operator has a permission, even if using it needs a step-up.
+    /// Returns whether the admin has a permission, even if using it needs a step-up.
     pub fn has(&self, permission: Permission) -> bool {
         self.identity.permissions.contains(&permission)
     }
 
-    /// Checks that the operator may use a permission now.
+    /// Checks that the admin may use a permission now.
     ///
     /// # Errors
     ///
@@ -86,12 +86,12 @@ impl Operator {
         }
     }
 
-    /// Checks that the operator may change this account. Whoever could change an account with a role could take it over.
+    /// Checks that the admin may change this account. Whoever could change an account with a role could take it over.
     pub(crate) fn check_target(&self, user: &User) -> Result<(), RequestRefusal> {
         if user.role().is_some() { self.require(Permission::ManageRoles) } else { Ok(()) }
     }
 
-    /// Refuses an action on the operator's own account, unless it is [allowed](AccountAction::is_allowed_on_own_account).
+    /// Refuses an action on the admin's own account, unless it is [allowed](AccountAction::is_allowed_on_own_account).
     pub(crate) fn check_own_account(&self, action: AccountAction, account: UserId) -> Result<(), RequestRefusal> {
         if self.identity.actor.id == Some(account) && !action.is_allowed_on_own_account() {
             return Err(self.refuse(RequestRefusal::OWN_ACCOUNT, "own account"));
@@ -99,7 +99,7 @@ impl Operator {
         Ok(())
     }
 
-    /// Checks that the operator is a person. A stolen admin token must not produce a role that outlasts it.
+    /// Checks that the admin is a person. A stolen admin token must not produce a role that outlasts it.
     pub(crate) fn require_person(&self) -> Result<(), RequestRefusal> {
         if self.identity.actor.kind == ActorKind::AdminToken {
             return Err(self.refuse(RequestRefusal::NotWithToken, "not with a token"));
@@ -107,22 +107,22 @@ impl Operator {
         Ok(())
     }
 
-    /// Checks that the operator may let somebody use a role, or use it for longer. A recent proof is not enough for a
+    /// Checks that the admin may let somebody use a role, or use it for longer. A recent proof is not enough for a
     /// session, because a copy of its cookie has that too.
     pub(crate) fn require_assertion(&self) -> Result<(), RequestRefusal> {
         self.require_person()?;
         if self.identity.session.is_some() && !self.has_own_assertion { Err(step_up()) } else { Ok(()) }
     }
 
-    /// Records that the operator has tried something that they may not do. `missing` says what they lack.
+    /// Records that the admin has tried something that they may not do. `missing` says what they lack.
     pub(crate) fn refuse<R>(&self, refusal: R, missing: &str) -> R {
-        let event = self.event(Action::OperatorRefused).detail(missing);
+        let event = self.event(Action::AdminRefused).detail(missing);
         self.audit.count_failure(AuditEvent { values: self.attempt.values(), ..event });
         refusal
     }
 
-    /// Stamps something that the operator issues, so that it ends with their role or token. Returns `None` if the
-    /// operator has no account.
+    /// Stamps something that the admin issues, so that it ends with their role or token. Returns `None` if the
+    /// admin has no account.
     pub(crate) async fn issue(&self, tx: &mut Transaction<'_>) -> Result<Option<Issuer>> {
         let Some(id) = self.identity.actor.id else { return Ok(None) };
         self.authorise_again(tx).await?;
@@ -134,7 +134,7 @@ impl Operator {
         Ok(Some(Issuer { account: id, change, token }))
     }
 
-    /// Makes the commit depend on the operator's role, which may have ended since the request was authorised. Otherwise
+    /// Makes the commit depend on the admin's role, which may have ended since the request was authorised. Otherwise
     /// two administrators could lock each other out at the same moment.
     pub(crate) async fn authorise_again(&self, tx: &mut Transaction<'_>) -> Result<()> {
         let Some(id) = self.identity.actor.id else { return Ok(()) };
@@ -142,7 +142,7 @@ impl Operator {
         if self.is_still_authorised(&user) { Ok(()) } else { Err(RequestRefusal::Forbidden.into()) }
     }
 
-    /// Returns whether the operator's session or token still has its permissions. `user` is the operator's account.
+    /// Returns whether the admin's session or token still has its permissions. `user` is the admin's account.
     pub(crate) fn is_still_authorised(&self, user: &User) -> bool {
         let Identity { actor, permissions, session, .. } = &*self.identity;
         let has_permissions =
@@ -153,7 +153,7 @@ impl Operator {
         has_permissions && (has_session || has_token) && !user.has_ended(self.backend.now())
     }
 
-    /// Returns an audit event by this operator.
+    /// Returns an audit event by this admin.
     pub fn event(&self, action: Action) -> AuditEvent {
         let event = self.audit.event(action, self.identity.actor.clone(), self.identity.network);
         AuditEvent { level: self.identity.key.map(|_| FactorLevel::Key.number()), ..event }

@@ -1,4 +1,4 @@
-//! Executes operator requests, either in the server or directly in the CLI process.
+//! Executes the requests of commands, either in the server or directly in the CLI process.
 
 mod checks;
 mod directory;
@@ -36,13 +36,13 @@ use super::protocol::{
     InvitationsCommand, InviteArgs, Output, Reply, Request, RoleCommand,
 };
 use super::{apps_text, diagnosis_text, recipes, text};
-use crate::portal::OperatorServices;
+use crate::portal::CommandServices;
 use crate::start_conditions::StartConditions;
 
 /// Executes and logs a request. `user` names the caller's Unix user, and who ran `sudo`. `process` is `None` unless
 /// this process serves the portal.
 pub(super) async fn execute(
-    services: &OperatorServices,
+    services: &CommandServices,
     request: Request,
     user: &str,
     process: Option<&dyn Process>,
@@ -74,7 +74,7 @@ pub(super) async fn execute(
     let _ = replies.send(reply).await;
 }
 
-async fn abandon_other_histories(services: &OperatorServices) -> Reply {
+async fn abandon_other_histories(services: &CommandServices) -> Reply {
     let mut lines = vec!["The store goes on as it is. Repeat any revocation that it has lost.\n".to_owned()];
     if let Some(directory) = &services.backup.directory {
         let target = match directory.abandon_other_histories().await {
@@ -93,14 +93,14 @@ async fn abandon_other_histories(services: &OperatorServices) -> Reply {
 
 /// Returns the last reply. Streaming stops early if the caller disconnects.
 async fn dispatch(
-    services: &OperatorServices,
+    services: &CommandServices,
     admin: &Administration,
     request: Request,
     process: Option<&dyn Process>,
     replies: &Sender<Reply>,
 ) -> Result<Reply, CommandError> {
-    let OperatorServices { clients, maintenance, .. } = services;
-    let actor = admin.operator().actor();
+    let CommandServices { clients, maintenance, .. } = services;
+    let actor = admin.caller().actor();
     // The other requests record their own events.
     if matches!(
         request,
@@ -109,7 +109,7 @@ async fn dispatch(
             | Request::RotateKeys { .. }
             | Request::AcceptLoss { .. }
     ) {
-        services.audit.record(admin.operator().event(Action::CommandRun).detail(request.name())).await?;
+        services.audit.record(admin.caller().event(Action::CommandRun).detail(request.name())).await?;
     }
 
     Ok(Reply::Done(match request {
@@ -162,7 +162,7 @@ async fn dispatch(
             // A store that has stopped accepting writes needs a backup most.
             best_effort(
                 "audit event",
-                services.audit.record(admin.operator().event(Action::CommandRun).detail("backup")).await,
+                services.audit.record(admin.caller().event(Action::CommandRun).detail("backup")).await,
             );
             let mut export = Export::begin(&services.backup, after, false).await?;
             while let Some(chunk) = export.next_chunk().await?
@@ -185,8 +185,8 @@ async fn dispatch(
     }))
 }
 
-async fn setup_link(services: &OperatorServices, admin: &Administration) -> Result<Output, CommandError> {
-    match services.setup.issue_link(admin.operator().actor()).await? {
+async fn setup_link(services: &CommandServices, admin: &Administration) -> Result<Output, CommandError> {
+    match services.setup.issue_link(admin.caller().actor()).await? {
         Some(link) => Ok(Output::new(&link, text::setup_link)),
         None => Err(CommandError::Refused { code: "has-administrator", message: text::HAS_ADMINISTRATOR.to_owned() }),
     }
@@ -303,7 +303,7 @@ async fn invite(admin: &Administration, args: InviteArgs) -> postern_admin::Resu
 }
 
 async fn apps(
-    services: &OperatorServices,
+    services: &CommandServices,
     admin: &Administration,
     command: AppsCommand,
     replies: &Sender<Reply>,
@@ -355,12 +355,12 @@ async fn apps(
 
 async fn api_keys(clients: &Clients, admin: &Administration, command: ApiKeysCommand) -> Result<Output, CommandError> {
     let service = admin.api_keys();
-    let actor = admin.operator().actor();
+    let actor = admin.caller().actor();
     let done = |()| Output::done();
 
     Ok(match command {
         ApiKeysCommand::Create { owner } => {
-            let (key, secret) = clients.create_for_operator(&owner, actor).await?;
+            let (key, secret) = clients.create_for_admin(&owner, actor).await?;
             let secret = secret.to_text();
             Output::new(&json!({ "key": key, "secret": secret }), |_| text::credentials(&key, &secret))
         }
@@ -370,7 +370,7 @@ async fn api_keys(clients: &Clients, admin: &Administration, command: ApiKeysCom
         }
         ApiKeysCommand::Suspend(client) => done(service.suspend(&service.handle(&client.key)).await?),
         ApiKeysCommand::Resume(client) => done(service.resume(&service.handle(&client.key)).await?),
-        ApiKeysCommand::Delete(client) => done(clients.delete_for_operator(client.target.key.as_str(), actor).await?),
+        ApiKeysCommand::Delete(client) => done(clients.delete_for_admin(client.target.key.as_str(), actor).await?),
     })
 }
 

@@ -1,4 +1,4 @@
-//! Operator commands. The same types define the CLI arguments and the socket's JSON Lines protocol.
+//! The commands. The same types define the CLI arguments and the socket's JSON Lines protocol.
 
 use std::net::IpAddr;
 

@@ -301,8 +301,8 @@ fn locked_applications(account: &AccountView) -> Option<String> {
 }
 
 fn event(EventView { at, what, factor, network, application, reason }: &EventView) -> String {
-    // What an operator does is logged with a placeholder for the kind of factor.
-    let factor = (*network != EventSource::Operator.to_string()).then_some(factor);
+    // What an admin does is logged with a placeholder for the kind of factor.
+    let factor = (*network != EventSource::Admin.to_string()).then_some(factor);
     let subject = application.as_ref().or(factor).map(|subject| format!(", {subject}")).unwrap_or_default();
     let reason = reason.as_ref().map(|reason| format!(" ({})", reason.replace('_', " "))).unwrap_or_default();
     sanitize(&format!("  {at}  {}{reason}{subject}, from {network}", split_camel_case(what)))
@@ -311,7 +311,7 @@ fn event(EventView { at, what, factor, network, application, reason }: &EventVie
 fn disabled(account: &AccountView) -> Option<String> {
     let since = account.disabled_at.as_ref()?;
     let mut causes = account.disabled_by.iter().map(|by| match by {
-        DisabledBy::Operator => "manually",
+        DisabledBy::Admin => "manually",
         DisabledBy::Directory => "by the directory",
         DisabledBy::EndDate => "by its end date",
     });
@@ -535,7 +535,7 @@ mod tests {
     }
 
     #[test]
-    fn event_of_an_operator_names_no_factor() {
+    fn event_of_an_admin_names_no_factor() {
         let removal = |factor: &str, network: String| {
             event(&EventView {
                 at: "noon".to_owned(),
@@ -546,10 +546,7 @@ mod tests {
                 reason: None,
             })
         };
-        assert_eq!(
-            removal("email", EventSource::Operator.to_string()),
-            "  noon  removed, from an operator of the portal"
-        );
+        assert_eq!(removal("email", EventSource::Admin.to_string()), "  noon  removed, from an operator of the portal");
         assert_eq!(removal("totp", "192.0.2.7".to_owned()), "  noon  removed, totp, from 192.0.2.7");
     }
 

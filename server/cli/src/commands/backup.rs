@@ -84,7 +84,7 @@ async fn write_and_mark_moved(
     // An instance may have started on Redis meanwhile.
     check_stopped(config).await?;
     services.maintenance.mark_moved().await?;
-    let user = process::current_operator();
+    let user = process::current_actor_name();
     tracing::info!(target: "postern::operator", command = "backup --move", user, result = "done", "command");
     Ok(contents.values)
 }

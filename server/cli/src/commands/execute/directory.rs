@@ -7,15 +7,15 @@ use postern_core::engine::InternalError;
 use tokio::sync::mpsc::Sender;
 use tokio::time::sleep;
 
-use crate::operator::protocol::{DirectoryCommand, DirectorySummary, FinishedRun, Output, Reply, sync_request};
-use crate::portal::OperatorServices;
+use crate::commands::protocol::{DirectoryCommand, DirectorySummary, FinishedRun, Output, Reply, sync_request};
+use crate::portal::CommandServices;
 
 /// How often a run reports its progress, which also keeps the connection alive while it waits for the directory.
 const PROGRESS_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The result of a run is sent to `replies`. A run goes on if the caller disconnects.
 pub async fn execute(
-    services: &OperatorServices,
+    services: &CommandServices,
     admin: &Administration,
     command: DirectoryCommand,
     replies: &Sender<Reply>,

@@ -1,8 +1,8 @@
-//! The operator socket of a running portal: a file in the data directory that only the portal's own user can open.
+//! The command socket of a running portal: a file in the data directory that only the portal's own user can open.
 //! Commands need it because only one process can open the embedded store. With Redis, only `doctor` uses it.
 //!
-//! Many container volumes are world-writable, so that anybody could replace the file. Each end therefore asks the kernel
-//! which user is at the other.
+//! Many container volumes are world-writable, so that anybody could replace the file. Each end therefore asks the
+//! kernel which user is at the other.
 
 use std::fs::{self, Permissions};
 use std::io;
@@ -29,7 +29,7 @@ use tokio_util::sync::WaitForCancellationFutureOwned;
 use super::execute::execute;
 use super::protocol::{Caller, Failure, Reply};
 use super::text::json_line;
-use crate::portal::OperatorServices;
+use crate::portal::CommandServices;
 
 /// Maximum request size, chosen to fit an imported file.
 const MAX_REQUEST_BYTES: u64 = 8 << 20;
@@ -72,14 +72,14 @@ pub(super) fn peer(stream: &UnixStream) -> io::Result<Uid> {
     Ok(Uid::from_raw(stream.peer_cred()?.uid()))
 }
 
-/// Binds the operator socket and returns a future that serves it until `stop` resolves.
+/// Binds the command socket and returns a future that serves it until `stop` resolves.
 pub fn listen_for_commands(
     config: &Config,
-    services: OperatorServices,
+    services: CommandServices,
     server: Arc<dyn Process>,
     stop: WaitForCancellationFutureOwned,
 ) -> BoxFuture<'static, ()> {
-    let socket = OperatorSocket::open(&config.data_dir);
+    let socket = CommandSocket::open(&config.data_dir);
     if let Err(error) = &socket {
         tracing::warn!(%error, "the operator socket cannot be created: commands cannot reach this process");
     }
@@ -93,13 +93,13 @@ pub fn listen_for_commands(
 
 /// The listening socket. Dropping it removes its file.
 #[derive(Debug)]
-struct OperatorSocket {
+struct CommandSocket {
     listener: UnixListener,
     path: PathBuf,
     inode: u64,
 }
 
-impl OperatorSocket {
+impl CommandSocket {
     /// Creates the socket, and replaces one that an earlier process left behind. If instances on Redis share a
     /// data directory, the last one to start gets the socket.
     fn open(dir: &Path) -> io::Result<Self> {
@@ -112,7 +112,7 @@ impl OperatorSocket {
     }
 
     /// Serves until `stop`, then lets commands in progress finish.
-    async fn serve(self, services: Arc<OperatorServices>, server: Arc<dyn Process>, stop: impl Future<Output = ()>) {
+    async fn serve(self, services: Arc<CommandServices>, server: Arc<dyn Process>, stop: impl Future<Output = ()>) {
         let mut stop = pin!(stop);
         let mut commands = JoinSet::new();
         loop {
@@ -141,7 +141,7 @@ impl OperatorSocket {
     }
 }
 
-impl Drop for OperatorSocket {
+impl Drop for CommandSocket {
     fn drop(&mut self) {
         // The file may have been removed already, or replaced by another instance.
         if fs::metadata(&self.path).is_ok_and(|file| file.ino() == self.inode) {
@@ -163,7 +163,7 @@ async fn read_line(stream: &mut BufReader<UnixStream>) -> Option<Secret<String>>
     matches!(read, Ok(Ok(1..))).then_some(line)
 }
 
-async fn handle_connection(stream: UnixStream, services: Arc<OperatorServices>, server: Arc<dyn Process>) {
+async fn handle_connection(stream: UnixStream, services: Arc<CommandServices>, server: Arc<dyn Process>) {
     let user = match peer(&stream) {
         Ok(client) if may_command(client) => process::user_name(client.as_raw()),
         Ok(client) => {
@@ -182,7 +182,7 @@ async fn handle_connection(stream: UnixStream, services: Arc<OperatorServices>, 
         let Some(request) = read_line(&mut stream).await else { return };
         line = request;
     }
-    let user = process::operator_name(user, caller.as_ref().map(|caller| caller.sudo_user.as_str()));
+    let user = process::actor_name(user, caller.as_ref().map(|caller| caller.sudo_user.as_str()));
 
     let (sender, mut replies) = mpsc::channel(1);
     let run_request = async move {
@@ -232,7 +232,7 @@ mod tests {
     async fn stale_socket_file_is_replaced() {
         let dir = tempfile::tempdir().expect("a directory");
         drop(std::os::unix::net::UnixListener::bind(socket_path(dir.path())).expect("stale socket is created"));
-        let socket = OperatorSocket::open(dir.path()).expect("a socket");
+        let socket = CommandSocket::open(dir.path()).expect("a socket");
         UnixStream::connect(socket_path(dir.path())).await.expect("socket accepts connections");
         assert_eq!(fs::read_dir(dir.path()).expect("a directory").count(), 1);
         drop(socket);
@@ -242,8 +242,8 @@ mod tests {
     #[tokio::test]
     async fn stopping_instance_leaves_the_socket_of_its_successor() {
         let dir = tempfile::tempdir().expect("a directory");
-        let first = OperatorSocket::open(dir.path()).expect("a socket");
-        let _second = OperatorSocket::open(dir.path()).expect("a socket");
+        let first = CommandSocket::open(dir.path()).expect("a socket");
+        let _second = CommandSocket::open(dir.path()).expect("a socket");
         drop(first);
         UnixStream::connect(socket_path(dir.path())).await.expect("socket accepts connections");
     }
@@ -253,7 +253,7 @@ mod tests {
         let dir = tempfile::tempdir().expect("a directory");
         let long_path = dir.path().join("d".repeat(120));
         fs::create_dir(&long_path).expect("a directory");
-        OperatorSocket::open(&long_path).expect_err("sockets have paths of about 100 bytes");
+        CommandSocket::open(&long_path).expect_err("sockets have paths of about 100 bytes");
         assert_eq!(fs::read_dir(&long_path).expect("a directory").count(), 0);
     }
 }

@@ -1,4 +1,4 @@
-//! Accounts with a role, and the recovery links that operators issue.
+//! Accounts with a role, and the recovery links that admins issue.
 
 use postern_admin::{AccessRefusal, Administration, Authorizer};
 use postern_core::engine::Result;
@@ -11,7 +11,7 @@ use postern_testing::Authenticator;
 use crate::harness::{ResultExt, TestApp, Visitor};
 
 /// Creates an account with a role and a console passkey, in a session that this key has proved.
-pub async fn operator(app: &TestApp, address: &str, role: Role) -> (Visitor, Authenticator) {
+pub async fn sign_in_admin(app: &TestApp, address: &str, role: Role) -> (Visitor, Authenticator) {
     let browser = app.visitor().await.sign_in(address).await;
     let mut key = Authenticator::new(address.as_bytes()[0]);
     let approval_code = browser.approval_code(browser.register(&mut key).await).await;
@@ -30,16 +30,16 @@ impl TestApp {
 
 impl Visitor {
     /// Returns the admin use cases with this session's permissions.
-    pub async fn as_operator(&self) -> Result<Administration, AccessRefusal> {
+    pub async fn as_admin(&self) -> Result<Administration, AccessRefusal> {
         let state = self.app.portal.identity.sessions.load_state(&self.context).await;
         let state = state.map_err(|_| Refusal::NoSession)?;
         Authorizer::new(&self.app.portal.admin).for_session(&self.context, &state)
     }
 
-    /// Like [`Self::as_operator`], for a request for which the session's key was verified.
-    pub async fn as_operator_with_assertion(&self) -> Administration {
+    /// Like [`Self::as_admin`], for a request for which the session's key was verified.
+    pub async fn as_admin_with_assertion(&self) -> Administration {
         let key = self.factor(&security_key::KIND).await.expect("a key");
-        self.as_operator().await.expect("an operator").with_assertion(key)
+        self.as_admin().await.expect("an admin").with_assertion(key)
     }
 
     /// Redeems a recovery link with the emailed code.

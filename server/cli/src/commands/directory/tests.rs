@@ -8,7 +8,7 @@ use postern_directory::{
 use super::report_text::MAX_LISTED_JOINERS;
 use super::*;
 use crate::Command;
-use crate::operator::protocol::sync_request;
+use crate::commands::protocol::sync_request;
 
 const DIGEST: &str = "5d41402abc4b2a76b9719d911017c592";
 const TIME: &str = "2027-01-15T08:00:00Z";

@@ -5,7 +5,7 @@ use postern_checks::directory::health_text;
 use postern_directory::{Failure, Outcome, Progress, Report, Run, RunKind};
 
 use super::report_text::change_counts;
-use crate::operator::text::{lines, or_never, sanitize, table};
+use crate::commands::text::{lines, or_never, sanitize, table};
 
 pub(super) fn status(DirectoryDetails { status, report }: &DirectoryDetails) -> String {
     let failure = status.runs.iter().find(|run| run.kind.applies_changes()).and_then(|run| run.failure.as_ref());

@@ -1,4 +1,4 @@
-//! Operators list, suspend, resume and hand over API keys.
+//! Admins list, suspend, resume and hand over API keys.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -19,7 +19,7 @@ use crate::harness::{Interleaved, Options, ResultExt, TestApp, address, network}
 const OUTSIDER: &str = "ada@home.example";
 
 async fn create(app: &TestApp, owner: &str) -> ApiClient {
-    let (key, secret) = app.portal.clients.create_for_operator(&address(owner), &Actor::ANONYMOUS).await.done();
+    let (key, secret) = app.portal.clients.create_for_admin(&address(owner), &Actor::ANONYMOUS).await.done();
     ApiClient { app: app.clone(), key: key.to_string(), secret: secret.to_text().expose().clone() }
 }
 
@@ -37,7 +37,7 @@ async fn portal_with_key() -> (TestApp, ApiClient) {
 }
 
 #[tokio::test]
-async fn suspension_by_an_operator_survives_enabling_the_owner() {
+async fn suspension_by_an_admin_survives_enabling_the_owner() {
     let (app, shop) = portal_with_key().await;
     let admin = &app.portal.admin;
 

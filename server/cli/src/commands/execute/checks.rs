@@ -6,7 +6,7 @@ use postern_admin::status_api::Process;
 use tokio::sync::mpsc::Sender;
 use tokio::time::timeout;
 
-use crate::operator::protocol::{Output, Reply};
+use crate::commands::protocol::{Output, Reply};
 
 /// Scrubbing a large store can take longer than the command waits for a reply.
 const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(30);
