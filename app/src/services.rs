@@ -19,7 +19,7 @@ use postern_identity::email::EmailQueue;
 use postern_identity::factor_method::FactorMethod;
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::{AccountDeletion, Adapters, ApiKeys, Backend, IdentityServices, Settings};
-use postern_mfa_api::Clients;
+use postern_mfa_api::MfaApi;
 use postern_setup::Setup;
 use postern_sign_in::SignIn;
 use postern_sign_in::factors::email::EmailCodes;
@@ -57,7 +57,7 @@ pub struct Services {
     pub upkeep: Upkeep,
     pub maintenance: Maintenance,
     pub certificates: Certificates,
-    pub clients: Clients,
+    pub mfa_api: MfaApi,
     /// Has only stored applications until the server [declares](Registry::declare) those of its configuration.
     pub applications: Registry,
     pub monitor: Monitor,
@@ -110,12 +110,12 @@ impl Services {
 
         let notes = Notes::new(backend.clone());
         let email_codes = EmailCodes::new(&identity);
-        let clients = Clients::new(&identity);
+        let mfa_api = MfaApi::new(&identity);
         let monitor = Monitor::new(backend.clone());
         let oidc = Provider::new(&identity, registry.clone(), monitor.clone());
         let hardware_tokens = HardwareTokens::new(&identity);
 
-        let api_keys: Arc<dyn ApiKeys> = clients.ownership.clone();
+        let api_keys: Arc<dyn ApiKeys> = mfa_api.ownership.clone();
         let deletion = AccountDeletion {
             editor: identity.editor.clone(),
             sessions: identity.sessions.clone(),
@@ -161,7 +161,7 @@ impl Services {
             sample_company,
             upkeep,
             hardware_tokens,
-            clients,
+            mfa_api,
             applications: registry,
             monitor,
             oidc,
@@ -196,7 +196,7 @@ impl Services {
                 admin: services.admin.for_sample_company(),
                 identity: services.identity,
                 accounts: services.accounts,
-                clients: services.clients,
+                mfa_api: services.mfa_api,
                 email_codes: services.email_codes,
                 sign_in: services.sign_in,
                 totp: services.totp,

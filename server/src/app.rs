@@ -502,7 +502,7 @@ pub(crate) fn command_services(config: &Config, services: &Services) -> CommandS
         backend: services.backend.clone(),
         admin: services.admin.clone(),
         audit: services.audit.clone(),
-        clients: services.clients.clone(),
+        mfa_api: services.mfa_api.clone(),
         directory: services.directory.clone(),
         maintenance: services.maintenance.clone(),
         setup: services.setup.clone(),

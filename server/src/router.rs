@@ -51,7 +51,7 @@ pub struct RouterConfig<'a> {
 fn features(dependencies: &RouterConfig<'_>) -> Routes {
     let RouterConfig { config, services, factors, .. } = dependencies;
     let features = config.settings.features;
-    let clients = services.clients.clone().with_gateway_key(config.gateway_key.clone());
+    let mfa_api = services.mfa_api.clone().with_gateway_key(config.gateway_key.clone());
     let quorum = Quorum::new(services.backend.clone(), services.audit.clone());
     let quorum = quorum.with_max_shares(config.quorum_max_shares);
     let store = if config.redis_url.is_some() { StoreKind::Redis } else { StoreKind::Embedded };
@@ -83,7 +83,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
         postern_admin::routes(&services.admin, Arc::clone(&dependencies.process)),
         postern_console::routes(&services.admin, Arc::clone(&dependencies.process)),
         postern_setup::routes(services.setup.clone(), Arc::clone(&dependencies.process)),
-        unless_off(features.mfa_api, postern_mfa_api::routes(clients, services.email_codes.clone())),
+        unless_off(features.mfa_api, postern_mfa_api::routes(mfa_api, services.email_codes.clone())),
         unless_off(
             features.vault,
             postern_vault::routes(dependencies.vaults.clone(), postern_assets::text("vault-worker.js")),

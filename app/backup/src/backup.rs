@@ -51,7 +51,7 @@ impl BackupSealer {
         self.sealer.ids()
     }
 
-    /// Returns the index of the master key that encrypted `value`, or `None` if no master key did, as for API client
+    /// Returns the index of the master key that encrypted `value`, or `None` if no master key did, as for API key
     /// data.
     pub fn master_key_of(&self, value: &StoredValue) -> Option<usize> {
         match &value.content {

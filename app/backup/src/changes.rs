@@ -11,7 +11,7 @@ use postern_identity::audit::{AuditDifference, AuditEvent};
 
 use super::backup::BackupSealer;
 use super::history::Divergence;
-use super::master_keys::is_sealed_by_client;
+use super::master_keys::is_sealed_by_api_secret;
 use super::restore::vault_of;
 
 /// Returns whether a write in the journal is a change. A deletion has an empty `ciphertext`.
@@ -21,7 +21,7 @@ pub fn is_change(key: &Key, ciphertext: &[u8], sealer: &BackupSealer) -> bool {
 }
 
 fn is_unaudited(key: &Key) -> bool {
-    vault_of(key).is_some() || is_sealed_by_client(key.name())
+    vault_of(key).is_some() || is_sealed_by_api_secret(key.name())
 }
 
 /// Compares a backup with a store.

@@ -10,7 +10,7 @@ use postern_core::seal::Sealer;
 use postern_identity::accounts::tables;
 use postern_identity::people::People;
 
-use super::master_keys::{ciphertexts, is_sealed_by_client, is_sealed_by_portal};
+use super::master_keys::{ciphertexts, is_sealed_by_api_secret, is_sealed_by_portal};
 use super::service::Maintenance;
 
 /// What an operator does about a [`DamagedRecord`].
@@ -68,21 +68,21 @@ impl Maintenance {
     }
 }
 
-/// Returns whether a value is known to be damaged. Only an API client can decrypt its own records, so of those, only
-/// [`placeholders`] are.
+/// Returns whether a value is known to be damaged. Only its secret decrypts the records of an API key, so of those,
+/// only [`placeholders`] are.
 pub(super) fn is_damaged(sealer: &Sealer, key: &Key, content: &Content) -> bool {
     let mut parts = ciphertexts(content).iter();
     if is_sealed_by_portal(key.name()) {
         parts.any(|part| sealer.open(key, part).is_err())
     } else {
-        is_sealed_by_client(key.name()) && parts.any(Vec::is_empty)
+        is_sealed_by_api_secret(key.name()) && parts.any(Vec::is_empty)
     }
 }
 
 /// Returns an empty record for each encrypted one that a scan has skipped, so that a backup shows the loss.
 pub(super) fn placeholders(scan: &dyn Scan) -> Vec<StoredValue> {
     let mut keys = scan.damaged_keys();
-    keys.retain(|key| is_sealed_by_portal(key.name()) || is_sealed_by_client(key.name()));
+    keys.retain(|key| is_sealed_by_portal(key.name()) || is_sealed_by_api_secret(key.name()));
 
     let content = Content::Record(LoadedRecord { value: Vec::new(), revision: Revision(0) }, None);
     keys.into_iter().map(|key| StoredValue { key, content: content.clone() }).collect()

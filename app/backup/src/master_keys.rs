@@ -17,8 +17,8 @@ pub const OLD_KEY_GRACE_PERIOD: Duration = Duration::from_hours(8 * 24);
 
 const _: () = assert!(OLD_KEY_GRACE_PERIOD.as_secs() > ADDRESS_RESTORE_PERIOD.as_secs());
 
-/// Name prefixes of records encrypted with a client's API secret.
-const CLIENT_RECORD_KINDS: [&str; 4] = ["totp", "keys", "credential", "rotation"];
+/// Name prefixes of records encrypted with an API secret.
+const API_KEY_RECORD_KINDS: [&str; 4] = ["totp", "keys", "credential", "rotation"];
 
 /// Name prefixes of the values that are written without a `RecordKey`, and that neither a rotation nor a restore
 /// decrypts. If one is missing here, both report it as unreadable.
@@ -47,14 +47,14 @@ fn kind(name: &str) -> &str {
     name.split(['/', ':']).next().unwrap_or(name)
 }
 
-pub(super) fn is_sealed_by_client(name: &str) -> bool {
-    CLIENT_RECORD_KINDS.contains(&kind(name))
+pub(super) fn is_sealed_by_api_secret(name: &str) -> bool {
+    API_KEY_RECORD_KINDS.contains(&kind(name))
 }
 
 /// Returns whether records and log entries with this name are encrypted with a master key. That is the default, so a
 /// rotation cannot overlook a new kind of record.
 pub(super) fn is_sealed_by_portal(name: &str) -> bool {
-    !RAW_KINDS.contains(&kind(name)) && !is_sealed_by_client(name)
+    !RAW_KINDS.contains(&kind(name)) && !is_sealed_by_api_secret(name)
 }
 
 /// Returns the parts of a value that are encrypted one by one, if its kind is encrypted.

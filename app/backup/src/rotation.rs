@@ -10,7 +10,7 @@ use postern_identity::MAX_CONCURRENT_WRITES;
 use serde::{Deserialize, Serialize};
 
 use super::master_keys::{
-    KeyInUse, OLD_KEY_GRACE_PERIOD, ciphertexts, is_sealed_by_client, is_sealed_by_portal, update,
+    KeyInUse, OLD_KEY_GRACE_PERIOD, ciphertexts, is_sealed_by_api_secret, is_sealed_by_portal, update,
 };
 use super::service::Maintenance;
 
@@ -21,8 +21,9 @@ pub struct RotationCounts {
     pub changed: u64,
     /// Values already encrypted with the newest key.
     pub newest: u64,
-    /// Values encrypted with a client's API secret, which only an API key rotation re-encrypts.
-    pub of_clients: u64,
+    /// Values encrypted with an API secret, which only an API key rotation re-encrypts.
+    #[serde(rename = "of_clients")]
+    pub of_api_keys: u64,
     /// Values modified concurrently. The next pass retries them.
     pub contended: u64,
     /// Values that no master key can decrypt.
@@ -33,7 +34,7 @@ impl std::ops::AddAssign for RotationCounts {
     fn add_assign(&mut self, other: Self) {
         self.changed += other.changed;
         self.newest += other.newest;
-        self.of_clients += other.of_clients;
+        self.of_api_keys += other.of_api_keys;
         self.contended += other.contended;
         self.unreadable += other.unreadable;
     }
@@ -105,9 +106,9 @@ impl Maintenance {
     async fn reencrypt_value(&self, value: StoredValue) -> Result<RotationCounts, InternalError> {
         let mut counts = RotationCounts::default();
         let StoredValue { key, content } = value;
-        let is_of_client = is_sealed_by_client(key.name());
+        let is_of_api_key = is_sealed_by_api_secret(key.name());
         let mut entries = ciphertexts(&content).to_vec();
-        if entries.is_empty() || !(is_of_client || is_sealed_by_portal(key.name())) {
+        if entries.is_empty() || !(is_of_api_key || is_sealed_by_portal(key.name())) {
             return Ok(counts);
         }
 
@@ -116,7 +117,7 @@ impl Maintenance {
         for entry in &mut entries {
             match records.sealer.age(entry) {
                 KeyAge::Newest => {}
-                KeyAge::Unknown if is_of_client => counts.of_clients = 1,
+                KeyAge::Unknown if is_of_api_key => counts.of_api_keys = 1,
                 KeyAge::Older | KeyAge::Unknown => match records.reseal(&key, entry) {
                     Ok(resealed) => *entry = resealed,
                     Err(_) => counts.unreadable = 1,

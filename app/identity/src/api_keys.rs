@@ -2,7 +2,7 @@
 
 use async_trait::async_trait;
 use postern_core::engine::{InternalError, Paged, Transaction};
-use postern_core::model::{ApiKey, ChangeNumber, Client, EmailAddress, Usage, User, UserId};
+use postern_core::model::{ApiKey, ApiKeyRecord, ChangeNumber, EmailAddress, Usage, User, UserId};
 
 /// A change to an account that affects its API keys.
 #[derive(Clone, Copy, Debug)]
@@ -53,34 +53,34 @@ pub trait ApiKeys: Send + Sync {
     ) -> Result<(), InternalError>;
 
     /// Returns the activated keys that disabling or deleting the account `id` affects.
-    async fn of_account(&self, id: UserId, user: &User) -> Result<Vec<Client>, InternalError>;
+    async fn of_account(&self, id: UserId, user: &User) -> Result<Vec<ApiKeyRecord>, InternalError>;
 
     /// Returns the text that stands for a key in URLs and forms, and does not reveal it.
     fn handle(&self, key: &ApiKey) -> String;
 
     /// Returns some of the keys that follow the handle `after`, in the order of their handles.
-    async fn page(&self, after: Option<String>) -> Result<Paged<Client>, InternalError>;
+    async fn page(&self, after: Option<String>) -> Result<Paged<ApiKeyRecord>, InternalError>;
 
     /// Returns the counters of a key.
     async fn usage(&self, key: &ApiKey) -> Result<Usage, InternalError>;
 
     /// Returns how many email codes a key has sent since midnight UTC.
-    async fn emails_today(&self, client: &Client) -> Result<u32, InternalError>;
+    async fn emails_today(&self, api_key: &ApiKeyRecord) -> Result<u32, InternalError>;
 
     /// Reads the key with this handle.
-    async fn get(&self, tx: &mut Transaction<'_>, handle: &str) -> Result<Option<Client>, InternalError>;
+    async fn get(&self, tx: &mut Transaction<'_>, handle: &str) -> Result<Option<ApiKeyRecord>, InternalError>;
 
     /// Stages a key whose owner has not changed.
     ///
     /// # Errors
     /// Fails if the record cannot be encoded.
-    fn put(&self, tx: &mut Transaction<'_>, client: &Client) -> Result<(), InternalError>;
+    fn put(&self, tx: &mut Transaction<'_>, api_key: &ApiKeyRecord) -> Result<(), InternalError>;
 
-    /// Stages a key that belonged to `former` until [`Client::hand_over`], with the lists of both owners.
+    /// Stages a key that belonged to `former` until [`ApiKeyRecord::hand_over`], with the lists of both owners.
     async fn hand_over(
         &self,
         tx: &mut Transaction<'_>,
-        client: &Client,
+        api_key: &ApiKeyRecord,
         former: &EmailAddress,
     ) -> Result<HandOver, InternalError>;
 }

@@ -3,7 +3,7 @@
 use futures::future::try_join;
 use postern_core::engine::{AttemptCounter, InternalError, RecordKey, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{self, ATTEMPTS, FAILURES_FOR_LONG_CODES, GUESSES, PendingEmailCode, Purpose};
-use postern_core::model::{ClientId, Code, EmailAddress, NextAttempt, Refusal, Secret, SessionHandle, Timestamp};
+use postern_core::model::{ApiKeyId, Code, EmailAddress, NextAttempt, Refusal, Secret, SessionHandle, Timestamp};
 use postern_core::port::LoadedRecord;
 use postern_core::rules::throttle::Attempt;
 
@@ -19,7 +19,7 @@ pub struct CodeSlot<'a> {
     /// Binds the hash of a code to this slot.
     requester: Vec<u8>,
     purpose: Purpose,
-    service: Option<ClientId>,
+    service: Option<ApiKeyId>,
 }
 
 impl<'a> CodeSlot<'a> {
@@ -30,7 +30,7 @@ impl<'a> CodeSlot<'a> {
     }
 
     /// Returns the slot for the service's code with this unique `name`.
-    pub fn of_service(backend: &'a Backend, service: ClientId, name: &str) -> Self {
+    pub fn of_service(backend: &'a Backend, service: ApiKeyId, name: &str) -> Self {
         let slot = backend.lookup.name("service code", name);
         let purpose = Purpose::SignIn;
         let record = tables::email_code(&slot, purpose);

@@ -6,9 +6,9 @@ use postern_core::rules::throttle::{Attempt, Policy};
 use postern_identity::email::{self, Envelope};
 use postern_identity::{CodeSlot, i18n};
 
-use super::error::{ClientRefusal, Result, UseCaseError};
+use super::error::{MfaApiRefusal, Result, UseCaseError};
 use super::records::{Caller, DAY, daily_emails, next_midnight};
-use super::service::Clients;
+use super::service::MfaApi;
 
 /// The user to whom a service sends a code.
 pub struct Recipient {
@@ -18,31 +18,33 @@ pub struct Recipient {
     pub is_known_browser: bool,
 }
 
-impl Clients {
+impl MfaApi {
     /// Emails a code, and returns its record with the id by which it is validated.
     ///
     /// # Errors
     /// `EmailNotAllowed`, `MailOutage`, `DailyLimit`, `TooManySends` or `SendTooSoon`.
     pub async fn send_email_code(&self, caller: &Caller, to: &Recipient) -> Result<(SubjectId, PendingEmailCode)> {
-        let client = &caller.client;
-        let (service, per_day) = match &client.email_permission {
+        let api_key = &caller.api_key;
+        let (service, per_day) = match &api_key.email_permission {
             Some(permission) => (permission.service.as_str(), permission.per_day),
             // A demo only shows its emails.
             None if self.backend.settings.is_demo => ("Demo application", EmailPermission::MAX_PER_DAY),
-            None => return Err(ClientRefusal::EmailNotAllowed.into()),
+            None => return Err(MfaApiRefusal::EmailNotAllowed.into()),
         };
         if self.emails.has_outage() {
-            return Err(ClientRefusal::MailOutage.into());
+            return Err(MfaApiRefusal::MailOutage.into());
         }
 
         // The daily limit is checked first and counted last, so that a refused request uses up nothing.
         let now = self.backend.now();
-        let today = daily_emails(&self.backend, client, now);
-        let used_up = ClientRefusal::DailyLimit { until: next_midnight(now) };
+        let today = daily_emails(&self.backend, api_key, now);
+        let used_up = MfaApiRefusal::DailyLimit { until: next_midnight(now) };
         if today.state(now).await?.failures >= per_day {
             return Err(used_up.into());
         }
-        self.emails.count_service_send(client.email_scope(), &to.address, to.network, to.is_known_browser, now).await?;
+        self.emails
+            .count_service_send(api_key.email_scope(), &to.address, to.network, to.is_known_browser, now)
+            .await?;
         let policy = Policy { blocked_at: per_day, ttl: 2 * DAY, ..GUESSES };
         let Attempt::Allowed(number) = today.count(&policy, now).await? else { return Err(used_up.into()) };
 
@@ -68,9 +70,9 @@ impl Clients {
 
         let envelope = Envelope { to: to.address.clone(), created_at: now, ttl: LIFETIME, requested_by: None };
         let render = || email::service_code(self.emails.sender(), envelope, service, code.expose());
-        self.emails.enqueue_for_service(&caller.client.key, i18n::with_language(to.language, render)).await?;
+        self.emails.enqueue_for_service(&caller.api_key.key, i18n::with_language(to.language, render)).await?;
 
-        tracing::info!(target: "postern::auth", client = %caller.client.id, factor = %KIND, result = "asked");
+        tracing::info!(target: "postern::auth", client = %caller.api_key.id, factor = %KIND, result = "asked");
         Ok((id, pending))
     }
 }
@@ -83,12 +85,12 @@ impl Caller {
     pub async fn validate_email_code(&self, id: &SubjectId, code: &Code) -> Result<EmailAddress> {
         let slot = self.code_slot(id);
         // An invented id must not create an attempt counter.
-        slot.get().await?.ok_or(ClientRefusal::UnknownCode)?;
+        slot.get().await?.ok_or(MfaApiRefusal::UnknownCode)?;
 
         let outcome = slot.consume(code, |_| ()).await.map_err(UseCaseError::from);
         match self.record_attempt(KIND, outcome).await {
-            Err(UseCaseError::Refused(ClientRefusal::Shared(Refusal::NoPendingCode | Refusal::CodeVoid { .. }))) => {
-                Err(ClientRefusal::UnknownCode.into())
+            Err(UseCaseError::Refused(MfaApiRefusal::Shared(Refusal::NoPendingCode | Refusal::CodeVoid { .. }))) => {
+                Err(MfaApiRefusal::UnknownCode.into())
             }
             outcome => outcome,
         }
@@ -96,8 +98,8 @@ impl Caller {
 
     /// The name includes the generation, so void codes are not found. Suspending a rotation's source stops its target.
     fn code_slot(&self, id: &SubjectId) -> CodeSlot<'_> {
-        let of_source = self.source.as_ref().map_or(0, |source| source.client.code_generation);
-        let name = format!("{} {} {id}", self.client.id, self.client.code_generation + of_source);
-        CodeSlot::of_service(self.backend(), self.client.email_scope(), &name)
+        let of_source = self.source.as_ref().map_or(0, |source| source.api_key.code_generation);
+        let name = format!("{} {} {id}", self.api_key.id, self.api_key.code_generation + of_source);
+        CodeSlot::of_service(self.backend(), self.api_key.email_scope(), &name)
     }
 }

@@ -1,4 +1,4 @@
-//! Errors of the client API, and their problem details.
+//! Errors of the MFA API, and their problem details.
 #![warn(clippy::wildcard_enum_match_arm)]
 
 use postern_core::engine::{self, ProductRefusal};
@@ -8,9 +8,9 @@ use serde::{Deserialize, Serialize};
 
 use super::problems;
 
-/// Why a client operation was rejected.
+/// Why an operation of the MFA API was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-pub enum ClientRefusal {
+pub enum MfaApiRefusal {
     /// Also returned for disabled and rotated API keys, so that callers cannot tell these cases apart.
     #[error("the API key or the API secret is wrong, or the key is not active")]
     InvalidCredentials,
@@ -27,7 +27,7 @@ pub enum ClientRefusal {
     TooManyApiKeys,
     #[error("one of the API keys is already being replaced by another one, or both are the same")]
     RotatedElsewhere,
-    /// The client is the target of an unfinished key rotation, so it cannot be deleted or rotated.
+    /// The API key is the target of an unfinished key rotation, so it cannot be deleted or rotated.
     #[error(
         "one of the API keys is still replacing a third one. Finish that rotation first: repeat the request with the \
          third key as the old one until no records are left"
@@ -56,41 +56,41 @@ pub enum ClientRefusal {
     MailOutage,
     #[error("this code is unknown, expired, used or void. Request a new one")]
     UnknownCode,
-    /// An error that is not specific to API clients, such as a wrong code or an email rate limit.
+    /// An error that is not specific to API keys, such as a wrong code or an email rate limit.
     #[error("refused: {}", .0.code())]
     #[serde(untagged)]
     Shared(Refusal),
 }
 
-pub type UseCaseError = engine::UseCaseError<ClientRefusal>;
+pub type UseCaseError = engine::UseCaseError<MfaApiRefusal>;
 
-pub type Result<T, E = engine::UseCaseError<ClientRefusal>> = std::result::Result<T, E>;
+pub type Result<T, E = engine::UseCaseError<MfaApiRefusal>> = std::result::Result<T, E>;
 
-impl ProductRefusal for ClientRefusal {}
+impl ProductRefusal for MfaApiRefusal {}
 
-impl postern_web::ui::FlashRefusal for ClientRefusal {
+impl postern_web::ui::FlashRefusal for MfaApiRefusal {
     fn shared(&self) -> Option<&Refusal> {
         if let Self::Shared(refusal) = self { Some(refusal) } else { None }
     }
 }
 
-impl From<Refusal> for ClientRefusal {
+impl From<Refusal> for MfaApiRefusal {
     fn from(refusal: Refusal) -> Self {
         Self::Shared(refusal)
     }
 }
 
-impl From<ClientRefusal> for UseCaseError {
-    fn from(refusal: ClientRefusal) -> Self {
+impl From<MfaApiRefusal> for UseCaseError {
+    fn from(refusal: MfaApiRefusal) -> Self {
         Self::Refused(refusal)
     }
 }
 
-impl ToProblem for ClientRefusal {
+impl ToProblem for MfaApiRefusal {
     fn to_problem(&self) -> Problem {
         let kind = match self {
             Self::Shared(refusal) => return refusal.to_problem(),
-            Self::InvalidCredentials | Self::HandedOver => problems::NO_CLIENT,
+            Self::InvalidCredentials | Self::HandedOver => problems::WRONG_API_CREDENTIALS,
             Self::UnknownApiKey => problems::NO_API_KEY,
             Self::AlreadyActivated | Self::SecretReplaced => problems::ALREADY_ACTIVATED,
             Self::GatewayRequired => problems::GATEWAY,
@@ -109,7 +109,7 @@ impl ToProblem for ClientRefusal {
     }
 }
 
-impl ClientRefusal {
+impl MfaApiRefusal {
     /// Returns the name of the problem type, for the log.
     pub fn code(&self) -> &'static str {
         self.to_problem().code()

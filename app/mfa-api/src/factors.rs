@@ -1,4 +1,4 @@
-//! TOTP, WebAuthn and FIDO U2F operations on an API client's users. The client specifies the relying party. Security
+//! TOTP, WebAuthn and FIDO U2F operations on an API key's users. The caller specifies the relying party. Security
 //! keys registered through U2F also work with WebAuthn.
 
 use data_encoding::BASE64URL_NOPAD;
@@ -19,11 +19,11 @@ use postern_core::rules::throttle::ThrottleState;
 use postern_core::{engine, metrics};
 use sha2::{Digest, Sha256};
 
-use super::error::{ClientRefusal, Result, UseCaseError};
+use super::error::{MfaApiRefusal, Result, UseCaseError};
 use super::records::Caller;
 use super::tables::FAILURES;
 use super::tables::UserKind::{SecurityKeys, Totp};
-use super::user::ClientUser;
+use super::user::ApiKeyUser;
 
 /// A new user with an unconfirmed TOTP secret.
 #[derive(Debug)]
@@ -32,7 +32,7 @@ pub struct TotpEnrolment {
     pub provisioning: Provisioning,
 }
 
-/// Client-supplied parameters for a WebAuthn ceremony.
+/// Caller-supplied parameters for a WebAuthn ceremony.
 #[derive(Clone, Debug)]
 pub struct CeremonyParams {
     pub rp: RelyingParty,
@@ -86,7 +86,7 @@ impl Caller {
         let state = totp::State::new(setting, setting.algorithm.new_secret(|bytes| entropy.fill(bytes)), label);
         let id = entropy.id();
         let factor = FactorRecord::unconfirmed(entropy.id(), totp::KIND, String::new(), state.write(), self.now());
-        ClientUser::new(self, Totp, &id).create(&User { factors: vec![factor], ..User::new_subject(id) }).await?;
+        ApiKeyUser::new(self, Totp, &id).create(&User { factors: vec![factor], ..User::new_subject(id) }).await?;
         let provisioning = Provisioning::for_totp(&state, issuer.as_deref().unwrap_or(self.backend().name()));
         Ok(TotpEnrolment { id, provisioning })
     }
@@ -130,9 +130,9 @@ impl Caller {
         let user = self.user(Totp, id).await?;
         user.load(&mut user.update()).await?;
         user.attempts().reset().await?;
-        let client = self.client.id;
+        let key_id = self.api_key.id;
         let network = self.network;
-        tracing::info!(target: "postern::auth", %client, factor = %totp::KIND, result = "unblocked", %network);
+        tracing::info!(target: "postern::auth", client = %key_id, factor = %totp::KIND, result = "unblocked", %network);
         Ok(())
     }
 
@@ -140,7 +140,7 @@ impl Caller {
     pub(super) async fn throttled_users(&self) -> Result<Vec<(SubjectId, ThrottleState)>> {
         let mut users = Vec::new();
         for (slot, state) in self.slot.throttled().await? {
-            let user_record = ClientUser::in_slot(self, Totp, &slot).update().load().await?;
+            let user_record = ApiKeyUser::in_slot(self, Totp, &slot).update().load().await?;
             users.extend(user_record.and_then(|user_record| user_record.subject).map(|subject| (subject.id, state)));
         }
         Ok(users)
@@ -161,7 +161,7 @@ impl Caller {
             None => Err(Refusal::NotEnrolled.into()),
         };
         let id = id.unwrap_or_else(|| self.records.entropy.id());
-        let user = ClientUser::new(self, SecurityKeys, &id);
+        let user = ApiKeyUser::new(self, SecurityKeys, &id);
         let existing = match existing {
             // No security key is registered yet, so rewrite the record to renew its TTL.
             Ok(keys) if keys.is_empty() => user.change(|user_record| Ok(usable_credentials(user_record)?)).await,
@@ -196,7 +196,7 @@ impl Caller {
     ///
     /// # Errors
     ///
-    /// `BadRegistration`, `TooManyCredentials`, or `AlreadyEnrolled` if any user of the client has the key.
+    /// `BadRegistration`, `TooManyCredentials`, or `AlreadyEnrolled` if any user of the API key has the security key.
     pub async fn finish_registration(
         &self,
         rp: &RelyingParty,
@@ -344,10 +344,10 @@ impl Caller {
     ///
     /// # Errors
     ///
-    /// `InvalidCredentials` if the client was disabled or rotated meanwhile.
+    /// `InvalidCredentials` if the API key was disabled or rotated meanwhile.
     pub async fn begin_u2f(&self, app_id: AppId) -> Result<(SubjectId, u2f::Ceremony)> {
         let id = self.records.entropy.id();
-        let user = ClientUser::new(self, SecurityKeys, &id);
+        let user = ApiKeyUser::new(self, SecurityKeys, &id);
         user.create(&User::new_subject(id)).await?;
         Ok((id, self.u2f_ceremony(&user, CeremonyKind::U2fRegistration, app_id).await?))
     }
@@ -413,14 +413,14 @@ impl Caller {
         if has_u2f { user.remove().await } else { Err(Refusal::NotEnrolled.into()) }
     }
 
-    async fn u2f_ceremony(&self, user: &ClientUser<'_>, kind: CeremonyKind, app_id: AppId) -> Result<u2f::Ceremony> {
+    async fn u2f_ceremony(&self, user: &ApiKeyUser<'_>, kind: CeremonyKind, app_id: AppId) -> Result<u2f::Ceremony> {
         let mut state = u2f::Ceremony { challenge: vec![0; 32], app_id };
         self.records.entropy.fill(&mut state.challenge);
         ceremony::store(&self.records, (user.key.slot(), kind), &state.challenge_hash(), &state, self.now()).await?;
         Ok(state)
     }
 
-    async fn add_key(&self, user: &ClientUser<'_>, key: State) -> Result<CredentialId> {
+    async fn add_key(&self, user: &ApiKeyUser<'_>, key: State) -> Result<CredentialId> {
         let id = self.records.entropy.id();
         let factor = FactorRecord::confirmed(id, security_key::KIND, String::new(), key.write(), self.now());
 
@@ -449,9 +449,9 @@ impl Caller {
         self.index.hash("user handle", &[id.as_bytes()]).to_vec()
     }
 
-    /// Adds an attempt to the log, the metrics and the client's counters, and returns its outcome.
+    /// Adds an attempt to the log, the metrics and the API key's counters, and returns its outcome.
     pub(super) async fn record_attempt<T>(&self, factor: FactorKind, outcome: Result<T>) -> Result<T> {
-        let client = self.client.id;
+        let key_id = self.api_key.id;
         let network = self.network;
         let shared = shared_refusal(&outcome);
 
@@ -465,7 +465,7 @@ impl Caller {
         metrics::count_attempt(&factor, result);
 
         if result != metrics::INTERNAL_ERROR {
-            tracing::info!(target: "postern::auth", %client, %factor, result, problem, %network);
+            tracing::info!(target: "postern::auth", client = %key_id, %factor, result, problem, %network);
         }
         // Nothing was verified for throttled or unknown users, so skip the counter write.
         if problem.is_some() && !matches!(shared, Some(Refusal::NotEnrolled | Refusal::Throttled { .. })) {
@@ -476,7 +476,7 @@ impl Caller {
 }
 
 const fn shared_refusal<T>(result: &Result<T>) -> Option<&Refusal> {
-    if let Err(UseCaseError::Refused(ClientRefusal::Shared(refusal))) = result { Some(refusal) } else { None }
+    if let Err(UseCaseError::Refused(MfaApiRefusal::Shared(refusal))) = result { Some(refusal) } else { None }
 }
 
 fn is_u2f(key: &State) -> bool {

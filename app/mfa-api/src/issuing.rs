@@ -9,7 +9,7 @@ use data_encoding::BASE64URL_NOPAD;
 use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{
-    Activation, ApiKey, ApiSecret, Client, EmailAddress, Network, Refusal, Secret, Session, SessionContext,
+    Activation, ApiKey, ApiKeyRecord, ApiSecret, EmailAddress, Network, Refusal, Secret, Session, SessionContext,
 };
 use postern_core::port::{Expect, Lane, Window};
 use postern_core::rules::limits::API_KEY_ACTIVATION_PERIOD;
@@ -17,10 +17,10 @@ use postern_identity::accounts::{address_of, checked_name};
 use postern_identity::audit::{Action, Actor, ActorKind};
 use postern_identity::email::{self, Envelope};
 
-use super::error::{ClientRefusal, Result};
+use super::error::{MfaApiRefusal, Result};
 use super::ownership::{Requester, key_event};
 use super::secrets::verifier;
-use super::service::{Clients, revoke_other_secrets};
+use super::service::{MfaApi, revoke_other_secrets};
 use super::tables;
 
 /// Rate limit on API key requests, per network and email address.
@@ -41,13 +41,13 @@ pub struct ShownSecret {
 }
 
 impl ShownSecret {
-    pub(super) fn new(client: &Client, secret: ApiSecret) -> Self {
+    pub(super) fn new(api_key: &ApiKeyRecord, secret: ApiSecret) -> Self {
         let fingerprint = BASE64URL_NOPAD.encode(&verifier(&secret));
-        Self { key: client.key.clone(), name: client.name.clone(), secret, fingerprint }
+        Self { key: api_key.key.clone(), name: api_key.name.clone(), secret, fingerprint }
     }
 }
 
-impl Clients {
+impl MfaApi {
     /// Emails a new API key. `session` is the browser session that requested it, if any.
     ///
     /// # Errors
@@ -56,29 +56,30 @@ impl Clients {
     pub async fn request_key(&self, network: Network, address: &str, session: Option<&Session>) -> Result<()> {
         let typed: EmailAddress = address.parse().map_err(Refusal::from)?;
         let to = self.repository.stored_spelling(&typed, self.backend.now()).await?.unwrap_or(typed);
-        let client = self.create_key(network, &to).await?;
+        let api_key = self.create_key(network, &to).await?;
 
         let requested_by = session.map(|session| session.handle);
-        let envelope = Envelope { to, created_at: client.requested_at, ttl: API_KEY_ACTIVATION_PERIOD, requested_by };
-        let mut message = email::api_key(self.emails.sender(), envelope, &client.key);
+        let envelope = Envelope { to, created_at: api_key.requested_at, ttl: API_KEY_ACTIVATION_PERIOD, requested_by };
+        let mut message = email::api_key(self.emails.sender(), envelope, &api_key.key);
         message.session_expires_at = session.map(|session| session.expires_at);
         self.emails.enqueue(Lane::Urgent, &message).await?;
         Ok(())
     }
 
     /// Creates an API key that expires unless activated. Counts against the email rate limits.
-    pub(super) async fn create_key(&self, network: Network, address: &EmailAddress) -> Result<Client> {
+    pub(super) async fn create_key(&self, network: Network, address: &EmailAddress) -> Result<ApiKeyRecord> {
         let now = self.backend.now();
         let requests = tables::key_requests(&self.backend.lookup, address, network);
         self.backend.count(&requests, &REQUEST_LIMIT, now).await?.or_refuse(|until| Refusal::SendTooSoon { until })?;
         self.emails.count_send(address, network, now).await?;
-        let client = Client { issuer: self.ownership.upcoming_issuer(address).await?, ..self.new_client(address) };
-        if self.slot(client.key.as_str()).write(&client, Expect::Absent).await?.is_conflict() {
+        let api_key =
+            ApiKeyRecord { issuer: self.ownership.upcoming_issuer(address).await?, ..self.new_api_key(address) };
+        if self.slot(api_key.key.as_str()).write(&api_key, Expect::Absent).await?.is_conflict() {
             return Err(InternalError::Contended.into());
         }
 
-        log_result(&client, "key asked", network);
-        Ok(client)
+        log_result(&api_key, "key asked", network);
+        Ok(api_key)
     }
 
     /// Creates and activates a named API key for the account that is signed in. Needs a step-up.
@@ -95,15 +96,15 @@ impl Clients {
             let edit = self.editor.edit_own(&mut tx, context).await?;
             self.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
             let owner = address_of(&edit.user)?.filter(|_| edit.user.has_proved_address());
-            let owner = owner.ok_or(ClientRefusal::AddressNotProved)?;
+            let owner = owner.ok_or(MfaApiRefusal::AddressNotProved)?;
             let actor = Actor::account(ActorKind::Session, context.session.user, &edit.user);
 
-            let mut client = Client { name: Some(name.clone()), ..self.new_client(&owner) };
-            let secret = self.add_secret(&mut client, true);
-            self.stage_activation(&mut tx, client.clone(), &actor, network, Some(Requester::Session(context))).await?;
+            let mut api_key = ApiKeyRecord { name: Some(name.clone()), ..self.new_api_key(&owner) };
+            let secret = self.add_secret(&mut api_key, true);
+            self.stage_activation(&mut tx, api_key.clone(), &actor, network, Some(Requester::Session(context))).await?;
             if tx.commit().await?.is_done() {
-                log_result(&client, "activated", network);
-                return Ok(ShownSecret::new(&client, secret));
+                log_result(&api_key, "activated", network);
+                return Ok(ShownSecret::new(&api_key, secret));
             }
         }
     }
@@ -114,32 +115,32 @@ impl Clients {
     ///
     /// `AccountDisabled` or `TooManyApiKeys` for this owner.
     pub async fn create_for_admin(&self, owner: &EmailAddress, actor: &Actor) -> Result<(ApiKey, ApiSecret)> {
-        let mut client = self.new_client(owner);
-        let secret = self.add_secret(&mut client, false);
-        self.insert_activated(&client, actor, false).await?;
-        log_result(&client, "activated", Network::LOCAL);
-        Ok((client.key, secret))
+        let mut api_key = self.new_api_key(owner);
+        let secret = self.add_secret(&mut api_key, false);
+        self.insert_activated(&api_key, actor, false).await?;
+        log_result(&api_key, "activated", Network::LOCAL);
+        Ok((api_key.key, secret))
     }
 
-    /// Stores a client that an admin has activated. Fails with `InvalidCredentials` if its API key exists.
-    pub(super) async fn insert_activated(&self, client: &Client, actor: &Actor, dry_run: bool) -> Result<()> {
-        let slot = self.slot(client.key.as_str());
+    /// Stores an API key that an admin has activated. Fails with `InvalidCredentials` if it exists.
+    pub(super) async fn insert_activated(&self, api_key: &ApiKeyRecord, actor: &Actor, dry_run: bool) -> Result<()> {
+        let slot = self.slot(api_key.key.as_str());
         let mut tx = self.backend.begin();
         loop {
             if tx.get(&slot.key).await?.is_some() {
-                return Err(ClientRefusal::InvalidCredentials.into());
+                return Err(MfaApiRefusal::InvalidCredentials.into());
             }
-            self.stage_activation(&mut tx, client.clone(), actor, Network::LOCAL, None).await?;
+            self.stage_activation(&mut tx, api_key.clone(), actor, Network::LOCAL, None).await?;
             if dry_run || tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
     }
 
-    fn new_client(&self, address: &EmailAddress) -> Client {
+    fn new_api_key(&self, address: &EmailAddress) -> ApiKeyRecord {
         let mut key = [0; 20];
         self.backend.entropy.fill(&mut key);
-        Client::new(self.backend.entropy.id(), key.into(), address.clone(), self.backend.now())
+        ApiKeyRecord::new(self.backend.entropy.id(), key.into(), address.clone(), self.backend.now())
     }
 
     /// Activates an API key and returns its secret, which is never shown again.
@@ -183,55 +184,55 @@ impl Clients {
         let slot = self.slot(key);
         let mut tx = self.backend.begin();
         loop {
-            let Some(mut client) = tx.get(&slot.key).await?.filter(|client| client.is_owned_by(owner)) else {
-                return self.reject_credentials(network, key, ClientRefusal::UnknownApiKey).await;
+            let Some(mut api_key) = tx.get(&slot.key).await?.filter(|api_key| api_key.is_owned_by(owner)) else {
+                return self.reject_credentials(network, key, MfaApiRefusal::UnknownApiKey).await;
             };
-            if client.activated.is_none() && self.ownership.is_request_void(&mut tx, &client).await? {
-                return self.reject_credentials(network, key, ClientRefusal::UnknownApiKey).await;
+            if api_key.activated.is_none() && self.ownership.is_request_void(&mut tx, &api_key).await? {
+                return self.reject_credentials(network, key, MfaApiRefusal::UnknownApiKey).await;
             }
 
-            let may_replace_secret = is_from_ui && (1..MAX_UNSAVED_SECRETS).contains(&client.unsaved_secrets());
-            if client.activated.is_some() && !may_replace_secret {
-                return self.reject_credentials(network, key, ClientRefusal::AlreadyActivated).await;
+            let may_replace_secret = is_from_ui && (1..MAX_UNSAVED_SECRETS).contains(&api_key.unsaved_secrets());
+            if api_key.activated.is_some() && !may_replace_secret {
+                return self.reject_credentials(network, key, MfaApiRefusal::AlreadyActivated).await;
             }
 
-            let requester = client.activated.is_none().then_some(Requester::Anonymous(network));
-            let secret = self.add_secret(&mut client, is_from_ui);
-            self.stage_activation(&mut tx, client.clone(), &Actor::ANONYMOUS, network, requester).await?;
+            let requester = api_key.activated.is_none().then_some(Requester::Anonymous(network));
+            let secret = self.add_secret(&mut api_key, is_from_ui);
+            self.stage_activation(&mut tx, api_key.clone(), &Actor::ANONYMOUS, network, requester).await?;
 
             if tx.commit().await?.is_done() {
-                log_result(&client, "activated", network);
-                return Ok(ShownSecret::new(&client, secret));
+                log_result(&api_key, "activated", network);
+                return Ok(ShownSecret::new(&api_key, secret));
             }
         }
     }
 
-    /// Gives the client a new secret. One that the UI shows stays unconfirmed until it is saved or used.
-    fn add_secret(&self, client: &mut Client, is_from_ui: bool) -> ApiSecret {
+    /// Gives the API key a new secret. One that the UI shows stays unconfirmed until it is saved or used.
+    fn add_secret(&self, api_key: &mut ApiKeyRecord, is_from_ui: bool) -> ApiSecret {
         let mut bytes = [0; 32];
         self.backend.entropy.fill(&mut bytes);
         let secret = ApiSecret::new(Secret::new(bytes));
         let at = self.backend.now();
         let verifier = verifier(&secret);
-        let activation = client.activated.get_or_insert(Activation { at, verifier, unsaved: Vec::new() });
+        let activation = api_key.activated.get_or_insert(Activation { at, verifier, unsaved: Vec::new() });
         activation.verifier = verifier;
         activation.unsaved.extend(is_from_ui.then_some(verifier));
         secret
     }
 
-    /// Stages a client that has a new secret, with its owner's list and account and the audit event.
+    /// Stages an API key that has a new secret, with its owner's list and account and the audit event.
     async fn stage_activation(
         &self,
         tx: &mut Transaction<'_>,
-        mut client: Client,
+        mut api_key: ApiKeyRecord,
         actor: &Actor,
         network: Network,
         requester: Option<Requester<'_>>,
     ) -> Result<()> {
-        self.ownership.tie_to_account(tx, &mut client, requester).await?;
-        self.ownership.add_to_owner(tx, &client).await?;
-        self.slot(client.key.as_str()).put(tx, &client)?;
-        Ok(self.audit.stage(tx, key_event(&self.audit, Action::ApiKeyActivated, actor, Some(network), &client))?)
+        self.ownership.tie_to_account(tx, &mut api_key, requester).await?;
+        self.ownership.add_to_owner(tx, &api_key).await?;
+        self.slot(api_key.key.as_str()).put(tx, &api_key)?;
+        Ok(self.audit.stage(tx, key_event(&self.audit, Action::ApiKeyActivated, actor, Some(network), &api_key))?)
     }
 
     /// Records that the owner saved a secret, and revokes the others.
@@ -241,12 +242,12 @@ impl Clients {
     /// `UnknownApiKey` unless the key is the owner's, or `SecretReplaced` if another secret was saved or used first.
     pub async fn confirm_saved(&self, owner: &EmailAddress, key: &str, fingerprint: &str) -> Result<()> {
         let slot = self.slot(key);
-        slot.get().await?.filter(|client| client.is_owned_by(owner)).ok_or(ClientRefusal::UnknownApiKey)?;
+        slot.get().await?.filter(|api_key| api_key.is_owned_by(owner)).ok_or(MfaApiRefusal::UnknownApiKey)?;
         let verifier = BASE64URL_NOPAD.decode(fingerprint.as_bytes()).ok().and_then(|bytes| bytes.try_into().ok());
-        revoke_other_secrets(&slot, &verifier.ok_or(ClientRefusal::SecretReplaced)?).await
+        revoke_other_secrets(&slot, &verifier.ok_or(MfaApiRefusal::SecretReplaced)?).await
     }
 }
 
-fn log_result(client: &Client, result: &str, network: Network) {
-    tracing::info!(target: "postern::auth", client = %client.id, result, %network, "client");
+fn log_result(api_key: &ApiKeyRecord, result: &str, network: Network) {
+    tracing::info!(target: "postern::auth", client = %api_key.id, result, %network, "client");
 }

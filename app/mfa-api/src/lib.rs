@@ -1,7 +1,7 @@
-//! Clients: services that call the API to verify second factors of their own users. Users are encrypted with keys
-//! derived from the client's API secret, so the store and the master key are not enough to read them.
+//! API keys, with which services call the MFA API to verify second factors of their own users. Users are encrypted with
+//! keys derived from the key's API secret, so the store and the master key are not enough to read them.
 //!
-//! [`Clients`] manages API keys, and [`Ownership`] ties them to addresses and accounts. Authentication yields a
+//! [`MfaApi`] manages API keys, and [`Ownership`] ties them to addresses and accounts. Authentication yields a
 //! [`Caller`], which enrols and verifies its users' factors.
 //!
 //! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
@@ -33,23 +33,23 @@ mod tables;
 mod user;
 
 pub use email_codes::Recipient;
-pub use error::{ClientRefusal, Result, UseCaseError};
+pub use error::{MfaApiRefusal, Result, UseCaseError};
 pub use factors::{CeremonyParams, CredentialId, Preference, RegisteredKey, TotpEnrolment};
 pub use issuing::ShownSecret;
 pub use ownership::Ownership;
 #[cfg(debug_assertions)]
 pub use pages::samples::samples;
-pub use portable::{Export, ImportSummary, PortableClient, PortableKeys, PortableTotp, PortableUser, SkippedItem};
+pub use portable::{Export, ImportSummary, PortableApiKey, PortableKeys, PortableTotp, PortableUser, SkippedItem};
 pub use records::Caller;
 pub use rotation::{Initiator, Rotation};
-pub use service::{ApiCredentials, ClientSummary, Clients, OwnedClient};
+pub use service::{ApiCredentials, ApiKeySummary, MfaApi, OwnedApiKey};
 
 use postern_sign_in::factors::email::EmailCodes;
 use postern_web::ui::Routes;
 
 translations!();
 
-pub fn routes(clients: Clients, email_codes: EmailCodes) -> Routes {
-    let pages = pages::routes(clients.backend.settings.features.mfa_api).provide(clients.clone()).provide(email_codes);
-    pages.api(api::routes().with_state(clients))
+pub fn routes(mfa_api: MfaApi, email_codes: EmailCodes) -> Routes {
+    let pages = pages::routes(mfa_api.backend.settings.features.mfa_api).provide(mfa_api.clone()).provide(email_codes);
+    pages.api(api::routes().with_state(mfa_api))
 }

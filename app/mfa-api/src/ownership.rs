@@ -6,7 +6,7 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use postern_core::engine::{InternalError, Paged, Transaction, none_if_refused};
 use postern_core::model::{
-    Account, ApiKey, Client, ClientId, ClientState, EmailAddress, Issuer, Network, Refusal, SessionContext,
+    Account, ApiKey, ApiKeyId, ApiKeyRecord, ApiKeyState, EmailAddress, Issuer, Network, Refusal, SessionContext,
     SuspensionCause, Usage, User, UserId,
 };
 use postern_core::rules::limits::MAX_API_KEYS;
@@ -15,8 +15,8 @@ use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog};
 use postern_identity::email::{self, AccountChange, EmailQueue};
 use postern_identity::{ApiKeys, Backend, HandOver, IdentityServices, Suspension, i18n};
 
-use super::error::{ClientRefusal, Result};
-use super::records::{ClientSlot, daily_emails, is_target, unexpired_keys};
+use super::error::{MfaApiRefusal, Result};
+use super::records::{ApiKeySlot, daily_emails, is_target, unexpired_keys};
 use super::tables;
 
 /// Who obtains the first secret of an API key, unless that is an admin.
@@ -56,23 +56,23 @@ impl ApiKeys for Ownership {
         user: &User,
         reason: Suspension,
     ) -> Result<(), InternalError> {
-        for (mut client, is_own) in self.load_for_account(tx, id, user).await? {
+        for (mut api_key, is_own) in self.load_for_account(tx, id, user).await? {
             match reason {
-                Suspension::Disabled if is_own => client.is_owner_disabled = true,
-                Suspension::Enabled if is_own => client.is_owner_disabled = false,
+                Suspension::Disabled if is_own => api_key.is_owner_disabled = true,
+                Suspension::Enabled if is_own => api_key.is_owner_disabled = false,
                 Suspension::EndDateChanged if is_own => {
-                    client.code_generation += u64::from(client.has_owner_ended(tx.now));
-                    client.owner_ends_at = user.ends_at();
+                    api_key.code_generation += u64::from(api_key.has_owner_ended(tx.now));
+                    api_key.owner_ends_at = user.ends_at();
                 }
-                Suspension::Deleted if is_own => client.suspended_by = Some(SuspensionCause::Deletion),
+                Suspension::Deleted if is_own => api_key.suspended_by = Some(SuspensionCause::Deletion),
                 Suspension::Reported(since)
-                    if client.issuer.is_some_and(|issuer| issuer.account == id && issuer.change >= since) =>
+                    if api_key.issuer.is_some_and(|issuer| issuer.account == id && issuer.change >= since) =>
                 {
-                    client.suspended_by.get_or_insert(SuspensionCause::Report);
+                    api_key.suspended_by.get_or_insert(SuspensionCause::Report);
                 }
                 _ => continue,
             }
-            self.put(tx, &client)?;
+            self.put(tx, &api_key)?;
         }
         Ok(())
     }
@@ -84,65 +84,65 @@ impl ApiKeys for Ownership {
         address: &EmailAddress,
     ) -> Result<(), InternalError> {
         let mut stopped = Vec::new();
-        for (mut client, is_own) in self.load_for_addresses(tx, id, vec![address.clone()]).await? {
-            if !is_own || client.is_orphaned() {
+        for (mut api_key, is_own) in self.load_for_addresses(tx, id, vec![address.clone()]).await? {
+            if !is_own || api_key.is_orphaned() {
                 continue;
             }
 
-            client.suspended_by = Some(SuspensionCause::ForgottenAddress);
-            self.put(tx, &client)?;
-            self.audit.stage(tx, key_event(&self.audit, Action::ApiKeySuspended, &Actor::SYSTEM, None, &client))?;
-            if matches!(client.state(), ClientState::Active | ClientState::Rotating) {
-                stopped.push(client.key);
+            api_key.suspended_by = Some(SuspensionCause::ForgottenAddress);
+            self.put(tx, &api_key)?;
+            self.audit.stage(tx, key_event(&self.audit, Action::ApiKeySuspended, &Actor::SYSTEM, None, &api_key))?;
+            if matches!(api_key.state(), ApiKeyState::Active | ApiKeyState::Rotating) {
+                stopped.push(api_key.key);
             }
         }
 
         if stopped.is_empty() { Ok(()) } else { self.notify_of_orphaned_keys(tx, id, &stopped).await }
     }
 
-    async fn of_account(&self, id: UserId, user: &User) -> Result<Vec<Client>, InternalError> {
-        let clients = self.load_for_account(&mut self.backend.begin(), id, user).await?;
-        Ok(clients.into_iter().filter_map(|(client, is_own)| is_own.then_some(client)).collect())
+    async fn of_account(&self, id: UserId, user: &User) -> Result<Vec<ApiKeyRecord>, InternalError> {
+        let api_keys = self.load_for_account(&mut self.backend.begin(), id, user).await?;
+        Ok(api_keys.into_iter().filter_map(|(api_key, is_own)| is_own.then_some(api_key)).collect())
     }
 
     fn handle(&self, key: &ApiKey) -> String {
         tables::api_key_hash(&self.backend.lookup, key.as_str())
     }
 
-    async fn page(&self, after: Option<String>) -> Result<Paged<Client>, InternalError> {
-        self.backend.records.page(&tables::clients(after), self.backend.now()).await
+    async fn page(&self, after: Option<String>) -> Result<Paged<ApiKeyRecord>, InternalError> {
+        self.backend.records.page(&tables::api_keys(after), self.backend.now()).await
     }
 
     async fn usage(&self, key: &ApiKey) -> Result<Usage, InternalError> {
         self.slot(key).usage().await
     }
 
-    async fn emails_today(&self, client: &Client) -> Result<u32, InternalError> {
+    async fn emails_today(&self, api_key: &ApiKeyRecord) -> Result<u32, InternalError> {
         let now = self.backend.now();
-        Ok(daily_emails(&self.backend, client, now).state(now).await?.failures)
+        Ok(daily_emails(&self.backend, api_key, now).state(now).await?.failures)
     }
 
-    async fn get(&self, tx: &mut Transaction<'_>, handle: &str) -> Result<Option<Client>, InternalError> {
-        tx.get(&tables::client(handle)).await
+    async fn get(&self, tx: &mut Transaction<'_>, handle: &str) -> Result<Option<ApiKeyRecord>, InternalError> {
+        tx.get(&tables::api_key(handle)).await
     }
 
-    fn put(&self, tx: &mut Transaction<'_>, client: &Client) -> Result<(), InternalError> {
-        self.slot(&client.key).put(tx, client)
+    fn put(&self, tx: &mut Transaction<'_>, api_key: &ApiKeyRecord) -> Result<(), InternalError> {
+        self.slot(&api_key.key).put(tx, api_key)
     }
 
     async fn hand_over(
         &self,
         tx: &mut Transaction<'_>,
-        client: &Client,
+        api_key: &ApiKeyRecord,
         former: &EmailAddress,
     ) -> Result<HandOver, InternalError> {
-        if client.rotated.is_some() || is_target(&self.backend, tx, client).await? {
+        if api_key.rotated.is_some() || is_target(&self.backend, tx, api_key).await? {
             return Ok(HandOver::Rotating);
         }
 
-        self.put(tx, client)?;
-        self.remove_from_owner(tx, former, &client.key).await?;
-        let added = none_if_refused(self.add_to_owner(tx, client).await)?;
+        self.put(tx, api_key)?;
+        self.remove_from_owner(tx, former, &api_key.key).await?;
+        let added = none_if_refused(self.add_to_owner(tx, api_key).await)?;
         Ok(if added.is_some() { HandOver::Staged } else { HandOver::TooManyKeys })
     }
 }
@@ -158,8 +158,8 @@ impl Ownership {
         }
     }
 
-    fn slot(&self, key: &ApiKey) -> ClientSlot {
-        ClientSlot::new(&self.backend, key.as_str())
+    fn slot(&self, key: &ApiKey) -> ApiKeySlot {
+        ApiKeySlot::new(&self.backend, key.as_str())
     }
 
     /// Emails the account's current address, unless its owner has left. The keys' own address may be a stranger's by now.
@@ -178,14 +178,14 @@ impl Ownership {
         self.emails.stage(tx, i18n::with_language(account.language, render))
     }
 
-    /// Returns the clients of an account's current and former addresses, each with whether the address is still the
-    /// account's own. Unreadable clients, which cannot authenticate either, are logged and skipped.
+    /// Returns the API keys of an account's current and former addresses, each with whether the address is still the
+    /// account's own. Unreadable API keys, which cannot authenticate either, are logged and skipped.
     async fn load_for_account(
         &self,
         tx: &mut Transaction<'_>,
         id: UserId,
         user: &User,
-    ) -> Result<Vec<(Client, bool)>, InternalError> {
+    ) -> Result<Vec<(ApiKeyRecord, bool)>, InternalError> {
         // Inviting an address must not give an admin power over keys that it has had all along.
         if user.is_invited() {
             return Ok(Vec::new());
@@ -203,18 +203,18 @@ impl Ownership {
         tx: &mut Transaction<'_>,
         id: UserId,
         addresses: Vec<EmailAddress>,
-    ) -> Result<Vec<(Client, bool)>, InternalError> {
-        let mut clients = Vec::new();
+    ) -> Result<Vec<(ApiKeyRecord, bool)>, InternalError> {
+        let mut api_keys = Vec::new();
         for address in addresses {
             let is_own = self.repository.address_owner(tx, &address).await?.is_none_or(|owner| owner == id);
             let list = tables::owned_keys(&self.backend.lookup, &address);
             let keys = InternalError::skip_unreadable(tx.get(&list).await)?.unwrap_or_default();
             for key in keys {
                 let found = InternalError::skip_unreadable(tx.get(&self.slot(&key).key).await)?;
-                clients.extend(found.filter(|client| client.is_owned_by(&address)).map(|client| (client, is_own)));
+                api_keys.extend(found.filter(|api_key| api_key.is_owned_by(&address)).map(|api_key| (api_key, is_own)));
             }
         }
-        Ok(clients)
+        Ok(api_keys)
     }
 
     /// Numbers an activation as a change to the account that has or reserves the address, if there is one, and gives the
@@ -223,23 +223,23 @@ impl Ownership {
     pub(super) async fn tie_to_account(
         &self,
         tx: &mut Transaction<'_>,
-        client: &mut Client,
+        api_key: &mut ApiKeyRecord,
         requester: Option<Requester<'_>>,
     ) -> Result<()> {
-        client.issuer = None;
-        let Some(id) = self.repository.address_owner(tx, &client.address).await? else { return Ok(()) };
+        api_key.issuer = None;
+        let Some(id) = self.repository.address_owner(tx, &api_key.address).await? else { return Ok(()) };
         let Some(mut edit) = self.editor.edit(tx, id).await? else { return Ok(()) };
         if edit.user.is_disabled_or_ended(tx.now) {
             return Err(Refusal::AccountDisabled.into());
         }
         let now = tx.now;
         let change = edit.user.account.as_mut().map(|account| account.changes.advance(now));
-        client.issuer = change.map(|change| Issuer { account: id, change, token: None });
+        api_key.issuer = change.map(|change| Issuer { account: id, change, token: None });
         // An invited account has no power over the keys of its address.
-        client.owner_ends_at = edit.user.ends_at().filter(|_| !edit.user.is_invited());
+        api_key.owner_ends_at = edit.user.ends_at().filter(|_| !edit.user.is_invited());
 
         if let Some(requester) = requester {
-            let change = AccountChange::ApiKeyCreated(client.key.prefix().to_owned());
+            let change = AccountChange::ApiKeyCreated(api_key.key.prefix().to_owned());
             edit.effects.log_external(change.kind(), requester.network().into())?;
             match requester {
                 Requester::Session(context) => edit.effects.notify(&edit.user, context, &change)?,
@@ -260,45 +260,45 @@ impl Ownership {
 
     /// Returns whether the account was reported or deleted since the key was requested. An intruder or a leaver could
     /// otherwise request a key in advance, and activate it afterwards.
-    pub(super) async fn is_request_void(&self, tx: &mut Transaction<'_>, client: &Client) -> Result<bool> {
-        let Some(issuer) = client.issuer else { return Ok(false) };
+    pub(super) async fn is_request_void(&self, tx: &mut Transaction<'_>, api_key: &ApiKeyRecord) -> Result<bool> {
+        let Some(issuer) = api_key.issuer else { return Ok(false) };
         let Some(edit) = self.editor.edit(tx, issuer.account).await? else { return Ok(true) };
         Ok(edit.user.account.as_ref().is_none_or(|account| account.changes.has_report_since(issuer.change)))
     }
 
-    /// Returns the activated clients of an address, oldest first. Unreadable ones are logged and skipped.
-    pub(super) async fn load_owned(&self, owner: &EmailAddress) -> Result<Vec<Client>, InternalError> {
+    /// Returns the activated API keys of an address, oldest first. Unreadable ones are logged and skipped.
+    pub(super) async fn load_owned(&self, owner: &EmailAddress) -> Result<Vec<ApiKeyRecord>, InternalError> {
         let list = tables::owned_keys(&self.backend.lookup, owner);
-        let mut clients = Vec::new();
+        let mut api_keys = Vec::new();
         for key in self.backend.get(&list).await?.unwrap_or_default() {
             let found = InternalError::skip_unreadable(self.slot(&key).get().await)?;
-            clients.extend(found.filter(|client| client.is_owned_by(owner)));
+            api_keys.extend(found.filter(|api_key| api_key.is_owned_by(owner)));
         }
-        Ok(clients)
+        Ok(api_keys)
     }
 
-    pub(super) async fn find_owned(&self, owner: &EmailAddress, id: &str) -> Result<Client> {
-        let id: ClientId = id.parse().map_err(|_| ClientRefusal::UnknownApiKey)?;
+    pub(super) async fn find_owned(&self, owner: &EmailAddress, id: &str) -> Result<ApiKeyRecord> {
+        let id: ApiKeyId = id.parse().map_err(|_| MfaApiRefusal::UnknownApiKey)?;
         Ok(self
             .load_owned(owner)
             .await?
             .into_iter()
-            .find(|client| client.id == id)
-            .ok_or(ClientRefusal::UnknownApiKey)?)
+            .find(|api_key| api_key.id == id)
+            .ok_or(MfaApiRefusal::UnknownApiKey)?)
     }
 
-    /// Adds a client to its owner's list, and drops the entries of clients that have expired.
-    pub(super) async fn add_to_owner(&self, tx: &mut Transaction<'_>, client: &Client) -> Result<()> {
-        let list = tables::owned_keys(&self.backend.lookup, &client.address);
+    /// Adds an API key to its owner's list, and drops the entries of API keys that have expired.
+    pub(super) async fn add_to_owner(&self, tx: &mut Transaction<'_>, api_key: &ApiKeyRecord) -> Result<()> {
+        let list = tables::owned_keys(&self.backend.lookup, &api_key.address);
         let mut keys = tx.get(&list).await?.unwrap_or_default();
         if !keys.is_empty() {
             keys = unexpired_keys(&self.backend, keys).await?;
         }
-        if !keys.contains(&client.key) {
+        if !keys.contains(&api_key.key) {
             if keys.len() >= MAX_API_KEYS {
-                return Err(ClientRefusal::TooManyApiKeys.into());
+                return Err(MfaApiRefusal::TooManyApiKeys.into());
             }
-            keys.push(client.key.clone());
+            keys.push(api_key.key.clone());
         }
         Ok(tx.put(&list, &keys, None)?)
     }
@@ -327,7 +327,7 @@ pub(super) fn key_event(
     action: Action,
     actor: &Actor,
     network: Option<Network>,
-    client: &Client,
+    api_key: &ApiKeyRecord,
 ) -> AuditEvent {
-    audit.event(action, actor.clone(), network).address(&client.address).detail(client.key.prefix())
+    audit.event(action, actor.clone(), network).address(&api_key.address).detail(api_key.key.prefix())
 }

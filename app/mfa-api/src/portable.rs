@@ -1,4 +1,4 @@
-//! Export and import of a client and its users, with their secrets in plain text. `docs/reference/mfa-api.md`
+//! Export and import of an API key and its users, with their secrets in plain text. `docs/reference/mfa-api.md`
 //! describes the format.
 
 use std::ops::AddAssign;
@@ -12,36 +12,37 @@ use postern_core::factor::security_key::{Bytes, PortableKey, State, usable_crede
 use postern_core::factor::setup_key;
 use postern_core::factor::totp::{self, Setting};
 use postern_core::model::{
-    Activation, ApiKey, Client, ClientOptions, EmailAddress, FactorRecord, Network, Refusal, Secret, SubjectId, User,
+    Activation, ApiKey, ApiKeyOptions, ApiKeyRecord, EmailAddress, FactorRecord, Network, Refusal, Secret, SubjectId,
+    User,
 };
 use postern_core::rules::limits::MAX_KEYS;
 use postern_identity::audit::Actor;
 use serde::{Deserialize, Serialize};
 use strum::IntoEnumIterator as _;
 
-use super::error::{ClientRefusal, Result, UseCaseError};
+use super::error::{MfaApiRefusal, Result, UseCaseError};
 use super::factors::CredentialId;
 use super::records::Caller;
 use super::secrets::{DerivedKeys, verifier};
-use super::service::{ApiCredentials, Clients};
+use super::service::{ApiCredentials, MfaApi};
 use super::tables::UserKind;
-use super::user::ClientUser;
+use super::user::ApiKeyUser;
 
 const PAGE_SIZE: usize = 100;
 
 /// Maximum number of users read or written concurrently.
 const CONCURRENCY: usize = 32;
 
-/// API client metadata, written as the first line of an export file.
+/// API key metadata, written as the first line of an export file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PortableClient {
+pub struct PortableApiKey {
     pub key: ApiKey,
     pub email: EmailAddress,
     /// Hash of the API secret. An import with a different secret is rejected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub verifier: Option<Bytes>,
     #[serde(default)]
-    pub options: ClientOptions,
+    pub options: ApiKeyOptions,
 }
 
 /// An exported user, with either a TOTP secret or security keys.
@@ -85,7 +86,7 @@ pub struct PortableKeys {
 
 /// An export in progress.
 pub struct Export {
-    pub client: PortableClient,
+    pub api_key: PortableApiKey,
     caller: Caller,
     /// Store keys of the users still to be exported.
     remaining: Vec<RecordKey<User>>,
@@ -137,37 +138,37 @@ impl AddAssign for ImportSummary {
     }
 }
 
-impl Clients {
+impl MfaApi {
     /// Lists the users to export, also those of a suspended or disabled key.
     ///
     /// # Errors
     ///
     /// `InvalidCredentials`; `RotatedElsewhere` or `RotationUnfinished` if the API key is part of a rotation.
     pub async fn begin_export(&self, credentials: ApiCredentials<'_>) -> Result<Export> {
-        let (verified, _) = self.verify(Network::LOCAL, credentials).await?.ok_or(ClientRefusal::InvalidCredentials)?;
+        let (verified, _) = self.verify(Network::LOCAL, credentials).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
         let caller = ensure_not_rotating(verified).await?;
 
         let mut remaining = Vec::new();
         for kind in UserKind::iter() {
             remaining
-                .extend(caller.user_slots(kind).await?.iter().map(|slot| ClientUser::in_slot(&caller, kind, slot).key));
+                .extend(caller.user_slots(kind).await?.iter().map(|slot| ApiKeyUser::in_slot(&caller, kind, slot).key));
         }
-        let Client { key, address: email, activated, options, .. } = caller.client.clone();
+        let ApiKeyRecord { key, address: email, activated, options, .. } = caller.api_key.clone();
         let verifier = activated.map(|activation| Bytes(activation.verifier.to_vec()));
-        Ok(Export { client: PortableClient { key, email, verifier, options }, caller, remaining })
+        Ok(Export { api_key: PortableApiKey { key, email, verifier, options }, caller, remaining })
     }
 
-    /// Imports users, first creating the API client from `client` if needed. Existing users are left unchanged, so an
+    /// Imports users, first creating the API key from `api_key` if needed. Existing users are left unchanged, so an
     /// interrupted import can be retried.
     ///
     /// # Errors
     ///
-    /// Same as [`begin_export`](Self::begin_export), and `UnknownApiKey` if `client` is needed but missing.
-    /// `AccountDisabled` or `TooManyApiKeys` for the owner of a new client.
+    /// Same as [`begin_export`](Self::begin_export), and `UnknownApiKey` if `api_key` is needed but missing.
+    /// `AccountDisabled` or `TooManyApiKeys` for the owner of a new API key.
     pub async fn import(
         &self,
         credentials: ApiCredentials<'_>,
-        client: Option<&PortableClient>,
+        api_key: Option<&PortableApiKey>,
         users: Vec<PortableUser>,
         dry_run: bool,
         actor: &Actor,
@@ -175,7 +176,7 @@ impl Clients {
         let caller = match self.verify_enabled(Network::LOCAL, credentials).await? {
             Some((caller, _)) => ensure_not_rotating(caller).await?,
             None => {
-                self.import_client(credentials, client.ok_or(ClientRefusal::UnknownApiKey)?, dry_run, actor).await?
+                self.import_api_key(credentials, api_key.ok_or(MfaApiRefusal::UnknownApiKey)?, dry_run, actor).await?
             }
         };
 
@@ -206,15 +207,15 @@ impl Clients {
         Ok(total)
     }
 
-    async fn import_client(
+    async fn import_api_key(
         &self,
         credentials: ApiCredentials<'_>,
-        portable: &PortableClient,
+        portable: &PortableApiKey,
         dry_run: bool,
         actor: &Actor,
     ) -> Result<Caller> {
-        let key: ApiKey = credentials.key.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
-        let secret = credentials.secret.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
+        let key: ApiKey = credentials.key.parse().map_err(|_| MfaApiRefusal::InvalidCredentials)?;
+        let secret = credentials.secret.parse().map_err(|_| MfaApiRefusal::InvalidCredentials)?;
         let slot = self.slot(key.as_str());
         let verifier = verifier(&secret);
         let now = self.backend.now();
@@ -222,35 +223,35 @@ impl Clients {
         let matches_file =
             key == portable.key && portable.verifier.as_ref().is_none_or(|expected| expected.0 == verifier);
         if !matches_file {
-            return Err(ClientRefusal::InvalidCredentials.into());
+            return Err(MfaApiRefusal::InvalidCredentials.into());
         }
 
-        let mut client = Client::new(self.backend.entropy.id(), key, portable.email.clone(), now);
-        client.activated = Some(Activation { at: now, verifier, unsaved: Vec::new() });
-        client.options = portable.options;
-        // Authentication already failed, so a stored client is disabled or suspended, or has a different secret.
-        self.insert_activated(&client, actor, dry_run).await?;
+        let mut api_key = ApiKeyRecord::new(self.backend.entropy.id(), key, portable.email.clone(), now);
+        api_key.activated = Some(Activation { at: now, verifier, unsaved: Vec::new() });
+        api_key.options = portable.options;
+        // Authentication already failed, so a stored API key is disabled or suspended, or has a different secret.
+        self.insert_activated(&api_key, actor, dry_run).await?;
 
         if !dry_run {
-            tracing::info!(target: "postern::auth", client = %client.id, result = "imported", "client");
+            tracing::info!(target: "postern::auth", client = %api_key.id, result = "imported", "client");
         }
-        Ok(Caller::new(&self.factors, slot, client, DerivedKeys::new(&secret), Network::LOCAL))
+        Ok(Caller::new(&self.factors, slot, api_key, DerivedKeys::new(&secret), Network::LOCAL))
     }
 }
 
 async fn ensure_not_rotating(mut caller: Caller) -> Result<Caller> {
-    if caller.client.rotated.is_some() {
-        return Err(ClientRefusal::RotatedElsewhere.into());
+    if caller.api_key.rotated.is_some() {
+        return Err(MfaApiRefusal::RotatedElsewhere.into());
     }
     caller.load_source().await?;
-    if caller.source.is_some() { Err(ClientRefusal::RotationUnfinished.into()) } else { Ok(caller) }
+    if caller.source.is_some() { Err(MfaApiRefusal::RotationUnfinished.into()) } else { Ok(caller) }
 }
 
 async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> Result<ImportSummary> {
     let uuid = portable.uuid();
     let now = caller.now();
     let is_totp = matches!(portable, PortableUser::Totp(_));
-    let user = ClientUser::new(caller, if is_totp { UserKind::Totp } else { UserKind::SecurityKeys }, &uuid);
+    let user = ApiKeyUser::new(caller, if is_totp { UserKind::Totp } else { UserKind::SecurityKeys }, &uuid);
 
     let existing = ImportSummary { existing: 1, ..ImportSummary::default() };
     if caller.backend().exists(&user.key).await? {

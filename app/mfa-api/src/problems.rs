@@ -14,7 +14,7 @@ problem_kinds! {
         "As with status 400, for services that have chosen status 401 (`PUT /api/v1/mfa/options`).";
     THROTTLED_401: UNAUTHORIZED "throttled" "Too many failed attempts"
         "As with status 429, for services that have chosen status 401 (`PUT /api/v1/mfa/options`)." retryable;
-    NO_CLIENT: UNAUTHORIZED "no-client" "Invalid API credentials"
+    WRONG_API_CREDENTIALS: UNAUTHORIZED "no-client" "Invalid API credentials"
         "The API key or the API secret is wrong, or the key is not activated, disabled or replaced. The response does not tell which.";
     ALREADY_ACTIVATED: UNAUTHORIZED "already-activated" "API key already activated"
         "The API key is already activated. Its secret can't be shown again. Request another key.";
@@ -31,14 +31,14 @@ problem_kinds! {
 }
 
 refusal_sets! {
-    /// Routes that authenticate a client by its headers.
-    ClientRoute: HOST, STORE_UNAVAILABLE, NO_CLIENT, TOO_MANY_REFUSALS;
-    /// Verification routes for API clients, which throttle but never lock out.
-    ClientAttempt: THROTTLED;
-    ApiKeyRequest: ACCOUNT_REQUIRED, GATEWAY, NO_CLIENT, TOO_MANY_REFUSALS, NOT_AN_ADDRESS, TOO_MANY_SENDS;
-    ApiKeyActivation: ACCOUNT_DISABLED, GATEWAY, NO_CLIENT, NOT_AN_ADDRESS, NO_API_KEY, ALREADY_ACTIVATED, TOO_MANY_API_KEYS, TOO_MANY_REFUSALS;
-    ApiKeyRotation: NO_CLIENT, TOO_MANY_REFUSALS, ROTATED_ELSEWHERE;
-    /// Routes that return 401 for a wrong code and, if the client opts in, for malformed or throttled attempts.
+    /// Routes that take an API key and secret in their headers.
+    MfaApiRoute: HOST, STORE_UNAVAILABLE, WRONG_API_CREDENTIALS, TOO_MANY_REFUSALS;
+    /// Verification routes for API keys, which throttle but never lock out.
+    MfaApiAttempt: THROTTLED;
+    ApiKeyRequest: ACCOUNT_REQUIRED, GATEWAY, WRONG_API_CREDENTIALS, TOO_MANY_REFUSALS, NOT_AN_ADDRESS, TOO_MANY_SENDS;
+    ApiKeyActivation: ACCOUNT_DISABLED, GATEWAY, WRONG_API_CREDENTIALS, NOT_AN_ADDRESS, NO_API_KEY, ALREADY_ACTIVATED, TOO_MANY_API_KEYS, TOO_MANY_REFUSALS;
+    ApiKeyRotation: WRONG_API_CREDENTIALS, TOO_MANY_REFUSALS, ROTATED_ELSEWHERE;
+    /// Routes that return 401 for a wrong code and, if the API key opts in, for malformed or throttled attempts.
     CodeVerdict: WRONG, NOT_A_CODE_401, THROTTLED_401;
     EmailCodeRequest: NOT_AN_ADDRESS, EMAIL_NOT_ALLOWED, TOO_MANY_SENDS, DAILY_LIMIT, MAIL_OUTAGE;
     EmailCodeVerdict: WRONG, NO_CODE;

@@ -1,4 +1,4 @@
-//! Access to the records of one API client.
+//! Access to the records of one API key.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -7,20 +7,20 @@ use std::time::Duration;
 use postern_core::engine::{AttemptCounter, InternalError, RecordKey, Records, Transaction};
 use postern_core::factor::Factors;
 use postern_core::metrics;
-use postern_core::model::{ApiKey, Client, Network, Timestamp, Usage};
+use postern_core::model::{ApiKey, ApiKeyRecord, Network, Timestamp, Usage};
 use postern_core::port::{Expect, Key, Revision, Tally, WriteOutcome};
-use postern_core::rules::limits::{API_KEY_ACTIVATION_PERIOD, ROTATED_CLIENT_RETENTION, SUBJECT};
+use postern_core::rules::limits::{API_KEY_ACTIVATION_PERIOD, ROTATED_API_KEY_RETENTION, SUBJECT};
 use postern_core::rules::throttle::ThrottleState;
 use postern_core::seal::{LookupKey, Sealer};
 use postern_identity::Backend;
 
-use super::error::{ClientRefusal, Result};
+use super::error::{MfaApiRefusal, Result};
 use super::secrets::DerivedKeys;
 use super::tables::{self, FAILURES, UserKind};
 
 const COUNTERS: [&str; 3] = [UserKind::Totp.counter(), UserKind::SecurityKeys.counter(), FAILURES];
 
-/// Maximum number of entries in a client's log of throttled users.
+/// Maximum number of entries in an API key's log of throttled users.
 const MAX_THROTTLED: usize = 100;
 
 pub(super) const DAY: Duration = Duration::from_hours(24);
@@ -33,36 +33,41 @@ pub(super) async fn delete_all(backend: &Backend, name: &str) -> Result<(), Inte
     Ok(())
 }
 
-/// Returns those API keys whose client has not expired. Takes one round trip.
+/// Returns those API keys whose record has not expired. Takes one round trip.
 pub(super) async fn unexpired_keys(backend: &Arc<Backend>, keys: Vec<ApiKey>) -> Result<Vec<ApiKey>, InternalError> {
-    let clients: Vec<Key> = keys.iter().map(|key| ClientSlot::new(backend, key.as_str()).key.untyped()).collect();
-    let stored = backend.store.load_each(&clients, backend.now()).await?;
+    let record_keys: Vec<Key> = keys.iter().map(|key| ApiKeySlot::new(backend, key.as_str()).key.untyped()).collect();
+    let stored = backend.store.load_each(&record_keys, backend.now()).await?;
     Ok(keys.into_iter().zip(stored).filter_map(|(key, stored)| stored.map(|_| key)).collect())
 }
 
 /// Returns whether a key is suspended, or will be once the upkeep notices the end date of its owner.
-pub(super) fn is_stopped(client: &Client, now: Timestamp) -> bool {
-    client.is_suspended() || client.has_owner_ended(now)
+pub(super) fn is_stopped(api_key: &ApiKeyRecord, now: Timestamp) -> bool {
+    api_key.is_suspended() || api_key.has_owner_ended(now)
 }
 
-/// Fails if a rotation to `client` is in progress. One that begins later changes `client`, and so conflicts with `tx`.
-pub(super) async fn ensure_not_target(backend: &Arc<Backend>, tx: &mut Transaction<'_>, client: &Client) -> Result<()> {
-    if is_target(backend, tx, client).await? { Err(ClientRefusal::RotationUnfinished.into()) } else { Ok(()) }
+/// Fails if a rotation to `api_key` is in progress. One that begins later changes `api_key`, and so conflicts with
+/// `tx`.
+pub(super) async fn ensure_not_target(
+    backend: &Arc<Backend>,
+    tx: &mut Transaction<'_>,
+    api_key: &ApiKeyRecord,
+) -> Result<()> {
+    if is_target(backend, tx, api_key).await? { Err(MfaApiRefusal::RotationUnfinished.into()) } else { Ok(()) }
 }
 
 pub(super) async fn is_target(
     backend: &Arc<Backend>,
     tx: &mut Transaction<'_>,
-    client: &Client,
+    api_key: &ApiKeyRecord,
 ) -> Result<bool, InternalError> {
-    let Some(marker) = &client.incoming else { return Ok(false) };
-    let slot = ClientSlot::new(backend, marker.key.as_str());
-    Ok(tx.get(&slot.key).await?.is_some_and(|source| source.is_rotating_to(client.id)))
+    let Some(marker) = &api_key.incoming else { return Ok(false) };
+    let slot = ApiKeySlot::new(backend, marker.key.as_str());
+    Ok(tx.get(&slot.key).await?.is_some_and(|source| source.is_rotating_to(api_key.id)))
 }
 
 /// Returns the counter of today's emails. Unlike a sliding window, it does not grow with the limit.
-pub(super) fn daily_emails<'a>(backend: &'a Backend, client: &Client, now: Timestamp) -> AttemptCounter<'a> {
-    backend.records.attempts(tables::daily_emails(client, next_midnight(now)))
+pub(super) fn daily_emails<'a>(backend: &'a Backend, api_key: &ApiKeyRecord, now: Timestamp) -> AttemptCounter<'a> {
+    backend.records.attempts(tables::daily_emails(api_key, next_midnight(now)))
 }
 
 pub(super) fn next_midnight(now: Timestamp) -> Timestamp {
@@ -70,41 +75,41 @@ pub(super) fn next_midnight(now: Timestamp) -> Timestamp {
     Timestamp::from_secs(0) + Duration::from_secs(days * DAY.as_secs())
 }
 
-/// Handle to the records stored for one API key. The client record may not exist.
-pub(super) struct ClientSlot {
+/// Handle to the records stored for one API key. Its own record may not exist.
+pub(super) struct ApiKeySlot {
     backend: Arc<Backend>,
     api_key_hash: String,
-    pub key: RecordKey<Client>,
+    pub key: RecordKey<ApiKeyRecord>,
 }
 
-impl ClientSlot {
+impl ApiKeySlot {
     pub fn new(backend: &Arc<Backend>, api_key: &str) -> Self {
         let api_key_hash = tables::api_key_hash(&backend.lookup, api_key);
-        Self { backend: Arc::clone(backend), key: tables::client(&api_key_hash), api_key_hash }
+        Self { backend: Arc::clone(backend), key: tables::api_key(&api_key_hash), api_key_hash }
     }
 
-    pub async fn get(&self) -> Result<Option<Client>, InternalError> {
+    pub async fn get(&self) -> Result<Option<ApiKeyRecord>, InternalError> {
         self.backend.get(&self.key).await
     }
 
     /// Like [`get`](Self::get), with the revision for a [`write`](Self::write).
-    pub async fn load(&self) -> Result<Option<(Client, Revision)>, InternalError> {
+    pub async fn load(&self) -> Result<Option<(ApiKeyRecord, Revision)>, InternalError> {
         self.backend.records.load(&self.key, self.backend.now()).await
     }
 
-    /// Writes the client if `expect` is met.
-    pub async fn write(&self, client: &Client, expect: Expect) -> Result<WriteOutcome, InternalError> {
+    /// Writes the API key if `expect` is met.
+    pub async fn write(&self, api_key: &ApiKeyRecord, expect: Expect) -> Result<WriteOutcome, InternalError> {
         let records = &self.backend.records;
         let now = self.backend.now();
-        records.write(&self.key, expect, client, expires_at(client), now).await
+        records.write(&self.key, expect, api_key, expires_at(api_key), now).await
     }
 
-    /// Changes the client by compare-and-set. Returns `None` if it does not exist.
-    pub async fn update<T>(&self, change: impl Fn(&mut Client) -> Result<T, ClientRefusal>) -> Result<Option<T>> {
+    /// Changes the API key by compare-and-set. Returns `None` if it does not exist.
+    pub async fn update<T>(&self, change: impl Fn(&mut ApiKeyRecord) -> Result<T, MfaApiRefusal>) -> Result<Option<T>> {
         let mut tx = self.backend.begin();
-        while let Some(mut client) = tx.get(&self.key).await? {
-            let result = change(&mut client)?;
-            self.put(&mut tx, &client)?;
+        while let Some(mut api_key) = tx.get(&self.key).await? {
+            let result = change(&mut api_key)?;
+            self.put(&mut tx, &api_key)?;
             if tx.commit().await?.is_done() {
                 return Ok(Some(result));
             }
@@ -112,10 +117,10 @@ impl ClientSlot {
         Ok(None)
     }
 
-    /// Puts the client into a transaction. If it is suspended, for whatever reason, this voids its email codes.
-    pub fn put(&self, tx: &mut Transaction<'_>, client: &Client) -> Result<(), InternalError> {
-        let code_generation = client.code_generation + u64::from(client.is_suspended());
-        tx.put(&self.key, &Client { code_generation, ..client.clone() }, expires_at(client))
+    /// Puts the API key into a transaction. If it is suspended, for whatever reason, this voids its email codes.
+    pub fn put(&self, tx: &mut Transaction<'_>, api_key: &ApiKeyRecord) -> Result<(), InternalError> {
+        let code_generation = api_key.code_generation + u64::from(api_key.is_suspended());
+        tx.put(&self.key, &ApiKeyRecord { code_generation, ..api_key.clone() }, expires_at(api_key))
     }
 
     pub async fn usage(&self) -> Result<Usage, InternalError> {
@@ -141,7 +146,7 @@ impl ClientSlot {
         Ok(())
     }
 
-    /// Appends a user's hashed ID to the client's list of throttled users.
+    /// Appends a user's hashed ID to the API key's list of throttled users.
     pub async fn log_throttled(&self, user: &Key) -> Result<(), InternalError> {
         let log = tables::backoff(&self.api_key_hash);
         let now = self.backend.now();
@@ -165,32 +170,32 @@ impl ClientSlot {
     }
 }
 
-/// Returns the client record's expiry time. Only unactivated and fully rotated clients expire.
-fn expires_at(client: &Client) -> Option<Timestamp> {
-    match client.activated {
-        None => Some(client.requested_at + API_KEY_ACTIVATION_PERIOD),
-        Some(_) => Some(client.rotated.as_ref()?.finished_at? + ROTATED_CLIENT_RETENTION),
+/// Returns the API key record's expiry time. Only unactivated and fully rotated API keys expire.
+fn expires_at(api_key: &ApiKeyRecord) -> Option<Timestamp> {
+    match api_key.activated {
+        None => Some(api_key.requested_at + API_KEY_ACTIVATION_PERIOD),
+        Some(_) => Some(api_key.rotated.as_ref()?.finished_at? + ROTATED_API_KEY_RETENTION),
     }
 }
 
-/// An authenticated API client. Holds the encryption keys needed to access its users.
+/// An authenticated API key. Holds the encryption keys needed to access its users.
 pub struct Caller {
     pub(super) factors: Factors,
-    pub(super) client: Client,
-    pub(super) slot: ClientSlot,
+    pub(super) api_key: ApiKeyRecord,
+    pub(super) slot: ApiKeySlot,
     pub(super) keys: DerivedKeys,
     pub(super) records: Records,
     pub(super) index: LookupKey,
     pub(super) network: Network,
-    /// The client being replaced, while a key rotation to this client is in progress.
+    /// The API key being replaced, while a key rotation to this API key is in progress.
     pub(super) source: Option<Box<Caller>>,
 }
 
 impl Caller {
     pub(super) fn new(
         factors: &Factors,
-        slot: ClientSlot,
-        client: Client,
+        slot: ApiKeySlot,
+        api_key: ApiKeyRecord,
         keys: DerivedKeys,
         network: Network,
     ) -> Self {
@@ -198,11 +203,11 @@ impl Caller {
         let entropy = Arc::clone(&slot.backend.entropy);
         let records = Records { store, sealer: Arc::new(Sealer::with_key(&keys.sealing)), entropy };
         let index = LookupKey::new(keys.index.clone());
-        Self { factors: factors.clone(), client, slot, keys, records, index, network, source: None }
+        Self { factors: factors.clone(), api_key, slot, keys, records, index, network, source: None }
     }
 
     pub(super) async fn user_slots(&self, kind: UserKind) -> Result<Vec<String>, InternalError> {
-        self.backend().slots(&kind.record_name(&self.client)).await
+        self.backend().slots(&kind.record_name(&self.api_key)).await
     }
 
     pub(super) const fn backend(&self) -> &Arc<Backend> {

@@ -1,4 +1,5 @@
-//! Rotation: moves all users of a client (the source) to another API key and secret (the target), and re-encrypts them.
+//! Rotation: moves all users of an API key (the source) to another API key and secret (the target), and re-encrypts
+//! them.
 //!
 //! Users are spread over the cluster, so a rotation has three steps, and an interrupted one can be resumed:
 //!
@@ -8,7 +9,7 @@
 //! 3. one commit marks the source as done and removes the target's marker.
 //!
 //! The target's marker is valid only while the source is rotating to it: the source may have been deleted, or rotated
-//! to a third client. A target cannot itself be rotated until the incoming rotation has finished or been rolled back.
+//! to a third API key. A target cannot itself be rotated until the incoming rotation has finished or been rolled back.
 
 use std::sync::Arc;
 
@@ -17,7 +18,7 @@ use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction};
 use postern_core::factor::security_key::usable_credentials;
 use postern_core::model::{
-    Client, ClientId, ClientOptions, IncomingRotation, Issuer, Network, OutgoingRotation, RotationTarget,
+    ApiKeyId, ApiKeyOptions, ApiKeyRecord, IncomingRotation, Issuer, Network, OutgoingRotation, RotationTarget,
     SessionContext, SubjectId, Timestamp, TransferState, User, UserId,
 };
 use postern_core::port::{Expect, Revision, WriteOutcome};
@@ -27,12 +28,12 @@ use postern_identity::Backend;
 use postern_identity::audit::{Action, Actor, ActorKind};
 use strum::IntoEnumIterator as _;
 
-use super::error::{ClientRefusal, Result, UseCaseError};
+use super::error::{MfaApiRefusal, Result, UseCaseError};
 use super::ownership::key_event;
-use super::records::{Caller, ClientSlot, delete_all, ensure_not_target, is_stopped};
-use super::service::{ApiCredentials, Clients};
+use super::records::{ApiKeySlot, Caller, delete_all, ensure_not_target, is_stopped};
+use super::service::{ApiCredentials, MfaApi};
 use super::tables::{self, UserKind, credential_index};
-use super::user::{ClientUser, is_confirmed};
+use super::user::{ApiKeyUser, is_confirmed};
 
 /// Maximum number of users migrated concurrently.
 const CONCURRENCY: usize = 32;
@@ -86,7 +87,7 @@ enum NextStep {
     RollBack,
 }
 
-impl Clients {
+impl MfaApi {
     /// Moves the users of `old` to `new`. After the first request, `old` is accepted only to finish this rotation, even
     /// if it is disabled, and `new` also finds users who have not been moved yet.
     ///
@@ -102,39 +103,39 @@ impl Clients {
     ) -> Result<Rotation> {
         let network = initiator.network();
         let (from, to) = match (self.verify(network, old).await?, self.verify_enabled(network, new).await?) {
-            (None, _) => return self.reject_credentials(network, old.key, ClientRefusal::InvalidCredentials).await,
-            (_, None) => return self.reject_credentials(network, new.key, ClientRefusal::InvalidCredentials).await,
+            (None, _) => return self.reject_credentials(network, old.key, MfaApiRefusal::InvalidCredentials).await,
+            (_, None) => return self.reject_credentials(network, new.key, MfaApiRefusal::InvalidCredentials).await,
             (Some((from, _)), Some((to, _))) => (from, to),
         };
-        if from.client.disabled_at.is_some() && !from.client.is_rotating_to(to.client.id) {
-            return self.reject_credentials(network, old.key, ClientRefusal::InvalidCredentials).await;
+        if from.api_key.disabled_at.is_some() && !from.api_key.is_rotating_to(to.api_key.id) {
+            return self.reject_credentials(network, old.key, MfaApiRefusal::InvalidCredentials).await;
         }
-        if from.client.id == to.client.id {
-            return Err(ClientRefusal::RotatedElsewhere.into());
+        if from.api_key.id == to.api_key.id {
+            return Err(MfaApiRefusal::RotatedElsewhere.into());
         }
 
         let rotation = match begin_or_resume(self, initiator, &from, &to).await {
-            Err(UseCaseError::Refused(refusal @ ClientRefusal::InvalidCredentials)) => {
+            Err(UseCaseError::Refused(refusal @ MfaApiRefusal::InvalidCredentials)) => {
                 return self.reject_credentials(network, old.key, refusal).await;
             }
             rotation => rotation?,
         };
 
-        let client = from.client.id;
-        let to = to.client.id;
+        let key_id = from.api_key.id;
+        let to = to.api_key.id;
         let moved = rotation.totp_complete + rotation.keys_complete;
         let left = rotation.totp_incomplete + rotation.keys_incomplete;
-        tracing::info!(target: "postern::auth", %client, %to, result = "rotated", moved, left, %network, "client");
+        tracing::info!(target: "postern::auth", client = %key_id, %to, result = "rotated", moved, left, %network, "client");
         Ok(rotation)
     }
 }
 
-async fn begin_or_resume(clients: &Clients, initiator: Initiator<'_>, from: &Caller, to: &Caller) -> Result<Rotation> {
+async fn begin_or_resume(mfa_api: &MfaApi, initiator: Initiator<'_>, from: &Caller, to: &Caller) -> Result<Rotation> {
     let started_at = from.now();
     let mut rolled_back = None;
 
     for _ in 0..MAX_WRITE_ATTEMPTS {
-        match begin(clients, initiator, from, to, rolled_back).await? {
+        match begin(mfa_api, initiator, from, to, rolled_back).await? {
             // Nothing to migrate: a rotated API key cannot create users.
             NextStep::Done => return Ok(Rotation::default()),
             NextStep::MoveUsers => {
@@ -153,37 +154,37 @@ async fn begin_or_resume(clients: &Clients, initiator: Initiator<'_>, from: &Cal
     Err(InternalError::Contended.into())
 }
 
-/// Marks both clients as rotating, unless they already are. `rolled_back` is an earlier target, already emptied.
+/// Marks both API keys as rotating, unless they already are. `rolled_back` is an earlier target, already emptied.
 async fn begin(
-    clients: &Clients,
+    mfa_api: &MfaApi,
     initiator: Initiator<'_>,
     from: &Caller,
     to: &Caller,
-    rolled_back: Option<ClientId>,
+    rolled_back: Option<ApiKeyId>,
 ) -> Result<NextStep> {
     let backend = from.backend();
     let mut tx = backend.begin();
     loop {
-        let mut source = tx.get(&from.slot.key).await?.ok_or(ClientRefusal::InvalidCredentials)?;
+        let mut source = tx.get(&from.slot.key).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
         let target = tx.get(&to.slot.key).await?.filter(|target| target.disabled_at.is_none());
-        let mut target = target.ok_or(ClientRefusal::InvalidCredentials)?;
-        let actor = authorize(clients, &mut tx, initiator, &source, &mut target).await?;
+        let mut target = target.ok_or(MfaApiRefusal::InvalidCredentials)?;
+        let actor = authorize(mfa_api, &mut tx, initiator, &source, &mut target).await?;
 
         if let Some(done) = source.rotated.as_ref().filter(|rotated| rotated.finished_at.is_some()) {
-            let is_same_target = done.to == to.client.id;
-            return if is_same_target { Ok(NextStep::Done) } else { Err(ClientRefusal::RotatedElsewhere.into()) };
+            let is_same_target = done.to == to.api_key.id;
+            return if is_same_target { Ok(NextStep::Done) } else { Err(MfaApiRefusal::RotatedElsewhere.into()) };
         }
-        let is_started = source.is_rotating_to(to.client.id);
+        let is_started = source.is_rotating_to(to.api_key.id);
         if source.disabled_at.is_some() && !is_started {
-            return Err(ClientRefusal::InvalidCredentials.into());
+            return Err(MfaApiRefusal::InvalidCredentials.into());
         }
         ensure_not_target(backend, &mut tx, &source).await?;
 
         if !source.accepts_target(&target) {
-            return Err(ClientRefusal::HandedOver.into());
+            return Err(MfaApiRefusal::HandedOver.into());
         }
         if target.rotated.is_some() {
-            return Err(ClientRefusal::RotatedElsewhere.into());
+            return Err(MfaApiRefusal::RotatedElsewhere.into());
         }
 
         let is_marked = target.incoming.as_ref().is_some_and(|marker| marker.from == source.id);
@@ -194,13 +195,13 @@ async fn begin(
             ensure_not_target(backend, &mut tx, &target).await?;
         }
         if let Some(other) = source.rotated.as_ref().filter(|other| !is_started && rolled_back != Some(other.to)) {
-            let other = other.target.as_ref().ok_or(ClientRefusal::RotatedElsewhere)?;
-            let other = ClientSlot::new(backend, other.key.as_str()).get().await?;
+            let other = other.target.as_ref().ok_or(MfaApiRefusal::RotatedElsewhere)?;
+            let other = ApiKeySlot::new(backend, other.key.as_str()).get().await?;
             // A rollback takes the users of the earlier target, so the secret of the source must not undo its suspension.
             let is_admin = matches!(initiator, Initiator::Admin(_));
             let is_abandoned =
-                other.is_none_or(|client| client.disabled_at.is_some() || (is_admin && client.is_suspended()));
-            return if is_abandoned { Ok(NextStep::RollBack) } else { Err(ClientRefusal::RotatedElsewhere.into()) };
+                other.is_none_or(|api_key| api_key.disabled_at.is_some() || (is_admin && api_key.is_suspended()));
+            return if is_abandoned { Ok(NextStep::RollBack) } else { Err(MfaApiRefusal::RotatedElsewhere.into()) };
         }
 
         target.incoming =
@@ -208,7 +209,7 @@ async fn begin(
         if target.name.is_none() {
             target.name.clone_from(&source.name);
         }
-        if target.options == ClientOptions::default() {
+        if target.options == ApiKeyOptions::default() {
             target.options = source.options;
         }
         if rolled_back.is_some() {
@@ -218,12 +219,12 @@ async fn begin(
         to.slot.put(&mut tx, &target)?;
 
         let target = Some(RotationTarget { key: target.key, keys: from.wrap_keys(to)?, is_aborted: false });
-        source.rotated = Some(OutgoingRotation { to: to.client.id, started_at: tx.now, finished_at: None, target });
+        source.rotated = Some(OutgoingRotation { to: to.api_key.id, started_at: tx.now, finished_at: None, target });
         source.incoming = None;
         from.slot.put(&mut tx, &source)?;
 
-        let event = key_event(&clients.audit, Action::ApiKeyRotated, &actor, Some(initiator.network()), &source);
-        clients.audit.stage(&mut tx, event.change("key", Some(source.key.prefix()), Some(to.client.key.prefix())))?;
+        let event = key_event(&mfa_api.audit, Action::ApiKeyRotated, &actor, Some(initiator.network()), &source);
+        mfa_api.audit.stage(&mut tx, event.change("key", Some(source.key.prefix()), Some(to.api_key.key.prefix())))?;
         if tx.commit().await?.is_done() {
             return Ok(NextStep::MoveUsers);
         }
@@ -234,60 +235,60 @@ async fn begin(
 /// administrator can rotate it, and only to another key of that owner. The owner then issues `target` anew, so that a
 /// later report suspends it.
 async fn authorize(
-    clients: &Clients,
+    mfa_api: &MfaApi,
     tx: &mut Transaction<'_>,
     initiator: Initiator<'_>,
-    source: &Client,
-    target: &mut Client,
+    source: &ApiKeyRecord,
+    target: &mut ApiKeyRecord,
 ) -> Result<Actor> {
     if !is_stopped(source, tx.now) {
         return Ok(if let Initiator::Admin(actor) = initiator { actor.clone() } else { Actor::ANONYMOUS });
     }
 
-    let owner = clients.repository.address_owner(tx, &source.address).await?;
-    let has_same_account = owner.is_some() && owner == clients.repository.address_owner(tx, &target.address).await?;
+    let owner = mfa_api.repository.address_owner(tx, &source.address).await?;
+    let has_same_account = owner.is_some() && owner == mfa_api.repository.address_owner(tx, &target.address).await?;
     if !has_same_account && !target.is_owned_by(&source.address) {
-        return Err(ClientRefusal::InvalidCredentials.into());
+        return Err(MfaApiRefusal::InvalidCredentials.into());
     }
 
     match initiator {
         Initiator::Admin(actor) => Ok(actor.clone()),
         Initiator::Session(context) if context.is_signed_in() && owner == Some(context.session.user) => {
-            let mut edit = clients.editor.edit_own(tx, context).await?;
+            let mut edit = mfa_api.editor.edit_own(tx, context).await?;
             if !edit.user.has_proved_address() || is_inherited(source, edit.id) {
-                return Err(ClientRefusal::InvalidCredentials.into());
+                return Err(MfaApiRefusal::InvalidCredentials.into());
             }
-            clients.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
+            mfa_api.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
 
             let actor = Actor::account(ActorKind::Session, edit.id, &edit.user);
             let change = edit.user.account.as_mut().map(|account| account.changes.advance(tx.now));
             target.issuer = change.map(|change| Issuer { account: edit.id, change, token: None });
-            clients.editor.save(tx, edit).await?;
+            mfa_api.editor.save(tx, edit).await?;
             Ok(actor)
         }
-        Initiator::Session(_) | Initiator::Anonymous(_) => Err(ClientRefusal::InvalidCredentials.into()),
+        Initiator::Session(_) | Initiator::Anonymous(_) => Err(MfaApiRefusal::InvalidCredentials.into()),
     }
 }
 
 /// Returns whether `account` has only taken over the key's address from another account.
-pub(super) fn is_inherited(client: &Client, account: UserId) -> bool {
-    client.is_orphaned() || client.issuer.is_some_and(|issuer| issuer.account != account)
+pub(super) fn is_inherited(api_key: &ApiKeyRecord, account: UserId) -> bool {
+    api_key.is_orphaned() || api_key.issuer.is_some_and(|issuer| issuer.account != account)
 }
 
-/// Deletes the old client's credential index and counters, and marks the rotation as finished.
+/// Deletes the old API key's credential index and counters, and marks the rotation as finished.
 async fn finish(from: &Caller, to: &Caller) -> Result<()> {
-    delete_all(from.backend(), &credential_index(&from.client)).await?;
+    delete_all(from.backend(), &credential_index(&from.api_key)).await?;
     from.slot.reset_usage().await?;
 
     let mut tx = from.backend().begin();
     loop {
-        let mut source = tx.get(&from.slot.key).await?.ok_or(ClientRefusal::InvalidCredentials)?;
+        let mut source = tx.get(&from.slot.key).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
         // A suspension during the request keeps the way back open, in case a thief began the rotation.
-        if source.is_suspended() && !from.client.is_suspended() {
-            return Err(ClientRefusal::InvalidCredentials.into());
+        if source.is_suspended() && !from.api_key.is_suspended() {
+            return Err(MfaApiRefusal::InvalidCredentials.into());
         }
-        let rotated = source.rotated.as_mut().filter(|rotated| rotated.to == to.client.id);
-        let rotated = rotated.ok_or(ClientRefusal::RotatedElsewhere)?;
+        let rotated = source.rotated.as_mut().filter(|rotated| rotated.to == to.api_key.id);
+        let rotated = rotated.ok_or(MfaApiRefusal::RotatedElsewhere)?;
 
         rotated.finished_at.get_or_insert(tx.now);
         rotated.target = None;
@@ -310,10 +311,10 @@ async fn finish(from: &Caller, to: &Caller) -> Result<()> {
 async fn take_back_email_permission(
     backend: &Arc<Backend>,
     tx: &mut Transaction<'_>,
-    source: &mut Client,
+    source: &mut ApiKeyRecord,
 ) -> Result<()> {
     let Some(OutgoingRotation { target: Some(aborted), .. }) = &source.rotated else { return Ok(()) };
-    let slot = ClientSlot::new(backend, aborted.key.as_str());
+    let slot = ApiKeySlot::new(backend, aborted.key.as_str());
     if let Some(mut aborted) = tx.get(&slot.key).await?
         && aborted.inherited_email_scope.take() == Some(source.email_scope())
     {
@@ -325,25 +326,25 @@ async fn take_back_email_permission(
 
 /// Aborts a rotation whose target was stopped, and moves all the target's users back to `source`. Returns the target's
 /// ID and the number of users still to be moved.
-async fn roll_back(source: &Caller, started_at: Timestamp) -> Result<(ClientId, Rotation)> {
-    let abandon = |client: &mut Client| match &mut client.rotated {
+async fn roll_back(source: &Caller, started_at: Timestamp) -> Result<(ApiKeyId, Rotation)> {
+    let abandon = |api_key: &mut ApiKeyRecord| match &mut api_key.rotated {
         Some(OutgoingRotation { to, finished_at: None, target: Some(target), .. }) => {
             target.is_aborted = true;
             Ok((*to, target.clone()))
         }
-        _ => Err(ClientRefusal::RotatedElsewhere),
+        _ => Err(MfaApiRefusal::RotatedElsewhere),
     };
-    let (id, target) = source.slot.update(abandon).await?.ok_or(ClientRefusal::InvalidCredentials)?;
+    let (id, target) = source.slot.update(abandon).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
     for kind in UserKind::iter() {
         for slot in source.user_slots(kind).await? {
             // Unfreezing bumps the revision, so a concurrent migration cannot delete this user.
-            set_frozen(&ClientUser::in_slot(source, kind, &slot), false).await?;
+            set_frozen(&ApiKeyUser::in_slot(source, kind, &slot), false).await?;
         }
     }
 
-    let slot = ClientSlot::new(source.backend(), target.key.as_str());
-    let Some(client) = slot.get().await? else { return Ok((id, Rotation::default())) };
-    let target = source.unwrap_keys(slot, client, &target.keys)?;
+    let slot = ApiKeySlot::new(source.backend(), target.key.as_str());
+    let Some(api_key) = slot.get().await? else { return Ok((id, Rotation::default())) };
+    let target = source.unwrap_keys(slot, api_key, &target.keys)?;
     let rotation = Transfer { from: &target, to: source, is_rollback: true }.move_all(started_at).await?;
     if rotation.is_complete() {
         target.slot.reset_usage().await?;
@@ -352,30 +353,30 @@ async fn roll_back(source: &Caller, started_at: Timestamp) -> Result<(ClientId, 
 }
 
 impl Caller {
-    /// Encrypts `other`'s derived keys under this client's key, with both client IDs as associated data.
+    /// Encrypts `other`'s derived keys under this API key's encryption key, with both IDs as associated data.
     fn wrap_keys(&self, other: &Self) -> Result<Vec<u8>, InternalError> {
-        self.records.seal(&tables::wrapped_keys(self.client.id, other.client.id), &other.keys)
+        self.records.seal(&tables::wrapped_keys(self.api_key.id, other.api_key.id), &other.keys)
     }
 
-    fn unwrap_keys(&self, slot: ClientSlot, other: Client, wrapped: &[u8]) -> Result<Self, InternalError> {
-        let keys = self.records.open(&tables::wrapped_keys(self.client.id, other.id), wrapped)?;
+    fn unwrap_keys(&self, slot: ApiKeySlot, other: ApiKeyRecord, wrapped: &[u8]) -> Result<Self, InternalError> {
+        let keys = self.records.open(&tables::wrapped_keys(self.api_key.id, other.id), wrapped)?;
         Ok(Self::new(&self.factors, slot, other, keys, self.network))
     }
 
     /// Sets `self.source` if an incoming rotation is in progress. Otherwise clears any stale rotation marker.
     pub(super) async fn load_source(&mut self) -> Result<(), InternalError> {
-        let Some(marker) = &self.client.incoming else { return Ok(()) };
-        let slot = ClientSlot::new(self.backend(), marker.key.as_str());
+        let Some(marker) = &self.api_key.incoming else { return Ok(()) };
+        let slot = ApiKeySlot::new(self.backend(), marker.key.as_str());
         match slot.get().await? {
-            Some(source) if source.is_rotating_to(self.client.id) => {
+            Some(source) if source.is_rotating_to(self.api_key.id) => {
                 self.source = Some(Box::new(self.unwrap_keys(slot, source, &marker.keys)?));
             }
             _ => {
                 // After a conflict, the next request removes the marker.
-                if let Some((mut client, revision)) = self.slot.load().await?
-                    && client.incoming.take_if(|current| *current == *marker).is_some()
+                if let Some((mut api_key, revision)) = self.slot.load().await?
+                    && api_key.incoming.take_if(|current| *current == *marker).is_some()
                 {
-                    self.slot.write(&client, Expect::Revision(revision)).await?.ignore_conflict();
+                    self.slot.write(&api_key, Expect::Revision(revision)).await?.ignore_conflict();
                 }
             }
         }
@@ -383,18 +384,18 @@ impl Caller {
     }
 
     /// Returns a user handle, first migrating the user on demand if a key rotation is in progress.
-    pub(super) async fn user(&self, kind: UserKind, id: &SubjectId) -> Result<ClientUser<'_>> {
+    pub(super) async fn user(&self, kind: UserKind, id: &SubjectId) -> Result<ApiKeyUser<'_>> {
         if let Some(from) = &self.source {
             let transfer = Transfer { from, to: self, is_rollback: false };
-            // Rejected only if this client was disabled mid-request and the rotation was rolled back.
-            let moved = transfer.move_user(&ClientUser::new(from, kind, id)).await;
-            moved.map_err(|error| error.map_refusal(|_| ClientRefusal::InvalidCredentials))?;
+            // Rejected only if this API key was disabled mid-request and the rotation was rolled back.
+            let moved = transfer.move_user(&ApiKeyUser::new(from, kind, id)).await;
+            moved.map_err(|error| error.map_refusal(|_| MfaApiRefusal::InvalidCredentials))?;
         }
-        Ok(ClientUser::new(self, kind, id))
+        Ok(ApiKeyUser::new(self, kind, id))
     }
 }
 
-/// Migrates users between two clients during a key rotation or its rollback.
+/// Migrates users between two API keys during a key rotation or its rollback.
 struct Transfer<'a> {
     from: &'a Caller,
     to: &'a Caller,
@@ -415,9 +416,9 @@ impl Transfer<'_> {
             if started_at.secs_until(self.from.now()) >= TIME_BUDGET_SECS {
                 return false;
             }
-            let moved = self.move_user(&ClientUser::in_slot(self.from, kind, &slot)).await;
+            let moved = self.move_user(&ApiKeyUser::in_slot(self.from, kind, &slot)).await;
             if let Err(UseCaseError::InternalError(error)) = &moved {
-                tracing::warn!(client = %self.from.client.id, %error, "client rotation: a record was not moved");
+                tracing::warn!(client = %self.from.api_key.id, %error, "client rotation: a record was not moved");
             }
             moved.is_ok()
         });
@@ -426,18 +427,18 @@ impl Transfer<'_> {
         Ok((moved, results.len() as u64 - moved))
     }
 
-    async fn move_user(&self, old: &ClientUser<'_>) -> Result<()> {
+    async fn move_user(&self, old: &ApiKeyUser<'_>) -> Result<()> {
         let backend = self.from.backend();
         let now = backend.now();
         let Some((mut user_record, revision)) = set_frozen(old, true).await? else { return Ok(()) };
         // Re-check the rotation state after freezing the user, since a rollback may have started meanwhile.
         let (source, target) = if self.is_rollback { (self.to, self.from) } else { (self.from, self.to) };
-        if !source.slot.get().await?.is_some_and(|source| source.is_rotating(target.client.id, self.is_rollback)) {
-            return Err(ClientRefusal::RotatedElsewhere.into());
+        if !source.slot.get().await?.is_some_and(|source| source.is_rotating(target.api_key.id, self.is_rollback)) {
+            return Err(MfaApiRefusal::RotatedElsewhere.into());
         }
         let Some(subject) = &mut user_record.subject else { return Ok(()) };
         subject.transfer = None;
-        let new = ClientUser::new(self.to, old.kind, &subject.id);
+        let new = ApiKeyUser::new(self.to, old.kind, &subject.id);
 
         // An interrupted request may have left a record at the destination. Keep it, as it may be newer, except in a
         // rollback, where it is the stale original.
@@ -470,7 +471,7 @@ impl Transfer<'_> {
 }
 
 /// Locks or unlocks a user record for migration. Returns it, or `None` if it is missing or a tombstone.
-async fn set_frozen(user: &ClientUser<'_>, is_frozen: bool) -> Result<Option<(User, Revision)>, InternalError> {
+async fn set_frozen(user: &ApiKeyUser<'_>, is_frozen: bool) -> Result<Option<(User, Revision)>, InternalError> {
     let state = is_frozen.then_some(TransferState::Leaving);
     let now = user.caller.now();
 
@@ -491,7 +492,7 @@ async fn set_frozen(user: &ClientUser<'_>, is_frozen: bool) -> Result<Option<(Us
 }
 
 /// Copies the failure count, so that key rotation does not reset a user's backoff.
-async fn copy_attempts(from: &ClientUser<'_>, to: &ClientUser<'_>) -> Result<(), InternalError> {
+async fn copy_attempts(from: &ApiKeyUser<'_>, to: &ApiKeyUser<'_>) -> Result<(), InternalError> {
     let now = from.caller.now();
     let failures = from.attempts().state(now).await?.failures.min(MAX_COPIED_FAILURES);
     let copied = if failures > 0 { to.attempts().state(now).await?.failures } else { 0 };

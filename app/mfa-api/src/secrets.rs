@@ -1,4 +1,4 @@
-//! What is derived from an API secret: its verifier, and the keys of the client's users.
+//! What is derived from an API secret: its verifier, and the keys of the API key's users.
 
 use hkdf::Hkdf;
 use postern_core::model::{ApiSecret, Secret};
@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use sha2::Sha256;
 
 /// Encryption and lookup keys derived from an API secret. Persisted only during a key rotation, wrapped with the other
-/// client's encryption key.
+/// API key's encryption key.
 #[derive(Serialize, Deserialize)]
 pub(super) struct DerivedKeys {
     pub sealing: Secret<[u8; 32]>,
@@ -19,7 +19,7 @@ impl DerivedKeys {
     }
 }
 
-/// Returns the hash that is stored to verify a client's secret.
+/// Returns the hash that is stored to verify an API key's secret.
 pub(super) fn verifier(secret: &ApiSecret) -> [u8; 32] {
     *derive(secret, b"verifier").expose()
 }

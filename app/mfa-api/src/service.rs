@@ -7,8 +7,8 @@ use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::{Factors, email_code};
 use postern_core::model::{
-    ApiKey, ApiSecret, Client, ClientId, ClientOptions, ClientState, DisplayAddress, EmailAddress, EmailPermission,
-    Issuer, Network, Refusal, Secret, SessionContext, Timestamp, Usage,
+    ApiKey, ApiKeyId, ApiKeyOptions, ApiKeyRecord, ApiKeyState, ApiSecret, DisplayAddress, EmailAddress,
+    EmailPermission, Issuer, Network, Refusal, Secret, SessionContext, Timestamp, Usage,
 };
 use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::step_up;
@@ -21,9 +21,9 @@ use serde::{Deserialize, Serialize};
 use strum::IntoEnumIterator as _;
 use subtle::ConstantTimeEq as _;
 
-use super::error::{ClientRefusal, Result, UseCaseError};
+use super::error::{MfaApiRefusal, Result, UseCaseError};
 use super::ownership::{Ownership, key_event};
-use super::records::{Caller, ClientSlot, delete_all, ensure_not_target, is_stopped};
+use super::records::{ApiKeySlot, Caller, delete_all, ensure_not_target, is_stopped};
 use super::secrets::{DerivedKeys, verifier};
 use super::tables::{self, UserKind, credential_index};
 
@@ -32,7 +32,7 @@ const LAST_USE_INTERVAL: Duration = Duration::from_mins(1);
 
 /// Manages and authenticates API keys.
 #[derive(Clone)]
-pub struct Clients {
+pub struct MfaApi {
     pub ownership: Arc<Ownership>,
     pub(super) backend: Arc<Backend>,
     pub(super) editor: Arc<AccountEditor>,
@@ -52,19 +52,19 @@ pub struct ApiCredentials<'a> {
     pub secret: &'a str,
 }
 
-/// A client and its usage statistics, for the owner's API key list.
+/// An API key and its usage statistics, for the owner's API key list.
 #[derive(Clone, Debug)]
-pub struct OwnedClient {
-    pub client: Client,
+pub struct OwnedApiKey {
+    pub api_key: ApiKeyRecord,
     pub usage: Usage,
     pub emails_today: u32,
     /// How many users are throttled after 50 wrong codes or more.
     pub throttled_users: usize,
 }
 
-/// A row in the admin's client listing.
+/// A row in the admin's API key listing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ClientSummary {
+pub struct ApiKeySummary {
     pub key: String,
     #[serde(flatten)]
     pub address: DisplayAddress,
@@ -79,7 +79,7 @@ pub struct ClientSummary {
     pub emails_today: u32,
 }
 
-impl Clients {
+impl MfaApi {
     pub fn new(identity: &IdentityServices) -> Self {
         Self {
             ownership: Arc::new(Ownership::new(identity)),
@@ -102,37 +102,37 @@ impl Clients {
     }
 
     /// Checks the gateway key in constant time. Always succeeds if none is configured.
-    pub(super) fn check_gateway_key(&self, key: &str) -> Result<(), ClientRefusal> {
+    pub(super) fn check_gateway_key(&self, key: &str) -> Result<(), MfaApiRefusal> {
         let matches = |expected: &Secret<String>| expected.expose().as_bytes().ct_eq(key.as_bytes()).into();
-        if self.gateway_key.as_deref().is_none_or(matches) { Ok(()) } else { Err(ClientRefusal::GatewayRequired) }
+        if self.gateway_key.as_deref().is_none_or(matches) { Ok(()) } else { Err(MfaApiRefusal::GatewayRequired) }
     }
 
-    pub(super) fn slot(&self, api_key: &str) -> ClientSlot {
-        ClientSlot::new(&self.backend, api_key)
+    pub(super) fn slot(&self, api_key: &str) -> ApiKeySlot {
+        ApiKeySlot::new(&self.backend, api_key)
     }
 
-    /// Authenticates a client.
+    /// Authenticates an API key.
     ///
     /// # Errors
     ///
     /// `InvalidCredentials` for a wrong secret or an inactive API key; `TooManyRefusals` after repeated failures.
     pub async fn authenticate(&self, network: Network, key: &str, secret: &str) -> Result<Caller> {
         let verified = self.verify_enabled(network, ApiCredentials { key, secret }).await?;
-        let Some((mut caller, revision)) = verified.filter(|(caller, _)| caller.client.rotated.is_none()) else {
-            return self.reject_credentials(network, key, ClientRefusal::InvalidCredentials).await;
+        let Some((mut caller, revision)) = verified.filter(|(caller, _)| caller.api_key.rotated.is_none()) else {
+            return self.reject_credentials(network, key, MfaApiRefusal::InvalidCredentials).await;
         };
 
         // The target of a rotation serves the users of its source, so the suspension of the source stops it too.
         caller.load_source().await?;
         let now = self.backend.now();
-        if caller.source.as_ref().is_some_and(|source| is_stopped(&source.client, now)) {
-            return self.reject_credentials(network, key, ClientRefusal::InvalidCredentials).await;
+        if caller.source.as_ref().is_some_and(|source| is_stopped(&source.api_key, now)) {
+            return self.reject_credentials(network, key, MfaApiRefusal::InvalidCredentials).await;
         }
 
-        if caller.client.last_used_at.is_none_or(|last| !now.is_within(last, LAST_USE_INTERVAL)) {
-            caller.client.last_used_at = Some(now);
+        if caller.api_key.last_used_at.is_none_or(|last| !now.is_within(last, LAST_USE_INTERVAL)) {
+            caller.api_key.last_used_at = Some(now);
             // After a conflict, the other request has updated `last_used_at`.
-            let written = caller.slot.write(&caller.client, Expect::Revision(revision)).await;
+            let written = caller.slot.write(&caller.api_key, Expect::Revision(revision)).await;
             self.backend.check_last_use_write(written.map(WriteOutcome::ignore_conflict))?;
         }
         Ok(caller)
@@ -145,7 +145,7 @@ impl Clients {
     ) -> Result<Option<(Caller, Revision)>> {
         let verified = self.verify(network, credentials).await?;
         Ok(verified
-            .filter(|(caller, _)| caller.client.disabled_at.is_none() && !is_stopped(&caller.client, caller.now())))
+            .filter(|(caller, _)| caller.api_key.disabled_at.is_none() && !is_stopped(&caller.api_key, caller.now())))
     }
 
     /// Verifies API credentials, also those of a key that does not work. Unknown API keys take the same time.
@@ -159,11 +159,11 @@ impl Clients {
 
         let secret = credentials.secret.parse().unwrap_or_else(|_| ApiSecret::new(Secret::new([0; 32])));
         let verifier = verifier(&secret);
-        let activation = found.as_ref().and_then(|(client, _)| client.activated.as_ref());
+        let activation = found.as_ref().and_then(|(api_key, _)| api_key.activated.as_ref());
         let Some(activation) = activation.filter(|activation| activation.accepts(&verifier)) else { return Ok(None) };
 
         // First use confirms this secret, since user records will be encrypted with it.
-        let is_use = found.as_ref().is_some_and(|(client, _)| !is_stopped(client, self.backend.now()));
+        let is_use = found.as_ref().is_some_and(|(api_key, _)| !is_stopped(api_key, self.backend.now()));
         if is_use && !activation.unsaved.is_empty() {
             match revoke_other_secrets(&slot, &verifier).await {
                 Err(UseCaseError::Refused(_)) => return Ok(None),
@@ -173,7 +173,7 @@ impl Clients {
         }
 
         let keys = DerivedKeys::new(&secret);
-        Ok(found.map(|(client, revision)| (Caller::new(&self.factors, slot, client, keys, network), revision)))
+        Ok(found.map(|(api_key, revision)| (Caller::new(&self.factors, slot, api_key, keys, network), revision)))
     }
 
     /// Records an authentication failure. Fails with `refusal`, or with `TooManyRefusals` once rate limited.
@@ -181,10 +181,10 @@ impl Clients {
         &self,
         network: Network,
         api_key: &str,
-        refusal: ClientRefusal,
+        refusal: MfaApiRefusal,
     ) -> Result<T> {
         let count = self.backend.count_auth_failure(network, "client-refusals", api_key, self.backend.now()).await?;
-        count.or_refuse(|until| ClientRefusal::TooManyRefusals { until })?;
+        count.or_refuse(|until| MfaApiRefusal::TooManyRefusals { until })?;
         tracing::info!(target: "postern::auth", result = "refused", problem = refusal.code(), %network, "client");
         Err(refusal.into())
     }
@@ -196,24 +196,24 @@ impl Clients {
         if state.must_enrol {
             return Err(Refusal::SecondFactorNeeded.into());
         }
-        let address = state.address()?.ok_or(ClientRefusal::AddressNotProved)?;
+        let address = state.address()?.ok_or(MfaApiRefusal::AddressNotProved)?;
         if state.account().is_some() && !state.user().has_proved_address() {
-            return Err(ClientRefusal::AddressNotProved.into());
+            return Err(MfaApiRefusal::AddressNotProved.into());
         }
         if state.account().is_none() && self.repository.has_account(&address, state.now).await? {
-            return Err(ClientRefusal::AddressHasAccount.into());
+            return Err(MfaApiRefusal::AddressHasAccount.into());
         }
         Ok(address)
     }
 
-    /// Returns the activated clients owned by an email address, oldest first.
-    pub async fn list_owned(&self, owner: &EmailAddress) -> Result<Vec<OwnedClient>, InternalError> {
+    /// Returns the activated API keys owned by an email address, oldest first.
+    pub async fn list_owned(&self, owner: &EmailAddress) -> Result<Vec<OwnedApiKey>, InternalError> {
         let mut owned = Vec::new();
-        for client in self.ownership.load_owned(owner).await? {
-            let slot = self.slot(client.key.as_str());
-            owned.push(OwnedClient {
-                emails_today: self.ownership.emails_today(&client).await?,
-                client,
+        for api_key in self.ownership.load_owned(owner).await? {
+            let slot = self.slot(api_key.key.as_str());
+            owned.push(OwnedApiKey {
+                emails_today: self.ownership.emails_today(&api_key).await?,
+                api_key,
                 usage: slot.usage().await?,
                 throttled_users: slot.throttled().await?.len(),
             });
@@ -224,13 +224,13 @@ impl Clients {
     pub(super) async fn change_options(
         &self,
         key: &ApiKey,
-        change: impl Fn(&mut ClientOptions),
-    ) -> Result<ClientOptions> {
-        let change = move |client: &mut Client| {
-            change(&mut client.options);
-            Ok(client.options)
+        change: impl Fn(&mut ApiKeyOptions),
+    ) -> Result<ApiKeyOptions> {
+        let change = move |api_key: &mut ApiKeyRecord| {
+            change(&mut api_key.options);
+            Ok(api_key.options)
         };
-        Ok(self.slot(key.as_str()).update(change).await?.ok_or(ClientRefusal::UnknownApiKey)?)
+        Ok(self.slot(key.as_str()).update(change).await?.ok_or(MfaApiRefusal::UnknownApiKey)?)
     }
 
     /// Requires step-up for signed-in users, and otherwise an email verification within the last 10 minutes.
@@ -241,13 +241,13 @@ impl Clients {
         }
         match state.factor_by_kind(&email_code::KIND).and_then(|record| state.verified_at(record.id)) {
             Some(at) if state.now <= at + step_up::MAX_PROOF_AGE => Ok(()),
-            _ => Err(ClientRefusal::AddressNotProved.into()),
+            _ => Err(MfaApiRefusal::AddressNotProved.into()),
         }
     }
 
     pub(super) async fn disable_owned(&self, context: &SessionContext, id: &str) -> Result<()> {
         // A malformed id should not cause a step-up.
-        id.parse::<ClientId>().map_err(|_| ClientRefusal::UnknownApiKey)?;
+        id.parse::<ApiKeyId>().map_err(|_| MfaApiRefusal::UnknownApiKey)?;
         let state = self.sessions.load_state(context).await?;
         let owner = self.owner(&state).await?;
         self.check_may_disable(context, &state)?;
@@ -262,7 +262,7 @@ impl Clients {
     ///
     /// # Errors
     ///
-    /// `UnknownApiKey` unless the client with this id awaits a review by the signed-in account; `StepUp`.
+    /// `UnknownApiKey` unless the API key with this id awaits a review by the signed-in account; `StepUp`.
     pub async fn keep_owned(&self, context: &SessionContext, id: &str) -> Result<()> {
         let state = self.sessions.load_state(context).await?;
         let owner = self.owner(&state).await?;
@@ -271,32 +271,32 @@ impl Clients {
 
         let mut tx = self.backend.begin();
         loop {
-            let found = tx.get(&slot.key).await?.filter(|client| client.awaits_review_by(account_id));
-            let mut client = found.ok_or(ClientRefusal::UnknownApiKey)?;
+            let found = tx.get(&slot.key).await?.filter(|api_key| api_key.awaits_review_by(account_id));
+            let mut api_key = found.ok_or(MfaApiRefusal::UnknownApiKey)?;
             let mut edit = self.editor.edit(&mut tx, account_id).await?.ok_or(Refusal::NoSession)?;
             self.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
 
             let actor = Actor::account(ActorKind::Session, account_id, &edit.user);
             let account = edit.user.account.as_mut().ok_or(Refusal::NoSession)?;
-            client.issuer = Some(Issuer { account: account_id, change: account.changes.advance(tx.now), token: None });
-            client.suspended_by = None;
+            api_key.issuer = Some(Issuer { account: account_id, change: account.changes.advance(tx.now), token: None });
+            api_key.suspended_by = None;
 
             self.editor.save(&mut tx, edit).await?;
-            slot.put(&mut tx, &client)?;
+            slot.put(&mut tx, &api_key)?;
             self.audit.stage(
                 &mut tx,
-                key_event(&self.audit, Action::ApiKeyResumed, &actor, Some(context.network), &client),
+                key_event(&self.audit, Action::ApiKeyResumed, &actor, Some(context.network), &api_key),
             )?;
 
             if tx.commit().await?.is_done() {
                 let by = context.network.to_string();
-                tracing::info!(target: "postern::auth", client = %client.id, result = "resumed", by, "client");
+                tracing::info!(target: "postern::auth", client = %api_key.id, result = "resumed", by, "client");
                 return Ok(());
             }
         }
     }
 
-    /// Disables a client, using its API secret as authorization.
+    /// Disables an API key, using its secret as authorization.
     ///
     /// # Errors
     ///
@@ -304,9 +304,9 @@ impl Clients {
     /// secret, because a disabled key cannot be resumed.
     pub async fn disable_by_secret(&self, network: Network, key: &str, secret: &str) -> Result<()> {
         match self.verify_enabled(network, ApiCredentials { key, secret }).await? {
-            Some((caller, _)) if caller.client.is_handed_over => Err(ClientRefusal::HandedOver.into()),
-            Some((caller, _)) => self.disable(caller.client.key.as_str(), &Actor::ANONYMOUS, network).await,
-            None => self.reject_credentials(network, key, ClientRefusal::InvalidCredentials).await,
+            Some((caller, _)) if caller.api_key.is_handed_over => Err(MfaApiRefusal::HandedOver.into()),
+            Some((caller, _)) => self.disable(caller.api_key.key.as_str(), &Actor::ANONYMOUS, network).await,
+            None => self.reject_credentials(network, key, MfaApiRefusal::InvalidCredentials).await,
         }
     }
 
@@ -314,33 +314,34 @@ impl Clients {
         let slot = self.slot(key);
         let mut tx = self.backend.begin();
         loop {
-            let mut client = tx.get(&slot.key).await?.ok_or(ClientRefusal::UnknownApiKey)?;
-            self.stage_disabling(&mut tx, &mut client, actor, Some(network))?;
+            let mut api_key = tx.get(&slot.key).await?.ok_or(MfaApiRefusal::UnknownApiKey)?;
+            self.stage_disabling(&mut tx, &mut api_key, actor, Some(network))?;
             if tx.commit().await?.is_done() {
                 let by = network.to_string();
-                tracing::info!(target: "postern::auth", client = %client.id, result = "disabled", by, "client");
+                tracing::info!(target: "postern::auth", client = %api_key.id, result = "disabled", by, "client");
                 return Ok(());
             }
         }
     }
 
-    /// Stages nothing if the client is already disabled.
+    /// Stages nothing if the API key is already disabled.
     fn stage_disabling(
         &self,
         tx: &mut Transaction<'_>,
-        client: &mut Client,
+        api_key: &mut ApiKeyRecord,
         actor: &Actor,
         network: Option<Network>,
     ) -> Result<(), InternalError> {
-        if client.disabled_at.is_some() {
+        if api_key.disabled_at.is_some() {
             return Ok(());
         }
-        client.disabled_at = Some(tx.now);
-        self.slot(client.key.as_str()).put(tx, client)?;
-        self.audit.stage(tx, key_event(&self.audit, Action::ApiKeyDisabled, actor, network, client))
+        api_key.disabled_at = Some(tx.now);
+        self.slot(api_key.key.as_str()).put(tx, api_key)?;
+        self.audit.stage(tx, key_event(&self.audit, Action::ApiKeyDisabled, actor, network, api_key))
     }
 
-    /// Deletes a client with its users. It is disabled first and deleted last, so an interrupted call can be repeated.
+    /// Deletes an API key with its users. It is disabled first and deleted last, so an interrupted call can be
+    /// repeated.
     ///
     /// # Errors
     ///
@@ -348,62 +349,62 @@ impl Clients {
     pub async fn delete_for_admin(&self, key: &str, actor: &Actor) -> Result<()> {
         let slot = self.slot(key);
         let mut tx = self.backend.begin();
-        let client = loop {
-            let mut client = tx.get(&slot.key).await?.ok_or(ClientRefusal::UnknownApiKey)?;
-            ensure_not_target(&self.backend, &mut tx, &client).await?;
-            self.stage_disabling(&mut tx, &mut client, actor, None)?;
+        let api_key = loop {
+            let mut api_key = tx.get(&slot.key).await?.ok_or(MfaApiRefusal::UnknownApiKey)?;
+            ensure_not_target(&self.backend, &mut tx, &api_key).await?;
+            self.stage_disabling(&mut tx, &mut api_key, actor, None)?;
             if tx.commit().await?.is_done() {
-                break client;
+                break api_key;
             }
         };
 
         for kind in UserKind::iter() {
-            delete_all(&self.backend, &kind.record_name(&client)).await?;
+            delete_all(&self.backend, &kind.record_name(&api_key)).await?;
         }
-        delete_all(&self.backend, &credential_index(&client)).await?;
+        delete_all(&self.backend, &credential_index(&api_key)).await?;
         slot.reset_usage().await?;
 
         let mut tx = self.backend.begin();
-        // Another call may have deleted the client meanwhile.
-        while tx.get(&slot.key).await?.is_some_and(|current| current.id == client.id) {
+        // Another call may have deleted the API key meanwhile.
+        while tx.get(&slot.key).await?.is_some_and(|current| current.id == api_key.id) {
             tx.delete(&slot.key);
-            self.ownership.remove_from_owner(&mut tx, &client.address, &client.key).await?;
-            self.audit.stage(&mut tx, key_event(&self.audit, Action::ApiKeyDeleted, actor, None, &client))?;
+            self.ownership.remove_from_owner(&mut tx, &api_key.address, &api_key.key).await?;
+            self.audit.stage(&mut tx, key_event(&self.audit, Action::ApiKeyDeleted, actor, None, &api_key))?;
             if tx.commit().await?.is_done() {
                 break;
             }
         }
 
-        tracing::info!(target: "postern::auth", client = %client.id, result = "deleted", by = "operator", "client");
+        tracing::info!(target: "postern::auth", client = %api_key.id, result = "deleted", by = "operator", "client");
         Ok(())
     }
 
-    /// Returns all clients, oldest first. Unreadable records are logged and skipped.
-    pub async fn list(&self) -> Result<Vec<ClientSummary>, InternalError> {
-        let mut clients: Vec<Client> = Vec::new();
-        for entry in self.backend.records.range_all(&tables::clients(None), self.backend.now()).await? {
-            clients.extend(InternalError::skip_unreadable::<Client>(entry.record.map(Some))?);
+    /// Returns all API keys, oldest first. Unreadable records are logged and skipped.
+    pub async fn list(&self) -> Result<Vec<ApiKeySummary>, InternalError> {
+        let mut api_keys: Vec<ApiKeyRecord> = Vec::new();
+        for entry in self.backend.records.range_all(&tables::api_keys(None), self.backend.now()).await? {
+            api_keys.extend(InternalError::skip_unreadable::<ApiKeyRecord>(entry.record.map(Some))?);
         }
-        clients.sort_by_key(|client| client.requested_at);
+        api_keys.sort_by_key(|api_key| api_key.requested_at);
 
         let mut summaries = Vec::new();
-        for client in clients {
+        for api_key in api_keys {
             let is_suspended =
-                client.is_suspended() && matches!(client.state(), ClientState::Active | ClientState::Rotating);
-            let Usage { totp, keys, failures } = self.slot(client.key.as_str()).usage().await?;
-            let emails_today = self.ownership.emails_today(&client).await?;
+                api_key.is_suspended() && matches!(api_key.state(), ApiKeyState::Active | ApiKeyState::Rotating);
+            let Usage { totp, keys, failures } = self.slot(api_key.key.as_str()).usage().await?;
+            let emails_today = self.ownership.emails_today(&api_key).await?;
 
-            summaries.push(ClientSummary {
-                key: client.key.to_string(),
-                address: (&client.address).into(),
-                state: if is_suspended { "suspended" } else { client.state().name() }.to_owned(),
-                asked_at: client.requested_at.rfc3339(),
-                activated_at: client.activated.map(|activated| activated.at.rfc3339()),
-                last_used_at: client.last_used_at.map(Timestamp::rfc3339),
+            summaries.push(ApiKeySummary {
+                key: api_key.key.to_string(),
+                address: (&api_key.address).into(),
+                state: if is_suspended { "suspended" } else { api_key.state().name() }.to_owned(),
+                asked_at: api_key.requested_at.rfc3339(),
+                activated_at: api_key.activated.map(|activated| activated.at.rfc3339()),
+                last_used_at: api_key.last_used_at.map(Timestamp::rfc3339),
                 totp,
                 webauthn: keys,
                 failures,
-                email_permission: client.email_permission,
+                email_permission: api_key.email_permission,
                 emails_today,
             });
         }
@@ -411,10 +412,10 @@ impl Clients {
     }
 }
 
-pub(super) async fn revoke_other_secrets(slot: &ClientSlot, verifier: &[u8; 32]) -> Result<()> {
-    let revoke = |client: &mut Client| {
-        let is_valid = client.activated.as_mut().is_some_and(|activation| activation.confirm_secret(verifier));
-        if is_valid { Ok(()) } else { Err(ClientRefusal::SecretReplaced) }
+pub(super) async fn revoke_other_secrets(slot: &ApiKeySlot, verifier: &[u8; 32]) -> Result<()> {
+    let revoke = |api_key: &mut ApiKeyRecord| {
+        let is_valid = api_key.activated.as_mut().is_some_and(|activation| activation.confirm_secret(verifier));
+        if is_valid { Ok(()) } else { Err(MfaApiRefusal::SecretReplaced) }
     };
-    Ok(slot.update(revoke).await?.ok_or(ClientRefusal::UnknownApiKey)?)
+    Ok(slot.update(revoke).await?.ok_or(MfaApiRefusal::UnknownApiKey)?)
 }

@@ -1,12 +1,12 @@
-//! The store keys of API clients.
+//! The store keys of API keys.
 //!
-//! A client and the list of an address's API keys are identity data, so they change in one commit with an account and
-//! the audit log. Everything that grows with a client's traffic is spread over the cluster. Its users and their
-//! credential index can be found and decrypted only with the API secret, so no upgrade can rename them.
+//! An API key's record and the list of an address's API keys are identity data, so they change in one commit with an
+//! account and the audit log. Everything that grows with an API key's traffic is spread over the cluster. Its users and
+//! their credential index can be found and decrypted only with the API secret, so no upgrade can rename them.
 
 use postern_core::engine::{self, KIB, RecordKey};
 use postern_core::factor::{security_key, totp};
-use postern_core::model::{ApiKey, Client, ClientId, EmailAddress, FactorKind, Network, Timestamp, User};
+use postern_core::model::{ApiKey, ApiKeyId, ApiKeyRecord, EmailAddress, FactorKind, Network, Timestamp, User};
 use postern_core::port::{IndexRange, Key, Order};
 use postern_core::seal::LookupKey;
 use serde::{Deserialize, Serialize};
@@ -14,14 +14,14 @@ use strum::EnumIter;
 
 use super::secrets::DerivedKeys;
 
-/// The owner of the slot that holds all clients, and the name of their index.
-const CLIENTS: &str = "clients";
-const CLIENT: &str = "client";
+/// The owner of the slot that holds all API keys, and the name of their index.
+const API_KEYS: &str = "clients";
+const API_KEY: &str = "client";
 
 /// Name of the usage counter for failed verification attempts.
 pub(super) const FAILURES: &str = "usage/failures";
 
-/// The factor kind of an API client's user. Each user has exactly one.
+/// The factor kind of an API key's user. Each user has exactly one.
 #[derive(Clone, Copy, EnumIter)]
 pub(super) enum UserKind {
     Totp,
@@ -30,10 +30,10 @@ pub(super) enum UserKind {
 }
 
 impl UserKind {
-    pub fn record_name(self, client: &Client) -> String {
+    pub fn record_name(self, api_key: &ApiKeyRecord) -> String {
         match self {
-            Self::Totp => format!("totp/{}", client.id),
-            Self::SecurityKeys => format!("keys/{}", client.id),
+            Self::Totp => format!("totp/{}", api_key.id),
+            Self::SecurityKeys => format!("keys/{}", api_key.id),
         }
     }
 
@@ -61,12 +61,12 @@ impl UserKind {
     }
 }
 
-/// Returns the record name of the entries in a client's credential index.
-pub(super) fn credential_index(client: &Client) -> String {
-    format!("credential/{}", client.id)
+/// Returns the record name of the entries in an API key's credential index.
+pub(super) fn credential_index(api_key: &ApiKeyRecord) -> String {
+    format!("credential/{}", api_key.id)
 }
 
-/// An entry in a client's credential index.
+/// An entry in an API key's credential index.
 #[derive(Serialize, Deserialize)]
 pub(super) struct IndexEntry {
     /// Hashed ID of the user who owns the credential.
@@ -79,23 +79,23 @@ pub(super) fn api_key_hash(lookup: &LookupKey, api_key: &str) -> String {
     lookup.name("api key", &api_key.trim().to_ascii_lowercase())
 }
 
-/// The client with this [hash](api_key_hash).
-pub(super) fn client(api_key_hash: &str) -> RecordKey<Client> {
-    RecordKey::ordered(Key::identity_slot(CLIENTS), CLIENT, api_key_hash, 4 * KIB)
+/// The API key with this [hash](api_key_hash).
+pub(super) fn api_key(api_key_hash: &str) -> RecordKey<ApiKeyRecord> {
+    RecordKey::ordered(Key::identity_slot(API_KEYS), API_KEY, api_key_hash, 4 * KIB)
 }
 
-/// A page of all clients, in the order of their hashes.
-pub(super) fn clients(after: Option<String>) -> IndexRange {
+/// A page of all API keys, in the order of their hashes.
+pub(super) fn api_keys(after: Option<String>) -> IndexRange {
     IndexRange {
-        slot: Key::identity_slot(CLIENTS),
-        index: CLIENT.to_owned(),
+        slot: Key::identity_slot(API_KEYS),
+        index: API_KEY.to_owned(),
         order: Order::Ascending,
         after,
         limit: 500,
     }
 }
 
-/// The activated API keys of an address. A rotated client expires and leaves its entry behind, and its key can be
+/// The activated API keys of an address. A rotated key expires and leaves its entry behind, and its value can be
 /// imported for another address, so readers check the owner.
 pub(super) fn owned_keys(lookup: &LookupKey, owner: &EmailAddress) -> RecordKey<Vec<ApiKey>> {
     // Room for 50 keys.
@@ -107,24 +107,24 @@ pub(super) fn key_requests(lookup: &LookupKey, address: &EmailAddress, network: 
     Key::new(lookup.name("address and network", &format!("{} {network}", address.without_subaddress())), "key-pause")
 }
 
-/// A client's counter of users or of [failures](FAILURES).
+/// An API key's counter of users or of [failures](FAILURES).
 pub(super) fn usage(api_key_hash: &str, counter: &str) -> Key {
     Key::new(api_key_hash, counter)
 }
 
-/// The counter of a client's email codes on the day that ends at `midnight`.
-pub(super) fn daily_emails(client: &Client, midnight: Timestamp) -> Key {
-    Key::new(client.email_scope(), format_args!("daily-emails/{}", midnight.unix_secs()))
+/// The counter of an API key's email codes on the day that ends at `midnight`.
+pub(super) fn daily_emails(api_key: &ApiKeyRecord, midnight: Timestamp) -> Key {
+    Key::new(api_key.email_scope(), format_args!("daily-emails/{}", midnight.unix_secs()))
 }
 
-/// The log of a client's users with a long back-off. Each entry is the slot of a user.
+/// The log of an API key's users with a long back-off. Each entry is the slot of a user.
 pub(super) fn backoff(api_key_hash: &str) -> RecordKey<String> {
     RecordKey::new(api_key_hash, "backoff", KIB)
 }
 
-/// A user of a client. `slot` is the user's id, hashed with the client's index key.
-pub(super) fn user(client: &Client, kind: UserKind, slot: &str) -> RecordKey<User> {
-    RecordKey::new(slot, kind.record_name(client), kind.max_bytes())
+/// A user of an API key. `slot` is the user's id, hashed with the API key's index key.
+pub(super) fn user(api_key: &ApiKeyRecord, kind: UserKind, slot: &str) -> RecordKey<User> {
+    RecordKey::new(slot, kind.record_name(api_key), kind.max_bytes())
 }
 
 /// The counter of a user's failed attempts.
@@ -132,9 +132,9 @@ pub(super) fn attempts(kind: UserKind, slot: &str) -> Key {
     engine::attempts_key(&Key::new(slot, ""), &kind.factor())
 }
 
-/// The user who has a security key. `index` is the client's index key.
-pub(super) fn credential(client: &Client, index: &LookupKey, qualified_id: &str) -> RecordKey<IndexEntry> {
-    RecordKey::new(index.name("credential", qualified_id), credential_index(client), KIB)
+/// The user who has a security key. `index` is the API key's index key.
+pub(super) fn credential(api_key: &ApiKeyRecord, index: &LookupKey, qualified_id: &str) -> RecordKey<IndexEntry> {
+    RecordKey::new(index.name("credential", qualified_id), credential_index(api_key), KIB)
 }
 
 /// A user or an index entry that a scan for `name` has found in `slot`.
@@ -142,7 +142,7 @@ pub(super) fn scanned(slot: &str, name: &str) -> Key {
     Key::new(slot, name)
 }
 
-/// The associated data of the keys of `other`, which `client` keeps in its record during their rotation.
-pub(super) fn wrapped_keys(client: ClientId, other: ClientId) -> RecordKey<DerivedKeys> {
-    RecordKey::new(client, format_args!("rotation/{other}"), KIB)
+/// The associated data of the keys of `other`, which `api_key` keeps in its record during their rotation.
+pub(super) fn wrapped_keys(api_key: ApiKeyId, other: ApiKeyId) -> RecordKey<DerivedKeys> {
+    RecordKey::new(api_key, format_args!("rotation/{other}"), KIB)
 }

@@ -1,7 +1,7 @@
-//! User records of API clients, and the credential index.
+//! User records of API keys, and the credential index.
 //!
-//! The index keeps WebAuthn credentials unique per client (WebAuthn Level 3 §7.1, step 26). An entry is reserved before
-//! the user record is written, and goes stale after ten minutes unless that record contains the credential.
+//! The index keeps WebAuthn credentials unique per API key (WebAuthn Level 3 §7.1, step 26). An entry is reserved
+//! before the user record is written, and goes stale after ten minutes unless that record contains the credential.
 
 use std::time::Duration;
 
@@ -18,7 +18,7 @@ use postern_core::port::{Expect, WriteOutcome};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
 
-use super::error::{ClientRefusal, Result};
+use super::error::{MfaApiRefusal, Result};
 use super::records::Caller;
 use super::tables::{self, IndexEntry, UserKind};
 
@@ -28,17 +28,17 @@ const TOMBSTONE_TTL: Duration = Duration::from_mins(10);
 const RESERVATION_TTL: Duration = Duration::from_mins(10);
 
 /// Handle to a user record, which may not exist.
-pub(super) struct ClientUser<'a> {
+pub(super) struct ApiKeyUser<'a> {
     pub caller: &'a Caller,
     pub kind: UserKind,
     pub key: RecordKey<User>,
 }
 
 #[async_trait]
-impl VerificationContext for ClientUser<'_> {
+impl VerificationContext for ApiKeyUser<'_> {
     type PriorState = ();
     type Output = Verified;
-    type Refusal = ClientRefusal;
+    type Refusal = MfaApiRefusal;
 
     fn records(&self) -> &Records {
         &self.caller.records
@@ -58,12 +58,12 @@ impl VerificationContext for ClientUser<'_> {
 
     fn has_expired(&self, record: &FactorRecord, now: Timestamp) -> bool {
         record.confirmed_at.is_none()
-            && !now.is_within(record.added_at, self.caller.client.options.enrolment_lifetime())
+            && !now.is_within(record.added_at, self.caller.api_key.options.enrolment_lifetime())
     }
 
-    fn admit(&self, user_record: &User, _now: Timestamp) -> Result<(), ClientRefusal> {
+    fn admit(&self, user_record: &User, _now: Timestamp) -> Result<(), MfaApiRefusal> {
         match user_record.transfer() {
-            Some(TransferState::Leaving) => Err(ClientRefusal::InvalidCredentials),
+            Some(TransferState::Leaving) => Err(MfaApiRefusal::InvalidCredentials),
             Some(TransferState::Removed) => Err(Refusal::NotEnrolled.into()),
             None => Ok(()),
         }
@@ -80,13 +80,13 @@ pub(super) fn is_confirmed(user_record: &User) -> bool {
     user_record.factors.iter().any(|factor| factor.confirmed_at.is_some())
 }
 
-impl<'a> ClientUser<'a> {
+impl<'a> ApiKeyUser<'a> {
     pub fn new(caller: &'a Caller, kind: UserKind, id: &SubjectId) -> Self {
         Self::in_slot(caller, kind, &caller.index.name("subject", &id.to_string()))
     }
 
     pub fn in_slot(caller: &'a Caller, kind: UserKind, slot: &str) -> Self {
-        Self { caller, kind, key: tables::user(&caller.client, kind, slot) }
+        Self { caller, kind, key: tables::user(&caller.api_key, kind, slot) }
     }
 
     /// Returns the counter of the user's failed attempts.
@@ -96,14 +96,14 @@ impl<'a> ClientUser<'a> {
 
     /// Returns when the record expires: only while it has no confirmed factor.
     fn expires_at(&self, user_record: &User, now: Timestamp) -> Option<Timestamp> {
-        (!is_confirmed(user_record)).then_some(now + self.caller.client.options.enrolment_lifetime())
+        (!is_confirmed(user_record)).then_some(now + self.caller.api_key.options.enrolment_lifetime())
     }
 
     pub fn update(&self) -> Update<'_, User> {
         self.records().update(&self.key, self.caller.now())
     }
 
-    /// Loads the record. Fails if it is missing, a tombstone, or being moved to another client.
+    /// Loads the record. Fails if it is missing, a tombstone, or being moved to another API key.
     pub async fn load(&self, update: &mut Update<'_, User>) -> Result<User> {
         let user_record = update.load().await?.ok_or(Refusal::NotEnrolled)?;
         self.admit(&user_record, self.caller.now())?;
@@ -144,10 +144,10 @@ impl<'a> ClientUser<'a> {
             return Err(InternalError::Contended.into());
         }
 
-        let client = self.caller.slot.get().await?;
-        if client.is_none_or(|client| client.rotated.is_some() || client.disabled_at.is_some()) {
+        let api_key = self.caller.slot.get().await?;
+        if api_key.is_none_or(|api_key| api_key.rotated.is_some() || api_key.disabled_at.is_some()) {
             self.caller.backend().remove(&self.key).await?;
-            return Err(ClientRefusal::InvalidCredentials.into());
+            return Err(MfaApiRefusal::InvalidCredentials.into());
         }
         Ok(())
     }
@@ -185,7 +185,7 @@ impl<'a> ClientUser<'a> {
         Ok(WriteOutcome::done_if(is_removed))
     }
 
-    /// Reserves a credential. Fails with [`Refusal::AlreadyEnrolled`] if another user of the client has it.
+    /// Reserves a credential. Fails with [`Refusal::AlreadyEnrolled`] if another user of the API key has it.
     pub async fn reserve_credential(&self, credential: &State) -> Result<()> {
         let now = self.caller.now();
         if let Some(source) = &self.caller.source
@@ -227,7 +227,7 @@ impl<'a> ClientUser<'a> {
         }
     }
 
-    /// Moves the index entry of a credential from another client to this user.
+    /// Moves the index entry of a credential from another API key to this user.
     pub async fn move_credential(&self, from: &Caller, credential: &State) -> Result<(), InternalError> {
         let key = index_key(self.caller, credential);
         let now = self.caller.now();
@@ -244,12 +244,12 @@ fn qualified_id(credential: &State) -> String {
 }
 
 fn index_key(caller: &Caller, credential: &State) -> RecordKey<IndexEntry> {
-    tables::credential(&caller.client, &caller.index, &qualified_id(credential))
+    tables::credential(&caller.api_key, &caller.index, &qualified_id(credential))
 }
 
 /// Returns whether the user referenced by `entry` still owns the credential.
 async fn is_enrolled(caller: &Caller, entry: &IndexEntry, credential: &State) -> Result<bool, InternalError> {
-    let user_record = ClientUser::in_slot(caller, UserKind::SecurityKeys, &entry.slot).update().load().await?;
+    let user_record = ApiKeyUser::in_slot(caller, UserKind::SecurityKeys, &entry.slot).update().load().await?;
     Ok(usable_credentials(&user_record.unwrap_or_default())?
         .iter()
         .any(|key| qualified_id(key) == qualified_id(credential)))

@@ -170,7 +170,7 @@ fn limits_that_messages_write_out_are_those_of_the_code() {
     let look_aheads = [*hotp::LOOK_AHEADS.start(), *hotp::LOOK_AHEADS.end()];
     let limits: [(&[u64], &[&str]); 7] = [
         (&session, &["walkthrough-intro", "walkthrough-start"]),
-        (&step_up, &["step-up-confirmed", "clients-again-intro"]),
+        (&step_up, &["step-up-confirmed", "api-keys-again-intro"]),
         (&step_up, &["save-account-intro"]),
         (&step_up, &["recovery-enrol-intro", "recovery-have-factor-ready"]),
         (&lengths, &["refusal-malformed", "totp-bad-setting", "hotp-bad-setting"]),

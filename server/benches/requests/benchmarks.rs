@@ -37,7 +37,7 @@ enum Scenario {
     /// Consecutive valid HOTP codes.
     ValidCode,
     /// Wrong TOTP codes sent through the MFA API.
-    ClientWrongCode,
+    MfaApiWrongCode,
     /// WebAuthn assertions.
     SecurityKey,
     /// A page load that creates a session.
@@ -100,7 +100,7 @@ pub const BENCHMARKS: &[Benchmark] = &[
         round_trips: 3,
         cryptography: Cryptography::None,
         bytes: 120,
-        scenario: Scenario::ClientWrongCode,
+        scenario: Scenario::MfaApiWrongCode,
     },
     Benchmark {
         name: "PUT /api/v1/security-keys/authentication",
@@ -176,7 +176,7 @@ impl Benchmark {
     /// Prepares the requests of a round, with new sessions. They take about a second to serve.
     pub async fn prepare(&self, postern: &Process, mail: &SmtpServer, round: usize) -> Vec<RequestSequence> {
         let (sessions, requests) = match self.scenario {
-            Scenario::ClientWrongCode => return client_user_requests(postern, mail, round).await,
+            Scenario::MfaApiWrongCode => return mfa_api_requests(postern, mail, round).await,
             Scenario::Gate => return gate_requests(postern, mail, round).await,
             Scenario::Refresh => return oidc::refresh_requests(postern, mail, round).await,
             Scenario::Userinfo => return oidc::userinfo_requests(postern, mail, round).await,
@@ -227,13 +227,13 @@ impl Benchmark {
                 client.send(Method::POST, "/api/v1/vault/totps", &json!({ "totps": entries })).await.expect(200);
                 vec![client.request(Method::GET, "/api/v1/vault/totps", &Value::Null); requests]
             }
-            Scenario::ClientWrongCode | Scenario::Gate | Scenario::Refresh | Scenario::Userinfo => Vec::new(),
+            Scenario::MfaApiWrongCode | Scenario::Gate | Scenario::Refresh | Scenario::Userinfo => Vec::new(),
         }
     }
 }
 
-/// Registers an API client and returns `FREE_ATTEMPTS` wrong-code requests for each of its users.
-async fn client_user_requests(postern: &Process, mail: &SmtpServer, round: usize) -> Vec<RequestSequence> {
+/// Registers an API key and returns `FREE_ATTEMPTS` wrong-code requests for each of its users.
+async fn mfa_api_requests(postern: &Process, mail: &SmtpServer, round: usize) -> Vec<RequestSequence> {
     let api_client = Browser::api_client(postern.address, &postern.origin());
     let service = Service::register(&api_client, mail, &format!("team-{round}@example.org")).await;
     let post = |route: &str, body: Value| {

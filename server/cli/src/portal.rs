@@ -15,7 +15,7 @@ use postern_core::seal::MasterBytes;
 use postern_directory::DirectorySync;
 use postern_identity::Backend;
 use postern_identity::audit::AuditLog;
-use postern_mfa_api::Clients;
+use postern_mfa_api::MfaApi;
 use postern_platform::telemetry::Logger;
 use postern_setup::Setup;
 use postern_store::OpenStore;
@@ -53,7 +53,7 @@ pub struct CommandServices {
     pub backend: Arc<Backend>,
     pub admin: Administration,
     pub audit: AuditLog,
-    pub clients: Clients,
+    pub mfa_api: MfaApi,
     pub directory: DirectorySync,
     pub maintenance: Maintenance,
     pub setup: Setup,

@@ -138,27 +138,27 @@ impl Postern {
         self
     }
 
-    /// Creates an API client with one TOTP user. Also returns its API key and secret.
-    pub async fn with_client(self) -> (Self, String, String) {
+    /// Creates an API key with one TOTP user. Also returns its value and secret.
+    pub async fn with_api_key(self) -> (Self, String, String) {
         let (services, store) = self.services().await;
-        let clients = services.clients.clone();
-        clients.request_key(Network::LOCAL, ADA, None).await.expect("an email");
+        let mfa_api = services.mfa_api.clone();
+        mfa_api.request_key(Network::LOCAL, ADA, None).await.expect("an email");
         // A demo would print this email amid the output of the tests.
         let now = SystemClock.now();
         let job = store.lease(Lane::Urgent, now + Duration::from_mins(1), now).await.expect("a store").expect("a job");
         store.finish(job.id).await.expect("a store");
-        let key = clients.list().await.expect("a list").remove(0).key;
-        let secret = clients.activate(Network::LOCAL, ADA, &key).await.expect("a secret").to_text().expose().clone();
-        let caller = clients.authenticate(Network::LOCAL, &key, &secret).await.expect("valid credentials");
+        let key = mfa_api.list().await.expect("a list").remove(0).key;
+        let secret = mfa_api.activate(Network::LOCAL, ADA, &key).await.expect("a secret").to_text().expose().clone();
+        let caller = mfa_api.authenticate(Network::LOCAL, &key, &secret).await.expect("valid credentials");
         caller.begin_totp(Setting::default(), None, None).await.expect("a user");
-        drop((clients, store));
+        drop((mfa_api, store));
         (self, key, secret)
     }
 
     /// Returns whether an API key and secret are valid. With the embedded store, the server must be stopped.
     pub async fn accepts_credentials(&self, key: &str, secret: &str) -> bool {
         let (services, _store) = self.services().await;
-        services.clients.clone().authenticate(Network::LOCAL, key, secret).await.is_ok()
+        services.mfa_api.clone().authenticate(Network::LOCAL, key, secret).await.is_ok()
     }
 
     /// Runs a command with environment overrides. Returns its exit code and combined stdout and stderr.

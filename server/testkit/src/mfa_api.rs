@@ -1,4 +1,4 @@
-//! Creates clients and users of `/api/v1/mfa`.
+//! Creates API keys and users of `/api/v1/mfa`.
 
 use serde_json::{Value, json};
 
@@ -6,12 +6,12 @@ use crate::app::TestApp;
 use crate::phone::Phone;
 use crate::service::{ADA, Service};
 
-/// Creates an API client for [`ADA`].
+/// Creates an API key for [`ADA`].
 pub async fn service(app: &TestApp) -> Service {
     service_for(app, ADA).await
 }
 
-/// Creates an API client for `address`, after advancing the clock past the resend interval.
+/// Creates an API key for `address`, after advancing the clock past the resend interval.
 pub async fn service_for(app: &TestApp, address: &str) -> Service {
     app.advance(31);
     Service::register(&app.api_client(), &app.mail, address).await
@@ -36,7 +36,7 @@ pub fn validate_path(user: &str) -> String {
     format!("/totp/{user}/validate")
 }
 
-/// Lets a client send `per_day` email codes as "Shop".
+/// Lets an API key send `per_day` email codes as "Shop".
 pub async fn allow_email(app: &TestApp, service: &Service, per_day: u32) {
     let keys = app.services().admin.api_keys();
     let handle = keys.handle(&service.key.parse().expect("a key"));

@@ -109,12 +109,12 @@ impl TestPortal {
         }
     }
 
-    /// Creates an API client and returns its key and secret.
-    pub async fn client(&self) -> (String, String) {
-        let clients = self.portal.clients.clone();
+    /// Creates an API key and returns its value and secret.
+    pub async fn api_key(&self) -> (String, String) {
+        let mfa_api = self.portal.mfa_api.clone();
         let network = Network::LOCAL;
         let ada = "ada@example.org";
-        clients.request_key(network, ada, None).await.expect("an email");
+        mfa_api.request_key(network, ada, None).await.expect("an email");
         let now = self.clock.now();
         let job = self
             .store
@@ -126,7 +126,7 @@ impl TestPortal {
         let email =
             self.portal.emails.open_job(&job).await.expect("the job decrypts").expect("the job has an email").text;
         let key = email.expose().lines().find(|line| line.parse::<ApiKey>().is_ok()).expect("a key").to_owned();
-        let secret = clients.activate(network, ada, &key).await.expect("a secret");
+        let secret = mfa_api.activate(network, ada, &key).await.expect("a secret");
         (key, secret.to_text().expose().clone())
     }
 
@@ -164,13 +164,13 @@ pub fn accepts_cross_site_requests(path: &str) -> bool {
     OAUTH_ENDPOINTS.contains(&path) || OIDC_PAGES.contains(&path)
 }
 
-pub fn needs_client_auth(path: &str) -> bool {
+pub fn needs_api_key(path: &str) -> bool {
     path.starts_with("/api/v1/mfa/") && !path.starts_with("/api/v1/mfa/api-key") && path != "/api/v1/mfa/status"
 }
 
 /// Returns whether the route takes credentials of its own, and checks them before it reads the body.
 pub fn needs_credentials(path: &str) -> bool {
-    needs_client_auth(path) || path.starts_with("/api/v1/admin/")
+    needs_api_key(path) || path.starts_with("/api/v1/admin/")
 }
 
 /// Parses the route templates and their methods from the router's `Debug` output.

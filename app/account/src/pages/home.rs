@@ -108,7 +108,7 @@ fn tool(Link { label, path }: Link) -> AnyView {
     let purposes = [
         (Page::VAULT, t!("applications-tools", "vault")),
         (Page::QUORUM, t!("applications-tools", "quorum")),
-        (Page::CLIENTS, t!("applications-tools", "api-keys")),
+        (Page::API_KEYS, t!("applications-tools", "api-keys")),
     ];
     let purpose = purposes.into_iter().find(|(page, _)| page.path() == path);
     let purpose = purpose.map(|(_, text)| view! { " "<span class="quiet">{text}</span> });

@@ -388,9 +388,9 @@ fn unreadable(key: &Key, reason: &dyn Display) -> InternalError {
 /// ```text
 /// let mut update = records.update(&key, now);
 /// loop {
-///     let mut client: Client = update.load().await?.ok_or(ClientRefusal::InvalidCredentials)?;
-///     client.disabled_at.get_or_insert(now);
-///     if update.write(&client, None).await?.is_done() {
+///     let mut api_key: ApiKeyRecord = update.load().await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
+///     api_key.disabled_at.get_or_insert(now);
+///     if update.write(&api_key, None).await?.is_done() {
 ///         return Ok(());
 ///     }
 /// }

@@ -67,7 +67,7 @@ macro_rules! id {
 }
 
 id! {
-    /// A user id. Visitors, accounts and API client users share one format, so that a visitor can become an account
+    /// A user id. Visitors, accounts and MFA API users share one format, so that a visitor can become an account
     /// without copying the record.
     UserId
 }
@@ -90,8 +90,8 @@ id! {
 }
 
 id! {
-    /// Identifies an API client. API key rotation creates a client with a new id.
-    ClientId
+    /// Identifies an API key. A rotation creates a key with a new id.
+    ApiKeyId
 }
 
 id! {

@@ -5,12 +5,12 @@ mod access_code;
 mod account;
 mod action_counts;
 mod address;
+mod api_key;
+mod api_key_options;
 mod app_password;
 mod applications;
 mod argon2_params;
 mod changes;
-mod client;
-mod client_options;
 mod code;
 mod context;
 mod directory;
@@ -42,15 +42,15 @@ pub use access_code::AccessCode;
 pub use account::{ADDRESS_RESTORE_PERIOD, Account, AssignedToken, FormerAddress, RecoveryLink};
 pub use action_counts::{ActionCounts, MAX_REPETITIONS};
 pub use address::{AddressError, DisplayAddress, EmailAddress};
+pub use api_key::{
+    Activation, ApiKey, ApiKeyRecord, ApiKeyState, ApiSecret, IncomingRotation, OutgoingRotation, RotationTarget,
+    SubjectId, SuspensionCause, Usage,
+};
+pub use api_key_options::ApiKeyOptions;
 pub use app_password::{AppPassword, AppPasswordValue, LastUse, Membership};
 pub use applications::{LastAccesses, OpenedApplications};
 pub use argon2_params::Argon2Params;
 pub use changes::{ChangeHistory, ChangeNumber, Issuer, ReportScope};
-pub use client::{
-    Activation, ApiKey, ApiSecret, Client, ClientState, IncomingRotation, OutgoingRotation, RotationTarget, SubjectId,
-    SuspensionCause, Usage,
-};
-pub use client_options::ClientOptions;
 pub use code::Code;
 pub use context::{Browser, BrowserName, IdRotation, Network, PendingSignIn, Session, SessionContext, SessionKind};
 pub use directory::{DirectoryLink, EntryStatus, SourceEntry, normalized_login_name};
@@ -61,7 +61,7 @@ pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};
 pub use factor::{FactorKind, FactorLevel, FactorRecord, FactorState, Provenance};
 pub use group::{Group, GroupName, InvalidGroup, MAX_MEMBERSHIPS};
 pub use id::{
-    AppPasswordId, ClientId, DeviceHandle, DeviceId, DrillId, FactorId, GrantId, GroupId, HashedSessionId, IdError,
+    ApiKeyId, AppPasswordId, DeviceHandle, DeviceId, DrillId, FactorId, GrantId, GroupId, HashedSessionId, IdError,
     QuorumId, SessionHandle, UserId,
 };
 pub use invitation::PendingInvitation;

@@ -93,23 +93,23 @@ pub struct SessionOrigin {
     pub actions: ActionCounts,
 }
 
-/// The user record of an anonymous visitor, an account or an API client's user.
+/// The user record of an anonymous visitor, an account or an API key's user.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct User {
     /// The non-suspended factors, oldest first.
     pub factors: Vec<FactorRecord>,
-    /// The user's sessions. Always empty for API client users.
+    /// The user's sessions. Always empty for MFA API users.
     pub sessions: Vec<SessionEntry>,
     /// Account data, if the user has an account.
     pub account: Option<Account>,
-    /// Set if the user belongs to an API client.
+    /// Set if the user belongs to an API key.
     pub subject: Option<Subject>,
 }
 
-/// Data specific to an API client's user.
+/// Data specific to an API key's user.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Subject {
-    /// The user id exposed to the API client.
+    /// The user id exposed to the service.
     pub id: SubjectId,
     /// Set while an API key rotation is migrating this record.
     pub transfer: Option<TransferState>,
@@ -119,7 +119,7 @@ pub struct Subject {
 /// writable.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TransferState {
-    /// The record is read-only and about to be copied to the new client.
+    /// The record is read-only and about to be copied to the new API key.
     Leaving,
     /// A tombstone for a user deleted during the rotation, so that an in-flight copy cannot restore the user.
     Removed,
@@ -131,7 +131,7 @@ impl User {
     /// of 1,000 applications.
     pub const MAX_BYTES: usize = 860 * 1024;
 
-    /// Creates an API client user with no factors.
+    /// Creates an MFA API user with no factors.
     pub fn new_subject(id: SubjectId) -> Self {
         Self { subject: Some(Subject { id, transfer: None }), ..Self::default() }
     }

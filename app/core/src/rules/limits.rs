@@ -39,8 +39,8 @@ pub const API_KEY_ACTIVATION_PERIOD: Duration = Duration::from_hours(24);
 /// Maximum number of API keys per email address.
 pub const MAX_API_KEYS: usize = 50;
 
-/// How long the old client stays listed after an API key rotation.
-pub const ROTATED_CLIENT_RETENTION: Duration = Duration::from_hours(30 * 24);
+/// How long the old API key stays listed after a rotation.
+pub const ROTATED_API_KEY_RETENTION: Duration = Duration::from_hours(30 * 24);
 
 /// Time allowed to confirm a pending enrolment.
 pub const ENROLMENT_LIFETIME: Duration = Duration::from_mins(10);
@@ -54,7 +54,7 @@ pub const MAX_APPS: usize = 5;
 /// Maximum number of app passwords per account.
 pub const MAX_APP_PASSWORDS: usize = 20;
 
-/// Maximum number of security keys per account or API client user.
+/// Maximum number of security keys per account or MFA API user.
 pub const MAX_KEYS: usize = 20;
 
 /// Maximum number of security keys per anonymous visitor. Kept low to limit unauthenticated storage use.
@@ -77,7 +77,7 @@ pub const FACTOR: Policy = Policy {
     ttl: Duration::from_hours(30 * 24),
 };
 
-/// Throttle policy for API client users. Like [`FACTOR`], but backoff grows to a day instead of a lockout, because
+/// Throttle policy for MFA API users. Like [`FACTOR`], but backoff grows to a day instead of a lockout, because
 /// these users have no way to unlock a factor.
 pub const SUBJECT: Policy =
     Policy { escalates_at: 50, max_escalated_wait: Duration::from_hours(24), blocked_at: u32::MAX, ..FACTOR };

@@ -14,7 +14,7 @@ use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::factor::email_code::{RESEND_INTERVAL, address_of};
 use postern_core::metrics;
 use postern_core::model::{
-    ApiKey, ClientId, DeviceId, Email, EmailAddress, EmailKind, EventKind, Network, Refusal, SendLimit, Timestamp,
+    ApiKey, ApiKeyId, DeviceId, Email, EmailAddress, EmailKind, EventKind, Network, Refusal, SendLimit, Timestamp,
 };
 use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, Window};
 use postern_core::rules::limits::NOTIFICATION_LIFETIME;
@@ -375,7 +375,7 @@ impl EmailQueue {
     /// Fails with [`Refusal::TooManySends`] or [`Refusal::SendTooSoon`].
     pub async fn count_service_send(
         &self,
-        service: ClientId,
+        service: ApiKeyId,
         to: &EmailAddress,
         network: Option<Network>,
         is_known_browser: bool,

@@ -2,7 +2,7 @@
 
 use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{
-    ClientId, DeviceId, Email, EmailAddress, EventKind, Network, SessionHandle, Timestamp, User,
+    ApiKeyId, DeviceId, Email, EmailAddress, EventKind, Network, SessionHandle, Timestamp, User,
 };
 use postern_core::port::Key;
 use postern_core::seal::LookupKey;
@@ -83,7 +83,7 @@ pub(super) fn resends(sends: &Key) -> Key {
 }
 
 /// A service's own copy of a counter of the portal.
-pub(crate) fn for_service(counter: &Key, service: ClientId) -> Key {
+pub(crate) fn for_service(counter: &Key, service: ApiKeyId) -> Key {
     Key::new(counter.slot(), format_args!("{}/{service}", counter.name()))
 }
 

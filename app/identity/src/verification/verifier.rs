@@ -144,7 +144,7 @@ pub struct Accepted {
     generation: u32,
 }
 
-/// Verification context for portal users, as opposed to API clients' users.
+/// Verification context for portal users, as opposed to API keys' users.
 pub struct UserVerification<'a> {
     verifier: &'a Verifier,
     request: VerificationRequest<'a>,

@@ -4,17 +4,17 @@
 use axum::extract::FromRequestParts;
 use http::HeaderMap;
 use http::request::Parts;
-use postern_core::model::{ClientOptions, Network};
+use postern_core::model::{ApiKeyOptions, Network};
 use postern_web::api::header::text;
 use postern_web::api::prelude::*;
 use serde_json::json;
 use utoipa::openapi::schema::{Object, ObjectBuilder, SchemaType, Type};
 
 use super::shared::{API_KEY, API_SECRET};
-use crate::problems::{self, ApiKeyActivation, ApiKeyRequest, ApiKeyRotation, ClientRoute};
+use crate::problems::{self, ApiKeyActivation, ApiKeyRequest, ApiKeyRotation, MfaApiRoute};
 use crate::records::Caller;
 use crate::rotation::{Initiator, Rotation};
-use crate::service::{ApiCredentials, Clients};
+use crate::service::{ApiCredentials, MfaApi};
 
 const TAG: Tag = Tag {
     name: "API keys",
@@ -26,7 +26,7 @@ const TAG: Tag = Tag {
     position: 60,
 };
 
-pub fn routes() -> ApiRouter<Clients> {
+pub fn routes() -> ApiRouter<MfaApi> {
     let routes = routes!(request_key)
         .merge(routes!(activate))
         .merge(routes!(rotate))
@@ -38,11 +38,11 @@ pub fn routes() -> ApiRouter<Clients> {
 /// Admits requests from the gateway, or all requests if no gateway is configured. Runs before the body is read.
 struct GatewayRequest;
 
-impl FromRequestParts<Clients> for GatewayRequest {
+impl FromRequestParts<MfaApi> for GatewayRequest {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, clients: &Clients) -> Result<Self, Problem> {
-        Ok(clients.check_gateway_key(text(&parts.headers, "x-api-key")).map(|()| Self)?)
+    async fn from_request_parts(parts: &mut Parts, mfa_api: &MfaApi) -> Result<Self, Problem> {
+        Ok(mfa_api.check_gateway_key(text(&parts.headers, "x-api-key")).map(|()| Self)?)
     }
 }
 
@@ -87,7 +87,7 @@ struct MadeApiKey {
     ),
 )]
 async fn request_key(
-    State(clients): State<Clients>,
+    State(mfa_api): State<MfaApi>,
     Extension(network): Extension<Network>,
     _: GatewayRequest,
     caller: Option<Caller>,
@@ -95,15 +95,15 @@ async fn request_key(
     Json(AskApiKey { email }): Json<AskApiKey>,
 ) -> ApiResult<Response> {
     if let Some(caller) = caller
-        && email.parse().is_ok_and(|address| caller.client.vouches_for(&address))
+        && email.parse().is_ok_and(|address| caller.api_key.vouches_for(&address))
     {
-        let client = clients.create_key(network, &caller.client.address).await?;
-        let api_key_value = client.key.to_string();
-        let created_at = client.requested_at.rfc3339();
+        let api_key = mfa_api.create_key(network, &caller.api_key.address).await?;
+        let api_key_value = api_key.key.to_string();
+        let created_at = api_key.requested_at.rfc3339();
         return Ok(Json(MadeApiKey { email, api_key_value, created_at }).into_response());
     }
-    creator.check_owner(clients.backend.settings.features.mfa_api, &email).await?;
-    clients.request_key(network, &email, None).await?;
+    creator.check_owner(mfa_api.backend.settings.features.mfa_api, &email).await?;
+    mfa_api.request_key(network, &email, None).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
@@ -164,19 +164,19 @@ struct AboutApiKey {
     ),
 )]
 async fn activate(
-    State(clients): State<Clients>,
+    State(mfa_api): State<MfaApi>,
     Extension(network): Extension<Network>,
     _: GatewayRequest,
     caller: Option<Caller>,
     Json(ActivateApiKey { email, api_key }): Json<ActivateApiKey>,
 ) -> ApiResult<Json<Activated>> {
-    let secret = clients.activate(network, &email, &api_key).await?;
+    let secret = mfa_api.activate(network, &email, &api_key).await?;
     let details = match caller {
         Some(_) => {
             // The secret is shown only once, so a store error must not withhold it.
-            let client = clients.slot(&api_key).get().await.ok().flatten();
-            let created_at = client.map(|client| client.requested_at.rfc3339());
-            let activated_at = clients.backend.now().rfc3339();
+            let record = mfa_api.slot(&api_key).get().await.ok().flatten();
+            let created_at = record.map(|record| record.requested_at.rfc3339());
+            let activated_at = mfa_api.backend.now().rfc3339();
             Some(AboutApiKey { email, api_key_value: api_key, activated_at, created_at })
         }
         None => None,
@@ -260,7 +260,7 @@ enum RotationCounts {
     ),
 )]
 async fn rotate(
-    State(clients): State<Clients>,
+    State(mfa_api): State<MfaApi>,
     Extension(network): Extension<Network>,
     headers: HeaderMap,
     Json(body): Json<RotateApiKey>,
@@ -275,7 +275,7 @@ async fn rotate(
     };
     let new = ApiCredentials { key: &body.new_key_id, secret: &body.new_key_secret };
 
-    let rotation = clients.rotate(Initiator::Anonymous(network), old, new).await?;
+    let rotation = mfa_api.rotate(Initiator::Anonymous(network), old, new).await?;
     let Rotation { totp_complete, totp_incomplete, keys_complete, keys_incomplete } = rotation;
     Ok(Json(if in_headers {
         RotationCounts::ByKind(RotatedByKind {
@@ -318,8 +318,8 @@ struct Options {
     enrolment_hours: u16,
 }
 
-impl From<ClientOptions> for Options {
-    fn from(options: ClientOptions) -> Self {
+impl From<ApiKeyOptions> for Options {
+    fn from(options: ApiKeyOptions) -> Self {
         let throttled = if options.refuses_with_401 { StatusCode::UNAUTHORIZED } else { StatusCode::TOO_MANY_REQUESTS };
         Self { throttled_status: throttled.as_u16(), enrolment_hours: options.enrolment_hours }
     }
@@ -351,10 +351,10 @@ fn throttled_status_schema() -> Object {
     path = "/options",
     operation_id = "clientOptions",
     security(("apiKey" = [], "apiSecret" = [])),
-    responses((status = OK, description = "The options.", body = Options), ErrorResponses<ClientRoute>),
+    responses((status = OK, description = "The options.", body = Options), ErrorResponses<MfaApiRoute>),
 )]
 async fn options(caller: Caller) -> Json<Options> {
-    Json(caller.client.options.into())
+    Json(caller.api_key.options.into())
 }
 
 /// Change the options of an API key
@@ -368,11 +368,11 @@ async fn options(caller: Caller) -> Json<Options> {
     request_body(content = ChangeOptions, description = "The options to change."),
     responses(
         (status = OK, description = "All options.", body = Options),
-        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput)>,
+        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, BoundedInput)>,
     ),
 )]
 async fn change_options(
-    State(clients): State<Clients>,
+    State(mfa_api): State<MfaApi>,
     caller: Caller,
     Json(ChangeOptions { throttled_status, enrolment_hours }): Json<ChangeOptions>,
 ) -> ApiResult<Json<Options>> {
@@ -382,10 +382,10 @@ async fn change_options(
     if enrolment_hours.is_some_and(|hours| !(24..=168).contains(&hours)) {
         return Err(Problem::invalid("enrolmentHours", "24 to 168"));
     }
-    let change = |options: &mut ClientOptions| {
+    let change = |options: &mut ApiKeyOptions| {
         options.refuses_with_401 = throttled_status.map_or(options.refuses_with_401, |status| status == 401);
         options.enrolment_hours = enrolment_hours.unwrap_or(options.enrolment_hours);
     };
-    let options = clients.change_options(&caller.client.key, change).await?;
+    let options = mfa_api.change_options(&caller.api_key.key, change).await?;
     Ok(Json(options.into()))
 }

@@ -1,4 +1,4 @@
-//! Email code endpoints of the client API.
+//! Email code endpoints of the MFA API.
 
 use std::net::IpAddr;
 
@@ -8,10 +8,10 @@ use postern_web::api::problem_kind::NOT_AN_ADDRESS;
 
 use super::shared::{Code, VALID, Valid};
 use crate::email_codes::Recipient;
-use crate::error::ClientRefusal;
-use crate::problems::{ClientRoute, EmailCodeRequest, EmailCodeVerdict};
+use crate::error::MfaApiRefusal;
+use crate::problems::{EmailCodeRequest, EmailCodeVerdict, MfaApiRoute};
 use crate::records::Caller;
-use crate::service::Clients;
+use crate::service::MfaApi;
 
 const TAG: Tag = Tag {
     name: "Email codes for services",
@@ -20,7 +20,7 @@ const TAG: Tag = Tag {
     position: 65,
 };
 
-pub fn routes() -> ApiRouter<Clients> {
+pub fn routes() -> ApiRouter<MfaApi> {
     ApiRouter::tagged(TAG, routes!(send).merge(routes!(validate)))
 }
 
@@ -66,11 +66,11 @@ struct ClientEmailCode {
     request_body(content = SendClientEmailCode, description = "The recipient."),
     responses(
         (status = OK, description = "The email is queued.", body = ClientEmailCode),
-        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput, EmailCodeRequest)>,
+        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, BoundedInput, EmailCodeRequest)>,
     ),
 )]
 async fn send(
-    State(clients): State<Clients>,
+    State(mfa_api): State<MfaApi>,
     caller: Caller,
     Json(body): Json<SendClientEmailCode>,
 ) -> ApiResult<Json<ClientEmailCode>> {
@@ -82,7 +82,7 @@ async fn send(
         is_known_browser: body.known_browser.unwrap_or_default(),
     };
 
-    let (id, pending) = clients.send_email_code(&caller, &recipient).await?;
+    let (id, pending) = mfa_api.send_email_code(&caller, &recipient).await?;
     Ok(Json(ClientEmailCode { uuid: id.to_string(), digits: pending.digits, expires_at: pending.expires_at.rfc3339() }))
 }
 
@@ -124,7 +124,7 @@ struct ValidEmailCode {
     request_body(content = Code, description = "The code from the email."),
     responses(
         (status = OK, description = "The code was correct.", body = ValidEmailCode),
-        ErrorResponses<(ClientRoute, StateChange, JsonBody, CodeInput, EmailCodeVerdict)>,
+        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, CodeInput, EmailCodeVerdict)>,
     ),
 )]
 async fn validate(
@@ -132,7 +132,7 @@ async fn validate(
     Path(path): Path<CodePath>,
     Json(body): Json<Code>,
 ) -> ApiResult<Json<ValidEmailCode>> {
-    let id = path.uuid.parse().map_err(|_| ClientRefusal::UnknownCode)?;
+    let id = path.uuid.parse().map_err(|_| MfaApiRefusal::UnknownCode)?;
     let address = caller.validate_email_code(&id, &body.code.parse()?).await?;
 
     let Valid { message, status } = VALID;

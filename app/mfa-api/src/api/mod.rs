@@ -1,4 +1,4 @@
-//! `/api/v1/mfa`: second factors for other services. A client authenticates each request with its API key and API
+//! `/api/v1/mfa`: second factors for other services. A service authenticates each request with its API key and API
 //! secret.
 
 mod api_key;
@@ -11,9 +11,9 @@ mod webauthn_params;
 
 use postern_web::api::ApiRouter;
 
-use crate::service::Clients;
+use crate::service::MfaApi;
 
-pub fn routes() -> ApiRouter<Clients> {
+pub fn routes() -> ApiRouter<MfaApi> {
     let routes = api_key::routes()
         .merge(email_code::routes())
         .merge(totp::routes())

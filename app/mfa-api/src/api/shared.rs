@@ -1,4 +1,4 @@
-//! Helpers shared by the client API handlers: header authentication, user ID parsing and the success response.
+//! Helpers shared by the MFA API handlers: header authentication, user ID parsing and the success response.
 
 use axum::extract::{FromRequestParts, OptionalFromRequestParts};
 use http::request::Parts;
@@ -7,30 +7,30 @@ use postern_web::api::header::text;
 use postern_web::api::prelude::*;
 
 use crate::records::Caller;
-use crate::service::Clients;
+use crate::service::MfaApi;
 
 pub const API_KEY: &str = "x-mfa-apikey";
 pub const API_SECRET: &str = "x-mfa-apisecret";
 
-impl FromRequestParts<Clients> for Caller {
+impl FromRequestParts<MfaApi> for Caller {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, clients: &Clients) -> ApiResult<Self> {
+    async fn from_request_parts(parts: &mut Parts, mfa_api: &MfaApi) -> ApiResult<Self> {
         let network = parts.extensions.get::<Network>();
         let network = *network.ok_or_else(|| Problem::from_status(StatusCode::INTERNAL_SERVER_ERROR))?;
-        Ok(clients.authenticate(network, text(&parts.headers, API_KEY), text(&parts.headers, API_SECRET)).await?)
+        Ok(mfa_api.authenticate(network, text(&parts.headers, API_KEY), text(&parts.headers, API_SECRET)).await?)
     }
 }
 
 /// Extracts `None` if no API key header is sent. Invalid credentials are still rejected.
-impl OptionalFromRequestParts<Clients> for Caller {
+impl OptionalFromRequestParts<MfaApi> for Caller {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, clients: &Clients) -> ApiResult<Option<Self>> {
+    async fn from_request_parts(parts: &mut Parts, mfa_api: &MfaApi) -> ApiResult<Option<Self>> {
         if text(&parts.headers, API_KEY).is_empty() {
             return Ok(None);
         }
-        <Self as FromRequestParts<Clients>>::from_request_parts(parts, clients).await.map(Some)
+        <Self as FromRequestParts<MfaApi>>::from_request_parts(parts, mfa_api).await.map(Some)
     }
 }
 

@@ -1,4 +1,4 @@
-//! TOTP endpoints of the client API.
+//! TOTP endpoints of the MFA API.
 
 use data_encoding::BASE64;
 use postern_core::factor::totp::Setting;
@@ -7,9 +7,9 @@ use postern_web::api::prelude::*;
 
 use super::shared::{Code, UserPath, VALID, Valid, user_id};
 use crate::factors::TotpEnrolment;
-use crate::problems::{self, ClientAttempt, ClientRoute, CodeVerdict};
+use crate::problems::{self, CodeVerdict, MfaApiAttempt, MfaApiRoute};
 use crate::records::Caller;
-use crate::service::Clients;
+use crate::service::MfaApi;
 
 const TAG: Tag = Tag {
     name: "TOTP for services",
@@ -19,7 +19,7 @@ const TAG: Tag = Tag {
     position: 70,
 };
 
-pub fn routes() -> ApiRouter<Clients> {
+pub fn routes() -> ApiRouter<MfaApi> {
     let routes =
         routes!(begin).merge(routes!(validate)).merge(routes!(remove)).merge(routes!(unblock)).merge(routes!(waiting));
     ApiRouter::tagged(TAG, routes)
@@ -91,7 +91,7 @@ struct ClientTotp {
     request_body(content = BeginClientTotp, description = "The settings. All members are optional. A `secret` is rejected."),
     responses(
         (status = OK, description = "The secret, for the user to scan or type.", body = ClientTotp),
-        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput)>,
+        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, BoundedInput)>,
     ),
 )]
 async fn begin(
@@ -124,13 +124,13 @@ async fn begin(
     request_body(content = Code, description = "The code that the user's app shows."),
     responses(
         (status = OK, description = "The code was correct.", body = Valid),
-        ErrorResponses<(ClientRoute, StateChange, JsonBody, CodeInput, CodeVerdict, EnrolledFactor, ClientAttempt)>,
+        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, CodeInput, CodeVerdict, EnrolledFactor, MfaApiAttempt)>,
     ),
 )]
 async fn validate(caller: Caller, Path(path): Path<UserPath>, Json(body): Json<Code>) -> ApiResult<Json<Valid>> {
     let verified = async { caller.verify_totp(&user_id(&path.uuid)?, &body.code.parse()?).await };
     verified.await.map_err(Problem::from).map_err(|problem| {
-        if caller.client.options.refuses_with_401 { problems::as_unauthorized(problem) } else { problem }
+        if caller.api_key.options.refuses_with_401 { problems::as_unauthorized(problem) } else { problem }
     })?;
     Ok(Json(VALID))
 }
@@ -165,7 +165,7 @@ struct ClientWait {
     path = "/totp/waiting",
     operation_id = "waitingClientTotps",
     security(("apiKey" = [], "apiSecret" = [])),
-    responses((status = OK, description = "The users.", body = Waiting), ErrorResponses<ClientRoute>),
+    responses((status = OK, description = "The users.", body = Waiting), ErrorResponses<MfaApiRoute>),
 )]
 async fn waiting(caller: Caller) -> ApiResult<Json<Waiting>> {
     let users = caller.throttled_users().await?.into_iter().map(|(id, state)| ClientWait {
@@ -185,7 +185,7 @@ async fn waiting(caller: Caller) -> ApiResult<Json<Waiting>> {
     operation_id = "unblockClientTotp",
     security(("apiKey" = [], "apiSecret" = [])),
     params(UserPath),
-    responses((status = NO_CONTENT, description = "The count is reset."), ErrorResponses<(ClientRoute, StateChange, EnrolledFactor)>),
+    responses((status = NO_CONTENT, description = "The count is reset."), ErrorResponses<(MfaApiRoute, StateChange, EnrolledFactor)>),
 )]
 async fn unblock(caller: Caller, Path(path): Path<UserPath>) -> ApiResult<StatusCode> {
     caller.unblock_totp(&user_id(&path.uuid)?).await?;
@@ -201,7 +201,7 @@ async fn unblock(caller: Caller, Path(path): Path<UserPath>) -> ApiResult<Status
     operation_id = "removeClientTotp",
     security(("apiKey" = [], "apiSecret" = [])),
     params(UserPath),
-    responses((status = NO_CONTENT, description = "The secret was removed."), ErrorResponses<(ClientRoute, StateChange, EnrolledFactor)>),
+    responses((status = NO_CONTENT, description = "The secret was removed."), ErrorResponses<(MfaApiRoute, StateChange, EnrolledFactor)>),
 )]
 async fn remove(caller: Caller, Path(path): Path<UserPath>) -> ApiResult<StatusCode> {
     caller.remove_totp(&user_id(&path.uuid)?).await?;

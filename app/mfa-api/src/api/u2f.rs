@@ -1,4 +1,4 @@
-//! Legacy FIDO U2F endpoints of the client API.
+//! Legacy FIDO U2F endpoints of the MFA API.
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::factor::security_key::u2f::{AppId, RawRegisterResponse, RawSignResponse, VERSION};
@@ -6,10 +6,10 @@ use postern_core::model::{KeyResponseError, Refusal};
 use postern_web::api::prelude::*;
 
 use super::shared::{UserPath, VALID, Valid, user_id};
-use crate::error::{ClientRefusal, UseCaseError};
-use crate::problems::{self, ClientAttempt, ClientRoute, U2fKeyAssertion, U2fKeyRegistration};
+use crate::error::{MfaApiRefusal, UseCaseError};
+use crate::problems::{self, MfaApiAttempt, MfaApiRoute, U2fKeyAssertion, U2fKeyRegistration};
 use crate::records::Caller;
-use crate::service::Clients;
+use crate::service::MfaApi;
 
 const TAG: Tag = Tag {
     name: "U2F for services",
@@ -19,7 +19,7 @@ const TAG: Tag = Tag {
     position: 90,
 };
 
-pub fn routes() -> ApiRouter<Clients> {
+pub fn routes() -> ApiRouter<MfaApi> {
     let routes = routes!(begin).merge(routes!(finish, remove)).merge(routes!(begin_auth, finish_auth));
     ApiRouter::tagged(TAG, routes)
 }
@@ -71,7 +71,7 @@ struct RegisterRequest {
     request_body(content = BeginU2f, description = "The application of the key."),
     responses(
         (status = OK, description = "The request for the browser.", body = U2fChallenge),
-        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput)>,
+        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, BoundedInput)>,
     ),
 )]
 async fn begin(caller: Caller, Json(BeginU2f { app_id }): Json<BeginU2f>) -> ApiResult<Json<U2fChallenge>> {
@@ -99,7 +99,7 @@ async fn begin(caller: Caller, Json(BeginU2f { app_id }): Json<BeginU2f>) -> Api
     request_body(content = U2fRegistration, description = "The answer of the browser."),
     responses(
         (status = NO_CONTENT, description = "The key is registered."),
-        ErrorResponses<(ClientRoute, StateChange, JsonBody, EnrolledFactor, U2fKeyRegistration)>,
+        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, EnrolledFactor, U2fKeyRegistration)>,
     ),
 )]
 async fn finish(
@@ -138,7 +138,7 @@ struct SignRequest {
     params(UserPath),
     responses(
         (status = OK, description = "The request for the browser.", body = SignRequest),
-        ErrorResponses<(ClientRoute, StateChange, EnrolledFactor, ChallengeRequest)>,
+        ErrorResponses<(MfaApiRoute, StateChange, EnrolledFactor, ChallengeRequest)>,
     ),
 )]
 async fn begin_auth(caller: Caller, Path(path): Path<UserPath>) -> ApiResult<Json<SignRequest>> {
@@ -167,7 +167,7 @@ async fn begin_auth(caller: Caller, Path(path): Path<UserPath>) -> ApiResult<Jso
     request_body(content = U2fSignature, description = "The answer of the browser."),
     responses(
         (status = OK, description = "The answer was right.", body = Valid),
-        ErrorResponses<(ClientRoute, StateChange, JsonBody, EnrolledFactor, ClientAttempt, U2fKeyAssertion)>,
+        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, EnrolledFactor, MfaApiAttempt, U2fKeyAssertion)>,
     ),
 )]
 async fn finish_auth(
@@ -188,7 +188,7 @@ async fn finish_auth(
     operation_id = "removeU2f",
     security(("apiKey" = [], "apiSecret" = [])),
     params(UserPath),
-    responses((status = NO_CONTENT, description = "The user was removed."), ErrorResponses<(ClientRoute, StateChange, EnrolledFactor)>),
+    responses((status = NO_CONTENT, description = "The user was removed."), ErrorResponses<(MfaApiRoute, StateChange, EnrolledFactor)>),
 )]
 async fn remove(caller: Caller, Path(path): Path<UserPath>) -> ApiResult<StatusCode> {
     caller.remove_u2f(&user_id(&path.uuid)?).await?;
@@ -197,7 +197,7 @@ async fn remove(caller: Caller, Path(path): Path<UserPath>) -> ApiResult<StatusC
 
 /// Older clients expect status 400 for every invalid response of a U2F key.
 fn u2f_problem(error: UseCaseError) -> Problem {
-    let UseCaseError::Refused(ClientRefusal::Shared(refusal)) = &error else { return error.into() };
+    let UseCaseError::Refused(MfaApiRefusal::Shared(refusal)) = &error else { return error.into() };
     let kind = match refusal {
         Refusal::BadRegistration(reason) | Refusal::BadAssertion(reason) if *reason != KeyResponseError::Malformed => {
             problems::U2F_REFUSED

@@ -1,4 +1,4 @@
-//! WebAuthn endpoints of the client API. The caller specifies the relying party with each request.
+//! WebAuthn endpoints of the MFA API. The caller specifies the relying party with each request.
 
 use data_encoding::BASE64URL_NOPAD;
 use http::HeaderMap;
@@ -14,9 +14,9 @@ use super::webauthn_params::{
     UserVerificationHeader, user_header,
 };
 use crate::factors::{CredentialId, RegisteredKey};
-use crate::problems::{ClientAttempt, ClientRoute};
+use crate::problems::{MfaApiAttempt, MfaApiRoute};
 use crate::records::Caller;
-use crate::service::Clients;
+use crate::service::MfaApi;
 
 const TAG: Tag = Tag {
     name: "WebAuthn for services",
@@ -29,7 +29,7 @@ const TAG: Tag = Tag {
     position: 80,
 };
 
-pub fn routes() -> ApiRouter<Clients> {
+pub fn routes() -> ApiRouter<MfaApi> {
     let routes = routes!(begin_registration, finish_registration)
         .merge(routes!(begin_login, finish_login))
         .merge(routes!(list_credentials))
@@ -59,7 +59,7 @@ struct WithUuid<O> {
     request_body(content = ClientRegistrationParams, description = "The relying party and the user. Ignored if they are sent as headers."),
     responses(
         (status = OK, description = "The options for the browser.", body = ClientCreationOptions),
-        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput, KeyCapacity, ChallengeRequest)>,
+        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, BoundedInput, KeyCapacity, ChallengeRequest)>,
     ),
 )]
 async fn begin_registration(
@@ -90,7 +90,7 @@ struct ClientKey {
     request_body(content = ClientRegistrationResponse, description = "The response of the browser, with its context. If the context is sent as headers, the body is the value of `credential` alone, as JSON or plain text."),
     responses(
         (status = OK, description = "The passkey is registered.", body = ClientKey),
-        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor, KeyRegistration)>,
+        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor, KeyRegistration)>,
     ),
 )]
 async fn finish_registration(
@@ -114,7 +114,7 @@ async fn finish_registration(
     request_body(content = ClientLoginParams, description = "The relying party and the user. Ignored if they are sent as headers."),
     responses(
         (status = OK, description = "The options for the browser.", body = RequestOptions),
-        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor, ChallengeRequest)>,
+        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor, ChallengeRequest)>,
     ),
 )]
 async fn begin_login(
@@ -149,7 +149,7 @@ struct ClientKeyPassed {
     request_body(content = ClientLoginResponse, description = "The response of the browser, with its context. If the context is sent as headers, the body is the value of `credential` alone, as JSON or plain text."),
     responses(
         (status = OK, description = "The assertion is valid.", body = ClientKeyPassed),
-        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor, ClientAttempt, KeyAssertion)>,
+        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor, MfaApiAttempt, KeyAssertion)>,
     ),
 )]
 async fn finish_login(
@@ -222,7 +222,7 @@ impl From<RegisteredKey> for ClientCredential {
     params(UserHeader),
     responses(
         (status = OK, description = "The user's passkeys.", body = ClientCredentials),
-        ErrorResponses<(ClientRoute, BoundedInput, EnrolledFactor)>,
+        ErrorResponses<(MfaApiRoute, BoundedInput, EnrolledFactor)>,
     ),
 )]
 async fn list_credentials(caller: Caller, headers: HeaderMap) -> ApiResult<Json<ClientCredentials>> {
@@ -239,7 +239,7 @@ async fn list_credentials(caller: Caller, headers: HeaderMap) -> ApiResult<Json<
     operation_id = "removeClientUser",
     security(("apiKey" = [], "apiSecret" = [])),
     params(UserHeader),
-    responses((status = NO_CONTENT, description = "The user does not exist any more."), ErrorResponses<(ClientRoute, StateChange, BoundedInput)>),
+    responses((status = NO_CONTENT, description = "The user does not exist any more."), ErrorResponses<(MfaApiRoute, StateChange, BoundedInput)>),
 )]
 async fn remove_user(caller: Caller, headers: HeaderMap) -> ApiResult<StatusCode> {
     if let Ok(id) = user_header(&headers)?.parse() {
@@ -261,7 +261,7 @@ async fn remove_user(caller: Caller, headers: HeaderMap) -> ApiResult<StatusCode
         ("key_handle_hash" = String, Path, description = "Identifies the passkey.",
             example = "n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg"),
     ),
-    responses((status = NO_CONTENT, description = "The passkey was removed."), ErrorResponses<(ClientRoute, StateChange, BoundedInput, EnrolledFactor)>),
+    responses((status = NO_CONTENT, description = "The passkey was removed."), ErrorResponses<(MfaApiRoute, StateChange, BoundedInput, EnrolledFactor)>),
 )]
 async fn remove_credential(caller: Caller, headers: HeaderMap, Path(hash): Path<String>) -> ApiResult<StatusCode> {
     caller.remove_credential(&user_id(&user_header(&headers)?)?, &hash).await?;

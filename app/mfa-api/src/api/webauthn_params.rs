@@ -27,7 +27,7 @@ const USER_UUID: &str = "x-mfa-UserUUID";
 const RESIDENT_KEY: &str = "x-mfa-ResidentKey";
 const USER_VERIFICATION: &str = "x-mfa-UserVerification";
 
-/// Extracts the parameters of a registration, and the user if the client names one.
+/// Extracts the parameters of a registration, and the user if the caller names one.
 pub struct BeginRegistration(pub CeremonyParams, pub Option<SubjectId>);
 
 impl<S: Send + Sync> FromRequest<S> for BeginRegistration {

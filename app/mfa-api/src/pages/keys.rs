@@ -16,9 +16,9 @@ use super::shared::{
     CredentialFields, KeyOutcome, SCRIPTS, has_invalid_fields, owner_context, reference_link, refusal_note,
 };
 use crate::paths;
-use crate::service::{Clients, OwnedClient};
+use crate::service::{MfaApi, OwnedApiKey};
 
-const PAGE: Page = Page::CLIENTS;
+const PAGE: Page = Page::API_KEYS;
 
 /// Path prefix, under `/forms`, for this page's email verification forms.
 const FORM_SCOPE: &str = "clients";
@@ -44,14 +44,14 @@ pub enum Stage {
 
 pub struct KeyList {
     pub owner: EmailAddress,
-    pub keys: Vec<OwnedClient>,
+    pub keys: Vec<OwnedApiKey>,
     /// The account that is signed in.
     pub account: Option<UserId>,
     pub needs_gateway: bool,
 }
 
 async fn load_page() -> UiResult {
-    let (request, clients) = context::<Clients>()?;
+    let (request, mfa_api) = context::<MfaApi>()?;
     let codes = expect_context::<EmailCodes>();
     let state = request.state().await?;
     if state.account().is_some() && !state.user().has_proved_address() {
@@ -61,7 +61,7 @@ async fn load_page() -> UiResult {
     }
 
     let flash = request.flash(PAGE).await?;
-    let owner = none_if_refused(clients.owner(&state).await)?;
+    let owner = none_if_refused(mfa_api.owner(&state).await)?;
     let now = state.now;
     let is_account = state.account().is_some();
     let changes_address = flash.echoed("address").is_some() || flash.outcome() == Some(Outcome::AnotherAddress);
@@ -74,8 +74,8 @@ async fn load_page() -> UiResult {
     {
         Stage::EnterCode(SentCodeView::new(&code, &flash, now))
     } else if let Some(owner) = owner {
-        let keys = clients.list_owned(&owner).await?;
-        let needs_gateway = clients.check_gateway_key("").is_err();
+        let keys = mfa_api.list_owned(&owner).await?;
+        let needs_gateway = mfa_api.check_gateway_key("").is_err();
         Stage::Keys(KeyList { owner, keys, account: is_account.then_some(state.session.user), needs_gateway })
     } else {
         match state.address()? {
@@ -87,29 +87,29 @@ async fn load_page() -> UiResult {
         }
     };
 
-    Ok(Reply::page(t!("clients-title"), SCRIPTS, view! { <KeysPage stage flash now /> }))
+    Ok(Reply::page(t!("api-keys-title"), SCRIPTS, view! { <KeysPage stage flash now /> }))
 }
 
 #[server(prefix = "/forms", endpoint = "clients/ask", protocol = HtmlForm)]
 async fn request_key() -> UiResult {
-    let (request, clients, owner) = owner_context().await?;
-    clients.check_gateway_key("")?;
-    clients.request_key(request.context.network, &owner.to_string(), Some(&request.context.session)).await?;
+    let (request, mfa_api, owner) = owner_context().await?;
+    mfa_api.check_gateway_key("")?;
+    mfa_api.request_key(request.context.network, &owner.to_string(), Some(&request.context.session)).await?;
     Ok(KeyOutcome::Sent.reply().with("to", owner.masked()))
 }
 
 fn flash_note(flash: &FlashMessage, now: Timestamp) -> Option<NoteView> {
     Some(match flash.get() {
         Some(KeyOutcome::Sent) => {
-            let text = t!("clients-key-sent", "text", address = flash.echoed("to")?);
-            NoteView::done(Message::new(t!("clients-key-sent"), text))
+            let text = t!("api-keys-key-sent", "text", address = flash.echoed("to")?);
+            NoteView::done(Message::new(t!("api-keys-key-sent"), text))
         }
-        Some(KeyOutcome::SecretSaved) => NoteView::done(Message::title_only(t!("clients-secret-saved"))),
-        Some(KeyOutcome::Disabled) => NoteView::done(Message::title_only(t!("clients-key-disabled"))),
-        Some(KeyOutcome::Kept) => NoteView::done(Message::title_only(t!("clients-key-kept"))),
-        Some(KeyOutcome::NotFound) => NoteView::info(message!("clients-key-gone")),
+        Some(KeyOutcome::SecretSaved) => NoteView::done(Message::title_only(t!("api-keys-secret-saved"))),
+        Some(KeyOutcome::Disabled) => NoteView::done(Message::title_only(t!("api-keys-key-disabled"))),
+        Some(KeyOutcome::Kept) => NoteView::done(Message::title_only(t!("api-keys-key-kept"))),
+        Some(KeyOutcome::NotFound) => NoteView::info(message!("api-keys-key-gone")),
         None if flash.outcome() == Some(Outcome::AddressVerified) => {
-            NoteView::done(Message::title_only(t!("clients-address-verified")))
+            NoteView::done(Message::title_only(t!("api-keys-address-verified")))
         }
         None => refusal_note(flash, CredentialFields::Key, now)?,
     })
@@ -123,27 +123,27 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
         Stage::EnterAddress(form) => {
             let note = form.note.clone().or(note);
             let send = action::<email::SendCode>(FORM_SCOPE);
-            let card = view! { <AddressCard send form hint=t!("clients-address-hint") /> };
-            topics(t!("clients-title"), note, t!("clients-verify-first"), card.into_any())
+            let card = view! { <AddressCard send form hint=t!("api-keys-address-hint") /> };
+            topics(t!("api-keys-title"), note, t!("api-keys-verify-first"), card.into_any())
         }
         Stage::EnterCode(mut sent) => {
             sent.note = sent.note.or(note);
             code_page(sent)
         }
         Stage::SignIn { address, href } => {
-            let text = t!("clients-has-account", address = address.to_string());
+            let text = t!("api-keys-has-account", address = address.to_string());
             let actions = view! {
-                <div class="topic-actions"><ButtonLink href label=t!("clients-sign-in") /><OtherAddress /></div>
+                <div class="topic-actions"><ButtonLink href label=t!("api-keys-sign-in") /><OtherAddress /></div>
             };
-            topics(t!("clients-has-account-heading"), note, text, actions.into_any())
+            topics(t!("api-keys-has-account-heading"), note, text, actions.into_any())
         }
         Stage::Keys(list) => {
             let text = if list.account.is_some() {
-                t!("clients-intro", "account")
+                t!("api-keys-intro", "account")
             } else {
-                t!("clients-intro", address = list.owner.to_string())
+                t!("api-keys-intro", address = list.owner.to_string())
             };
-            topics(t!("clients-title"), note, text, key_list(list, &flash, now))
+            topics(t!("api-keys-title"), note, text, key_list(list, &flash, now))
         }
     }
 }
@@ -155,11 +155,11 @@ fn topics(title: String, note: Option<NoteView>, text: String, content: AnyView)
             <Heading title />
             <Note note />
             <EmailDelayNote />
-            <Topic id="keys" title=t!("clients-keys") text link=reference_link()>{content}</Topic>
-            <Topic id="by-secret" title=t!("clients-by-secret") text=t!("clients-by-secret-text")>
+            <Topic id="keys" title=t!("api-keys-keys") text link=reference_link()>{content}</Topic>
+            <Topic id="by-secret" title=t!("api-keys-by-secret") text=t!("api-keys-by-secret-text")>
                 <div class="topic-actions">
-                    <ButtonLink label=t!("clients-rotate") href=paths::ROTATE_CLIENT.path() kind=Kind::Outlined />
-                    <ButtonLink label=t!("clients-disable-by-secret") href=paths::DISABLE_BY_SECRET.path() kind=Kind::Danger />
+                    <ButtonLink label=t!("api-keys-rotate") href=paths::ROTATE_API_KEY.path() kind=Kind::Outlined />
+                    <ButtonLink label=t!("api-keys-disable-by-secret") href=paths::DISABLE_BY_SECRET.path() kind=Kind::Danger />
                 </div>
             </Topic>
         </SingleColumn>
@@ -184,12 +184,12 @@ fn code_page(sent: SentCodeView) -> AnyView {
 
 #[component]
 fn OtherAddress() -> impl IntoView {
-    view! { <ButtonForm action={action::<email::UseAnotherAddress>(FORM_SCOPE)} label=t!("clients-another") kind=Kind::Quiet /> }
+    view! { <ButtonForm action={action::<email::UseAnotherAddress>(FORM_SCOPE)} label=t!("api-keys-another") kind=Kind::Quiet /> }
 }
 
 fn key_list(KeyList { keys, account, needs_gateway, .. }: KeyList, flash: &FlashMessage, now: Timestamp) -> AnyView {
     let rows = if keys.is_empty() {
-        view! { <p class="topic-form quiet">{t!("clients-no-keys")}</p> }.into_any()
+        view! { <p class="topic-form quiet">{t!("api-keys-no-keys")}</p> }.into_any()
     } else {
         let rows = keys.into_iter().map(|owned| view! { <KeyRow owned account now /> }).collect_view();
         view! { <ul class="items">{rows}</ul> }.into_any()
@@ -198,11 +198,11 @@ fn key_list(KeyList { keys, account, needs_gateway, .. }: KeyList, flash: &Flash
     let is_activation_next = needs_gateway || has_invalid_fields(flash) || flash.get() == Some(KeyOutcome::Sent);
     let kind = if is_activation_next { Kind::Outlined } else { Kind::Filled };
     let new_key = if needs_gateway {
-        view! { <p class="hint">{t!("clients-ask-elsewhere", contact = contact())}</p> }.into_any()
+        view! { <p class="hint">{t!("api-keys-ask-elsewhere", contact = contact())}</p> }.into_any()
     } else if account.is_some() {
         creation_form(flash, kind)
     } else {
-        view! { <ButtonForm once=true action=RequestKey::PATH label=t!("clients-ask-now") kind icon=IconName::Mail /> }
+        view! { <ButtonForm once=true action=RequestKey::PATH label=t!("api-keys-ask-now") kind icon=IconName::Mail /> }
             .into_any()
     };
 
@@ -220,8 +220,8 @@ fn creation_form(flash: &FlashMessage, kind: Kind) -> AnyView {
 
     view! {
         <PostForm once=true action=Create::PATH class="new-key">
-            <TextField label=t!("clients-new-name") name=field!(Create.name) value autocomplete="off" maxlength=40 refused>
-                <Submit label=t!("clients-create") kind icon=IconName::Plus />
+            <TextField label=t!("api-keys-new-name") name=field!(Create.name) value autocomplete="off" maxlength=40 refused>
+                <Submit label=t!("api-keys-create") kind icon=IconName::Plus />
             </TextField>
         </PostForm>
     }
@@ -236,10 +236,10 @@ fn activation_form(flash: &FlashMessage, is_next: bool, is_visitor: bool) -> Any
     let kind = if is_next { Kind::Filled } else { Kind::Outlined };
 
     view! {
-        <Disclosure summary=t!("clients-activate") open>
+        <Disclosure summary=t!("api-keys-activate") open>
             <PostForm once=true action=Activate::PATH>
                 <TextField
-                    label=t!("clients-key-from-email")
+                    label=t!("api-keys-key-from-email")
                     name=field!(Activate.key)
                     value
                     autocomplete="off"
@@ -247,7 +247,7 @@ fn activation_form(flash: &FlashMessage, is_next: bool, is_visitor: bool) -> Any
                     autofocus=is_next
                     mono=true
                 >
-                    <Submit label=t!("clients-activate-now") kind />
+                    <Submit label=t!("api-keys-activate-now") kind />
                 </TextField>
             </PostForm>
         </Disclosure>

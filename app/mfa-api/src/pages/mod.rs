@@ -15,6 +15,6 @@ use postern_web::ui::path::Page;
 
 pub fn routes(availability: Availability) -> Routes {
     let own_keys =
-        secret::routes().merge(row::routes()).merge_guarded(keys::routes()).restrict(availability, Page::CLIENTS);
+        secret::routes().merge(row::routes()).merge_guarded(keys::routes()).restrict(availability, Page::API_KEYS);
     disable::routes().merge(rotate::routes()).merge_guarded(own_keys)
 }

@@ -7,43 +7,43 @@ use postern_web::ui::prelude::*;
 use super::shared::{BackToKeys, CredentialFields, SCRIPTS, credential_inputs, refusal_note};
 use crate::paths;
 use crate::rotation::{Initiator, Rotation};
-use crate::service::{ApiCredentials, Clients};
+use crate::service::{ApiCredentials, MfaApi};
 
-const PAGE: Page = paths::ROTATE_CLIENT;
+const PAGE: Page = paths::ROTATE_API_KEY;
 
 pub fn routes() -> Routes {
     Routes::new().page(PAGE, load_page).form::<Rotate>(PAGE, &[field!(Rotate.old_key), field!(Rotate.new_key)])
 }
 
 async fn load_page() -> UiResult {
-    let (request, clients) = context::<Clients>()?;
+    let (request, mfa_api) = context::<MfaApi>()?;
     let mut flash = request.flash(PAGE).await?;
 
     // The owner's list links here with the id of the old key, which keeps the key itself out of URLs.
     if let Some(id) = query("client") {
         let state = request.state().await?;
-        let found = async { clients.ownership.find_owned(&clients.owner(&state).await?, &id).await };
-        if let Some(client) = none_if_refused(found.await)? {
-            flash = FlashMessage::default().with(field!(Rotate.old_key), client.key.to_string());
+        let found = async { mfa_api.ownership.find_owned(&mfa_api.owner(&state).await?, &id).await };
+        if let Some(api_key) = none_if_refused(found.await)? {
+            flash = FlashMessage::default().with(field!(Rotate.old_key), api_key.key.to_string());
         }
     }
 
-    Ok(Reply::page(t!("clients-rotate-title"), SCRIPTS, view! { <RotatePage flash now=site().now() /> }))
+    Ok(Reply::page(t!("api-keys-rotate-title"), SCRIPTS, view! { <RotatePage flash now=site().now() /> }))
 }
 
 #[server(prefix = "/forms", endpoint = "clients/rotate", protocol = HtmlForm)]
 async fn rotate(old_key: Input, old_secret: Input, new_key: Input, new_secret: Input) -> UiResult {
-    let (request, clients) = context::<Clients>()?;
+    let (request, mfa_api) = context::<MfaApi>()?;
     let old = ApiCredentials { key: old_key.required()?, secret: old_secret.required()? };
     let new = ApiCredentials { key: new_key.required()?, secret: new_secret.required()? };
-    let rotation = clients.rotate(Initiator::Session(&request.context), old, new).await?;
-    Ok(Reply::page(t!("clients-rotated-title"), SCRIPTS, view! { <RotatedPage rotation /> }))
+    let rotation = mfa_api.rotate(Initiator::Session(&request.context), old, new).await?;
+    Ok(Reply::page(t!("api-keys-rotated-title"), SCRIPTS, view! { <RotatedPage rotation /> }))
 }
 
 #[component]
 pub fn RotatePage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
     let note = match flash.outcome() {
-        Some(Outcome::SubmitAgain) => Some(NoteView::done(message!("clients-rotate-confirmed"))),
+        Some(Outcome::SubmitAgain) => Some(NoteView::done(message!("api-keys-rotate-confirmed"))),
         _ => refusal_note(&flash, CredentialFields::Pairs, now),
     };
     let old = [field!(Rotate.old_key), field!(Rotate.old_secret)];
@@ -51,15 +51,15 @@ pub fn RotatePage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
 
     view! {
         <CardPage>
-            <Heading title=t!("clients-rotate-title") lede=t!("clients-rotate-intro") />
+            <Heading title=t!("api-keys-rotate-title") lede=t!("api-keys-rotate-intro") />
             <Note note />
             <Card>
-                <p class="panel">{t!("clients-rotate-first")}</p>
+                <p class="panel">{t!("api-keys-rotate-first")}</p>
                 <PostForm once=true action=Rotate::PATH class="stack">
-                    {credential_inputs(old, [t!("clients-old-key"), t!("clients-old-secret")], &flash)}
-                    {credential_inputs(new, [t!("clients-new-key"), t!("clients-new-secret-field")], &flash)}
+                    {credential_inputs(old, [t!("api-keys-old-key"), t!("api-keys-old-secret")], &flash)}
+                    {credential_inputs(new, [t!("api-keys-new-key"), t!("api-keys-new-secret-field")], &flash)}
                     <div class="actions">
-                        <Submit label=t!("clients-rotate-now") />
+                        <Submit label=t!("api-keys-rotate-now") />
                         <BackToKeys />
                     </div>
                 </PostForm>
@@ -72,12 +72,12 @@ pub fn RotatePage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
 pub fn RotatedPage(rotation: Rotation) -> impl IntoView {
     let is_done = rotation.is_complete();
     let (title, note, kind) = if is_done {
-        (t!("clients-rotated-heading"), NoteView::done(message!("clients-rotated-note")), Kind::Filled)
+        (t!("api-keys-rotated-heading"), NoteView::done(message!("api-keys-rotated-note")), Kind::Filled)
     } else {
-        (t!("clients-partly-heading"), NoteView::wait(message!("clients-partly-note")), Kind::Quiet)
+        (t!("api-keys-partly-heading"), NoteView::wait(message!("api-keys-partly-note")), Kind::Quiet)
     };
     let counts =
-        |moved: u64, remaining: u64| [t!("clients-moved", count = moved), t!("clients-remaining", count = remaining)];
+        |moved: u64, remaining: u64| [t!("api-keys-moved", count = moved), t!("api-keys-remaining", count = remaining)];
     let totp_counts = counts(rotation.totp_complete, rotation.totp_incomplete).join(", ");
     let webauthn_counts = counts(rotation.keys_complete, rotation.keys_incomplete).join(", ");
 
@@ -87,12 +87,12 @@ pub fn RotatedPage(rotation: Rotation) -> impl IntoView {
             <Note note />
             <Card>
                 <Facts>
-                    <Fact name=t!("clients-apps")>{totp_counts}</Fact>
-                    <Fact name=t!("clients-security-keys")>{webauthn_counts}</Fact>
+                    <Fact name=t!("api-keys-apps")>{totp_counts}</Fact>
+                    <Fact name=t!("api-keys-security-keys")>{webauthn_counts}</Fact>
                 </Facts>
                 <div class="actions">
-                    {(!is_done).then(|| view! { <ButtonLink label=t!("clients-rotate-again") href=PAGE.path() /> })}
-                    <ButtonLink label=t!("clients-to-keys") href=Page::CLIENTS.path() kind />
+                    {(!is_done).then(|| view! { <ButtonLink label=t!("api-keys-rotate-again") href=PAGE.path() /> })}
+                    <ButtonLink label=t!("api-keys-to-keys") href=Page::API_KEYS.path() kind />
                 </div>
             </Card>
         </CardPage>

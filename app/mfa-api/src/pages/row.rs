@@ -1,18 +1,18 @@
 //! One API key in its owner's list, and the forms in its details.
 
-use postern_core::model::{Client, ClientState, SuspensionCause, Timestamp, Usage, UserId};
+use postern_core::model::{ApiKeyRecord, ApiKeyState, SuspensionCause, Timestamp, Usage, UserId};
 use postern_identity::i18n::{SLOT, number};
 use postern_web::ui::Site;
 use postern_web::ui::prelude::*;
 
 use super::secret::Activate;
 use super::shared::{KeyOutcome, abbreviate, key_name, owner_context, summarize};
-use crate::error::{ClientRefusal, UseCaseError};
+use crate::error::{MfaApiRefusal, UseCaseError};
 use crate::paths;
 use crate::rotation::is_inherited;
-use crate::service::{Clients, OwnedClient};
+use crate::service::{MfaApi, OwnedApiKey};
 
-const PAGE: Page = Page::CLIENTS;
+const PAGE: Page = Page::API_KEYS;
 
 pub fn routes() -> Routes {
     Routes::new().form::<SetStatus>(PAGE, &[]).form::<Keep>(PAGE, &[field!(Keep.client)]).with_summary(summarize_keep)
@@ -21,17 +21,17 @@ pub fn routes() -> Routes {
 /// Sets the HTTP status that the API returns for rate-limited or malformed one-time codes.
 #[server(prefix = "/forms", endpoint = "clients/options", protocol = HtmlForm)]
 async fn set_status(client: Input, status: Input) -> UiResult {
-    let (_, clients, owner) = owner_context().await?;
-    let client = clients.ownership.find_owned(&owner, client.text()).await?;
-    clients.change_options(&client.key, |options| options.refuses_with_401 = status.text() == "401").await?;
+    let (_, mfa_api, owner) = owner_context().await?;
+    let api_key = mfa_api.ownership.find_owned(&owner, client.text()).await?;
+    mfa_api.change_options(&api_key.key, |options| options.refuses_with_401 = status.text() == "401").await?;
     Ok(Reply::redirect(PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "clients/keep", protocol = HtmlForm)]
 async fn keep(client: Input) -> UiResult {
-    let (request, clients) = context::<Clients>()?;
-    match clients.keep_owned(&request.context, client.text()).await {
-        Err(UseCaseError::Refused(ClientRefusal::UnknownApiKey)) => return Ok(KeyOutcome::NotFound.reply()),
+    let (request, mfa_api) = context::<MfaApi>()?;
+    match mfa_api.keep_owned(&request.context, client.text()).await {
+        Err(UseCaseError::Refused(MfaApiRefusal::UnknownApiKey)) => return Ok(KeyOutcome::NotFound.reply()),
         kept => kept?,
     }
     Ok(KeyOutcome::Kept.reply())
@@ -43,31 +43,31 @@ async fn summarize_keep(form: Keep) -> UiResult<ActionSummary> {
 
 /// The row is open if the key needs its owner's attention. `account` is the one that is signed in.
 #[component]
-pub fn KeyRow(owned: OwnedClient, account: Option<UserId>, now: Timestamp) -> impl IntoView {
-    let OwnedClient { client, usage, emails_today, throttled_users } = owned;
-    let last_use = match client.last_used_at {
-        Some(at) => embed(&t!("clients-last-used", time = SLOT), view! { <RelativeTime at now /> }),
-        None => t!("clients-not-used").into_any(),
+pub fn KeyRow(owned: OwnedApiKey, account: Option<UserId>, now: Timestamp) -> impl IntoView {
+    let OwnedApiKey { api_key, usage, emails_today, throttled_users } = owned;
+    let last_use = match api_key.last_used_at {
+        Some(at) => embed(&t!("api-keys-last-used", time = SLOT), view! { <RelativeTime at now /> }),
+        None => t!("api-keys-not-used").into_any(),
     };
     let facts = vec![user_count(usage.users()).into_any(), last_use];
-    let badges: Vec<AnyView> = badge(&client).into_iter().collect();
-    let prefix = client.name.is_some().then(|| view! { <code class="key-prefix">{abbreviate(&client.key)}</code> });
+    let badges: Vec<AnyView> = badge(&api_key).into_iter().collect();
+    let prefix = api_key.name.is_some().then(|| view! { <code class="key-prefix">{abbreviate(&api_key.key)}</code> });
 
-    let has_ended = matches!(client.state(), ClientState::Disabled(_) | ClientState::Rotated);
-    let notices = if has_ended { Vec::new() } else { notices(&client, account, throttled_users) };
+    let has_ended = matches!(api_key.state(), ApiKeyState::Disabled(_) | ApiKeyState::Rotated);
+    let notices = if has_ended { Vec::new() } else { notices(&api_key, account, throttled_users) };
     let is_open = !notices.is_empty();
-    let actions = (!has_ended).then(|| actions(&client, account));
-    let option = (client.state() == ClientState::Active && !client.is_suspended()).then(|| status_option(&client));
+    let actions = (!has_ended).then(|| actions(&api_key, account));
+    let option = (api_key.state() == ApiKeyState::Active && !api_key.is_suspended()).then(|| status_option(&api_key));
 
     view! {
         <li>
             <details open=is_open>
                 <summary class="item">
-                    <ItemLabel icon=IconName::Code name=key_name(&client) badges facts />
+                    <ItemLabel icon=IconName::Code name=key_name(&api_key) badges facts />
                     {prefix}
-                    <span class="item-toggle">{t!("clients-details")}<Icon name=IconName::ChevronDown /></span>
+                    <span class="item-toggle">{t!("api-keys-details")}<Icon name=IconName::ChevronDown /></span>
                 </summary>
-                <div class="item-details">{notices}{details(&client, usage, emails_today)}{actions}{option}</div>
+                <div class="item-details">{notices}{details(&api_key, usage, emails_today)}{actions}{option}</div>
             </details>
         </li>
     }
@@ -75,99 +75,99 @@ pub fn KeyRow(owned: OwnedClient, account: Option<UserId>, now: Timestamp) -> im
 }
 
 fn user_count(count: u64) -> String {
-    t_count!("clients-users", count = count)
+    t_count!("api-keys-users", count = count)
 }
 
 /// Returns no badge for a key that simply works.
-fn badge(client: &Client) -> Option<AnyView> {
-    let (text, tone) = match client.state() {
-        ClientState::Disabled(_) => (t!("clients-disabled"), Tone::Neutral),
-        ClientState::Rotated => (t!("clients-rotated"), Tone::Neutral),
-        _ if client.is_suspended() => (t!("clients-suspended"), Tone::Negative),
-        _ if client.unsaved_secrets() > 0 => (t!("clients-unsaved"), Tone::Warning),
-        ClientState::Rotating => (t!("clients-rotating"), Tone::Warning),
-        ClientState::Waiting | ClientState::Active => return None,
+fn badge(api_key: &ApiKeyRecord) -> Option<AnyView> {
+    let (text, tone) = match api_key.state() {
+        ApiKeyState::Disabled(_) => (t!("api-keys-disabled"), Tone::Neutral),
+        ApiKeyState::Rotated => (t!("api-keys-rotated"), Tone::Neutral),
+        _ if api_key.is_suspended() => (t!("api-keys-suspended"), Tone::Negative),
+        _ if api_key.unsaved_secrets() > 0 => (t!("api-keys-unsaved"), Tone::Warning),
+        ApiKeyState::Rotating => (t!("api-keys-rotating"), Tone::Warning),
+        ApiKeyState::Waiting | ApiKeyState::Active => return None,
     };
     Some(view! { <Badge text tone /> }.into_any())
 }
 
-fn details(client: &Client, usage: Usage, emails_today: u32) -> AnyView {
-    let key = client.key.to_string();
-    let created_at = client.requested_at;
-    let emails = match &client.email_permission {
-        Some(allowed) => t!("clients-emails", "use", sent = number(emails_today), limit = number(allowed.per_day)),
+fn details(api_key: &ApiKeyRecord, usage: Usage, emails_today: u32) -> AnyView {
+    let key = api_key.key.to_string();
+    let created_at = api_key.requested_at;
+    let emails = match &api_key.email_permission {
+        Some(allowed) => t!("api-keys-emails", "use", sent = number(emails_today), limit = number(allowed.per_day)),
         None if use_context::<Site>().is_some_and(|site| site.demo) => number(emails_today),
-        None => t!("clients-emails", "off"),
+        None => t!("api-keys-emails", "off"),
     };
-    let disabled = client.disabled_at.map(|at| view! { <Fact name=t!("clients-disabled")><Day at /></Fact> });
+    let disabled = api_key.disabled_at.map(|at| view! { <Fact name=t!("api-keys-disabled")><Day at /></Fact> });
 
     view! {
         <dl>
-            <Fact name=t!("clients-apps")>{user_count(usage.totp)}</Fact>
-            <Fact name=t!("clients-security-keys")>{user_count(usage.keys)}</Fact>
-            <Fact name=t!("clients-emails")>{emails}</Fact>
-            <Fact name=t!("clients-failures")>{number(usage.failures)}</Fact>
-            <Fact name=t!("clients-created")><Day at=created_at /></Fact>
+            <Fact name=t!("api-keys-apps")>{user_count(usage.totp)}</Fact>
+            <Fact name=t!("api-keys-security-keys")>{user_count(usage.keys)}</Fact>
+            <Fact name=t!("api-keys-emails")>{emails}</Fact>
+            <Fact name=t!("api-keys-failures")>{number(usage.failures)}</Fact>
+            <Fact name=t!("api-keys-created")><Day at=created_at /></Fact>
             {disabled}
         </dl>
-        <dl><Fact name=t!("clients-key")><code>{key}</code></Fact></dl>
+        <dl><Fact name=t!("api-keys-key")><code>{key}</code></Fact></dl>
     }
     .into_any()
 }
 
-fn actions(client: &Client, account: Option<UserId>) -> AnyView {
+fn actions(api_key: &ApiKeyRecord, account: Option<UserId>) -> AnyView {
     let link = |page: Page, label: String, kind: Kind| {
-        let href = format!("{page}?client={}", client.id);
-        let described = format!("{label}: {}", key_name(client));
+        let href = format!("{page}?client={}", api_key.id);
+        let described = format!("{label}: {}", key_name(api_key));
         view! { <ButtonLink label href kind described /> }
     };
-    let can_replace = !client.is_suspended() || account.is_some_and(|account| !is_inherited(client, account));
-    let replace = can_replace.then(|| link(paths::ROTATE_CLIENT, t!("clients-replace"), Kind::Outlined));
-    let disable = link(paths::DISABLE_CLIENT, t!("clients-disable"), Kind::Danger);
+    let can_replace = !api_key.is_suspended() || account.is_some_and(|account| !is_inherited(api_key, account));
+    let replace = can_replace.then(|| link(paths::ROTATE_API_KEY, t!("api-keys-replace"), Kind::Outlined));
+    let disable = link(paths::DISABLE_API_KEY, t!("api-keys-disable"), Kind::Danger);
 
     view! { <div class="item-actions">{replace}{disable}</div> }.into_any()
 }
 
-fn status_option(client: &Client) -> AnyView {
-    let (current, other) = if client.options.refuses_with_401 { ("401", "429") } else { ("429", "401") };
-    let hidden = vec![(field!(SetStatus.client), client.id.to_string()), (field!(SetStatus.status), other.into())];
-    let label = t!("clients-use-status", status = other);
+fn status_option(api_key: &ApiKeyRecord) -> AnyView {
+    let (current, other) = if api_key.options.refuses_with_401 { ("401", "429") } else { ("429", "401") };
+    let hidden = vec![(field!(SetStatus.client), api_key.id.to_string()), (field!(SetStatus.status), other.into())];
+    let label = t!("api-keys-use-status", status = other);
     let button = view! { <ButtonForm action=SetStatus::PATH label kind=Kind::Quiet hidden /> };
 
-    remark(t!("clients-status-of-refusals", status = current), Some(button.into_any()))
+    remark(t!("api-keys-status-of-refusals", status = current), Some(button.into_any()))
 }
 
-fn notices(client: &Client, account: Option<UserId>, throttled_users: usize) -> Vec<AnyView> {
-    let suspended = client.is_suspended().then(|| suspension_notice(client, account));
-    let handed_over = client.is_handed_over.then(|| remark(t!("clients-handed-over"), None));
-    let unsaved = (client.unsaved_secrets() > 0).then(|| {
-        let hidden = vec![(field!(Activate.key), client.key.to_string())];
-        let label = t!("clients-new-secret");
+fn notices(api_key: &ApiKeyRecord, account: Option<UserId>, throttled_users: usize) -> Vec<AnyView> {
+    let suspended = api_key.is_suspended().then(|| suspension_notice(api_key, account));
+    let handed_over = api_key.is_handed_over.then(|| remark(t!("api-keys-handed-over"), None));
+    let unsaved = (api_key.unsaved_secrets() > 0).then(|| {
+        let hidden = vec![(field!(Activate.key), api_key.key.to_string())];
+        let label = t!("api-keys-new-secret");
         let button = view! { <ButtonForm once=true action=Activate::PATH label kind=Kind::Outlined hidden /> };
-        remark(t!("clients-unsaved-text"), Some(button.into_any()))
+        remark(t!("api-keys-unsaved-text"), Some(button.into_any()))
     });
-    let throttled = (throttled_users > 0).then(|| remark(t!("clients-waiting", count = throttled_users), None));
+    let throttled = (throttled_users > 0).then(|| remark(t!("api-keys-waiting", count = throttled_users), None));
 
     [suspended, handed_over, unsaved, throttled].into_iter().flatten().collect()
 }
 
 /// Says why a key is suspended, and offers to keep it if this account may.
-fn suspension_notice(client: &Client, account: Option<UserId>) -> AnyView {
-    if account.is_some_and(|account| client.awaits_review_by(account)) {
-        let hidden = vec![(field!(Keep.client), client.id.to_string())];
-        let label = t!("clients-keep");
+fn suspension_notice(api_key: &ApiKeyRecord, account: Option<UserId>) -> AnyView {
+    if account.is_some_and(|account| api_key.awaits_review_by(account)) {
+        let hidden = vec![(field!(Keep.client), api_key.id.to_string())];
+        let label = t!("api-keys-keep");
         let button = view! { <ButtonForm once=true action=Keep::PATH label kind=Kind::Outlined hidden /> };
-        return remark(t!("clients-suspended-review"), Some(button.into_any()));
+        return remark(t!("api-keys-suspended-review"), Some(button.into_any()));
     }
 
-    let reason = match client.suspended_by {
-        Some(SuspensionCause::Report) => t!("clients-suspended-report"),
-        Some(SuspensionCause::Deletion) => t!("clients-suspended-deletion"),
-        Some(SuspensionCause::ForgottenAddress) => t!("clients-suspended-address"),
-        Some(SuspensionCause::Admin) => t!("clients-suspended-admin"),
-        None => t!("clients-suspended-disabled"),
+    let reason = match api_key.suspended_by {
+        Some(SuspensionCause::Report) => t!("api-keys-suspended-report"),
+        Some(SuspensionCause::Deletion) => t!("api-keys-suspended-deletion"),
+        Some(SuspensionCause::ForgottenAddress) => t!("api-keys-suspended-address"),
+        Some(SuspensionCause::Admin) => t!("api-keys-suspended-admin"),
+        None => t!("api-keys-suspended-disabled"),
     };
-    let remedy = t!("clients-suspended-remedy", contact = contact());
+    let remedy = t!("api-keys-suspended-remedy", contact = contact());
     remark(format!("{reason} {remedy}"), None)
 }
 

@@ -1,8 +1,8 @@
 //! Test fixtures that render the API key pages in each state.
 
 use postern_core::model::{
-    Activation, AddressError, ChangeNumber, Client, EmailPermission, Issuer, NextAttempt, OutgoingRotation, Refusal,
-    SendLimit, SuspensionCause, Timestamp, Usage,
+    Activation, AddressError, ApiKeyRecord, ChangeNumber, EmailPermission, Issuer, NextAttempt, OutgoingRotation,
+    Refusal, SendLimit, SuspensionCause, Timestamp, Usage,
 };
 use postern_sign_in::factors::email::EmailCode;
 use postern_sign_in::factors::email::cards::{AddressForm, AddressWording, SentCodeView};
@@ -14,11 +14,11 @@ use super::keys::{KeyList, KeysPage, Stage};
 use super::rotate::{RotatePage, RotatedPage};
 use super::secret::SecretPage;
 use super::shared::KeyOutcome;
-use crate::error::ClientRefusal;
+use crate::error::MfaApiRefusal;
 use crate::issuing::ShownSecret;
 use crate::paths;
 use crate::rotation::Rotation;
-use crate::service::OwnedClient;
+use crate::service::OwnedApiKey;
 
 const KEY: &str = "3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2";
 const OWNER_EMAIL: &str = "ada@example.org";
@@ -27,37 +27,37 @@ fn in_secs(secs: i64) -> Timestamp {
     Timestamp::from_secs(at().unix_secs().cast_signed() + secs)
 }
 
-fn client(key: &str) -> Client {
+fn api_key(key: &str) -> ApiKeyRecord {
     let key = key.parse().expect("valid key");
     let address = OWNER_EMAIL.parse().expect("valid address");
     let activated = Some(Activation { at: in_secs(-8_999_000), verifier: [0; 32], unsaved: Vec::new() });
-    Client { activated, ..Client::new([0; 16].into(), key, address, in_secs(-9_000_000)) }
+    ApiKeyRecord { activated, ..ApiKeyRecord::new([0; 16].into(), key, address, in_secs(-9_000_000)) }
 }
 
-fn named_client() -> Client {
-    Client { name: Some("Shop".to_owned()), ..client(KEY) }
+fn named_api_key() -> ApiKeyRecord {
+    ApiKeyRecord { name: Some("Shop".to_owned()), ..api_key(KEY) }
 }
 
 /// Returns a list with one API key in each lifecycle state.
 fn list() -> KeyList {
-    let other_client = |digit| client(&"c07d55e1b2a3948fd6e7081b9c2a3f4450617283".replace('c', digit));
+    let other_api_key = |digit| api_key(&"c07d55e1b2a3948fd6e7081b9c2a3f4450617283".replace('c', digit));
     let rotated =
         |finished_at| Some(OutgoingRotation { to: [1; 16].into(), started_at: at(), finished_at, target: None });
-    let unsaved = client(KEY).activated.map(|activation| Activation { unsaved: vec![[0; 32]], ..activation });
-    let row = |client, last_used_secs: Option<i64>, [totp, keys, failures]: [u64; 3], throttled_users| {
-        let client = Client { last_used_at: last_used_secs.map(in_secs), ..client };
-        OwnedClient { client, usage: Usage { totp, keys, failures }, emails_today: 0, throttled_users }
+    let unsaved = api_key(KEY).activated.map(|activation| Activation { unsaved: vec![[0; 32]], ..activation });
+    let row = |api_key, last_used_secs: Option<i64>, [totp, keys, failures]: [u64; 3], throttled_users| {
+        let api_key = ApiKeyRecord { last_used_at: last_used_secs.map(in_secs), ..api_key };
+        OwnedApiKey { api_key, usage: Usage { totp, keys, failures }, emails_today: 0, throttled_users }
     };
-    let mut sending = OwnedClient { emails_today: 12, ..row(named_client(), Some(-70), [1_204, 87, 31], 2) };
-    sending.client.set_email_permission(EmailPermission::new("Example Shop", 500).expect("a valid name and limit"));
+    let mut sending = OwnedApiKey { emails_today: 12, ..row(named_api_key(), Some(-70), [1_204, 87, 31], 2) };
+    sending.api_key.set_email_permission(EmailPermission::new("Example Shop", 500).expect("a valid name and limit"));
     let keys = vec![
         sending,
-        row(Client { activated: unsaved, ..other_client("2") }, None, [0; 3], 0),
-        row(Client { rotated: rotated(None), ..other_client("c") }, Some(-4_000), [1, 0, 1], 0),
-        row(Client { rotated: rotated(Some(at())), ..other_client("8") }, Some(-400_000), [0; 3], 0),
-        row(Client { disabled_at: Some(in_secs(-600)), ..other_client("5") }, None, [0; 3], 0),
+        row(ApiKeyRecord { activated: unsaved, ..other_api_key("2") }, None, [0; 3], 0),
+        row(ApiKeyRecord { rotated: rotated(None), ..other_api_key("c") }, Some(-4_000), [1, 0, 1], 0),
+        row(ApiKeyRecord { rotated: rotated(Some(at())), ..other_api_key("8") }, Some(-400_000), [0; 3], 0),
+        row(ApiKeyRecord { disabled_at: Some(in_secs(-600)), ..other_api_key("5") }, None, [0; 3], 0),
     ];
-    KeyList { owner: client(KEY).address, keys, account: None, needs_gateway: false }
+    KeyList { owner: api_key(KEY).address, keys, account: None, needs_gateway: false }
 }
 
 /// Returns an account's list with one API key for each reason of a suspension.
@@ -65,11 +65,11 @@ fn suspended_list() -> KeyList {
     let row = |digit: &str, account: u8, suspended_by: Option<SuspensionCause>| {
         let issuer = Some(Issuer { account: [account; 16].into(), change: ChangeNumber::default(), token: None });
         let is_owner_disabled = suspended_by.is_none();
-        let client = Client { is_owner_disabled, suspended_by, issuer, ..client(&KEY.replace('3', digit)) };
-        OwnedClient { client, usage: Usage::default(), emails_today: 0, throttled_users: 0 }
+        let api_key = ApiKeyRecord { is_owner_disabled, suspended_by, issuer, ..api_key(&KEY.replace('3', digit)) };
+        OwnedApiKey { api_key, usage: Usage::default(), emails_today: 0, throttled_users: 0 }
     };
     let mut handed_over = row("7", 1, Some(SuspensionCause::Admin));
-    handed_over.client.is_handed_over = true;
+    handed_over.api_key.is_handed_over = true;
     let keys = vec![
         handed_over,
         row("3", 1, Some(SuspensionCause::Report)),
@@ -82,7 +82,7 @@ fn suspended_list() -> KeyList {
 
 fn sent_code_view(next: NextAttempt, refusal: Option<Refusal>) -> SentCodeView {
     let code = EmailCode {
-        to: client(KEY).address,
+        to: api_key(KEY).address,
         digits: 6,
         expires_at: in_secs(272),
         resend_at: in_secs(18),
@@ -99,8 +99,8 @@ pub fn samples(samples: &mut Samples) {
     let address_stage = |flash| Stage::EnterAddress(AddressForm::new(&flash, now, &AddressWording));
     let bad_address = FlashMessage::from(Refusal::NotAnAddress(AddressError::Malformed)).with("address", "ada@");
     let echo =
-        |refusal: ClientRefusal| FlashMessage::from(refusal).with("key", KEY).with("old_key", KEY).with("new_key", KEY);
-    let too_many = || ClientRefusal::TooManyRefusals { until: in_secs(500) };
+        |refusal: MfaApiRefusal| FlashMessage::from(refusal).with("key", KEY).with("old_key", KEY).with("new_key", KEY);
+    let too_many = || MfaApiRefusal::TooManyRefusals { until: in_secs(500) };
 
     for (name, flash, stage) in [
         ("ask", no_flash(), address_stage(no_flash())),
@@ -111,7 +111,7 @@ pub fn samples(samples: &mut Samples) {
         (
             "has-account",
             no_flash(),
-            Stage::SignIn { address: client(KEY).address, href: "/sign-in?return=x".to_owned() },
+            Stage::SignIn { address: api_key(KEY).address, href: "/sign-in?return=x".to_owned() },
         ),
         ("none", Outcome::AddressVerified.into(), empty()),
         ("key-sent", FlashMessage::custom(&KeyOutcome::Sent).with("to", "a\u{2026}@example.org"), empty()),
@@ -123,37 +123,37 @@ pub fn samples(samples: &mut Samples) {
         ("too-soon", Refusal::SendTooSoon { until: in_secs(20) }.into(), empty()),
         ("too-many", Refusal::TooManySends { until: in_secs(2_000), limit: SendLimit::Network }.into(), empty()),
         ("no-key-typed", Refusal::Missing.into(), empty()),
-        ("no-such-key", FlashMessage::from(ClientRefusal::UnknownApiKey).with("key", "3f9a12"), empty()),
-        ("already-activated", echo(ClientRefusal::AlreadyActivated), empty()),
-        ("too-many-keys", ClientRefusal::TooManyApiKeys.into(), empty()),
+        ("no-such-key", FlashMessage::from(MfaApiRefusal::UnknownApiKey).with("key", "3f9a12"), empty()),
+        ("already-activated", echo(MfaApiRefusal::AlreadyActivated), empty()),
+        ("too-many-keys", MfaApiRefusal::TooManyApiKeys.into(), empty()),
         ("too-many-refusals", too_many().into(), empty()),
         ("disabled", FlashMessage::custom(&KeyOutcome::Disabled), empty()),
         ("key-gone", FlashMessage::custom(&KeyOutcome::NotFound), empty()),
     ] {
-        samples.add(format!("clients-{name}"), Page::CLIENTS, || view! { <KeysPage stage flash now /> });
+        samples.add(format!("clients-{name}"), Page::API_KEYS, || view! { <KeysPage stage flash now /> });
     }
 
     let secret = "q3Zl0VvT9yHkXo2cWm8sJ4bRd7uNf1Ae5gPiK6tYxEw=".parse().expect("valid secret");
-    let shown = ShownSecret::new(&named_client(), secret);
+    let shown = ShownSecret::new(&named_api_key(), secret);
     let origin = "http://localhost:3000".to_owned();
-    samples.add("clients-secret", Page::CLIENTS, || view! { <SecretPage shown origin now /> });
+    samples.add("clients-secret", Page::API_KEYS, || view! { <SecretPage shown origin now /> });
 
     for (name, rotation) in [
         ("done", Rotation { totp_complete: 1_204, totp_incomplete: 0, keys_complete: 87, keys_incomplete: 0 }),
         ("partly", Rotation { totp_complete: 1_000, totp_incomplete: 204, keys_complete: 0, keys_incomplete: 1 }),
     ] {
-        samples.add(format!("clients-rotated-{name}"), paths::ROTATE_CLIENT, || view! { <RotatedPage rotation /> });
+        samples.add(format!("clients-rotated-{name}"), paths::ROTATE_API_KEY, || view! { <RotatedPage rotation /> });
     }
 
     let common = [
         ("ask", no_flash()),
         ("missing", echo(Refusal::Missing.into())),
-        ("wrong", echo(ClientRefusal::InvalidCredentials)),
+        ("wrong", echo(MfaApiRefusal::InvalidCredentials)),
     ];
     let conflicts =
-        [("elsewhere", echo(ClientRefusal::RotatedElsewhere)), ("unfinished", echo(ClientRefusal::RotationUnfinished))];
+        [("elsewhere", echo(MfaApiRefusal::RotatedElsewhere)), ("unfinished", echo(MfaApiRefusal::RotationUnfinished))];
     for (name, flash) in common.clone().into_iter().chain(conflicts) {
-        samples.add(format!("clients-rotate-{name}"), paths::ROTATE_CLIENT, || view! { <RotatePage flash now /> });
+        samples.add(format!("clients-rotate-{name}"), paths::ROTATE_API_KEY, || view! { <RotatePage flash now /> });
     }
     for (name, flash) in common.into_iter().chain([("wait", echo(too_many()))]) {
         let page = || view! { <DisableBySecretPage flash now /> };
@@ -165,11 +165,11 @@ pub fn samples(samples: &mut Samples) {
         ("confirmed", Outcome::SteppedUp.into(), Step::Confirm),
         ("suspended", Refusal::Suspended.into(), Step::Confirm),
         ("prove", no_flash(), Step::SendCode(OWNER_EMAIL.to_owned())),
-        ("prove-late", ClientRefusal::AddressNotProved.into(), Step::SendCode(OWNER_EMAIL.to_owned())),
+        ("prove-late", MfaApiRefusal::AddressNotProved.into(), Step::SendCode(OWNER_EMAIL.to_owned())),
         ("sent", no_flash(), Step::EnterCode(sent_code_view(next, None))),
         ("sent-void", no_flash(), Step::EnterCode(sent_code_view(NextAttempt::Never, None))),
     ] {
-        let page = || view! { <DisablePage client=client(KEY) step flash now /> };
-        samples.add(format!("clients-disable-{name}"), paths::DISABLE_CLIENT, page);
+        let page = || view! { <DisablePage api_key=api_key(KEY) step flash now /> };
+        samples.add(format!("clients-disable-{name}"), paths::DISABLE_API_KEY, page);
     }
 }

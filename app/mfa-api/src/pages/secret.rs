@@ -7,59 +7,59 @@ use postern_web::session::DemoToken;
 use postern_web::ui::prelude::*;
 
 use super::shared::{KeyOutcome, abbreviate, owner_context, reference_link};
-use crate::error::ClientRefusal;
+use crate::error::MfaApiRefusal;
 use crate::issuing::ShownSecret;
-use crate::service::Clients;
+use crate::service::MfaApi;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .form::<Create>(Page::CLIENTS, &[field!(Create.name)])
+        .form::<Create>(Page::API_KEYS, &[field!(Create.name)])
         .with_summary(summarize_create)
-        .form::<Activate>(Page::CLIENTS, &[field!(Activate.key)])
+        .form::<Activate>(Page::API_KEYS, &[field!(Activate.key)])
         .with_summary(summarize_activate)
-        .form::<ConfirmSaved>(Page::CLIENTS, &[])
+        .form::<ConfirmSaved>(Page::API_KEYS, &[])
 }
 
 #[server(prefix = "/forms", endpoint = "clients/create", protocol = HtmlForm)]
 pub async fn create(name: Input) -> UiResult {
-    let (request, clients) = context::<Clients>()?;
-    Ok(secret_reply(clients.create_owned(&request.context, name.text()).await?))
+    let (request, mfa_api) = context::<MfaApi>()?;
+    Ok(secret_reply(mfa_api.create_owned(&request.context, name.text()).await?))
 }
 
 async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
     let summary = ActionSummary::new(t!("step-up-action-create-api-key"));
-    Ok(summary.detail(t!("clients-name"), form.name.text()))
+    Ok(summary.detail(t!("api-keys-name"), form.name.text()))
 }
 
 #[server(prefix = "/forms", endpoint = "clients/activate", protocol = HtmlForm)]
 pub async fn activate(key: Input) -> UiResult {
-    let (request, clients) = context::<Clients>()?;
-    Ok(secret_reply(clients.show_owned_secret(&request.context, key.required()?).await?))
+    let (request, mfa_api) = context::<MfaApi>()?;
+    Ok(secret_reply(mfa_api.show_owned_secret(&request.context, key.required()?).await?))
 }
 
 async fn summarize_activate(form: Activate) -> UiResult<ActionSummary> {
-    let key: ApiKey = form.key.text().parse().map_err(|_| ClientRefusal::UnknownApiKey)?;
-    let summary = ActionSummary::new(t!("clients-new-secret"));
-    Ok(summary.detail(t!("clients-key"), abbreviate(&key)))
+    let key: ApiKey = form.key.text().parse().map_err(|_| MfaApiRefusal::UnknownApiKey)?;
+    let summary = ActionSummary::new(t!("api-keys-new-secret"));
+    Ok(summary.detail(t!("api-keys-key"), abbreviate(&key)))
 }
 
 #[server(prefix = "/forms", endpoint = "clients/saved", protocol = HtmlForm)]
 async fn confirm_saved(key: Input, fingerprint: Input) -> UiResult {
-    let (_, clients, owner) = owner_context().await?;
-    clients.confirm_saved(&owner, key.required()?, fingerprint.required()?).await?;
+    let (_, mfa_api, owner) = owner_context().await?;
+    mfa_api.confirm_saved(&owner, key.required()?, fingerprint.required()?).await?;
     Ok(KeyOutcome::SecretSaved.reply())
 }
 
 fn secret_reply(shown: ShownSecret) -> Reply {
     let page = view! { <SecretPage shown origin=site().origin() now=site().now() /> };
-    Reply::page(t!("clients-secret"), &["copy.js"], page)
+    Reply::page(t!("api-keys-secret"), &["copy.js"], page)
 }
 
 #[component]
 pub fn SecretPage(shown: ShownSecret, origin: String, now: Timestamp) -> impl IntoView {
     let ShownSecret { key, name, secret, fingerprint } = shown;
     let title =
-        name.map_or_else(|| t!("clients-secret-heading"), |name| t!("clients-secret-heading", "named", name = name));
+        name.map_or_else(|| t!("api-keys-secret-heading"), |name| t!("api-keys-secret-heading", "named", name = name));
     let hidden = vec![(field!(ConfirmSaved.key), key.to_string()), (field!(ConfirmSaved.fingerprint), fingerprint)];
     let secret = secret.to_text().expose().clone();
     let calls = first_calls(&origin);
@@ -67,19 +67,19 @@ pub fn SecretPage(shown: ShownSecret, origin: String, now: Timestamp) -> impl In
     view! {
         <SingleColumn class="wide topics api-keys">
             <Heading title />
-            <Topic id="save" title=t!("clients-save") text=t!("clients-save", "text")>
+            <Topic id="save" title=t!("api-keys-save") text=t!("api-keys-save", "text")>
                 <div class="topic-form">
-                    <CopyValue id="api-key" label=t!("clients-key") value=key.to_string() />
-                    <CopyValue id="api-secret" label=t!("clients-secret") value=secret>
-                        <Badge text=t!("clients-shown-once") tone=Tone::Warning />
+                    <CopyValue id="api-key" label=t!("api-keys-key") value=key.to_string() />
+                    <CopyValue id="api-secret" label=t!("api-keys-secret") value=secret>
+                        <Badge text=t!("api-keys-shown-once") tone=Tone::Warning />
                     </CopyValue>
                     <Created origin=origin on=now />
                 </div>
                 <div class="topic-actions">
-                    <ButtonForm once=true action=ConfirmSaved::PATH label=t!("clients-saved") hidden />
+                    <ButtonForm once=true action=ConfirmSaved::PATH label=t!("api-keys-saved") hidden />
                 </div>
             </Topic>
-            <Topic id="calls" title=t!("clients-calls") text=t!("clients-calls", "text") link=reference_link()>
+            <Topic id="calls" title=t!("api-keys-calls") text=t!("api-keys-calls", "text") link=reference_link()>
                 {calls}
             </Topic>
         </SingleColumn>
@@ -92,9 +92,9 @@ fn first_calls(origin: &str) -> AnyView {
     let FirstCalls { enrol, verify, remove } = FirstCalls::new(origin, demo_token.as_ref());
 
     view! {
-        <ShellSnippet id="enrol" title=t!("clients-calls", "enrol") commands=enrol />
-        <ShellSnippet id="verify" title=t!("clients-calls", "verify") commands=verify />
-        <ShellSnippet id="remove" title=t!("clients-calls", "remove") commands=remove />
+        <ShellSnippet id="enrol" title=t!("api-keys-calls", "enrol") commands=enrol />
+        <ShellSnippet id="verify" title=t!("api-keys-calls", "verify") commands=verify />
+        <ShellSnippet id="remove" title=t!("api-keys-calls", "remove") commands=remove />
     }
     .into_any()
 }

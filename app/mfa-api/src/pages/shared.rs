@@ -1,13 +1,13 @@
 //! Messages and form fields shared by the API key pages.
 
-use postern_core::model::{ApiKey, Client, EmailAddress, Refusal, Timestamp};
+use postern_core::model::{ApiKey, ApiKeyRecord, EmailAddress, Refusal, Timestamp};
 use postern_identity::i18n::{CountdownMessage, Message};
 use postern_web::ui::path::API_REFERENCE;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
-use crate::error::ClientRefusal;
-use crate::service::Clients;
+use crate::error::MfaApiRefusal;
+use crate::service::MfaApi;
 
 pub const SCRIPTS: &[&str] = &["countdown.js"];
 
@@ -23,15 +23,15 @@ pub enum KeyOutcome {
 
 impl KeyOutcome {
     pub fn reply(&self) -> Reply {
-        Reply::flash(FlashMessage::custom(self), Page::CLIENTS)
+        Reply::flash(FlashMessage::custom(self), Page::API_KEYS)
     }
 }
 
 /// Like [`context`], but also returns the API key owner's verified email address.
-pub async fn owner_context() -> UiResult<(RequestContext, Clients, EmailAddress)> {
-    let (request, clients) = context::<Clients>()?;
-    let owner = clients.owner(&*request.state().await?).await?;
-    Ok((request, clients, owner))
+pub async fn owner_context() -> UiResult<(RequestContext, MfaApi, EmailAddress)> {
+    let (request, mfa_api) = context::<MfaApi>()?;
+    let owner = mfa_api.owner(&*request.state().await?).await?;
+    Ok((request, mfa_api, owner))
 }
 
 /// Which credential fields a form has. Selects the wording of its error messages.
@@ -47,47 +47,47 @@ pub enum CredentialFields {
 
 impl Wording for CredentialFields {
     fn missing(&self) -> Message {
-        if *self == Self::Key { message!("clients-no-key-typed") } else { message!("clients-fields-missing") }
+        if *self == Self::Key { message!("api-keys-no-key-typed") } else { message!("api-keys-fields-missing") }
     }
 }
 
 pub fn refusal_note(flash: &FlashMessage, fields: CredentialFields, now: Timestamp) -> Option<NoteView> {
     let wait = |title, text, until| NoteView::wait(CountdownMessage { title, text, secs: now.secs_until(until) });
     Some(match flash.refusal_as()? {
-        ClientRefusal::InvalidCredentials if fields == CredentialFields::Pairs => {
-            NoteView::refused(message!("clients-wrong-pairs"))
+        MfaApiRefusal::InvalidCredentials if fields == CredentialFields::Pairs => {
+            NoteView::refused(message!("api-keys-wrong-pairs"))
         }
-        ClientRefusal::InvalidCredentials => NoteView::refused(message!("clients-wrong-pair")),
-        ClientRefusal::UnknownApiKey => NoteView::refused(message!("clients-no-such-key")),
-        ClientRefusal::AlreadyActivated => NoteView::refused(message!("clients-already-activated")),
-        ClientRefusal::SecretReplaced => NoteView::refused(message!("clients-secret-replaced")),
-        ClientRefusal::GatewayRequired => NoteView::refused(message!("clients-not-issued-here", contact = contact())),
-        ClientRefusal::TooManyApiKeys => NoteView::refused(message!("clients-too-many-keys")),
-        ClientRefusal::RotatedElsewhere => NoteView::refused(message!("clients-rotated-elsewhere")),
-        ClientRefusal::HandedOver if fields == CredentialFields::Pair => {
-            NoteView::refused(message!("clients-only-owner-disables"))
+        MfaApiRefusal::InvalidCredentials => NoteView::refused(message!("api-keys-wrong-pair")),
+        MfaApiRefusal::UnknownApiKey => NoteView::refused(message!("api-keys-no-such-key")),
+        MfaApiRefusal::AlreadyActivated => NoteView::refused(message!("api-keys-already-activated")),
+        MfaApiRefusal::SecretReplaced => NoteView::refused(message!("api-keys-secret-replaced")),
+        MfaApiRefusal::GatewayRequired => NoteView::refused(message!("api-keys-not-issued-here", contact = contact())),
+        MfaApiRefusal::TooManyApiKeys => NoteView::refused(message!("api-keys-too-many-keys")),
+        MfaApiRefusal::RotatedElsewhere => NoteView::refused(message!("api-keys-rotated-elsewhere")),
+        MfaApiRefusal::HandedOver if fields == CredentialFields::Pair => {
+            NoteView::refused(message!("api-keys-only-owner-disables"))
         }
-        ClientRefusal::HandedOver => NoteView::refused(message!("clients-not-new-owners")),
-        ClientRefusal::RotationUnfinished => NoteView::refused(message!("clients-rotation-unfinished")),
-        ClientRefusal::AddressHasAccount => NoteView::wait(message!("clients-owned-by-account")),
-        ClientRefusal::AddressNotProved => NoteView::wait(message!("clients-not-verified")),
-        ClientRefusal::TooManyRefusals { until } => {
-            wait(t!("clients-too-many-refusals-title"), countdown!("clients-too-many-refusals"), until)
+        MfaApiRefusal::HandedOver => NoteView::refused(message!("api-keys-not-new-owners")),
+        MfaApiRefusal::RotationUnfinished => NoteView::refused(message!("api-keys-rotation-unfinished")),
+        MfaApiRefusal::AddressHasAccount => NoteView::wait(message!("api-keys-owned-by-account")),
+        MfaApiRefusal::AddressNotProved => NoteView::wait(message!("api-keys-not-verified")),
+        MfaApiRefusal::TooManyRefusals { until } => {
+            wait(t!("api-keys-too-many-refusals-title"), countdown!("api-keys-too-many-refusals"), until)
         }
-        ClientRefusal::Shared(Refusal::SendTooSoon { until }) => {
-            wait(t!("clients-sent-too-soon-title"), countdown!("clients-sent-too-soon"), until)
+        MfaApiRefusal::Shared(Refusal::SendTooSoon { until }) => {
+            wait(t!("api-keys-sent-too-soon-title"), countdown!("api-keys-sent-too-soon"), until)
         }
-        ClientRefusal::Shared(refusal) => describe(&refusal, now, &fields),
+        MfaApiRefusal::Shared(refusal) => describe(&refusal, now, &fields),
         // Only JSON routes have these.
-        ClientRefusal::EmailNotAllowed
-        | ClientRefusal::DailyLimit { .. }
-        | ClientRefusal::MailOutage
-        | ClientRefusal::UnknownCode => return None,
+        MfaApiRefusal::EmailNotAllowed
+        | MfaApiRefusal::DailyLimit { .. }
+        | MfaApiRefusal::MailOutage
+        | MfaApiRefusal::UnknownCode => return None,
     })
 }
 
 pub fn has_invalid_fields(flash: &FlashMessage) -> bool {
-    use ClientRefusal::{AlreadyActivated, InvalidCredentials, Shared, UnknownApiKey};
+    use MfaApiRefusal::{AlreadyActivated, InvalidCredentials, Shared, UnknownApiKey};
     matches!(flash.refusal_as(), Some(InvalidCredentials | UnknownApiKey | AlreadyActivated | Shared(Refusal::Missing)))
 }
 
@@ -111,24 +111,26 @@ pub fn abbreviate(key: &ApiKey) -> String {
 }
 
 /// Returns the name of a key. One that was sent by email has none, and goes by its first characters.
-pub fn key_name(client: &Client) -> String {
-    client.name.clone().unwrap_or_else(|| abbreviate(&client.key))
+pub fn key_name(api_key: &ApiKeyRecord) -> String {
+    api_key.name.clone().unwrap_or_else(|| abbreviate(&api_key.key))
 }
 
 /// Summarises an action on the owner's API key with this `id`. Names need not be unique, so it shows the key too.
 pub async fn summarize(action: String, id: &Input) -> UiResult<ActionSummary> {
-    let (_, clients, owner) = owner_context().await?;
-    let client = clients.ownership.find_owned(&owner, id.text()).await?;
+    let (_, mfa_api, owner) = owner_context().await?;
+    let api_key = mfa_api.ownership.find_owned(&owner, id.text()).await?;
 
-    let name = client.name.as_deref().unwrap_or_default();
-    Ok(ActionSummary::new(action).detail(t!("clients-name"), name).detail(t!("clients-key"), abbreviate(&client.key)))
+    let name = api_key.name.as_deref().unwrap_or_default();
+    Ok(ActionSummary::new(action)
+        .detail(t!("api-keys-name"), name)
+        .detail(t!("api-keys-key"), abbreviate(&api_key.key)))
 }
 
 pub fn reference_link() -> Link {
-    Link { label: t!("clients-reference"), path: API_REFERENCE }
+    Link { label: t!("api-keys-reference"), path: API_REFERENCE }
 }
 
 #[component]
 pub fn BackToKeys() -> impl IntoView {
-    view! { <ButtonLink label=t!("clients-back") href=Page::CLIENTS.path() kind=Kind::Quiet /> }
+    view! { <ButtonLink label=t!("api-keys-back") href=Page::API_KEYS.path() kind=Kind::Quiet /> }
 }

@@ -84,13 +84,13 @@ async fn moving_a_passed_date_before_the_upkeep_revives_nothing() {
 #[tokio::test]
 async fn api_key_that_is_issued_later_ends_with_its_owner() {
     let app = TestApp::open().await;
-    let clients = &app.portal.clients;
+    let mfa_api = &app.portal.mfa_api;
     email_account(&app).await;
     set_end_date(&app, app.now() + MINUTE).await;
     let (key, secret) =
-        clients.create_for_admin(&address(ADA), app.portal.admin.caller().actor()).await.expect("a key");
+        mfa_api.create_for_admin(&address(ADA), app.portal.admin.caller().actor()).await.expect("a key");
     let secret = secret.to_text();
-    let works = async || clients.authenticate(Network::LOCAL, key.as_str(), secret.expose()).await.is_ok();
+    let works = async || mfa_api.authenticate(Network::LOCAL, key.as_str(), secret.expose()).await.is_ok();
 
     assert!(works().await);
     app.advance(MINUTE);
@@ -102,11 +102,11 @@ async fn api_key_that_an_address_already_had_ends_with_its_new_owner() {
     for key_address in [ADA, BOB] {
         let app = TestApp::open().await;
         let admin = &app.portal.admin;
-        let clients = &app.portal.clients;
+        let mfa_api = &app.portal.mfa_api;
         let (key, secret) =
-            clients.create_for_admin(&address(key_address), admin.caller().actor()).await.expect("a key");
+            mfa_api.create_for_admin(&address(key_address), admin.caller().actor()).await.expect("a key");
         let secret = secret.to_text();
-        let works = async || clients.authenticate(Network::LOCAL, key.as_str(), secret.expose()).await.is_ok();
+        let works = async || mfa_api.authenticate(Network::LOCAL, key.as_str(), secret.expose()).await.is_ok();
         app.take_emails().await;
 
         admin.invitations().invite(invitee(Some(app.now() + HOUR))).await.done();

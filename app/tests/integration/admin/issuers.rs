@@ -354,10 +354,10 @@ async fn revoked_invitee_is_not_deleted_as_unused_and_so_cannot_sign_up() {
 async fn deleting_a_mistaken_invitation_leaves_the_api_keys_of_its_address_alone() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
-    let clients = &app.portal.clients;
+    let mfa_api = &app.portal.mfa_api;
     let address = BOB.parse().expect("an address");
-    let (key, secret) = clients.create_for_admin(&address, admin.caller().actor()).await.expect("an API key");
+    let (key, secret) = mfa_api.create_for_admin(&address, admin.caller().actor()).await.expect("an API key");
     admin.invitations().invite(staff(BOB)).await.done();
     admin.accounts().delete(&BOB).await.done();
-    assert!(clients.authenticate(Network::LOCAL, key.as_str(), secret.to_text().expose()).await.is_ok());
+    assert!(mfa_api.authenticate(Network::LOCAL, key.as_str(), secret.to_text().expose()).await.is_ok());
 }

@@ -54,13 +54,13 @@ async fn disabling_ends_a_pending_sign_in_and_the_trust_in_browsers() {
 async fn api_keys_of_a_disabled_account_are_suspended_until_it_is_enabled() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
-    let clients = &app.portal.clients;
+    let mfa_api = &app.portal.mfa_api;
     email_account(&app).await;
     let (key, secret) =
-        clients.create_for_admin(&ADA.parse().expect("an address"), admin.caller().actor()).await.expect("a key");
+        mfa_api.create_for_admin(&ADA.parse().expect("an address"), admin.caller().actor()).await.expect("a key");
     let key = key.to_string();
     let secret = secret.to_text();
-    let works = async || clients.authenticate(Network::LOCAL, &key, secret.expose()).await.is_ok();
+    let works = async || mfa_api.authenticate(Network::LOCAL, &key, secret.expose()).await.is_ok();
     assert!(works().await);
     admin.accounts().disable(&ADA).await.done();
     assert!(!works().await);

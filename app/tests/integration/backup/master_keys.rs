@@ -43,7 +43,7 @@ async fn old_master_key_is_not_needed_after_rotation_and_grace_period() {
 
     let counts = reseal(&app_with_both_keys).await;
     assert!(counts.changed >= 3, "an account, its address and its activity: {counts:?}");
-    assert_eq!((counts.contended, counts.unreadable, counts.of_clients), (0, 0, 0));
+    assert_eq!((counts.contended, counts.unreadable, counts.of_api_keys), (0, 0, 0));
     assert_eq!(
         reseal(&app_with_both_keys).await,
         RotationCounts { newest: counts.changed + counts.newest, ..RotationCounts::default() }

@@ -93,14 +93,14 @@ async fn leaver_who_has_more_than_the_directory_gives_is_enabled_only_by_an_admi
 async fn api_keys_are_suspended_while_either_mark_is_set() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
-    let clients = &app.portal.clients;
+    let mfa_api = &app.portal.mfa_api;
     email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
     let (key, secret) =
-        clients.create_for_admin(&ADA.parse().expect("an address"), admin.caller().actor()).await.expect("a key");
+        mfa_api.create_for_admin(&ADA.parse().expect("an address"), admin.caller().actor()).await.expect("a key");
     let key = key.to_string();
     let secret = secret.to_text();
-    let works = async || clients.authenticate(Network::LOCAL, &key, secret.expose()).await.is_ok();
+    let works = async || mfa_api.authenticate(Network::LOCAL, &key, secret.expose()).await.is_ok();
     set_disabled(&app, &directory, "ada", true).await;
     assert!(!works().await);
     admin.accounts().disable(&ADA).await.done();

@@ -89,7 +89,7 @@ async fn busy_administrator(app: &TestApp) {
     import_token(app).await;
     app.portal.admin.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
     app.portal
-        .clients
+        .mfa_api
         .create_for_admin(&ADA.parse().expect("an address"), app.portal.admin.caller().actor())
         .await
         .expect("an API key");

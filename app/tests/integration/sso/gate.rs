@@ -9,7 +9,7 @@ use postern_core::rules::gate::{
 };
 use postern_identity::Settings;
 use postern_identity::applications::{AccessVerdict, GateSettings};
-use postern_mfa_api::ClientRefusal;
+use postern_mfa_api::MfaApiRefusal;
 use postern_sso::gate::{Gate, GateRefusal, GateRequest, Identity, PassState, Result, UseCaseError};
 use postern_testing::Authenticator;
 
@@ -318,8 +318,8 @@ async fn address_set_by_an_admin_opens_nothing_until_an_email_code_proves_it() {
     assert_eq!(portal.admin.diagnosis().check_access(&BOB, WIKI).await.done(), AccessVerdict::MailboxNotVerified);
     assert!(application.authorize(&bob).await.is_none());
     assert!(bob.try_create_password(CALENDAR, &["wiki.example.org"]).await.is_err());
-    let refused = portal.clients.keep_owned(&bob.context, "").await;
-    assert!(matches!(refused, Err(UseCaseError::Refused(ClientRefusal::AddressNotProved))), "{refused:?}");
+    let refused = portal.mfa_api.keep_owned(&bob.context, "").await;
+    assert!(matches!(refused, Err(UseCaseError::Refused(MfaApiRefusal::AddressNotProved))), "{refused:?}");
     assert_eq!(postern_quorum::Requester::new(&state).done().address, None);
 
     bob.verify_address(BOB).await;

@@ -4,31 +4,31 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use postern_admin::{ApiKeyFilter, ApiKeyRefusal, PAGE_SIZE};
-use postern_core::model::{Client, Language};
+use postern_core::model::{ApiKeyRecord, Language};
 use postern_core::rules::limits::MAX_API_KEYS;
 use postern_identity::ApiKeys as _;
 use postern_identity::admission::Invitee;
 use postern_identity::audit::Actor;
-use postern_mfa_api::{ClientRefusal, Initiator};
+use postern_mfa_api::{Initiator, MfaApiRefusal};
 
-use super::setup::{ADA, ApiClient, MINUTE, handle};
+use super::setup::{ADA, MINUTE, TestApiKey, handle};
 use crate::harness::accounts::{BOB, report, ticket};
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{Interleaved, Options, ResultExt, TestApp, address, network};
 
 const OUTSIDER: &str = "ada@home.example";
 
-async fn create(app: &TestApp, owner: &str) -> ApiClient {
-    let (key, secret) = app.portal.clients.create_for_admin(&address(owner), &Actor::ANONYMOUS).await.done();
-    ApiClient { app: app.clone(), key: key.to_string(), secret: secret.to_text().expose().clone() }
+async fn create(app: &TestApp, owner: &str) -> TestApiKey {
+    let (key, secret) = app.portal.mfa_api.create_for_admin(&address(owner), &Actor::ANONYMOUS).await.done();
+    TestApiKey { app: app.clone(), key: key.to_string(), secret: secret.to_text().expose().clone() }
 }
 
-async fn hand_to_bob(client: &ApiClient) {
-    client.app.portal.admin.api_keys().hand_over(&handle(client), &BOB).await.done();
+async fn hand_to_bob(api_key: &TestApiKey) {
+    api_key.app.portal.admin.api_keys().hand_over(&handle(api_key), &BOB).await.done();
 }
 
 /// Returns a portal in which Ada and Bob have accounts, and a key of Ada's.
-async fn portal_with_key() -> (TestApp, ApiClient) {
+async fn portal_with_key() -> (TestApp, TestApiKey) {
     let app = TestApp::open().await;
     app.account(ADA).await;
     app.account(BOB).await;
@@ -66,7 +66,7 @@ async fn only_its_owner_or_an_administrator_rotates_a_suspended_key_and_only_to_
         for (initiator, target) in
             [(Initiator::Anonymous(network(1)), &new), (Initiator::Session(&bob.context), &new), (allowed, &bobs_key)]
         {
-            assert_eq!(old.rotate_as(initiator, target).await.refusal(), ClientRefusal::InvalidCredentials);
+            assert_eq!(old.rotate_as(initiator, target).await.refusal(), MfaApiRefusal::InvalidCredentials);
         }
 
         old.rotate_as(allowed, &new).await.done();
@@ -90,7 +90,7 @@ async fn suspension_during_a_rotation_lets_an_administrator_redirect_it() {
         api_keys.suspend(&handle(&leaked)).await.done();
     };
     let (theft, ()) = tokio::join!(Box::pin(leaked.rotate_to(&thiefs)), Box::pin(suspension));
-    assert_eq!(theft.refusal(), ClientRefusal::InvalidCredentials);
+    assert_eq!(theft.refusal(), MfaApiRefusal::InvalidCredentials);
 
     api_keys.suspend(&handle(&thiefs)).await.done();
     leaked.rotate_as(Initiator::Admin(&Actor::ANONYMOUS), &new).await.done();
@@ -123,7 +123,7 @@ async fn later_account_at_the_same_address_cannot_rotate_a_suspended_key() {
 
     let outcome = shop.rotate_as(Initiator::Session(&successor.context), &create(&app, ADA).await).await;
 
-    assert_eq!(outcome.refusal(), ClientRefusal::InvalidCredentials);
+    assert_eq!(outcome.refusal(), MfaApiRefusal::InvalidCredentials);
 }
 
 #[tokio::test]
@@ -135,8 +135,8 @@ async fn users_of_a_suspended_or_disabled_key_can_be_exported() {
     app.portal.admin.api_keys().suspend(&handle(&suspended)).await.done();
     disabled.disable().await;
 
-    for client in [suspended, disabled] {
-        let mut export = app.portal.clients.begin_export(client.pair()).await.done();
+    for api_key in [suspended, disabled] {
+        let mut export = app.portal.mfa_api.begin_export(api_key.pair()).await.done();
         assert_eq!(export.next_page().await.expect("a store").expect("a page").len(), 1);
     }
 }
@@ -152,7 +152,7 @@ async fn key_that_was_handed_over_goes_with_its_new_owner() {
 
     accounts.delete(&BOB).await.done();
     assert!(shop.authenticate().await.is_err());
-    assert_eq!(shop.rotate_to(&create(&app, BOB).await).await.refusal(), ClientRefusal::InvalidCredentials);
+    assert_eq!(shop.rotate_to(&create(&app, BOB).await).await.refusal(), MfaApiRefusal::InvalidCredentials);
 }
 
 #[tokio::test]
@@ -169,7 +169,7 @@ async fn leavers_key_stays_suspended_and_rotates_into_a_key_of_the_new_owner() {
     assert!(shop.authenticate().await.is_err());
 
     let new = create(&app, BOB).await;
-    assert_eq!(shop.rotate_to(&new).await.refusal(), ClientRefusal::InvalidCredentials);
+    assert_eq!(shop.rotate_to(&new).await.refusal(), MfaApiRefusal::InvalidCredentials);
     app.advance(MINUTE);
     let bob = app.account(BOB).await;
     assert_eq!(shop.rotate_as(Initiator::Session(&bob.context), &new).await.done().totp_complete, 1);
@@ -185,8 +185,8 @@ async fn former_owner_cannot_rotate_between_the_key_and_any_other_that_she_knows
     hand_to_bob(&staging).await;
 
     for other in [staging, create(&app, ADA).await, create(&app, OUTSIDER).await] {
-        assert_eq!(shop.rotate_to(&other).await.refusal(), ClientRefusal::HandedOver);
-        assert_eq!(other.rotate_to(&shop).await.refusal(), ClientRefusal::HandedOver);
+        assert_eq!(shop.rotate_to(&other).await.refusal(), MfaApiRefusal::HandedOver);
+        assert_eq!(other.rotate_to(&shop).await.refusal(), MfaApiRefusal::HandedOver);
     }
 }
 
@@ -195,9 +195,9 @@ async fn former_owner_cannot_disable_the_key_with_its_secret() {
     let (app, shop) = portal_with_key().await;
     hand_to_bob(&shop).await;
 
-    let refusal = app.portal.clients.disable_by_secret(network(1), &shop.key, &shop.secret).await.refusal();
+    let refusal = app.portal.mfa_api.disable_by_secret(network(1), &shop.key, &shop.secret).await.refusal();
 
-    assert_eq!(refusal, ClientRefusal::HandedOver);
+    assert_eq!(refusal, MfaApiRefusal::HandedOver);
     assert!(shop.authenticate().await.is_ok());
 }
 
@@ -212,7 +212,7 @@ async fn restore_undoes_neither_a_suspension_nor_a_hand_over() {
 
     assert!(shop.authenticate().await.is_err());
     for (owner, count) in [(ADA, 0), (BOB, 1)] {
-        assert_eq!(app.portal.clients.list_owned(&address(owner)).await.expect("a list").len(), count, "{owner}");
+        assert_eq!(app.portal.mfa_api.list_owned(&address(owner)).await.expect("a list").len(), count, "{owner}");
     }
 }
 
@@ -260,7 +260,7 @@ async fn key_stays_with_its_owner_if_the_new_one_has_too_many() {
     }
 
     assert_eq!(app.portal.admin.api_keys().hand_over(&handle(&shop), &BOB).await.refusal(), ApiKeyRefusal::TooMany);
-    assert_eq!(app.portal.clients.list_owned(&address(ADA)).await.expect("a list").len(), 1);
+    assert_eq!(app.portal.mfa_api.list_owned(&address(ADA)).await.expect("a list").len(), 1);
 }
 
 #[tokio::test]
@@ -299,7 +299,7 @@ async fn list_links_each_key_to_the_account_of_its_owner() {
 
 #[tokio::test]
 async fn search_finds_a_key_without_revealing_its_other_digits() {
-    let shop = ApiClient::start().await;
+    let shop = TestApiKey::start().await;
     let keys = shop.app.portal.admin.api_keys();
 
     for (search, count) in [("ADA@", 1), (&shop.key[..8], 1), (shop.key.as_str(), 1), (&shop.key[..9], 0)] {
@@ -318,9 +318,9 @@ mod slow {
         for _ in 0..=10_000 {
             let mut key = [0_u8; 20];
             backend.entropy.fill(&mut key);
-            let requested = Client::new(backend.entropy.id(), key.into(), address(OUTSIDER), app.now());
+            let requested = ApiKeyRecord::new(backend.entropy.id(), key.into(), address(OUTSIDER), app.now());
             let mut tx = backend.begin();
-            app.portal.clients.ownership.put(&mut tx, &requested).expect("a record");
+            app.portal.mfa_api.ownership.put(&mut tx, &requested).expect("a record");
             assert!(tx.commit().await.expect("a store").is_done());
         }
         let keys = app.portal.admin.api_keys();

@@ -6,7 +6,7 @@ use futures::future::join_all;
 use postern_core::model::Refusal;
 use postern_identity::Settings;
 use postern_identity::audit::Actor;
-use postern_mfa_api::ClientRefusal;
+use postern_mfa_api::MfaApiRefusal;
 
 use crate::harness::{ResultExt, TestApp, network};
 use crate::mfa_api::setup::{ADA, MINUTE, SharedRefusal};
@@ -29,9 +29,9 @@ async fn key_works_while_writes_fail_only_with_the_embedded_store() {
 async fn emailed_key_can_be_activated_once() {
     let app = TestApp::open().await;
     let key = app.emailed_api_key(ADA).await;
-    let secret = app.portal.clients.activate(network(1), ADA, &key).await.done();
-    assert!(app.portal.clients.authenticate(network(1), &key, secret.to_text().expose()).await.is_ok());
-    assert_eq!(app.portal.clients.activate(network(1), ADA, &key).await.refusal(), ClientRefusal::AlreadyActivated);
+    let secret = app.portal.mfa_api.activate(network(1), ADA, &key).await.done();
+    assert!(app.portal.mfa_api.authenticate(network(1), &key, secret.to_text().expose()).await.is_ok());
+    assert_eq!(app.portal.mfa_api.activate(network(1), ADA, &key).await.refusal(), MfaApiRefusal::AlreadyActivated);
 }
 
 #[tokio::test]
@@ -41,20 +41,20 @@ async fn first_use_of_an_api_secret_invalidates_other_issued_secrets() {
     let owner = ADA.parse().expect("an address");
     let mut secrets = Vec::new();
     for _ in 0..5 {
-        secrets.push(app.portal.clients.show_secret(network(1), &owner, &key).await.done());
+        secrets.push(app.portal.mfa_api.show_secret(network(1), &owner, &key).await.done());
     }
-    let sixth = app.portal.clients.show_secret(network(1), &owner, &key).await;
-    assert_eq!(sixth.refusal(), ClientRefusal::AlreadyActivated);
+    let sixth = app.portal.mfa_api.show_secret(network(1), &owner, &key).await;
+    assert_eq!(sixth.refusal(), MfaApiRefusal::AlreadyActivated);
     let texts: Vec<_> = secrets.iter().map(|shown| shown.secret.to_text()).collect();
     let results =
-        join_all(texts.iter().map(|text| app.portal.clients.authenticate(network(1), &key, text.expose()))).await;
+        join_all(texts.iter().map(|text| app.portal.mfa_api.authenticate(network(1), &key, text.expose()))).await;
     let valid: Vec<_> = results.iter().map(Result::is_ok).collect();
     assert_eq!(valid.iter().filter(|is_valid| **is_valid).count(), 1, "{valid:?}");
     for (shown, is_valid) in secrets.iter().zip(valid) {
-        let saved = app.portal.clients.confirm_saved(&owner, &key, &shown.fingerprint).await;
+        let saved = app.portal.mfa_api.confirm_saved(&owner, &key, &shown.fingerprint).await;
         assert_eq!(saved.is_ok(), is_valid);
         let text = shown.secret.to_text();
-        assert_eq!(app.portal.clients.authenticate(network(1), &key, text.expose()).await.is_ok(), is_valid);
+        assert_eq!(app.portal.mfa_api.authenticate(network(1), &key, text.expose()).await.is_ok(), is_valid);
     }
 }
 
@@ -63,9 +63,9 @@ async fn secret_cannot_be_reissued_after_api_activation() {
     let app = TestApp::open().await;
     let key = app.emailed_api_key(ADA).await;
     let owner = ADA.parse().expect("an address");
-    app.portal.clients.activate(network(1), ADA, &key).await.done();
-    let shown = app.portal.clients.show_secret(network(1), &owner, &key).await;
-    assert_eq!(shown.refusal(), ClientRefusal::AlreadyActivated);
+    app.portal.mfa_api.activate(network(1), ADA, &key).await.done();
+    let shown = app.portal.mfa_api.show_secret(network(1), &owner, &key).await;
+    assert_eq!(shown.refusal(), MfaApiRefusal::AlreadyActivated);
 }
 
 #[tokio::test]
@@ -74,14 +74,14 @@ async fn activation_requires_matching_address_ignoring_case() {
     let key = app.emailed_api_key(ADA).await;
     for address in ["bob@example.org", "ada@example.net"] {
         assert_eq!(
-            app.portal.clients.activate(network(1), address, &key).await.refusal(),
-            ClientRefusal::UnknownApiKey,
+            app.portal.mfa_api.activate(network(1), address, &key).await.refusal(),
+            MfaApiRefusal::UnknownApiKey,
             "{address}"
         );
     }
     let other = "0".repeat(40);
-    assert_eq!(app.portal.clients.activate(network(1), ADA, &other).await.refusal(), ClientRefusal::UnknownApiKey);
-    app.portal.clients.activate(network(1), "ADA@Example.org", &key.to_uppercase()).await.done();
+    assert_eq!(app.portal.mfa_api.activate(network(1), ADA, &other).await.refusal(), MfaApiRefusal::UnknownApiKey);
+    app.portal.mfa_api.activate(network(1), "ADA@Example.org", &key.to_uppercase()).await.done();
 }
 
 #[tokio::test]
@@ -89,17 +89,17 @@ async fn api_key_expires_after_a_day_unless_activated() {
     let app = TestApp::open().await;
     let activated_key = app.emailed_api_key(ADA).await;
     let other = app.emailed_api_key(ADA).await;
-    let secret = app.portal.clients.activate(network(1), ADA, &activated_key).await.done();
+    let secret = app.portal.mfa_api.activate(network(1), ADA, &activated_key).await.done();
     app.advance(DAY);
-    assert_eq!(app.portal.clients.activate(network(1), ADA, &other).await.refusal(), ClientRefusal::UnknownApiKey);
-    assert!(app.portal.clients.authenticate(network(1), &activated_key, secret.to_text().expose()).await.is_ok());
+    assert_eq!(app.portal.mfa_api.activate(network(1), ADA, &other).await.refusal(), MfaApiRefusal::UnknownApiKey);
+    assert!(app.portal.mfa_api.authenticate(network(1), &activated_key, secret.to_text().expose()).await.is_ok());
 }
 
 #[tokio::test]
 async fn concurrent_activations_return_one_secret() {
     let app = TestApp::open().await;
     let key = app.emailed_api_key(ADA).await;
-    let results = join_all((0..50).map(|index| app.portal.clients.activate(network(index), ADA, &key))).await;
+    let results = join_all((0..50).map(|index| app.portal.mfa_api.activate(network(index), ADA, &key))).await;
     assert_eq!(results.into_iter().flatten().count(), 1);
 }
 
@@ -108,7 +108,7 @@ async fn api_key_goes_to_the_stored_spelling_of_an_address() {
     let app = TestApp::open().await;
     app.account(ADA).await;
 
-    app.portal.clients.request_key(network(1), "ADA@example.org", None).await.done();
+    app.portal.mfa_api.request_key(network(1), "ADA@example.org", None).await.done();
 
     assert_eq!(app.take_email().await.to.to_string(), ADA);
 }
@@ -116,25 +116,25 @@ async fn api_key_goes_to_the_stored_spelling_of_an_address() {
 #[tokio::test]
 async fn api_key_emails_are_rate_limited() {
     let app = TestApp::open().await;
-    app.portal.clients.request_key(network(1), ADA, None).await.done();
-    let too_soon = app.portal.clients.request_key(network(1), "Ada@EXAMPLE.org", None).await.shared_refusal();
+    app.portal.mfa_api.request_key(network(1), ADA, None).await.done();
+    let too_soon = app.portal.mfa_api.request_key(network(1), "Ada@EXAMPLE.org", None).await.shared_refusal();
     assert!(matches!(too_soon, Refusal::SendTooSoon { until } if until == app.now() + Duration::from_secs(30)));
     for _ in 0..4 {
         app.advance(MINUTE);
-        app.portal.clients.request_key(network(1), ADA, None).await.done();
+        app.portal.mfa_api.request_key(network(1), ADA, None).await.done();
     }
     app.advance(MINUTE);
     assert!(matches!(
-        app.portal.clients.request_key(network(1), ADA, None).await.shared_refusal(),
+        app.portal.mfa_api.request_key(network(1), ADA, None).await.shared_refusal(),
         Refusal::TooManySends { .. }
     ));
-    app.portal.clients.request_key(network(2), ADA, None).await.done();
+    app.portal.mfa_api.request_key(network(2), ADA, None).await.done();
     for index in 0..14 {
         app.advance(MINUTE);
-        app.portal.clients.request_key(network(100 + index), ADA, None).await.done();
+        app.portal.mfa_api.request_key(network(100 + index), ADA, None).await.done();
     }
     assert!(matches!(
-        app.portal.clients.request_key(network(3), ADA, None).await.shared_refusal(),
+        app.portal.mfa_api.request_key(network(3), ADA, None).await.shared_refusal(),
         Refusal::TooManySends { .. }
     ));
 }
@@ -150,9 +150,9 @@ async fn email_address_is_limited_to_50_api_keys() {
     }
     app.advance(Duration::from_hours(1));
     let key = app.emailed_api_key(ADA).await;
-    assert_eq!(app.portal.clients.activate(network(1), ADA, &key).await.refusal(), ClientRefusal::TooManyApiKeys);
-    app.portal.clients.delete_for_admin(&first.expect("a service").key, &Actor::ANONYMOUS).await.done();
-    app.portal.clients.activate(network(1), ADA, &key).await.done();
+    assert_eq!(app.portal.mfa_api.activate(network(1), ADA, &key).await.refusal(), MfaApiRefusal::TooManyApiKeys);
+    app.portal.mfa_api.delete_for_admin(&first.expect("a service").key, &Actor::ANONYMOUS).await.done();
+    app.portal.mfa_api.activate(network(1), ADA, &key).await.done();
 }
 
 #[tokio::test]
@@ -162,11 +162,11 @@ async fn interrupted_activation_changes_nothing() {
         let key = app.emailed_api_key(ADA).await;
         let before = app.store.records();
         app.store.fail_after(calls);
-        let activated = app.portal.clients.activate(network(1), ADA, &key).await;
+        let activated = app.portal.mfa_api.activate(network(1), ADA, &key).await;
         app.store.set_down(false);
         if activated.is_ok() {
             assert_eq!(
-                app.portal.clients.list_owned(&ADA.parse().expect("an address")).await.expect("a store").len(),
+                app.portal.mfa_api.list_owned(&ADA.parse().expect("an address")).await.expect("a store").len(),
                 1
             );
             break;
@@ -176,15 +176,15 @@ async fn interrupted_activation_changes_nothing() {
 }
 
 #[tokio::test]
-async fn list_has_the_clients_of_every_page_oldest_first() {
+async fn list_has_the_api_keys_of_every_page_oldest_first() {
     let app = TestApp::open().await;
     let mut keys = Vec::new();
     for number in 0..501 {
         let owner = format!("ops{number}@example.org").parse().expect("an address");
-        keys.push(app.portal.clients.create_for_admin(&owner, &Actor::ANONYMOUS).await.done().0.to_string());
+        keys.push(app.portal.mfa_api.create_for_admin(&owner, &Actor::ANONYMOUS).await.done().0.to_string());
         app.advance(Duration::from_secs(1));
     }
     let listed: Vec<String> =
-        app.portal.clients.list().await.expect("a store").into_iter().map(|client| client.key).collect();
+        app.portal.mfa_api.list().await.expect("a store").into_iter().map(|api_key| api_key.key).collect();
     assert_eq!(listed, keys);
 }

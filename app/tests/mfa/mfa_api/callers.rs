@@ -1,70 +1,70 @@
-//! Client authentication: uniform errors and rate limits.
+//! API key authentication: uniform errors and rate limits.
 
 use std::time::Duration;
 
-use postern_mfa_api::ClientRefusal;
+use postern_mfa_api::MfaApiRefusal;
 
 use crate::harness::{ResultExt, TestApp, network};
-use crate::mfa_api::setup::{ADA, ApiClient};
+use crate::mfa_api::setup::{ADA, TestApiKey};
 
 #[tokio::test]
 async fn all_invalid_credentials_return_same_error() {
     let app = TestApp::open().await;
-    let client = app.service(ADA).await;
+    let api_key = app.service(ADA).await;
     let other = app.service(ADA).await;
     let unactivated_key = app.emailed_api_key(ADA).await;
     let unknown = "0".repeat(40);
     let zeros = data_encoding::BASE64.encode(&[0; 32]);
     for (index, (key, secret)) in [
-        (&client.key, &other.secret),
-        (&unknown, &client.secret),
-        (&unactivated_key, &client.secret),
+        (&api_key.key, &other.secret),
+        (&unknown, &api_key.secret),
+        (&unactivated_key, &api_key.secret),
         (&unactivated_key, &zeros),
-        (&client.key, &String::new()),
-        (&String::new(), &client.secret),
-        (&client.key, &"x".repeat(5000)),
+        (&api_key.key, &String::new()),
+        (&String::new(), &api_key.secret),
+        (&api_key.key, &"x".repeat(5000)),
     ]
     .into_iter()
     .enumerate()
     {
-        let refusal = app.portal.clients.authenticate(network(1), key, secret).await.map(drop).refusal();
-        assert_eq!(refusal, ClientRefusal::InvalidCredentials, "case {index}");
+        let refusal = app.portal.mfa_api.authenticate(network(1), key, secret).await.map(drop).refusal();
+        assert_eq!(refusal, MfaApiRefusal::InvalidCredentials, "case {index}");
     }
-    client.authenticate().await.map(drop).done();
+    api_key.authenticate().await.map(drop).done();
 }
 
 #[tokio::test]
-async fn disabled_client_is_rejected_like_unknown_client() {
-    let service = ApiClient::start().await;
-    service.app.portal.clients.disable_by_secret(network(1), &service.key, &service.secret).await.done();
-    assert_eq!(service.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
+async fn disabled_api_key_is_rejected_like_unknown_api_key() {
+    let service = TestApiKey::start().await;
+    service.app.portal.mfa_api.disable_by_secret(network(1), &service.key, &service.secret).await.done();
+    assert_eq!(service.authenticate().await.map(drop).refusal(), MfaApiRefusal::InvalidCredentials);
     assert_eq!(
-        service.app.portal.clients.disable_by_secret(network(1), &service.key, &service.secret).await.refusal(),
-        ClientRefusal::InvalidCredentials
+        service.app.portal.mfa_api.disable_by_secret(network(1), &service.key, &service.secret).await.refusal(),
+        MfaApiRefusal::InvalidCredentials
     );
 }
 
 #[tokio::test]
 async fn only_wrong_secrets_are_throttled_per_key_and_network() {
-    let service = ApiClient::start().await;
-    let clients = &service.app.portal.clients;
+    let service = TestApiKey::start().await;
+    let mfa_api = &service.app.portal.mfa_api;
     let wrong = data_encoding::BASE64.encode(&[9; 32]);
     for _ in 0..20 {
         assert_eq!(
-            clients.authenticate(network(7), &service.key, &wrong).await.map(drop).refusal(),
-            ClientRefusal::InvalidCredentials
+            mfa_api.authenticate(network(7), &service.key, &wrong).await.map(drop).refusal(),
+            MfaApiRefusal::InvalidCredentials
         );
     }
-    let until = match clients.authenticate(network(7), &service.key, &wrong).await.map(drop).refusal() {
-        ClientRefusal::TooManyRefusals { until } => until,
+    let until = match mfa_api.authenticate(network(7), &service.key, &wrong).await.map(drop).refusal() {
+        MfaApiRefusal::TooManyRefusals { until } => until,
         other => panic!("{other:?}"),
     };
     assert_eq!(until, service.app.now() + Duration::from_mins(10));
     assert_eq!(
-        clients.authenticate(network(8), &service.key, &wrong).await.map(drop).refusal(),
-        ClientRefusal::InvalidCredentials
+        mfa_api.authenticate(network(8), &service.key, &wrong).await.map(drop).refusal(),
+        MfaApiRefusal::InvalidCredentials
     );
-    clients.authenticate(network(7), &service.key, &service.secret).await.map(drop).done();
+    mfa_api.authenticate(network(7), &service.key, &service.secret).await.map(drop).done();
 }
 
 #[tokio::test]
@@ -74,8 +74,8 @@ async fn guessing_keys_is_throttled_per_network_with_bounded_storage() {
     let mut throttled = 0;
     for number in 0..1_000 {
         let key = format!("{number:040x}");
-        let refusal = app.portal.clients.authenticate(network(7), &key, "wrong").await.map(drop).refusal();
-        throttled += usize::from(matches!(refusal, ClientRefusal::TooManyRefusals { .. }));
+        let refusal = app.portal.mfa_api.authenticate(network(7), &key, "wrong").await.map(drop).refusal();
+        throttled += usize::from(matches!(refusal, MfaApiRefusal::TooManyRefusals { .. }));
     }
     assert_eq!(throttled, 800);
     assert!(app.store.keys(app.now()).len() <= before + 201);
@@ -83,10 +83,10 @@ async fn guessing_keys_is_throttled_per_network_with_bounded_storage() {
 
 #[tokio::test]
 async fn last_used_time_updates_at_most_once_per_minute() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let last_used = || async {
-        let owned = service.app.portal.clients.list_owned(&ADA.parse().expect("an address")).await.expect("a store");
-        owned[0].client.last_used_at
+        let owned = service.app.portal.mfa_api.list_owned(&ADA.parse().expect("an address")).await.expect("a store");
+        owned[0].api_key.last_used_at
     };
     assert_eq!(last_used().await, None);
     service.caller().await;

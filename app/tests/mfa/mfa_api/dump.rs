@@ -1,4 +1,4 @@
-//! What an attacker can read with a store dump and the master key, but no client secret.
+//! What an attacker can read with a store dump and the master key, but no API secret.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use postern_core::seal::Sealer;
 use postern_testing::Authenticator;
 
 use crate::harness::{ResultExt, TestApp, masters};
-use crate::mfa_api::setup::{ApiClient, SHOP};
+use crate::mfa_api::setup::{SHOP, TestApiKey};
 
 /// Returns each record's store key, raw value and, if the master key decrypts it, plaintext.
 fn dump(app: &TestApp) -> BTreeMap<Key, Vec<Vec<u8>>> {
@@ -25,15 +25,15 @@ fn contains(dump: &BTreeMap<Key, Vec<Vec<u8>>>, secret: &[u8]) -> bool {
 }
 
 #[tokio::test]
-async fn master_key_decrypts_client_but_not_its_users() {
-    let service = ApiClient::start().await;
+async fn master_key_decrypts_api_key_but_not_its_users() {
+    let service = TestApiKey::start().await;
     let phone = service.totp_user().await;
     let mut key = Authenticator::new(77);
     let id = service.register(SHOP, None, &mut key).await.done();
     service.start_login(SHOP, &id).await.done();
     service.start_registration(SHOP, Some(id)).await.done();
     let dump = dump(&service.app);
-    assert!(contains(&dump, service.key.as_bytes()), "the client record should be readable");
+    assert!(contains(&dump, service.key.as_bytes()), "the API key record should be readable");
     let secret = data_encoding::BASE64.decode(service.secret.as_bytes()).expect("base64");
     for (label, sensitive) in [
         ("the API secret", service.secret.as_bytes()),
@@ -53,8 +53,8 @@ async fn master_key_decrypts_client_but_not_its_users() {
 }
 
 #[tokio::test]
-async fn rotation_from_empty_client_moves_no_users() {
-    let service = ApiClient::start().await;
+async fn rotation_from_empty_api_key_moves_no_users() {
+    let service = TestApiKey::start().await;
     service.totp_user().await;
     let before = service.app.store.records().len();
     let other = service.app.service(crate::mfa_api::setup::ADA).await;

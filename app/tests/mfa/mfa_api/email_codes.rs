@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use postern_core::model::{Code, EmailAddress, Language, Refusal, SendLimit, SubjectId};
 use postern_identity::Settings;
-use postern_mfa_api::{ClientRefusal, Recipient, Result};
+use postern_mfa_api::{MfaApiRefusal, Recipient, Result};
 
-use super::setup::{ADA, ApiClient, MINUTE, SharedRefusal, handle};
+use super::setup::{ADA, MINUTE, SharedRefusal, TestApiKey, handle};
 use crate::harness::accounts::BOB;
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ResultExt, TestApp, address, code, concurrently, network};
@@ -34,19 +34,19 @@ fn user(email: &str, host: u8) -> Recipient {
     }
 }
 
-async fn open_shop(app: &TestApp, per_day: u32) -> ApiClient {
+async fn open_shop(app: &TestApp, per_day: u32) -> TestApiKey {
     let shop = app.service(ADA).await;
     shop.allow(per_day).await;
     shop
 }
 
-impl ApiClient {
+impl TestApiKey {
     async fn allow(&self, per_day: u32) {
         self.app.portal.admin.api_keys().allow_email(&handle(self), "Shop", per_day).await.done();
     }
 
     async fn request(&self, to: Recipient) -> Result<SubjectId> {
-        self.app.portal.clients.send_email_code(&self.caller().await, &to).await.map(|(id, _)| id)
+        self.app.portal.mfa_api.send_email_code(&self.caller().await, &to).await.map(|(id, _)| id)
     }
 
     async fn send(&self, to: Recipient) -> Sent {
@@ -62,7 +62,7 @@ impl ApiClient {
     }
 
     async fn is_void(&self, sent: &Sent) -> bool {
-        self.validate(sent).await.refusal() == ClientRefusal::UnknownCode
+        self.validate(sent).await.refusal() == MfaApiRefusal::UnknownCode
     }
 
     async fn reached_limit(&self, to: Recipient) -> SendLimit {
@@ -79,8 +79,8 @@ impl ApiClient {
 
 #[tokio::test]
 async fn only_a_demo_sends_without_permission() {
-    let shop = ApiClient::start().await;
-    assert_eq!(shop.request(user(BYRON, 1)).await.refusal(), ClientRefusal::EmailNotAllowed);
+    let shop = TestApiKey::start().await;
+    assert_eq!(shop.request(user(BYRON, 1)).await.refusal(), MfaApiRefusal::EmailNotAllowed);
 
     let demo = TestApp::with(Settings { is_demo: true, ..Settings::default() }).await;
     demo.service(ADA).await.request(user(BYRON, 1)).await.done();
@@ -186,7 +186,7 @@ async fn daily_limit_holds_for_concurrent_requests_until_midnight() {
     let results = concurrently(requests.map(|(shop, to)| async move { shop.request(to).await })).await;
     assert_eq!(results.iter().flatten().count(), 3);
 
-    let ClientRefusal::DailyLimit { until } = shop.request(user(BOB, 1)).await.refusal() else {
+    let MfaApiRefusal::DailyLimit { until } = shop.request(user(BOB, 1)).await.refusal() else {
         panic!("another limit")
     };
     assert!(until.rfc3339().contains("T00:00:00"));
@@ -224,7 +224,7 @@ async fn rotation_moves_permission_and_counts_only_to_the_same_owner() {
     assert_eq!(new.emails_today().await, 2);
 
     new.rotate_to(&foreign).await.done();
-    assert_eq!(foreign.request(user(BYRON, 3)).await.refusal(), ClientRefusal::EmailNotAllowed);
+    assert_eq!(foreign.request(user(BYRON, 3)).await.refusal(), MfaApiRefusal::EmailNotAllowed);
     assert_eq!(foreign.emails_today().await, 0);
 }
 

@@ -1,14 +1,14 @@
 //! Refusals that a form hands to the next page.
 
 use postern_core::model::{Refusal, Timestamp};
-use postern_mfa_api::ClientRefusal;
+use postern_mfa_api::MfaApiRefusal;
 use postern_web::ui::flash::FlashMessage;
 
 #[test]
 fn refusals_round_trip_through_flash_message() {
     let until = Timestamp::from_secs(20);
     let shared = [Refusal::Missing.into(), Refusal::Throttled { until }.into()];
-    for refusal in [[ClientRefusal::UnknownApiKey, ClientRefusal::TooManyRefusals { until }], shared].concat() {
+    for refusal in [[MfaApiRefusal::UnknownApiKey, MfaApiRefusal::TooManyRefusals { until }], shared].concat() {
         let bytes = rmp_serde::to_vec_named(&FlashMessage::from(refusal.clone())).expect("serializes");
         let decoded: FlashMessage = rmp_serde::from_slice(&bytes).expect("deserializes");
         assert_eq!(decoded.refusal_as(), Some(refusal));

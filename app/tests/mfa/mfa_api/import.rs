@@ -1,53 +1,53 @@
-//! Exporting clients from one portal and importing them into another.
+//! Exporting API keys from one portal and importing them into another.
 
 use postern_core::model::{Refusal, SubjectId};
 use postern_identity::audit::Actor;
-use postern_mfa_api::{ClientRefusal, ImportSummary, PortableClient, PortableUser, Result};
+use postern_mfa_api::{ImportSummary, MfaApiRefusal, PortableApiKey, PortableUser, Result};
 use postern_testing::{Authenticator, U2fToken};
 use serde_json::json;
 
 use crate::harness::{ResultExt, TestApp};
-use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, SHOP, SharedRefusal};
+use crate::mfa_api::setup::{ADA, MINUTE, Phone, SHOP, SharedRefusal, TestApiKey};
 
-/// An API client with one TOTP, one WebAuthn and one U2F user, plus its exported data.
-struct ExportedClient {
-    service: ApiClient,
+/// An API key with one TOTP, one WebAuthn and one U2F user, plus its exported data.
+struct ExportedApiKey {
+    service: TestApiKey,
     phone: Phone,
     key: (SubjectId, Authenticator),
     token: (SubjectId, U2fToken),
-    client: PortableClient,
+    api_key: PortableApiKey,
     users: Vec<PortableUser>,
 }
 
-impl ExportedClient {
+impl ExportedApiKey {
     async fn new() -> Self {
-        let service = ApiClient::start().await;
+        let service = TestApiKey::start().await;
         let mut key = Authenticator::new(1);
         let mut token = U2fToken::new(2);
         let phone = service.totp_user().await;
         let key_user = service.register(SHOP, None, &mut key).await.done();
         let token_user = service.u2f_user(&mut token).await;
         service.start_totp().await;
-        let mut export = service.app.portal.clients.begin_export(service.pair()).await.done();
+        let mut export = service.app.portal.mfa_api.begin_export(service.pair()).await.done();
         let mut users = Vec::new();
         while let Some(page) = export.next_page().await.expect("a store") {
             users.extend(page);
         }
         assert_eq!(users.len(), 3, "the unconfirmed enrolment is left out");
-        let client = export.client;
-        Self { service, phone, key: (key_user, key), token: (token_user, token), client, users }
+        let api_key = export.api_key;
+        Self { service, phone, key: (key_user, key), token: (token_user, token), api_key, users }
     }
 
     async fn import_into(&self, app: &TestApp, is_dry_run: bool) -> Result<ImportSummary> {
         app.portal
-            .clients
-            .import(self.service.pair(), Some(&self.client), self.users.clone(), is_dry_run, &Actor::ANONYMOUS)
+            .mfa_api
+            .import(self.service.pair(), Some(&self.api_key), self.users.clone(), is_dry_run, &Actor::ANONYMOUS)
             .await
     }
 
     /// Asserts that the exported API credentials and user factors work on `app`.
     async fn assert_served_by(&self, app: &TestApp) {
-        let service = ApiClient { app: app.clone(), ..self.service.clone() };
+        let service = TestApiKey { app: app.clone(), ..self.service.clone() };
         app.clock.set(self.service.app.now());
         let used = service.verify(&self.phone.id, &self.phone.code(app.now())).await.shared_refusal();
         assert!(matches!(used, Refusal::Replayed { .. }), "the other portal accepted it: {used:?}");
@@ -65,13 +65,13 @@ impl ExportedClient {
 /// Round-trips each user through JSON, like an export file.
 #[tokio::test]
 async fn api_credentials_and_user_factors_work_after_import() {
-    let mut exported = ExportedClient::new().await;
+    let mut exported = ExportedApiKey::new().await;
     let lines: Vec<_> = exported.users.iter().map(|user| serde_json::to_string(user).expect("JSON")).collect();
     exported.users = lines.iter().map(|line| serde_json::from_str(line).expect("a user")).collect();
     let app = TestApp::open().await;
     let imported = exported.import_into(&app, false).await.done();
     assert_eq!(imported, ImportSummary { totp: 1, webauthn: 2, ..ImportSummary::default() });
-    let usage = ApiClient { app: app.clone(), ..exported.service.clone() }.usage().await;
+    let usage = TestApiKey { app: app.clone(), ..exported.service.clone() }.usage().await;
     assert_eq!(usage, (1, 2, 0));
     exported.assert_served_by(&app).await;
     // Imported users count as confirmed, so they do not expire after a day.
@@ -85,7 +85,7 @@ async fn api_credentials_and_user_factors_work_after_import() {
 /// Injects a failure at each store call in turn.
 #[tokio::test]
 async fn interrupted_import_is_completed_by_repeating_it() {
-    let exported = ExportedClient::new().await;
+    let exported = ExportedApiKey::new().await;
     for calls in 0..100 {
         let app = TestApp::open().await;
         let before = app.store.calls();
@@ -106,7 +106,7 @@ async fn interrupted_import_is_completed_by_repeating_it() {
 
 #[tokio::test]
 async fn dry_run_reads_everything_and_writes_nothing() {
-    let exported = ExportedClient::new().await;
+    let exported = ExportedApiKey::new().await;
     let app = TestApp::open().await;
     let before = app.store.records();
     let imported = exported.import_into(&app, true).await.done();
@@ -115,31 +115,31 @@ async fn dry_run_reads_everything_and_writes_nothing() {
 }
 
 #[tokio::test]
-async fn client_import_requires_matching_api_secret() {
-    let exported = ExportedClient::new().await;
+async fn api_key_import_requires_matching_api_secret() {
+    let exported = ExportedApiKey::new().await;
     let app = TestApp::open().await;
-    // Both portals use the same seed, so the first client here gets the exported client's credentials.
+    // Both portals use the same seed, so the first API key here gets the exported API key's credentials.
     app.service(ADA).await;
-    app.portal.clients.delete_for_admin(&exported.service.key, &Actor::ANONYMOUS).await.done();
+    app.portal.mfa_api.delete_for_admin(&exported.service.key, &Actor::ANONYMOUS).await.done();
     let other = app.service(ADA).await;
-    let import = async |key: &str, secret: &str, client: Option<&PortableClient>| {
+    let import = async |key: &str, secret: &str, api_key: Option<&PortableApiKey>| {
         let pair = postern_mfa_api::ApiCredentials { key, secret };
-        app.portal.clients.import(pair, client, exported.users.clone(), false, &Actor::ANONYMOUS).await
+        app.portal.mfa_api.import(pair, api_key, exported.users.clone(), false, &Actor::ANONYMOUS).await
     };
-    let ApiClient { key, secret, .. } = &exported.service;
-    assert_eq!(import(key, &other.secret, Some(&exported.client)).await.refusal(), ClientRefusal::InvalidCredentials);
-    assert_eq!(import(&other.key, secret, Some(&exported.client)).await.refusal(), ClientRefusal::InvalidCredentials);
-    assert_eq!(import(key, secret, None).await.refusal(), ClientRefusal::UnknownApiKey);
-    // Client metadata is optional if the client already exists.
+    let TestApiKey { key, secret, .. } = &exported.service;
+    assert_eq!(import(key, &other.secret, Some(&exported.api_key)).await.refusal(), MfaApiRefusal::InvalidCredentials);
+    assert_eq!(import(&other.key, secret, Some(&exported.api_key)).await.refusal(), MfaApiRefusal::InvalidCredentials);
+    assert_eq!(import(key, secret, None).await.refusal(), MfaApiRefusal::UnknownApiKey);
+    // API key metadata is optional if the API key already exists.
     import(&other.key, &other.secret, None).await.done();
 }
 
 #[tokio::test]
 async fn import_leaves_existing_user_unchanged() {
-    let exported = ExportedClient::new().await;
+    let exported = ExportedApiKey::new().await;
     let app = TestApp::open().await;
     exported.import_into(&app, false).await.done();
-    let service = ApiClient { app: app.clone(), ..exported.service.clone() };
+    let service = TestApiKey { app: app.clone(), ..exported.service.clone() };
     let mut added = Authenticator::new(3);
     service.register(SHOP, Some(exported.key.0), &mut added).await.done();
     exported.import_into(&app, false).await.done();
@@ -148,8 +148,8 @@ async fn import_leaves_existing_user_unchanged() {
 
 #[tokio::test]
 async fn invalid_entries_are_skipped_with_reason() {
-    let service = ApiClient::start().await;
-    let exported = ExportedClient::new().await;
+    let service = TestApiKey::start().await;
+    let exported = ExportedApiKey::new().await;
     let key = exported.users.iter().find_map(|user| match user {
         PortableUser::Webauthn(keys) if keys.keys[0].rp_id.is_some() => Some(keys.keys[0].clone()),
         _ => None,
@@ -176,7 +176,7 @@ async fn invalid_entries_are_skipped_with_reason() {
     let mut reasons = Vec::new();
     for (user, accepted) in users.into_iter().zip([1, 0, 0, 0]) {
         let imported =
-            service.app.portal.clients.import(service.pair(), None, vec![user], false, &Actor::ANONYMOUS).await.done();
+            service.app.portal.mfa_api.import(service.pair(), None, vec![user], false, &Actor::ANONYMOUS).await.done();
         assert_eq!((imported.totp, imported.webauthn, imported.existing), (0, accepted, 0));
         reasons.extend(imported.left_out.iter().map(|left| format!("{} {}", left.uuid, left.why)));
     }

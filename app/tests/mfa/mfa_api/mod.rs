@@ -1,4 +1,4 @@
-//! The client API: API keys, users' factors, rotation and import.
+//! The MFA API: API keys, users' factors, rotation and import.
 
 mod admins;
 mod api_keys;

@@ -2,9 +2,9 @@
 
 use postern_admin::{AdminError, ApiKeyRefusal, ApiKeyStatus};
 use postern_core::factor::totp::KIND as TOTP;
-use postern_core::model::{ApiKey, ClientOptions, Network, Refusal, SuspensionCause};
+use postern_core::model::{ApiKey, ApiKeyOptions, Network, Refusal, SuspensionCause};
 use postern_identity::audit::Actor;
-use postern_mfa_api::{ApiCredentials, ClientRefusal, PortableClient, Result};
+use postern_mfa_api::{ApiCredentials, MfaApiRefusal, PortableApiKey, Result};
 
 use crate::harness::accounts::{
     BOB, MINUTE, STEP_UP_WINDOW, email_account, report, report_latest, ticket, totp, with_totp,
@@ -20,19 +20,19 @@ struct Service<'a> {
 
 impl<'a> Service<'a> {
     async fn create(app: &'a TestApp, owner: &str) -> Self {
-        let clients = &app.portal.clients;
-        let (key, secret) = clients.create_for_admin(&address(owner), &Actor::ANONYMOUS).await.expect("a key");
-        let owned = clients.list_owned(&address(owner)).await.expect("a list");
-        let id = owned.last().expect("the new key").client.id.to_string();
+        let mfa_api = &app.portal.mfa_api;
+        let (key, secret) = mfa_api.create_for_admin(&address(owner), &Actor::ANONYMOUS).await.expect("a key");
+        let owned = mfa_api.list_owned(&address(owner)).await.expect("a list");
+        let id = owned.last().expect("the new key").api_key.id.to_string();
         Self { app, id, key: key.to_string(), secret: secret.to_text().expose().clone() }
     }
 
     async fn works(&self) -> bool {
-        self.app.portal.clients.authenticate(Network::LOCAL, &self.key, &self.secret).await.is_ok()
+        self.app.portal.mfa_api.authenticate(Network::LOCAL, &self.key, &self.secret).await.is_ok()
     }
 
     async fn keep(&self, owner: &Visitor) -> Result<()> {
-        self.app.portal.clients.keep_owned(&owner.context, &self.id).await
+        self.app.portal.mfa_api.keep_owned(&owner.context, &self.id).await
     }
 
     async fn resume(&self) -> Result<(), AdminError<ApiKeyRefusal>> {
@@ -49,8 +49,8 @@ async fn make_reportable_change(owner: &Visitor) {
 /// Requests an API key for [`ADA`], without activating it.
 async fn request_key(app: &TestApp) -> String {
     app.advance(MINUTE);
-    app.portal.clients.request_key(Network::LOCAL, ADA, None).await.expect("an email");
-    app.portal.clients.list().await.expect("a list").pop().expect("the new key").key
+    app.portal.mfa_api.request_key(Network::LOCAL, ADA, None).await.expect("an email");
+    app.portal.mfa_api.list().await.expect("a list").pop().expect("the new key").key
 }
 
 async fn disable_and_enable(app: &TestApp) {
@@ -74,7 +74,7 @@ async fn report_suspends_only_newer_keys_until_the_owner_keeps_them() {
     app.advance(MINUTE);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     app.advance(STEP_UP_WINDOW + MINUTE);
-    assert_eq!(newer.keep(&ada).await.refusal(), ClientRefusal::Shared(Refusal::StepUp { with: vec![TOTP] }));
+    assert_eq!(newer.keep(&ada).await.refusal(), MfaApiRefusal::Shared(Refusal::StepUp { with: vec![TOTP] }));
     assert!(!newer.works().await);
     app.portal.sign_in.step_up(&ada.context, &totp(&phone.code(app.now()))).await.done();
     newer.keep(&ada).await.expect("the key is kept");
@@ -94,30 +94,30 @@ async fn report_suspends_a_key_of_an_address_that_the_intruder_has_moved_to_anot
     app.advance(MINUTE);
     let intruder = app.visitor().await.sign_in(BOB).await;
     report(&app, &link).await;
-    assert_eq!(service.keep(&intruder).await.refusal(), ClientRefusal::UnknownApiKey);
+    assert_eq!(service.keep(&intruder).await.refusal(), MfaApiRefusal::UnknownApiKey);
     assert!(!service.works().await);
 }
 
 #[tokio::test]
 async fn key_requested_before_a_report_or_a_deletion_cannot_be_activated() {
     let app = TestApp::open().await;
-    let clients = &app.portal.clients;
+    let mfa_api = &app.portal.mfa_api;
     make_reportable_change(&email_account(&app).await).await;
     let link = ticket(&app).await;
     let before_report = request_key(&app).await;
     report(&app, &link).await;
-    assert_eq!(clients.activate(Network::LOCAL, ADA, &before_report).await.refusal(), ClientRefusal::UnknownApiKey);
-    clients.activate(Network::LOCAL, ADA, &request_key(&app).await).await.expect("a later request is valid");
+    assert_eq!(mfa_api.activate(Network::LOCAL, ADA, &before_report).await.refusal(), MfaApiRefusal::UnknownApiKey);
+    mfa_api.activate(Network::LOCAL, ADA, &request_key(&app).await).await.expect("a later request is valid");
 
     let before_deletion = request_key(&app).await;
     app.portal.admin.accounts().delete(&ADA).await.done();
-    assert_eq!(clients.activate(Network::LOCAL, ADA, &before_deletion).await.refusal(), ClientRefusal::UnknownApiKey);
+    assert_eq!(mfa_api.activate(Network::LOCAL, ADA, &before_deletion).await.refusal(), MfaApiRefusal::UnknownApiKey);
 }
 
 #[tokio::test]
 async fn no_key_is_activated_imported_or_resumed_for_a_disabled_account() {
     let app = TestApp::open().await;
-    let clients = &app.portal.clients;
+    let mfa_api = &app.portal.mfa_api;
     email_account(&app).await;
     let service = Service::create(&app, ADA).await;
     let requested = request_key(&app).await;
@@ -125,14 +125,14 @@ async fn no_key_is_activated_imported_or_resumed_for_a_disabled_account() {
 
     let key = ApiKey::from([7; 20]);
     let portable =
-        PortableClient { key: key.clone(), email: address(ADA), verifier: None, options: ClientOptions::default() };
+        PortableApiKey { key: key.clone(), email: address(ADA), verifier: None, options: ApiKeyOptions::default() };
     let credentials = ApiCredentials { key: key.as_str(), secret: &service.secret };
     let refusals = [
-        clients.activate(Network::LOCAL, ADA, &requested).await.refusal(),
-        clients.create_for_admin(&address(ADA), &Actor::ANONYMOUS).await.refusal(),
-        clients.import(credentials, Some(&portable), Vec::new(), false, &Actor::ANONYMOUS).await.refusal(),
+        mfa_api.activate(Network::LOCAL, ADA, &requested).await.refusal(),
+        mfa_api.create_for_admin(&address(ADA), &Actor::ANONYMOUS).await.refusal(),
+        mfa_api.import(credentials, Some(&portable), Vec::new(), false, &Actor::ANONYMOUS).await.refusal(),
     ];
-    assert!(refusals.iter().all(|it| *it == ClientRefusal::Shared(Refusal::AccountDisabled)), "{refusals:?}");
+    assert!(refusals.iter().all(|it| *it == MfaApiRefusal::Shared(Refusal::AccountDisabled)), "{refusals:?}");
     assert_eq!(service.resume().await.refusal(), ApiKeyRefusal::OwnerDisabled);
     assert!(!service.works().await);
 }
@@ -147,7 +147,7 @@ async fn only_an_admin_resumes_the_keys_of_a_deleted_account() {
 
     app.advance(MINUTE);
     let successor = email_account(&app).await;
-    assert_eq!(service.keep(&successor).await.refusal(), ClientRefusal::UnknownApiKey);
+    assert_eq!(service.keep(&successor).await.refusal(), MfaApiRefusal::UnknownApiKey);
     disable_and_enable(&app).await;
     assert_eq!([before_account.works().await, service.works().await], [false, false]);
     service.resume().await.expect("the key is resumed");

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use postern_core::model::{Refusal, SubjectId};
-use postern_mfa_api::{ClientRefusal, Rotation, UseCaseError};
+use postern_mfa_api::{MfaApiRefusal, Rotation, UseCaseError};
 use postern_testing::Authenticator;
 
 use crate::harness::{ResultExt, TestApp, network};
-use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, SHOP, SharedRefusal};
+use crate::mfa_api::setup::{ADA, MINUTE, Phone, SHOP, SharedRefusal, TestApiKey};
 
 /// Returns the IDs of the encryption keys used by user and credential records.
 pub fn key_ids(app: &TestApp) -> BTreeSet<Vec<u8>> {
@@ -16,9 +16,9 @@ pub fn key_ids(app: &TestApp) -> BTreeSet<Vec<u8>> {
     records.map(|(_, value)| value[1..5].to_vec()).collect()
 }
 
-/// Returns a client with three users, a rotation target, and the users' authenticators.
-pub async fn fixture() -> (ApiClient, ApiClient, Vec<Phone>, (SubjectId, Authenticator)) {
-    let old = ApiClient::start().await;
+/// Returns an API key with three users, a rotation target, and the users' authenticators.
+pub async fn fixture() -> (TestApiKey, TestApiKey, Vec<Phone>, (SubjectId, Authenticator)) {
+    let old = TestApiKey::start().await;
     let new = old.app.service(ADA).await;
     let phones = vec![old.totp_user().await, old.totp_user().await];
     let mut key = Authenticator::new(1);
@@ -26,7 +26,7 @@ pub async fn fixture() -> (ApiClient, ApiClient, Vec<Phone>, (SubjectId, Authent
     (old, new, phones, (id, key))
 }
 
-pub async fn assert_users_work(service: &ApiClient, phones: &[Phone], (id, key): (SubjectId, &mut Authenticator)) {
+pub async fn assert_users_work(service: &TestApiKey, phones: &[Phone], (id, key): (SubjectId, &mut Authenticator)) {
     service.app.advance(MINUTE);
     for phone in phones {
         service.verify(&phone.id, &phone.code(service.app.now())).await.done();
@@ -41,7 +41,7 @@ async fn rotation_moves_all_users_and_revokes_old_credentials() {
     let used = phones[0].code(old.app.now());
     let rotation = old.rotate_to(&new).await.done();
     assert_eq!(rotation, Rotation { totp_complete: 2, keys_complete: 1, ..Rotation::default() });
-    assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
+    assert_eq!(old.authenticate().await.map(drop).refusal(), MfaApiRefusal::InvalidCredentials);
     // Replay protection survives the rotation.
     assert!(matches!(new.verify(&phones[0].id, &used).await.shared_refusal(), Refusal::Replayed { .. }));
     assert_users_work(&new, &phones, (id, &mut key)).await;
@@ -67,7 +67,7 @@ async fn interrupted_rotation_is_completed_by_retry() {
         old.rotate_to(&new).await.done();
         assert_users_work(&new, &phones, (id, &mut key)).await;
         assert!(key_ids(&old.app).is_disjoint(&before), "after {calls} calls");
-        assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
+        assert_eq!(old.authenticate().await.map(drop).refusal(), MfaApiRefusal::InvalidCredentials);
         if finished {
             break;
         }
@@ -89,7 +89,7 @@ async fn retried_rotation_does_not_restore_deleted_user() {
                 deleted.push(phone.id);
             }
         }
-        if old.app.portal.clients.authenticate(network(1), &old.key, &old.secret).await.is_err() {
+        if old.app.portal.mfa_api.authenticate(network(1), &old.key, &old.secret).await.is_err() {
             old.rotate_to(&new).await.done();
         }
         for id in deleted {
@@ -106,11 +106,11 @@ async fn old_credentials_are_rejected_once_rotation_starts() {
     let (old, new, phones, _) = fixture().await;
     let caller = old.caller().await;
     old.app.advance(MINUTE);
-    // Fails the store just after both clients are marked as rotating.
+    // Fails the store just after both API keys are marked as rotating.
     old.app.store.fail_after(5);
     let _ = old.rotate_to(&new).await;
     old.app.store.set_down(false);
-    assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
+    assert_eq!(old.authenticate().await.map(drop).refusal(), MfaApiRefusal::InvalidCredentials);
     drop(caller);
     old.rotate_to(&new).await.done();
     new.verify(&phones[0].id, &phones[0].code(new.app.now())).await.done();
@@ -131,20 +131,20 @@ async fn request_authenticated_before_rotation_cannot_access_moved_user() {
 async fn rotation_rejects_second_target_and_cycles() {
     let (old, new, _, _) = fixture().await;
     let third = old.app.service(ADA).await;
-    assert_eq!(old.rotate_to(&old).await.refusal(), ClientRefusal::RotatedElsewhere);
+    assert_eq!(old.rotate_to(&old).await.refusal(), MfaApiRefusal::RotatedElsewhere);
     old.rotate_to(&new).await.done();
-    assert_eq!(old.rotate_to(&third).await.refusal(), ClientRefusal::RotatedElsewhere);
-    assert_eq!(new.rotate_to(&old).await.refusal(), ClientRefusal::RotatedElsewhere);
+    assert_eq!(old.rotate_to(&third).await.refusal(), MfaApiRefusal::RotatedElsewhere);
+    assert_eq!(new.rotate_to(&old).await.refusal(), MfaApiRefusal::RotatedElsewhere);
     new.rotate_to(&third).await.done();
 }
 
 #[tokio::test]
 async fn rotation_requires_valid_source_and_target_credentials() {
     let (old, new, phones, _) = fixture().await;
-    let wrong = ApiClient { secret: new.secret.clone(), ..old.clone() };
-    assert_eq!(wrong.rotate_to(&new).await.refusal(), ClientRefusal::InvalidCredentials);
-    let wrong = ApiClient { secret: old.secret.clone(), ..new.clone() };
-    assert_eq!(old.rotate_to(&wrong).await.refusal(), ClientRefusal::InvalidCredentials);
+    let wrong = TestApiKey { secret: new.secret.clone(), ..old.clone() };
+    assert_eq!(wrong.rotate_to(&new).await.refusal(), MfaApiRefusal::InvalidCredentials);
+    let wrong = TestApiKey { secret: old.secret.clone(), ..new.clone() };
+    assert_eq!(old.rotate_to(&wrong).await.refusal(), MfaApiRefusal::InvalidCredentials);
     old.app.advance(MINUTE);
     old.verify(&phones[0].id, &phones[0].code(old.app.now())).await.done();
 }

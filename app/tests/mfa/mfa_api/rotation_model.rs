@@ -1,16 +1,16 @@
-//! Randomised test of rotations among three clients, with store failures, concurrency and disabled clients. Every user
-//! must stay reachable, and no code may be accepted twice.
+//! Randomised test of rotations among three API keys, with store failures, concurrency and disabled API keys. Every
+//! user must stay reachable, and no code may be accepted twice.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures::future::join_all;
 use postern_core::model::{Refusal, SubjectId};
-use postern_mfa_api::{ClientRefusal, Result, Rotation, UseCaseError};
+use postern_mfa_api::{MfaApiRefusal, Result, Rotation, UseCaseError};
 use postern_testing::SeededEntropy;
 
 use crate::harness::{TestApp, network};
-use crate::mfa_api::setup::{ADA, ApiClient, Phone};
+use crate::mfa_api::setup::{ADA, Phone, TestApiKey};
 
 const STEP: Duration = Duration::from_secs(30);
 const STEPS: usize = 24;
@@ -23,12 +23,12 @@ struct Model {
     step: usize,
     rng: SeededEntropy,
     app: TestApp,
-    api_clients: Vec<ApiClient>,
-    /// Index of the client that currently owns the users.
+    api_clients: Vec<TestApiKey>,
+    /// Index of the API key that currently owns the users.
     owner: usize,
     users: Vec<Phone>,
     accepted: BTreeSet<(String, String)>,
-    /// Index of the disabled client. Limited to one, since disabling both source and target would lose the users.
+    /// Index of the disabled API key. Limited to one, since disabling both source and target would lose the users.
     disabled: Option<usize>,
 }
 
@@ -54,8 +54,8 @@ impl Model {
     }
 
     async fn state(&self, pair: usize) -> String {
-        let list = self.app.portal.clients.list().await.expect("a store");
-        list.into_iter().find(|line| line.key == self.api_clients[pair].key).expect("a client").state
+        let list = self.app.portal.mfa_api.list().await.expect("a store");
+        list.into_iter().find(|line| line.key == self.api_clients[pair].key).expect("an API key").state
     }
 
     /// Updates `owner` to reflect rotations that committed before being interrupted.
@@ -85,8 +85,8 @@ impl Model {
         (from, (from + 1 + self.below(self.api_clients.len() - 1)) % self.api_clients.len())
     }
 
-    /// Submits one code to all clients concurrently and asserts that at most one accepts it.
-    async fn verify_on_all_clients(&self, user: usize) -> Option<(String, String)> {
+    /// Submits one code to all API keys concurrently and asserts that at most one accepts it.
+    async fn verify_on_all_api_keys(&self, user: usize) -> Option<(String, String)> {
         let phone = &self.users[user];
         let now = self.app.now();
         let code = phone.code(now);
@@ -113,8 +113,8 @@ impl Model {
                 let _ = tokio::join!(self.rotate(one), self.rotate(other));
                 None
             }
-            2 => tokio::join!(self.rotate(one), self.rotate(other), self.verify_on_all_clients(user)).2,
-            _ => tokio::join!(self.rotate(one), self.verify_on_all_clients(user)).1,
+            2 => tokio::join!(self.rotate(one), self.rotate(other), self.verify_on_all_api_keys(user)).2,
+            _ => tokio::join!(self.rotate(one), self.verify_on_all_api_keys(user)).1,
         };
         self.app.store.set_down(false);
         self.record_accepted(accepted_code);
@@ -127,7 +127,7 @@ impl Model {
             }
         }
         self.app.advance(STEP);
-        let accepted_code = self.verify_on_all_clients(user).await;
+        let accepted_code = self.verify_on_all_api_keys(user).await;
         self.record_accepted(accepted_code);
         self.app.advance(STEP);
     }
@@ -138,7 +138,7 @@ impl Model {
         }
     }
 
-    /// Asserts that every user is accessible through some client, retrying rotations or rotating to a new client if
+    /// Asserts that every user is accessible through some API key, retrying rotations or rotating to a new API key if
     /// necessary. Restores the store and clock afterwards.
     async fn assert_users_reachable(&self) {
         let before = self.app.store.snapshot();
@@ -157,14 +157,14 @@ impl Model {
         self.app.clock.set(now);
     }
 
-    async fn finds_all_users(&self, api_clients: &[ApiClient]) -> bool {
+    async fn finds_all_users(&self, api_clients: &[TestApiKey]) -> bool {
         for phone in &self.users {
             let mut is_found = false;
             for pair in api_clients {
                 let answer = try_verify(pair, &phone.id, &phone.code(self.app.now())).await;
                 is_found |= match answer {
                     Err(UseCaseError::Refused(
-                        ClientRefusal::InvalidCredentials | ClientRefusal::Shared(Refusal::NotEnrolled),
+                        MfaApiRefusal::InvalidCredentials | MfaApiRefusal::Shared(Refusal::NotEnrolled),
                     )) => false,
                     Ok(()) | Err(UseCaseError::Refused(_)) => true,
                     Err(UseCaseError::InternalError(error)) => panic!("{error}: {}", self.context()),
@@ -181,13 +181,13 @@ impl Model {
     }
 }
 
-async fn try_verify(pair: &ApiClient, id: &SubjectId, code: &str) -> Result<()> {
-    let clients = &pair.app.portal.clients;
+async fn try_verify(pair: &TestApiKey, id: &SubjectId, code: &str) -> Result<()> {
+    let mfa_api = &pair.app.portal.mfa_api;
     // Uses a separate IP address, so that failed authentications do not throttle the rotations.
-    let caller = clients.authenticate(network(2), &pair.key, &pair.secret).await;
+    let caller = mfa_api.authenticate(network(2), &pair.key, &pair.secret).await;
     let caller = match caller {
-        Err(UseCaseError::Refused(ClientRefusal::TooManyRefusals { .. })) => {
-            return Err(ClientRefusal::InvalidCredentials.into());
+        Err(UseCaseError::Refused(MfaApiRefusal::TooManyRefusals { .. })) => {
+            return Err(MfaApiRefusal::InvalidCredentials.into());
         }
         caller => caller?,
     };

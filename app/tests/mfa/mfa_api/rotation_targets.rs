@@ -1,4 +1,4 @@
-//! API key rotations that are interrupted, run concurrently, or have their target client disabled.
+//! API key rotations that are interrupted, run concurrently, or have their target API key disabled.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -6,15 +6,15 @@ use std::sync::Arc;
 use postern_admin::{ApiKeyRefusal, ApiKeyStatus};
 use postern_core::model::{NextAttempt, Refusal};
 use postern_identity::audit::Actor;
-use postern_mfa_api::{ClientRefusal, Initiator, Result, Rotation, UseCaseError};
+use postern_mfa_api::{Initiator, MfaApiRefusal, Result, Rotation, UseCaseError};
 
 use crate::harness::accounts::BOB;
 use crate::harness::{Interleaved, Options, ResultExt, TestApp};
 use crate::mfa_api::rotation::{assert_users_work, fixture, key_ids};
-use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, SHOP, SharedRefusal, handle};
+use crate::mfa_api::setup::{ADA, MINUTE, Phone, SHOP, SharedRefusal, TestApiKey, handle};
 
 /// Runs a rotation with a store that fails after `calls` calls. Returns whether it completed.
-async fn interrupt_rotation(old: &ApiClient, new: &ApiClient, calls: u64) -> bool {
+async fn interrupt_rotation(old: &TestApiKey, new: &TestApiKey, calls: u64) -> bool {
     old.app.store.fail_after(calls);
     let outcome = old.rotate_to(new).await;
     old.app.store.set_down(false);
@@ -25,13 +25,13 @@ fn is_complete(outcome: &Result<Rotation>) -> bool {
     matches!(outcome, Ok(Rotation { totp_incomplete: 0, keys_incomplete: 0, .. }))
 }
 
-async fn is_authorized(service: &ApiClient) -> bool {
+async fn is_authorized(service: &TestApiKey) -> bool {
     service.authenticate().await.is_ok()
 }
 
-/// Returns whether the client's state is `rotated`, even if the call failed afterwards.
-async fn is_rotated(service: &ApiClient) -> bool {
-    let list = service.app.portal.clients.list().await.expect("a store");
+/// Returns whether the API key's state is `rotated`, even if the call failed afterwards.
+async fn is_rotated(service: &TestApiKey) -> bool {
+    let list = service.app.portal.mfa_api.list().await.expect("a store");
     list.iter().any(|line| line.key == service.key && line.state == "rotated")
 }
 
@@ -77,8 +77,8 @@ async fn target_of_unfinished_rotation_cannot_join_another_rotation() {
         let is_done = is_rotated(&old).await;
         let next_rotation = new.rotate_to(&third).await;
         if has_begun && !is_done {
-            assert_eq!(next_rotation.refusal(), ClientRefusal::RotationUnfinished, "after {calls} calls");
-            assert_eq!(third.rotate_to(&new).await.refusal(), ClientRefusal::RotationUnfinished, "after {calls} calls");
+            assert_eq!(next_rotation.refusal(), MfaApiRefusal::RotationUnfinished, "after {calls} calls");
+            assert_eq!(third.rotate_to(&new).await.refusal(), MfaApiRefusal::RotationUnfinished, "after {calls} calls");
             old.rotate_to(&new).await.done();
             new.rotate_to(&third).await.done();
             assert_users_work(&third, &phones, (id, &mut key)).await;
@@ -88,7 +88,7 @@ async fn target_of_unfinished_rotation_cannot_join_another_rotation() {
         } else {
             // The rotation never started: the source keeps its users.
             assert!(is_complete(&next_rotation), "after {calls} calls");
-            assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::RotatedElsewhere);
+            assert_eq!(old.rotate_to(&new).await.refusal(), MfaApiRefusal::RotatedElsewhere);
             assert_users_work(&old, &phones, (id, &mut key)).await;
             old.rotate_to(&third).await.done();
             assert_users_work(&third, &phones, (id, &mut key)).await;
@@ -110,7 +110,7 @@ async fn opposite_rotations_in_lockstep_have_one_winner_and_one_refusal() {
     assert!(is_complete(&winner));
     assert!(matches!(
         loser,
-        Err(UseCaseError::Refused(ClientRefusal::RotationUnfinished | ClientRefusal::RotatedElsewhere))
+        Err(UseCaseError::Refused(MfaApiRefusal::RotationUnfinished | MfaApiRefusal::RotatedElsewhere))
     ));
 }
 
@@ -122,13 +122,13 @@ async fn rotation_can_be_redirected_when_target_is_disabled() {
         let finished = interrupt_rotation(&old, &new, calls).await;
         let has_begun = !is_authorized(&old).await;
         if finished || is_rotated(&old).await {
-            assert_eq!(old.rotate_to(&third).await.refusal(), ClientRefusal::RotatedElsewhere);
+            assert_eq!(old.rotate_to(&third).await.refusal(), MfaApiRefusal::RotatedElsewhere);
             break;
         }
         let mut users = phones.clone();
         if has_begun {
             // The rotation cannot switch targets while its current target is enabled.
-            assert_eq!(old.rotate_to(&third).await.refusal(), ClientRefusal::RotatedElsewhere, "after {calls} calls");
+            assert_eq!(old.rotate_to(&third).await.refusal(), MfaApiRefusal::RotatedElsewhere, "after {calls} calls");
             // Adds one user to the target and migrates another by accessing it.
             users.push(new.totp_user().await);
             new.app.advance(MINUTE);
@@ -143,8 +143,8 @@ async fn rotation_can_be_redirected_when_target_is_disabled() {
             assert!(matches!(third.verify(&phones[1].id, &used).await.shared_refusal(), Refusal::Replayed { .. }));
         }
         assert_users_work(&third, &users, (id, &mut key)).await;
-        assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
-        assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::InvalidCredentials);
+        assert_eq!(old.authenticate().await.map(drop).refusal(), MfaApiRefusal::InvalidCredentials);
+        assert_eq!(old.rotate_to(&new).await.refusal(), MfaApiRefusal::InvalidCredentials);
     }
 }
 
@@ -175,14 +175,14 @@ async fn disabled_source_can_finish_but_not_redirect_rotation() {
     let (old, new, phones, (id, mut key)) = fixture().await;
     let third = old.app.service(ADA).await;
     interrupt_rotation(&old, &new, 8).await;
-    let list = old.app.portal.clients.list().await.expect("a store");
+    let list = old.app.portal.mfa_api.list().await.expect("a store");
     assert!(list.iter().any(|line| line.key == old.key && line.state == "rotating"));
     old.disable().await;
     new.app.advance(MINUTE);
     new.verify(&phones[0].id, &phones[0].code(new.app.now())).await.done();
-    assert_eq!(old.rotate_to(&third).await.refusal(), ClientRefusal::InvalidCredentials);
+    assert_eq!(old.rotate_to(&third).await.refusal(), MfaApiRefusal::InvalidCredentials);
     assert!(is_complete(&old.rotate_to(&new).await));
-    assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::InvalidCredentials);
+    assert_eq!(old.rotate_to(&new).await.refusal(), MfaApiRefusal::InvalidCredentials);
     assert_users_work(&new, &phones, (id, &mut key)).await;
     new.rotate_to(&third).await.done();
 }
@@ -194,8 +194,8 @@ async fn unfinished_rotation_blocks_hand_overs_and_the_email_settings_of_its_sou
     interrupt_rotation(&old, &new, 8).await;
 
     let keys = old.app.portal.admin.api_keys();
-    for client in [&old, &new] {
-        assert_eq!(keys.hand_over(&handle(client), &BOB).await.refusal(), ApiKeyRefusal::Rotating);
+    for api_key in [&old, &new] {
+        assert_eq!(keys.hand_over(&handle(api_key), &BOB).await.refusal(), ApiKeyRefusal::Rotating);
     }
     assert_eq!(keys.allow_email(&handle(&old), "Shop", 0).await.refusal(), ApiKeyRefusal::Rotating);
 }
@@ -222,7 +222,7 @@ async fn secrets_alone_do_not_finish_the_rotation_of_a_suspended_key() {
     interrupt_rotation(&old, &new, 8).await;
     old.app.portal.admin.api_keys().suspend(&handle(&old)).await.done();
 
-    assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::InvalidCredentials);
+    assert_eq!(old.rotate_to(&new).await.refusal(), MfaApiRefusal::InvalidCredentials);
 
     old.rotate_as(Initiator::Admin(&Actor::ANONYMOUS), &new).await.done();
     assert_users_work(&new, &phones, (id, &mut key)).await;
@@ -235,7 +235,7 @@ async fn only_an_administrator_takes_users_back_from_a_suspended_target() {
     assert!(!interrupt_rotation(&old, &thiefs_key, 25).await);
     old.app.portal.admin.api_keys().suspend(&handle(&thiefs_key)).await.done();
 
-    assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::RotatedElsewhere);
+    assert_eq!(old.rotate_to(&new).await.refusal(), MfaApiRefusal::RotatedElsewhere);
 
     old.rotate_as(Initiator::Admin(&Actor::ANONYMOUS), &new).await.done();
     assert_users_work(&new, &phones, (id, &mut key)).await;
@@ -261,16 +261,16 @@ async fn leavers_rotation_into_an_outside_key_is_named_and_stops() {
 async fn target_of_unfinished_rotation_cannot_be_deleted_before_source() {
     let (old, new, _, _) = fixture().await;
     interrupt_rotation(&old, &new, 8).await;
-    let clients = &old.app.portal.clients;
+    let mfa_api = &old.app.portal.mfa_api;
     assert_eq!(
-        clients.delete_for_admin(&new.key, &Actor::ANONYMOUS).await.refusal(),
-        ClientRefusal::RotationUnfinished
+        mfa_api.delete_for_admin(&new.key, &Actor::ANONYMOUS).await.refusal(),
+        MfaApiRefusal::RotationUnfinished
     );
     assert!(is_authorized(&new).await, "a refusal changes nothing");
-    clients.delete_for_admin(&old.key, &Actor::ANONYMOUS).await.done();
+    mfa_api.delete_for_admin(&old.key, &Actor::ANONYMOUS).await.done();
     assert!(is_authorized(&new).await);
-    clients.delete_for_admin(&new.key, &Actor::ANONYMOUS).await.done();
-    assert_eq!(clients.list().await.expect("a store"), []);
+    mfa_api.delete_for_admin(&new.key, &Actor::ANONYMOUS).await.done();
+    assert_eq!(mfa_api.list().await.expect("a store"), []);
 }
 
 #[tokio::test]
@@ -328,7 +328,7 @@ async fn enrolment_acknowledged_during_rotation_is_not_lost() {
                 new.verify(&phone.id, &phone.code(app.now())).await.done();
             }
             Err(UseCaseError::Refused(refusal)) => {
-                assert_eq!(refusal, ClientRefusal::InvalidCredentials, "with seed {seed}");
+                assert_eq!(refusal, MfaApiRefusal::InvalidCredentials, "with seed {seed}");
             }
             Err(UseCaseError::InternalError(error)) => panic!("{error}"),
         }

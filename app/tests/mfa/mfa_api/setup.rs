@@ -1,4 +1,4 @@
-//! Fixtures for the client API.
+//! Fixtures for the MFA API.
 
 use std::time::Duration;
 
@@ -6,7 +6,7 @@ use postern_core::factor::security_key::{AuthenticationResponse, RegistrationRes
 use postern_core::factor::totp::Setting;
 use postern_core::model::{KeyResponseError, Refusal, Secret, SubjectId, Timestamp};
 use postern_mfa_api::{
-    ApiCredentials, Caller, CeremonyParams, ClientRefusal, CredentialId, Initiator, Preference, Result, Rotation,
+    ApiCredentials, Caller, CeremonyParams, CredentialId, Initiator, MfaApiRefusal, Preference, Result, Rotation,
     TotpEnrolment,
 };
 use postern_testing::Authenticator;
@@ -19,9 +19,9 @@ pub const SHOP: &str = "https://shop.example";
 pub const BANK: &str = "https://login.bank.example";
 pub const MINUTE: Duration = Duration::from_mins(1);
 
-/// An API client with its credentials.
+/// An API key with its credentials.
 #[derive(Clone)]
-pub struct ApiClient {
+pub struct TestApiKey {
     pub app: TestApp,
     pub key: String,
     pub secret: String,
@@ -30,7 +30,7 @@ pub struct ApiClient {
 impl TestApp {
     /// Requests an API key and extracts it from the email.
     pub async fn emailed_api_key(&self, address: &str) -> String {
-        self.portal.clients.request_key(network(1), address, None).await.done();
+        self.portal.mfa_api.request_key(network(1), address, None).await.done();
         self.advance(MINUTE);
         let email = self.take_emails().await.pop().expect("an email").text;
         let key =
@@ -38,14 +38,14 @@ impl TestApp {
         key.expect("a key on a line of its own").to_owned()
     }
 
-    pub async fn service(&self, address: &str) -> ApiClient {
+    pub async fn service(&self, address: &str) -> TestApiKey {
         let key = self.emailed_api_key(address).await;
-        let secret = self.portal.clients.activate(network(1), address, &key).await.done().to_text().expose().clone();
-        ApiClient { app: self.clone(), key, secret }
+        let secret = self.portal.mfa_api.activate(network(1), address, &key).await.done().to_text().expose().clone();
+        TestApiKey { app: self.clone(), key, secret }
     }
 }
 
-impl ApiClient {
+impl TestApiKey {
     pub async fn start() -> Self {
         TestApp::open().await.service(ADA).await
     }
@@ -55,7 +55,7 @@ impl ApiClient {
     }
 
     pub async fn authenticate(&self) -> Result<Caller> {
-        self.app.portal.clients.authenticate(network(1), &self.key, &self.secret).await
+        self.app.portal.mfa_api.authenticate(network(1), &self.key, &self.secret).await
     }
 
     pub async fn caller(&self) -> Caller {
@@ -114,24 +114,24 @@ impl ApiClient {
     }
 
     pub async fn rotate_as(&self, initiator: Initiator<'_>, new: &Self) -> Result<Rotation> {
-        self.app.portal.clients.rotate(initiator, self.pair(), new.pair()).await
+        self.app.portal.mfa_api.rotate(initiator, self.pair(), new.pair()).await
     }
 
     pub async fn disable(&self) {
-        self.app.portal.clients.disable_by_secret(network(1), &self.key, &self.secret).await.done();
+        self.app.portal.mfa_api.disable_by_secret(network(1), &self.key, &self.secret).await.done();
     }
 
-    /// Returns the client's counts of TOTP users, security key users and failures.
+    /// Returns the API key's counts of TOTP users, security key users and failures.
     pub async fn usage(&self) -> (u64, u64, u64) {
-        let owned = self.app.portal.clients.list_owned(&ADA.parse().expect("an address")).await.expect("a store");
-        let owned = owned.into_iter().find(|owned| owned.client.key.to_string() == self.key).expect("this client");
+        let owned = self.app.portal.mfa_api.list_owned(&ADA.parse().expect("an address")).await.expect("a store");
+        let owned = owned.into_iter().find(|owned| owned.api_key.key.to_string() == self.key).expect("this API key");
         (owned.usage.totp, owned.usage.keys, owned.usage.failures)
     }
 }
 
-/// Returns what admins name the client's key by.
-pub fn handle(client: &ApiClient) -> String {
-    client.app.portal.admin.api_keys().handle(&client.key.parse().expect("a key"))
+/// Returns what admins name the API key by.
+pub fn handle(api_key: &TestApiKey) -> String {
+    api_key.app.portal.admin.api_keys().handle(&api_key.key.parse().expect("a key"))
 }
 
 pub fn relying_party(origin: &str) -> RelyingParty {
@@ -190,7 +190,7 @@ fn secs_of(at: Timestamp) -> i64 {
 
 /// Unwraps the refusals that the MFA API shares with the portal.
 pub trait SharedRefusal {
-    /// Unwraps a `ClientRefusal::Shared` error, and panics on anything else.
+    /// Unwraps an `MfaApiRefusal::Shared` error, and panics on anything else.
     fn shared_refusal(self) -> Refusal;
     fn key_error(self) -> KeyResponseError;
 }
@@ -198,8 +198,8 @@ pub trait SharedRefusal {
 impl<T> SharedRefusal for Result<T> {
     fn shared_refusal(self) -> Refusal {
         match self.refusal() {
-            ClientRefusal::Shared(refusal) => refusal,
-            other => panic!("refused by clients: {other:?}"),
+            MfaApiRefusal::Shared(refusal) => refusal,
+            other => panic!("refused by the MFA API: {other:?}"),
         }
     }
 

@@ -1,4 +1,4 @@
-//! TOTP enrolment and verification through the client API.
+//! TOTP enrolment and verification through the MFA API.
 
 use std::time::Duration;
 
@@ -8,13 +8,13 @@ use postern_core::model::{NextAttempt, Refusal, SubjectId};
 use postern_mfa_api::UseCaseError;
 
 use crate::harness::{ResultExt, TestApp};
-use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, SharedRefusal};
+use crate::mfa_api::setup::{ADA, MINUTE, Phone, SharedRefusal, TestApiKey};
 
 const STEP: Duration = Duration::from_secs(30);
 
 #[tokio::test]
 async fn first_totp_code_confirms_enrolment_and_is_single_use() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let phone = Phone::scan(&service.start_totp().await);
     let code = phone.code(service.app.now());
     service.verify(&phone.id, &code).await.done();
@@ -26,7 +26,7 @@ async fn first_totp_code_confirms_enrolment_and_is_single_use() {
 
 #[tokio::test]
 async fn verification_works_when_usage_counters_fail() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let phone = Phone::scan(&service.start_totp().await);
     service.app.store.set_tallies_down(true);
     let wrong = phone.wrong_code(service.app.now());
@@ -38,7 +38,7 @@ async fn verification_works_when_usage_counters_fail() {
 
 #[tokio::test]
 async fn concurrent_uses_of_one_code_succeed_once() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let phone = service.totp_user().await;
     service.app.advance(STEP);
     let code = phone.code(service.app.now());
@@ -48,7 +48,7 @@ async fn concurrent_uses_of_one_code_succeed_once() {
 
 #[tokio::test]
 async fn totp_secret_expires_after_a_day_unless_confirmed() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let left = Phone::scan(&service.start_totp().await);
     let confirmed = service.totp_user().await;
     let late = Phone::scan(&service.start_totp().await);
@@ -63,7 +63,7 @@ async fn totp_secret_expires_after_a_day_unless_confirmed() {
 
 #[tokio::test]
 async fn correct_code_is_throttled_after_five_failures() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let phone = service.totp_user().await;
     service.app.advance(STEP);
     let wrong = phone.wrong_code(service.app.now());
@@ -79,8 +79,8 @@ async fn correct_code_is_throttled_after_five_failures() {
 }
 
 #[tokio::test]
-async fn user_of_other_client_is_not_found_with_equal_store_calls() {
-    let service = ApiClient::start().await;
+async fn user_of_other_api_key_is_not_found_with_equal_store_calls() {
+    let service = TestApiKey::start().await;
     let other = service.app.service(ADA).await;
     let phone = service.totp_user().await;
     other.caller().await;
@@ -99,7 +99,7 @@ async fn user_of_other_client_is_not_found_with_equal_store_calls() {
 
 #[tokio::test]
 async fn removing_user_deletes_records_and_counters() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let before = service.app.store.keys(service.app.now());
     let phone = service.totp_user().await;
     service.verify(&phone.id, &phone.wrong_code(service.app.now())).await.refusal();
@@ -114,7 +114,7 @@ async fn removing_user_deletes_records_and_counters() {
 
 #[tokio::test]
 async fn issuer_and_label_are_validated_and_appear_in_uri() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let caller = service.caller().await;
     let enrolment = caller.begin_totp(Setting::default(), Some("Shop 1"), Some("a b")).await.done();
     assert!(enrolment.provisioning.uri.expose().starts_with("otpauth://totp/Shop%201:a%20b?"), "{enrolment:?}");
@@ -127,7 +127,7 @@ async fn issuer_and_label_are_validated_and_appear_in_uri() {
 }
 
 /// Submits wrong codes, waiting out each backoff. Returns the last backoff.
-async fn submit_wrong_codes(service: &ApiClient, phone: &Phone, count: u32) -> Duration {
+async fn submit_wrong_codes(service: &TestApiKey, phone: &Phone, count: u32) -> Duration {
     let mut wait = Duration::ZERO;
     for _ in 0..count {
         let wrong = phone.wrong_code(service.app.now());
@@ -143,7 +143,7 @@ async fn submit_wrong_codes(service: &ApiClient, phone: &Phone, count: u32) -> D
 
 #[tokio::test]
 async fn backoff_is_capped_at_one_day_without_permanent_lockout() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let phone = service.totp_user().await;
     service.app.advance(STEP);
     let mut waits = vec![submit_wrong_codes(&service, &phone, 49).await];
@@ -156,8 +156,8 @@ async fn backoff_is_capped_at_one_day_without_permanent_lockout() {
 }
 
 #[tokio::test]
-async fn client_can_unblock_only_its_own_users() {
-    let service = ApiClient::start().await;
+async fn api_key_can_unblock_only_its_own_users() {
+    let service = TestApiKey::start().await;
     let other = service.app.service(ADA).await;
     let phone = service.totp_user().await;
     service.app.advance(STEP);
@@ -215,7 +215,7 @@ async fn concurrent_failures_are_each_counted_with_one_store_call() {
 
 #[tokio::test]
 async fn write_failure_does_not_count_correct_code_as_failed_attempt() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let phone = service.totp_user().await;
     service.app.advance(MINUTE);
     let caller = service.caller().await;

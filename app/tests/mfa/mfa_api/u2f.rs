@@ -1,4 +1,4 @@
-//! Legacy U2F through the client API, including U2F keys used with WebAuthn.
+//! Legacy U2F through the MFA API, including U2F keys used with WebAuthn.
 
 use postern_core::factor::security_key::u2f::{RawRegisterResponse, RawSignResponse};
 use postern_core::model::{KeyResponseError, Refusal, SubjectId};
@@ -7,11 +7,11 @@ use postern_testing::{Authenticator, U2fToken};
 use serde_json::{Value, json};
 
 use crate::harness::ResultExt;
-use crate::mfa_api::setup::{ADA, ApiClient, SHOP, SharedRefusal};
+use crate::mfa_api::setup::{ADA, SHOP, SharedRefusal, TestApiKey};
 
 const APP: &str = "https://shop.example/app-id.json";
 
-impl ApiClient {
+impl TestApiKey {
     async fn start_u2f(&self) -> (SubjectId, Value) {
         let app_id = APP.parse().expect("an app id");
         let (id, ceremony) = self.caller().await.begin_u2f(app_id).await.done();
@@ -42,7 +42,7 @@ impl ApiClient {
 
 #[tokio::test]
 async fn u2f_registration_and_sign_challenges_are_single_use() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let mut token = U2fToken::new(1);
     let (id, challenge) = service.start_u2f().await;
     let response = token.register(&challenge, SHOP, |_| {});
@@ -55,7 +55,7 @@ async fn u2f_registration_and_sign_challenges_are_single_use() {
 
 #[tokio::test]
 async fn challenge_is_bound_to_user_and_ceremony_type() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let mut token = U2fToken::new(1);
     let id = service.u2f_user(&mut token).await;
     let other = service.u2f_user(&mut U2fToken::new(2)).await;
@@ -67,7 +67,7 @@ async fn challenge_is_bound_to_user_and_ceremony_type() {
 
 #[tokio::test]
 async fn non_increasing_sign_count_is_rejected() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let mut token = U2fToken::new(1);
     let id = service.u2f_user(&mut token).await;
     let mut copy = token.clone();
@@ -78,7 +78,7 @@ async fn non_increasing_sign_count_is_rejected() {
 
 #[tokio::test]
 async fn u2f_key_works_with_both_webauthn_and_u2f() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let mut token = U2fToken::new(1);
     let id = service.u2f_user(&mut token).await;
     let options = service.start_login(SHOP, &id).await.done();
@@ -90,7 +90,7 @@ async fn u2f_key_works_with_both_webauthn_and_u2f() {
 
 #[tokio::test]
 async fn removing_u2f_user_also_removes_their_webauthn_keys() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let mut token = U2fToken::new(1);
     let mut key = Authenticator::new(2);
     let id = service.u2f_user(&mut token).await;
@@ -102,8 +102,8 @@ async fn removing_u2f_user_also_removes_their_webauthn_keys() {
 }
 
 #[tokio::test]
-async fn user_without_u2f_key_or_of_other_client_is_not_found() {
-    let service = ApiClient::start().await;
+async fn user_without_u2f_key_or_of_other_api_key_is_not_found() {
+    let service = TestApiKey::start().await;
     let other = service.app.service(ADA).await;
     let mut token = U2fToken::new(1);
     let u2f = service.u2f_user(&mut token).await;

@@ -1,4 +1,4 @@
-//! WebAuthn through the client API, with client-supplied relying parties.
+//! WebAuthn through the MFA API, with caller-supplied relying parties.
 
 use futures::future::join;
 use postern_core::model::{KeyResponseError, Refusal, SubjectId};
@@ -7,11 +7,11 @@ use postern_testing::Authenticator;
 use tokio::task::yield_now;
 
 use crate::harness::{ResultExt, TestApp};
-use crate::mfa_api::setup::{ADA, ApiClient, BANK, MINUTE, SHOP, SharedRefusal, user};
+use crate::mfa_api::setup::{ADA, BANK, MINUTE, SHOP, SharedRefusal, TestApiKey, user};
 
 #[tokio::test]
 async fn key_works_only_for_its_own_relying_party() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let mut first_key = Authenticator::new(1);
     let mut second_key = Authenticator::new(2);
     let id = service.register(SHOP, None, &mut first_key).await.done();
@@ -29,7 +29,7 @@ async fn key_works_only_for_its_own_relying_party() {
 
 #[tokio::test]
 async fn response_for_other_relying_party_is_rejected() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let mut key = Authenticator::new(1);
     let (id, options) = service.start_registration(SHOP, None).await.done();
     let response = key.create(&options, SHOP, |_| {});
@@ -40,7 +40,7 @@ async fn response_for_other_relying_party_is_rejected() {
 
 #[tokio::test]
 async fn ceremony_is_single_use_and_bound_to_user() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let mut key = Authenticator::new(1);
     let id = service.register(SHOP, None, &mut key).await.done();
     let other = service.register(SHOP, None, &mut Authenticator::new(2)).await.done();
@@ -51,8 +51,8 @@ async fn ceremony_is_single_use_and_bound_to_user() {
 }
 
 #[tokio::test]
-async fn credential_is_unique_per_client_and_relying_party() {
-    let service = ApiClient::start().await;
+async fn credential_is_unique_per_api_key_and_relying_party() {
+    let service = TestApiKey::start().await;
     let other = service.app.service(ADA).await;
     let mut key = Authenticator::new(1);
     let id = service.register(SHOP, None, &mut key).await.done();
@@ -64,7 +64,7 @@ async fn credential_is_unique_per_client_and_relying_party() {
 
 #[tokio::test]
 async fn removing_last_key_deletes_user_and_frees_credential() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let mut first_key = Authenticator::new(1);
     let mut second_key = Authenticator::new(2);
     let id = service.register(SHOP, None, &mut first_key).await.done();
@@ -117,7 +117,7 @@ async fn newly_registered_key_survives_concurrent_removal_of_last_key() {
 /// Fails each store call in turn and asserts that the result matches the stored state.
 async fn assert_removal_result_matches_state(is_single_key: bool) {
     for calls in 0..50 {
-        let service = ApiClient::start().await;
+        let service = TestApiKey::start().await;
         let id = service.register(SHOP, None, &mut Authenticator::new(1)).await.done();
         let mut key = Authenticator::new(2);
         service.register(SHOP, Some(id), &mut key).await.done();
@@ -146,14 +146,14 @@ async fn committed_removal_succeeds_despite_store_failure() {
 }
 
 #[tokio::test]
-async fn user_of_other_client_is_not_found() {
-    let service = ApiClient::start().await;
+async fn user_of_other_api_key_is_not_found() {
+    let service = TestApiKey::start().await;
     let other = service.app.service(ADA).await;
     let mut key = Authenticator::new(1);
     let id = service.register(SHOP, None, &mut key).await.done();
     for id in [id, SubjectId::from([7; 16])] {
         assert_eq!(other.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
-        // User IDs are scoped to the client, so this creates a separate user.
+        // User IDs are scoped to the API key, so this creates a separate user.
         other.start_registration(SHOP, Some(id)).await.done();
         assert_eq!(other.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
         other.caller().await.remove_user(&id).await.done();
@@ -163,7 +163,7 @@ async fn user_of_other_client_is_not_found() {
 
 #[tokio::test]
 async fn user_without_key_expires_after_a_day() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let (id, _) = service.start_registration(SHOP, None).await.done();
     service.app.advance(MINUTE * 60 * 23);
     service.start_registration(SHOP, Some(id)).await.done();
@@ -176,7 +176,7 @@ async fn user_without_key_expires_after_a_day() {
 
 #[tokio::test]
 async fn non_increasing_sign_count_is_rejected() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     let mut key = Authenticator::new(1);
     let id = service.register(SHOP, None, &mut key).await.done();
     let mut copy = key.clone();
@@ -186,7 +186,7 @@ async fn non_increasing_sign_count_is_rejected() {
 
 #[tokio::test]
 async fn resident_key_preference_is_passed_to_creation_options() {
-    let service = ApiClient::start().await;
+    let service = TestApiKey::start().await;
     for (resident_key, expected) in [(Preference::Preferred, "preferred"), (Preference::Discouraged, "discouraged")] {
         let user = CeremonyParams { resident_key, ..user(SHOP) };
         let enrolment = service.caller().await.begin_registration(&user, None).await.done();

@@ -75,7 +75,7 @@ fn quick_start(area: &Area, server: &Server) -> Option<AnyView> {
                 <h2>"Quick start"</h2>
                 <p>"Paste the commands into Bash. You need curl, jq and oathtool, which stands in for the user’s app."</p>
                 <ol>
-                    <li><a href=Page::CLIENTS.path()>"Create an API key"</a>", and set the two variables."</li>
+                    <li><a href=Page::API_KEYS.path()>"Create an API key"</a>", and set the two variables."</li>
                     <li><a href=enrol_url>"Create a secret"</a>". Show its QR code and store the "<code>"uuid"</code>"."</li>
                     <li><a href=verify_url>"Verify a code"</a>" at every sign-in."</li>
                     <li>

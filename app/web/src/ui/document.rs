@@ -176,7 +176,7 @@ impl Document<'_> {
     }
 
     fn is_in_footer(&self, tool: &Link) -> bool {
-        !self.lists_tools_in_header || tool.path == Page::CLIENTS.path()
+        !self.lists_tools_in_header || tool.path == Page::API_KEYS.path()
     }
 
     /// Returns the URL of the link "Sign in". It keeps the return address, because it is on the way.
@@ -198,7 +198,7 @@ pub fn tools(features: Features, walkthrough: Page, is_signed_in: bool) -> Vec<L
         (features.walkthrough, t!("layout-walkthrough"), walkthrough),
         (features.vault, t!("layout-vault"), Page::VAULT),
         (features.quorum, t!("layout-quorum"), Page::QUORUM),
-        (features.mfa_api, t!("layout-api-keys"), Page::CLIENTS),
+        (features.mfa_api, t!("layout-api-keys"), Page::API_KEYS),
     ];
     let usable = tools.into_iter().filter(|(availability, ..)| availability.check(is_signed_in).is_ok());
     usable.map(|(_, label, page)| Link { label, path: page.path() }).collect()

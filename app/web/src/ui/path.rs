@@ -80,7 +80,7 @@ crate::pages! {
     TOTP = "/totp";
     HOTP = "/hotp";
     SECURITY_KEYS = "/security-keys";
-    CLIENTS = "/clients";
+    API_KEYS = "/clients";
     VAULT = "/vault";
     QUORUM = "/quorum";
     OUTBOX = "/outbox";

@@ -8,7 +8,7 @@ use postern_admin::{AccountSummary, DirectoryRequest, RunResult};
 use postern_core::model::{ApiKey, EmailAddress, GroupName, Language, Role, Secret, UserName};
 use postern_directory::{EntryProblem, Progress};
 use postern_identity::settings::parse::from_str;
-use postern_mfa_api::{PortableClient, PortableUser};
+use postern_mfa_api::{PortableApiKey, PortableUser};
 use postern_web::ui::decode_text;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -32,15 +32,16 @@ pub enum Request {
     Audit(AuditCommand),
     Gate(GateCommand),
     ApiKeys(ApiKeysCommand),
-    /// Imports users for an API client, creating the client if necessary.
+    /// Imports users for an API key, creating the key if necessary.
     Import {
         key: ApiKey,
         secret: Secret<String>,
-        client: Option<PortableClient>,
+        #[serde(rename = "client")]
+        api_key: Option<PortableApiKey>,
         users: Vec<PortableUser>,
         dry_run: bool,
     },
-    /// Streams an API client and its users as JSON Lines.
+    /// Streams an API key and its users as JSON Lines.
     Export {
         key: ApiKey,
         secret: Secret<String>,
@@ -365,7 +366,8 @@ pub enum ApiKeysCommand {
     #[command(after_help = examples(&["api-keys allow-email $KEY --name Shop --per-day 500"]))]
     AllowEmail {
         #[command(flatten)]
-        client: ApiKeyArg,
+        #[serde(rename = "client")]
+        api_key: ApiKeyArg,
         /// The service's name in its emails. Required unless the limit is 0
         #[arg(long = "name", value_name = "NAME")]
         service: Option<String>,

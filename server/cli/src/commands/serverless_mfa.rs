@@ -9,8 +9,8 @@ use ctr::cipher::{KeyIvInit as _, StreamCipher as _};
 use data_encoding::{BASE64, BASE64URL_NOPAD};
 use postern_core::factor::security_key::u2f::AppIdError;
 use postern_core::factor::security_key::{Bytes, PortableKey, RelyingParty};
-use postern_core::model::{ApiKey, ClientOptions, Secret, SubjectId};
-use postern_mfa_api::{PortableClient, PortableKeys, PortableTotp, PortableUser};
+use postern_core::model::{ApiKey, ApiKeyOptions, Secret, SubjectId};
+use postern_mfa_api::{PortableApiKey, PortableKeys, PortableTotp, PortableUser};
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -24,7 +24,7 @@ const RP_ID_MISSING: &str =
 
 /// A decoded DynamoDB item.
 pub enum Record {
-    Client(PortableClient),
+    ApiKey(PortableApiKey),
     User(PortableUser),
     OtherApiKey,
     WithoutFactor,
@@ -44,7 +44,7 @@ impl ServerlessMfa<'_> {
         let is_key = |key: &str| key.parse::<ApiKey>().as_ref() == Ok(self.key);
         match (text(item, "apiKey"), text(item, "value")) {
             (Some(owner), _) if is_key(owner) => self.user(item, errors),
-            (None, Some(key)) if is_key(key) => self.client(item).map(Record::Client),
+            (None, Some(key)) if is_key(key) => self.api_key(item).map(Record::ApiKey),
             (None, None) => {
                 errors.push("it is not a record of serverless-mfa-api".to_owned());
                 Ok(Record::WithoutFactor)
@@ -54,15 +54,15 @@ impl ServerlessMfa<'_> {
     }
 
     /// Decodes an API key record and verifies the secret against its hash.
-    fn client(&self, item: &Value) -> Result<PortableClient> {
+    fn api_key(&self, item: &Value) -> Result<PortableApiKey> {
         let hash = text(item, "hashedApiSecret").context("the API key was never activated")?;
         let is_valid = bcrypt::verify(self.secret.expose(), hash).unwrap_or(false);
         ensure!(is_valid, "the API secret does not match the API key");
         let email = text(item, "email").and_then(|email| email.parse().ok());
         let email = email.context("the record of the API key has no valid email address")?;
         // Callers of serverless-mfa-api expect 401 for a failed verification.
-        let options = ClientOptions { refuses_with_401: true, ..ClientOptions::default() };
-        Ok(PortableClient { key: self.key.clone(), email, verifier: None, options })
+        let options = ApiKeyOptions { refuses_with_401: true, ..ApiKeyOptions::default() };
+        Ok(PortableApiKey { key: self.key.clone(), email, verifier: None, options })
     }
 
     fn user(&self, item: &Value, errors: &mut Vec<String>) -> Result<Record> {
@@ -342,7 +342,7 @@ mod tests {
         let email = json!({ "S": "ops@shop.example" });
         let item = |hash: &str| json!({ "value": key, "email": email, "hashedApiSecret": { "S": hash } });
         assert!(
-            matches!(read(SECRET, None, &item(hash)).0, Ok(Record::Client(client)) if client.key.to_string() == KEY)
+            matches!(read(SECRET, None, &item(hash)).0, Ok(Record::ApiKey(api_key)) if api_key.key.to_string() == KEY)
         );
         assert!(read("0123456789abcdef0123456789abcdef", None, &item(hash)).0.is_err());
         assert!(read(SECRET, None, &item("")).0.is_err_and(|error| error.to_string().contains("never activated")));

@@ -15,7 +15,7 @@ use postern_core::model::{
 };
 use postern_directory::{LinkStatus, LinkView};
 use postern_identity::audit::Verification;
-use postern_mfa_api::ClientSummary;
+use postern_mfa_api::ApiKeySummary;
 use postern_platform::shell;
 use postern_setup::IssuedSetupLink;
 use postern_sso::oidc::DeviceView;
@@ -138,11 +138,11 @@ pub fn credentials(key: &ApiKey, secret: &Secret<String>) -> String {
 }
 
 pub fn rotation(counts: &RotationCounts, drop_old: bool) -> String {
-    let RotationCounts { changed, newest, of_clients, contended: _, unreadable } = counts;
+    let RotationCounts { changed, newest, of_api_keys, contended: _, unreadable } = counts;
     let days = OLD_KEY_GRACE_PERIOD.as_secs() / 86_400;
     let lines = [
         (true, format!("Re-encrypted {changed} records; {newest} already used the newest master key.")),
-        (*of_clients > 0, format!("{of_clients} records of the MFA API are encrypted with API secrets instead.")),
+        (*of_api_keys > 0, format!("{of_api_keys} records of the MFA API are encrypted with API secrets instead.")),
         (
             *unreadable > 0,
             format!("{unreadable} records cannot be decrypted with any master key: run `postern doctor`."),
@@ -213,26 +213,28 @@ pub fn groups(groups: &BTreeMap<GroupName, BTreeSet<String>>) -> String {
     table(["GROUP", "ACCOUNT"], rows)
 }
 
-pub fn api_keys(clients: &[ClientSummary]) -> String {
-    let row = |client: &ClientSummary| {
-        let emails = match &client.email_permission {
-            Some(allowed) => format!("{} of {} ({})", client.emails_today, allowed.per_day, sanitize(&allowed.service)),
-            None => client.emails_today.to_string(),
+pub fn api_keys(api_keys: &[ApiKeySummary]) -> String {
+    let row = |api_key: &ApiKeySummary| {
+        let emails = match &api_key.email_permission {
+            Some(allowed) => {
+                format!("{} of {} ({})", api_key.emails_today, allowed.per_day, sanitize(&allowed.service))
+            }
+            None => api_key.emails_today.to_string(),
         };
         [
-            client.key.clone(),
-            address(&client.address),
-            client.state.clone(),
-            or_never(client.activated_at.as_deref()),
-            or_never(client.last_used_at.as_deref()),
-            client.totp.to_string(),
-            client.webauthn.to_string(),
-            client.failures.to_string(),
+            api_key.key.clone(),
+            address(&api_key.address),
+            api_key.state.clone(),
+            or_never(api_key.activated_at.as_deref()),
+            or_never(api_key.last_used_at.as_deref()),
+            api_key.totp.to_string(),
+            api_key.webauthn.to_string(),
+            api_key.failures.to_string(),
             emails,
         ]
     };
     let header = ["KEY", "ADDRESS", "STATE", "ACTIVATED", "LAST USED", "TOTP", "KEYS", "REFUSED", "EMAILS TODAY"];
-    table(header, clients.iter().map(row))
+    table(header, api_keys.iter().map(row))
 }
 
 /// Formats rows as columns with equal widths, as a terminal shows them (Unicode Standard Annex #11).
@@ -447,7 +449,7 @@ mod tests {
 
     #[test]
     fn api_keys_are_formatted_as_table() {
-        let client = ClientSummary {
+        let api_key = ApiKeySummary {
             key: "ab".repeat(20),
             address: display_address("ada@example.org"),
             state: "waiting".to_owned(),
@@ -461,7 +463,7 @@ mod tests {
             emails_today: 7,
         };
         assert_eq!(
-            api_keys(&[client]),
+            api_keys(&[api_key]),
             "KEY                                       ADDRESS          STATE    ACTIVATED  LAST USED  TOTP  KEYS  REFUSED  EMAILS TODAY\n\
              abababababababababababababababababababab  ada@example.org  waiting  never      never      0     12    3        7 of 500 (Shop)\n"
         );

@@ -11,7 +11,7 @@ use flate2::bufread::MultiGzDecoder;
 use postern_config::Config;
 use postern_core::model::typed_text::token_chars;
 use postern_core::model::{ApiKey, ApiSecret, Secret};
-use postern_mfa_api::{ImportSummary, PortableClient, PortableUser, SkippedItem};
+use postern_mfa_api::{ImportSummary, PortableApiKey, PortableUser, SkippedItem};
 use serde::Serialize;
 use serde_json::{Deserializer, Value};
 
@@ -87,7 +87,7 @@ pub struct ImportArgs {
     files: Vec<PathBuf>,
 }
 
-/// Prints an API client and its users as JSON Lines. The output is incomplete if the command fails.
+/// Prints an API key and its users as JSON Lines. The output is incomplete if the command fails.
 pub(super) async fn export(portal: &dyn Portal, config: &Config, credentials: ApiKeyCredentials) -> Result<()> {
     let print = |reply| match reply {
         Reply::Chunk(lines) => Ok(io::stdout().write_all(lines.as_bytes())?),
@@ -108,10 +108,10 @@ pub(super) async fn import(
     let key = credentials.api_key;
     let spinner = progress::spinner("Reading");
     let format = ServerlessMfa { key: &key, secret: &secret, rp_id: rp_id.as_deref() };
-    let ImportData { client, users, mut report } = ImportData::read(&files, &format)?;
+    let ImportData { api_key, users, mut report } = ImportData::read(&files, &format)?;
     drop(spinner);
 
-    let add_hint = |error: anyhow::Error| match client {
+    let add_hint = |error: anyhow::Error| match api_key {
         None if error.is::<Failure>() => anyhow!("{error}; the files do not describe the API key either"),
         _ => error,
     };
@@ -120,11 +120,11 @@ pub(super) async fn import(
     let mut remaining = users.into_iter();
     let bar = progress::bar("Importing", total as u64);
 
-    // Always send at least one batch, so that the API client is created.
+    // Always send at least one batch, so that the API key is created.
     loop {
         let users = next_batch(&mut remaining);
-        let client = client.clone();
-        let request = Request::Import { key: key.clone(), secret: secret.clone(), client, users, dry_run };
+        let api_key = api_key.clone();
+        let request = Request::Import { key: key.clone(), secret: secret.clone(), api_key, users, dry_run };
         report.imported += fetch::<ImportSummary>(portal, config, request).await.map_err(add_hint)?;
 
         bar.set_position((total - remaining.len()) as u64);
@@ -153,7 +153,7 @@ fn next_batch(users: &mut impl Iterator<Item = PortableUser>) -> Vec<PortableUse
 /// The data parsed from the import files for one API key.
 #[derive(Default)]
 struct ImportData {
-    client: Option<PortableClient>,
+    api_key: Option<PortableApiKey>,
     users: Vec<PortableUser>,
     report: Report,
 }
@@ -194,7 +194,7 @@ impl ImportData {
         let uuid = text(item, "uuid");
         let mut left_out = Vec::new();
         match format.read(item, &mut left_out)? {
-            Record::Client(client) => self.client = Some(client),
+            Record::ApiKey(api_key) => self.api_key = Some(api_key),
             Record::User(user) => self.users.push(user),
             Record::OtherApiKey => self.report.of_other_keys += 1,
             Record::WithoutFactor if left_out.is_empty() => self.report.without_factor += 1,
@@ -208,11 +208,11 @@ impl ImportData {
 
     /// Parses and adds a line of `postern api-keys export` output.
     fn add_line(&mut self, mut line: Value, key: &ApiKey, record: &str) -> Result<()> {
-        if let Some(client) = line.get_mut("client").map(Value::take) {
-            let client: PortableClient = serde_json::from_value(client)
+        if let Some(api_key) = line.get_mut("client").map(Value::take) {
+            let api_key: PortableApiKey = serde_json::from_value(api_key)
                 .map_err(|error| anyhow!("{record}: the API key cannot be read: {error}"))?;
-            ensure!(client.key == *key, "{record}: this export belongs to a different API key");
-            self.client = Some(client);
+            ensure!(api_key.key == *key, "{record}: this export belongs to a different API key");
+            self.api_key = Some(api_key);
             return Ok(());
         }
         match serde_json::from_value(line) {

@@ -110,13 +110,13 @@ async fn store_calls_per_route_match_budget() {
     assert_eq!(response.location().as_deref(), Some(PASSKEY_OFFER));
     meter.record("sign-in by TOTP");
 
-    let (key, secret) = portal.client().await;
+    let (key, secret) = portal.api_key().await;
     let mut service = Service { http: portal.browser().await, key, secret, network: None };
     let enrolment = service.post("/totp", json!({})).await.expect(200);
     let phone = Phone::scan(enrolment["otpAuthUrl"].as_str().expect("a link"));
     let validate = format!("/totp/{}/validate", enrolment["uuid"].as_str().expect("an id"));
     let wrong = json!({ "code": phone.wrong_code_at(portal.now()) });
-    // Warm-up: an API client's first request makes an extra store call to update its last-used time.
+    // Warm-up: an API key's first request makes an extra store call to update its last-used time.
     service.post(&validate, json!({ "code": phone.code_at(portal.now()) })).await.expect(200);
     portal.clock.advance(Duration::from_secs(30));
     meter.skip();

@@ -12,7 +12,7 @@ const HAND_OVER: &str = "/forms/admin/api-keys/hand-over";
 /// Creates a key of Grace's, and returns its handle.
 pub async fn create_key(app: &TestApp) -> String {
     let owner = GRACE.parse().expect("an address");
-    let (key, _) = app.services().clients.create_for_admin(&owner, &Actor::ANONYMOUS).await.expect("a key");
+    let (key, _) = app.services().mfa_api.create_for_admin(&owner, &Actor::ANONYMOUS).await.expect("a key");
     app.services().admin.api_keys().handle(&key)
 }
 

@@ -342,13 +342,13 @@ mod slow {
         services.sample_company.create().await.expect("a company");
         let owners = [ZOE, ADDRESS].map(|address| address.parse::<EmailAddress>().expect("an address"));
         for owner in &owners {
-            services.clients.create_for_admin(owner, &Actor::ANONYMOUS).await.expect("a key");
+            services.mfa_api.create_for_admin(owner, &Actor::ANONYMOUS).await.expect("a key");
         }
 
         services.sample_company.reset().await.expect("a new company");
 
         for (owner, count) in owners.iter().zip([0, 1]) {
-            assert_eq!(services.clients.list_owned(owner).await.expect("a list").len(), count, "{owner}");
+            assert_eq!(services.mfa_api.list_owned(owner).await.expect("a list").len(), count, "{owner}");
         }
     }
 }

@@ -10,7 +10,7 @@ use reqwest::Method;
 use serde_json::json;
 use testkit::browser::{Browser, TestResponse};
 use testkit::faulty_store::{FailureMode, FaultyStore};
-use testkit::portal::{OAUTH_ENDPOINTS, OIDC_PAGES, TestPortal, needs_client_auth, route_table};
+use testkit::portal::{OAUTH_ENDPOINTS, OIDC_PAGES, TestPortal, needs_api_key, route_table};
 use testkit::visit::{begin_totp, forms, verify_totp};
 use tracing_subscriber::fmt::MakeWriter;
 
@@ -188,18 +188,18 @@ async fn requests() -> Vec<(Method, String, &'static str)> {
         .collect()
 }
 
-/// Sends a same-origin request, with client credentials if given.
+/// Sends a same-origin request, with an API key and secret if given.
 async fn send(
     browser: &mut Browser,
     method: &Method,
     path: &str,
     body: &'static str,
-    client: Option<&(String, String)>,
+    api_key: Option<&(String, String)>,
 ) -> TestResponse {
     let content_type = if path.starts_with("/api/") { "application/json" } else { "application/x-www-form-urlencoded" };
     let mut request =
         with_user_hash(browser.request(method.clone(), path), path).header("content-type", content_type).body(body);
-    if let Some((key, secret)) = client {
+    if let Some((key, secret)) = api_key {
         for (name, value) in [
             ("apikey", key.as_str()),
             ("apisecret", secret),
@@ -235,20 +235,20 @@ async fn fail_every_store_call(mode: FailureMode, assert: fn(&TestResponse, &str
     visitor.get("/").await.page(200, "Four ways to prove it’s you");
     begin_totp(&mut visitor).await;
     visitor.post_form(forms::CHECK, &[("code", "1")]).await;
-    let client = portal.client().await;
+    let api_key = portal.api_key().await;
     // The first use records its time, which may fail without failing the request.
-    portal.portal.clients.authenticate(Network::LOCAL, &client.0, &client.1).await.expect("valid credentials");
+    portal.portal.mfa_api.authenticate(Network::LOCAL, &api_key.0, &api_key.1).await.expect("valid credentials");
     // Generates the signing keys, which is too slow to repeat for every call.
     visitor.get("/oidc/jwks").await.expect(200);
     let before = store.inner.snapshot();
     for (method, path, body) in all_requests {
-        let client = needs_client_auth(&path).then_some(&client);
+        let api_key = needs_api_key(&path).then_some(&api_key);
         for call in 0..MAX_CALLS {
             store.inner.restore_snapshot(&before);
             let mut browser = visitor.clone();
             store.fail_at(call, mode);
             let post_commit_errors = ErrorLog::post_commit_errors();
-            let response = send(&mut browser, &method, &path, body, client).await;
+            let response = send(&mut browser, &method, &path, body, api_key).await;
             if !store.disarm() {
                 assert!(response.status < 500, "{method} {path}: {response:?}");
                 assert!(call > 0, "{method} {path} does without the store");

@@ -22,7 +22,7 @@ async fn send_wrong_code(service: &mut Service, user: &str, phone: &Phone, now: 
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn internal_hosts_serve_client_api_but_not_pages() {
+async fn internal_hosts_serve_mfa_api_but_not_pages() {
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_INTERNAL_HOSTS", "mfa-api, 10.0.0.5")]).await;
     let status = async |method: &str, path: &str, host: &str| {
         let request =
@@ -41,7 +41,7 @@ async fn internal_hosts_serve_client_api_but_not_pages() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn http_status_for_throttled_codes_is_configurable_per_client() {
+async fn http_status_for_throttled_codes_is_configurable_per_api_key() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut service = service(&app).await;
     let (user, phone) = begin_totp(&mut service, json!({})).await;
@@ -64,7 +64,7 @@ async fn http_status_for_throttled_codes_is_configurable_per_client() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn enrolment_ttl_is_configurable_per_client() {
+async fn enrolment_ttl_is_configurable_per_api_key() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut service = service(&app).await;
     let (expired_user, _) = begin_totp(&mut service, json!({})).await;
@@ -109,7 +109,7 @@ async fn secret_of_a_key_that_was_handed_over_gets_no_key_of_the_new_owner() {
     signed_in(&app, GRACE).await;
     let keys = app.services().admin.api_keys();
     let handle =
-        postern_identity::ApiKeys::handle(&*app.services().clients.ownership, &leaver.key.parse().expect("a key"));
+        postern_identity::ApiKeys::handle(&*app.services().mfa_api.ownership, &leaver.key.parse().expect("a key"));
     keys.hand_over(&handle, &GRACE).await.expect("a new owner");
 
     app.advance(31);

@@ -1,4 +1,4 @@
-//! Invalid client API headers: credentials are checked first, and errors identify the offending header.
+//! Invalid MFA API headers: credentials are checked first, and errors identify the offending header.
 
 use reqwest::header::HeaderValue;
 use reqwest::{Method, RequestBuilder};
@@ -10,8 +10,8 @@ use testkit::service::SHOP;
 
 use crate::web::input::api::{Sender, example, headers, name};
 
-/// Returns the routes that require client credentials.
-fn client_routes(sender: &Sender) -> Vec<(Method, String, Value)> {
+/// Returns the routes that require API key credentials.
+fn mfa_api_routes(sender: &Sender) -> Vec<(Method, String, Value)> {
     let mut operations = sender.operations();
     operations.retain(|(_, _, operation)| operation["security"][0].get("apiSecret").is_some());
     assert!(operations.len() >= 14, "{operations:?}");
@@ -57,10 +57,10 @@ on_each_store! {
     async fn authentication_precedes_input_validation(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut sender = Sender::new(&app).await;
-        let [key, secret] = [0, 1].map(|item| sender.client[item].clone());
+        let [key, secret] = [0, 1].map(|item| sender.api_key[item].clone());
         let wrong_secret = ("x-mfa-apisecret", secret.1.chars().rev().collect());
         let wrong_key = ("x-mfa-apikey", key.1.replace(|c: char| c.is_ascii_digit(), "a"));
-        for route in client_routes(&sender) {
+        for route in mfa_api_routes(&sender) {
             // The requests also lack the relying party headers and have an invalid body, but the 401 takes precedence.
             for pair in [
                 vec![], vec![key.clone()], vec![secret.clone()], vec![key.clone(), wrong_secret.clone()], vec![wrong_key.clone(), secret.clone()],
@@ -81,7 +81,7 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut sender = Sender::new(&app).await;
         let mut sent = 0;
-        for route in client_routes(&sender) {
+        for route in mfa_api_routes(&sender) {
             let header_names: Vec<String> = headers(&route.2).filter(|item| item.get("example").is_some()).map(|item| name(item).to_owned()).collect();
             for header in header_names {
                 let required = headers(&route.2).any(|item| name(item) == header && is_required(&route.2, item));
@@ -94,7 +94,7 @@ on_each_store! {
                     values.extend([vec![], vec![b"".as_slice()], vec![b"  "]]);
                 }
                 for value in values {
-                    let request = with_headers(request_without(&sender, &route, &header), &sender.client);
+                    let request = with_headers(request_without(&sender, &route, &header), &sender.api_key);
                     let request = value.iter().fold(request, |request, item| request.header(&header, HeaderValue::from_bytes(item).expect("a value")));
                     let problem = send(&mut sender, &route, request).await.problem(400, "bad-setting");
                     assert!(problem["detail"].as_str().is_some_and(|detail| detail.contains(&header)), "{header} {value:?}: {problem}");
@@ -109,7 +109,7 @@ on_each_store! {
     async fn error_detail_identifies_invalid_relying_party_header(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut sender = Sender::new(&app).await;
-        for route in client_routes(&sender) {
+        for route in mfa_api_routes(&sender) {
             if headers(&route.2).all(|item| name(item) != "x-mfa-RPID") {
                 continue;
             }
@@ -117,7 +117,7 @@ on_each_store! {
                 ("x-mfa-RPID", "https://shop.example"), ("x-mfa-RPID", "Shop.example"), ("x-mfa-RPID", "192.0.2.1"),
                 ("x-mfa-RPOrigin", "http://shop.example"), ("x-mfa-RPOrigin", "https://shop.example.evil.example"), ("x-mfa-RPOrigin", "null"),
             ] {
-                let request = with_headers(request_without(&sender, &route, header), &sender.client).header(header, value);
+                let request = with_headers(request_without(&sender, &route, header), &sender.api_key).header(header, value);
                 let problem = send(&mut sender, &route, request).await.problem(400, "bad-setting");
                 assert!(problem["detail"].as_str().is_some_and(|detail| detail.contains(header)), "{header} {value}: {problem}");
             }
@@ -128,17 +128,17 @@ on_each_store! {
     async fn malformed_uuid_matches_no_user(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut sender = Sender::new(&app).await;
-        for route in client_routes(&sender) {
+        for route in mfa_api_routes(&sender) {
             if headers(&route.2).all(|item| name(item) != "x-mfa-UserUUID") {
                 continue;
             }
             for value in ["ada", "{0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70}", "0f8b6c1e5d0a4b7e9f3c2a6d8e4b1c70"] {
-                let request = with_headers(request_without(&sender, &route, "x-mfa-UserUUID"), &sender.client).header("x-mfa-UserUUID", value);
+                let request = with_headers(request_without(&sender, &route, "x-mfa-UserUUID"), &sender.api_key).header("x-mfa-UserUUID", value);
                 let response = send(&mut sender, &route, request).await;
                 // Deleting an unknown user succeeds.
                 match (route.0.as_str(), route.1.ends_with("/user")) {
                     ("DELETE", true) => assert_eq!(response.status, 204, "{response:?}"),
-                    // At registration the client chooses the id, so its format is validated.
+                    // At registration the service chooses the id, so its format is validated.
                     ("POST", _) if route.1.ends_with("/register") => {
                         assert!(response.problem(400, "bad-setting").is_object());
                     }

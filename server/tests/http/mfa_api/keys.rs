@@ -144,7 +144,7 @@ on_each_store! {
         assert!(!with_wrong_secret.is_authorized().await);
     }
 
-    async fn client_api_ignores_session_cookie(backend: Backend) {
+    async fn mfa_api_ignores_session_cookie(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = app.browser();
         browser.open("/").await.page(200, "Four ways to prove it’s you");
@@ -195,7 +195,7 @@ on_each_store! {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn client_api_creates_no_session() {
+async fn mfa_api_creates_no_session() {
     let mut app = TestApp::open(Backend::redis()).await;
     let mut service = service(&app).await;
     totp_user(&app, &mut service).await;
@@ -230,7 +230,7 @@ async fn concurrent_activations_on_two_processes_return_one_secret() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn suspended_client_is_rejected_immediately_by_every_process() {
+async fn suspended_api_key_is_rejected_immediately_by_every_process() {
     let mut app = TestApp::open(Backend::redis()).await;
     let second = app.spawn_process();
     let mut service = service(&app).await;

@@ -86,7 +86,7 @@ async fn create_key(browser: &mut Browser) -> (String, String) {
     (page.texts("#api-key").concat(), page.texts("#api-secret").concat())
 }
 
-/// Makes a client API request with these credentials.
+/// Makes an MFA API request with these credentials.
 pub async fn call(app: &TestApp, key: &str, secret: &str) -> TestResponse {
     let mut client = app.api_client();
     let request = client.request(Method::POST, "/api/v1/mfa/totp").json(&serde_json::json!({}));

@@ -29,7 +29,7 @@ async fn rotate(browser: &mut Browser, old: &Credentials, new: &Credentials) -> 
     browser.post(&page, forms::ROTATE, &rotation_fields(old, new)).await
 }
 
-/// Posts to the client API with these credentials.
+/// Posts to the MFA API with these credentials.
 async fn api_post(app: &TestApp, (key, secret): &Credentials, path: &str, body: Value) -> TestResponse {
     let mut client = app.api_client();
     let request = client.request(Method::POST, &format!("/api/v1/mfa{path}")).json(&body);

@@ -1,4 +1,4 @@
-//! Client API: concurrent requests, and user enumeration across clients.
+//! MFA API: concurrent requests, and user enumeration across API keys.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -94,16 +94,16 @@ on_each_store! {
 }
 
 #[tokio::test]
-async fn other_clients_user_is_indistinguishable_from_unknown_user() {
+async fn other_api_keys_user_is_indistinguishable_from_unknown_user() {
     let store = Arc::new(MemoryStore::default());
     let portal = TestPortal::new(store.clone(), true).await;
-    let new_client = async || {
+    let new_api_key = async || {
         portal.clock.advance(Duration::from_hours(1));
-        let (key, secret) = portal.client().await;
+        let (key, secret) = portal.api_key().await;
         Service { http: portal.browser().await, key, secret, network: None }
     };
-    let mut owner = new_client().await;
-    let mut other = new_client().await;
+    let mut owner = new_api_key().await;
+    let mut other = new_api_key().await;
     let (user, phone) = testkit::mfa_api::begin_totp(&mut owner, json!({})).await;
     owner.post(&validate_path(&user), json!({ "code": phone.code_at(portal.now()) })).await.expect(200);
     let mut validate = async |user: &str| {
@@ -112,7 +112,7 @@ async fn other_clients_user_is_indistinguishable_from_unknown_user() {
         response.problem(404, "not-enrolled");
         (response.body, response.headers.len(), store.calls() - before)
     };
-    // Warm-up: an API client's first request makes an extra store call to update its last-used time.
+    // Warm-up: an API key's first request makes an extra store call to update its last-used time.
     validate(UNKNOWN_ID).await;
     assert_eq!(validate(&user).await, validate(UNKNOWN_ID).await);
 }

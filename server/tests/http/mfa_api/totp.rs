@@ -120,7 +120,7 @@ on_each_store! {
         service.post(&validate_path(&user), json!({ "code": code })).await.expect(200);
     }
 
-    async fn client_can_unblock_only_its_own_users(backend: Backend) {
+    async fn api_key_can_unblock_only_its_own_users(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
         let mut other = service_for(&app, "bob@example.org").await;
@@ -165,7 +165,7 @@ on_each_store! {
         assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), empty_list);
     }
 
-    async fn unknown_deleted_or_other_clients_user_returns_404(backend: Backend) {
+    async fn unknown_deleted_or_other_api_keys_user_returns_404(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
         let mut other = service_for(&app, "bob@example.org").await;

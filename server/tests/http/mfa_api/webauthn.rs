@@ -251,7 +251,7 @@ on_each_store! {
         begin(&mut service, LOGIN, BANK, Some(&user)).await.problem(404, "not-enrolled");
     }
 
-    async fn user_of_other_client_is_not_found(backend: Backend) {
+    async fn user_of_other_api_key_is_not_found(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
         let mut other = service_for(&app, "bob@example.org").await;
@@ -265,7 +265,7 @@ on_each_store! {
         let path = format!("/webauthn/credential/{hash}");
         other.call_with_headers(Method::DELETE, &path, Value::Null, &headers).await.problem(404, "not-enrolled");
         other.call_with_headers(Method::DELETE, "/webauthn/user", Value::Null, &headers).await.expect(204);
-        // User ids are scoped per API client, so the same id refers to a different user here.
+        // User ids are scoped per API key, so the same id refers to a different user here.
         let other_options = begin(&mut other, REGISTER, SHOP, Some(&user)).await.expect(200);
         assert_eq!(other_options["publicKey"]["excludeCredentials"], json!([]));
         begin(&mut other, LOGIN, SHOP, Some(&user)).await.problem(404, "not-enrolled");

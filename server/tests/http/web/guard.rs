@@ -214,7 +214,7 @@ mod slow {
             for sender in same_origin.into_iter().chain(no_headers) {
                 store.restore_snapshot(&before);
                 let response = send(&mut visitor.clone(), &method, &path, sender).await;
-                // Client API routes return 401 without credentials.
+                // MFA API routes return 401 without credentials.
                 let rejected = if needs_credentials(&path) { vec![403, 421] } else { vec![403, 421, 401] };
                 assert!(!rejected.contains(&response.status) && response.status < 500, "{method} {path}: {response:?}");
             }

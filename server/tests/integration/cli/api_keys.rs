@@ -41,19 +41,19 @@ fn exercise_commands(postern: &Postern, key: &str, secret: &str) {
 
 #[tokio::test]
 async fn api_key_commands_work_with_a_running_portal_on_the_embedded_store() {
-    let (postern, key, secret) = Postern::embedded().await.with_client().await;
+    let (postern, key, secret) = Postern::embedded().await.with_api_key().await;
     exercise_commands(&postern.running(), &key, &secret);
 }
 
 #[tokio::test]
 async fn api_key_commands_work_on_the_embedded_store_while_no_portal_runs() {
-    let (postern, key, secret) = Postern::embedded().await.with_client().await;
+    let (postern, key, secret) = Postern::embedded().await.with_api_key().await;
     exercise_commands(&postern, &key, &secret);
 }
 
 #[tokio::test]
 async fn suspended_key_fails_authentication_and_is_rotated_with_its_users() {
-    let (postern, key, secret) = Postern::embedded().await.with_client().await;
+    let (postern, key, secret) = Postern::embedded().await.with_api_key().await;
     assert!(postern.accepts_credentials(&key, &secret).await);
     postern.api_keys(&["suspend", &key]).expect("the command succeeds");
     assert!(!postern.accepts_credentials(&key, &secret).await);
@@ -112,13 +112,13 @@ mod slow {
 
     #[tokio::test]
     async fn api_key_commands_work_with_a_running_portal_on_redis() {
-        let (postern, key, secret) = Postern::redis().with_client().await;
+        let (postern, key, secret) = Postern::redis().with_api_key().await;
         exercise_commands(&postern.running(), &key, &secret);
     }
 
     #[tokio::test]
     async fn api_key_commands_work_on_redis_while_no_portal_runs() {
-        let (postern, key, secret) = Postern::redis().with_client().await;
+        let (postern, key, secret) = Postern::redis().with_api_key().await;
         exercise_commands(&postern, &key, &secret);
     }
 }

@@ -29,7 +29,7 @@ pub fn restore(postern: &Postern, file: &std::path::Path, flags: &[&str]) -> (i3
 async fn assert_migrates(from: Postern, to: Postern) {
     let from = from.with_account().await;
     let to = to.with_frozen_clock();
-    let (from, key, secret) = from.with_client().await;
+    let (from, key, secret) = from.with_api_key().await;
     let from = from.running();
     let file = back_up(&from);
     let (status, output) = restore(&to, &file, &["--check"]);
@@ -89,7 +89,7 @@ async fn backup_move_and_restore_fail_while_server_is_running() {
 #[tokio::test]
 async fn restore_preserves_later_revocations_unless_discard_newer_is_set() {
     for postern in [Postern::embedded().await, Postern::redis()] {
-        let (postern, key, secret) = postern.with_account().await.with_client().await;
+        let (postern, key, secret) = postern.with_account().await.with_api_key().await;
         let file = back_up(&postern);
         let replace = || {
             let (status, output) = restore(&postern, &file, &["--replace"]);

@@ -5,7 +5,7 @@ use testkit::terminal::Terminal;
 
 #[tokio::test]
 async fn long_running_commands_show_progress_only_on_a_terminal() {
-    let (postern, key, secret) = Postern::embedded().await.with_account().await.with_client().await;
+    let (postern, key, secret) = Postern::embedded().await.with_account().await.with_api_key().await;
     let dir = postern.process.data_dir();
     std::fs::write(dir.join("secret"), secret).expect("a file");
     let export = postern.api_keys(&["export", "--api-key", &key, "--secret-file", "secret"]).expect("an export");

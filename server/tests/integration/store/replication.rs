@@ -94,7 +94,7 @@ mod slow {
 
     #[tokio::test]
     async fn request_with_nothing_to_do_gets_503_without_a_replica() {
-        let (postern, key, secret) = Postern::redis().with_client().await;
+        let (postern, key, secret) = Postern::redis().with_api_key().await;
         let (postern, replica) = start_replicated(postern).await;
         let mut client = Browser::api_client(postern.process.address, &postern.process.origin());
         let mut send = async |method: Method, path: &str| {

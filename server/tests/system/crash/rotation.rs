@@ -11,7 +11,7 @@ use postern::app;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{Network, SubjectId};
 use postern_core::port::{Clock as _, Key, Store};
-use postern_mfa_api::Clients;
+use postern_mfa_api::MfaApi;
 use postern_platform::SystemClock;
 use serde_json::{Value, json};
 use testkit::browser::Browser;
@@ -50,9 +50,9 @@ struct Instances {
     _redis: Option<RedisServer>,
 }
 
-/// A summary of one client's stored records.
+/// A summary of one API key's stored records.
 #[derive(Debug)]
-struct ClientRecords {
+struct ApiKeyRecords {
     users: usize,
     /// The ids of the keys that encrypt the records.
     encryption_key_ids: BTreeSet<Vec<u8>>,
@@ -73,17 +73,17 @@ impl Instances {
         Self { postern: Process::start(&settings), second, mail, _redis: redis }
     }
 
-    /// Registers an API client. Also returns the client id used in its store keys.
+    /// Registers an API key. Also returns the API key id used in its store keys.
     async fn service(&mut self, address: &str) -> (Service, String) {
         let api_client = Browser::api_client(self.postern.address, ORIGIN);
         let service = Service::register(&api_client, &self.mail, address).await;
         let line: Value = serde_json::from_str(&self.postern.wait_for_line("\"activated\"")).expect("JSON");
-        (service, line["client"].as_str().expect("a client").to_owned())
+        (service, line["client"].as_str().expect("an API key").to_owned())
     }
 
-    /// Opens the client service directly. With the embedded store, the portal must be stopped.
-    async fn clients(&self) -> Clients {
-        app::open_for_command(&self.postern.config()).await.expect("a portal").clients.clone()
+    /// Opens the MFA API directly. With the embedded store, the portal must be stopped.
+    async fn mfa_api(&self) -> MfaApi {
+        app::open_for_command(&self.postern.config()).await.expect("a portal").mfa_api.clone()
     }
 }
 
@@ -92,12 +92,12 @@ async fn write_count(metrics: SocketAddr) -> u64 {
     Scrape::fetch(metrics).await.sum("postern_store_duration_seconds_count", &[("operation", "commit")])
 }
 
-async fn client_records(store: &dyn Store, client: &str) -> ClientRecords {
+async fn api_key_records(store: &dyn Store, api_key: &str) -> ApiKeyRecords {
     let now = SystemClock.now();
     let mut encryption_key_ids = BTreeSet::new();
     let mut users = 0;
     for kind in ["totp", "keys", "credential"] {
-        let name = format!("{kind}/{client}");
+        let name = format!("{kind}/{api_key}");
         for slot in store.slots(&name, now).await.expect("the store responds") {
             let key = Key::new(slot, &name);
             let Some(stored) = store.load(&key, now).await.expect("the store responds") else { continue };
@@ -105,7 +105,7 @@ async fn client_records(store: &dyn Store, client: &str) -> ClientRecords {
             users += usize::from(kind == "totp");
         }
     }
-    ClientRecords { users, encryption_key_ids }
+    ApiKeyRecords { users, encryption_key_ids }
 }
 
 fn unix_time() -> u64 {
@@ -135,9 +135,9 @@ where
 }
 
 /// Creates users without the HTTP API, which would render a QR code for each.
-async fn create_users(clients: Clients, service: &Service, count: usize) -> Vec<User> {
+async fn create_users(mfa_api: MfaApi, service: &Service, count: usize) -> Vec<User> {
     let from = Network::from(std::net::IpAddr::from([192, 0, 2, 1]));
-    let caller = Arc::new(clients.authenticate(from, &service.key, &service.secret).await.expect("a client"));
+    let caller = Arc::new(mfa_api.authenticate(from, &service.key, &service.secret).await.expect("an API key"));
     run_concurrently(count, |number| {
         let caller = Arc::clone(&caller);
         async move {
@@ -179,7 +179,7 @@ async fn assert_users_intact(service: &Service, users: Vec<User>) {
 async fn rotate_and_kill(
     app: &mut Instances,
     (old, new): (&Service, &Service),
-    client_ids: (&str, &str),
+    api_key_ids: (&str, &str),
     users: usize,
 ) {
     let seed = std::env::var("POSTERN_KILL_SEED").ok().and_then(|seed| seed.parse().ok());
@@ -206,8 +206,8 @@ async fn rotate_and_kill(
             break;
         }
         let store = app.postern.store().await;
-        let source = client_records(&*store, client_ids.0).await;
-        let target = client_records(&*store, client_ids.1).await;
+        let source = api_key_records(&*store, api_key_ids.0).await;
+        let target = api_key_records(&*store, api_key_ids.1).await;
         drop(store);
         println!("killed with {} users at the source, {} at the target", source.users, target.users);
         assert!(source.users + target.users >= users, "{source:?} {target:?}");
@@ -240,7 +240,7 @@ async fn check_chained_rotation(redis: Option<RedisServer>) {
     let (new, to) = app.service("bob@example.org").await;
     let (third, _) = app.service("eve@example.org").await;
     app.postern.kill();
-    let users = create_users(app.clients().await, &old, USER_COUNT).await;
+    let users = create_users(app.mfa_api().await, &old, USER_COUNT).await;
     app.postern.start_again();
     rotate_and_kill(&mut app, (&old, &new), (&from, &to), USER_COUNT).await;
 
@@ -273,9 +273,9 @@ async fn check_resumed_rotation(redis: Option<RedisServer>) {
     let (new, to) = app.service("bob@example.org").await;
     app.postern.kill();
     let started_at = Instant::now();
-    let users = create_users(app.clients().await, &old, count).await;
+    let users = create_users(app.mfa_api().await, &old, count).await;
     println!("{count} users after {:?}", started_at.elapsed());
-    let before = client_records(&*app.postern.store().await, &from).await;
+    let before = api_key_records(&*app.postern.store().await, &from).await;
     assert_eq!((before.users, before.encryption_key_ids.len()), (count, 1));
     app.postern.start_again();
     rotate_and_kill(&mut app, (&old, &new), (&from, &to), count).await;
@@ -293,8 +293,8 @@ async fn check_resumed_rotation(redis: Option<RedisServer>) {
 
     app.postern.kill();
     let store = app.postern.store().await;
-    let source = client_records(&*store, &from).await;
-    let target = client_records(&*store, &to).await;
+    let source = api_key_records(&*store, &from).await;
+    let target = api_key_records(&*store, &to).await;
     assert_eq!((source.users, source.encryption_key_ids.len(), target.users), (0, 0, count));
     assert!(
         target.encryption_key_ids.is_disjoint(&before.encryption_key_ids),

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use futures::future::try_join_all;
 use postern_core::engine::{InternalError, Paged, Transaction};
 use postern_core::model::Permission::{ManageApplications, ReadAccounts};
-use postern_core::model::{ApiKey, Client, EmailAddress, EmailPermission, Issuer, SuspensionCause, UserId};
+use postern_core::model::{ApiKey, ApiKeyRecord, EmailAddress, EmailPermission, Issuer, SuspensionCause, UserId};
 use postern_identity::accounts::{UserRepository, address_of, tables};
 use postern_identity::audit::{Action, AuditEvent, AuditLog};
 use postern_identity::email::AccountChange;
@@ -63,21 +63,21 @@ impl ApiKeyService {
         self.admin.require(ReadAccounts)?;
 
         let is_match = filter.predicate();
-        let mut clients: Vec<Client> = Vec::new();
+        let mut api_keys: Vec<ApiKeyRecord> = Vec::new();
         for _ in 0..MAX_SEARCHED_PAGES {
             let page = self.keys.page(cursor).await?;
-            clients.extend(page.items.into_iter().filter(&is_match));
+            api_keys.extend(page.items.into_iter().filter(&is_match));
             cursor = page.next;
-            if cursor.is_none() || clients.len() > PAGE_SIZE {
+            if cursor.is_none() || api_keys.len() > PAGE_SIZE {
                 break;
             }
         }
 
-        if clients.len() > PAGE_SIZE {
-            clients.truncate(PAGE_SIZE);
-            cursor = clients.last().map(|client| self.handle(&client.key));
+        if api_keys.len() > PAGE_SIZE {
+            api_keys.truncate(PAGE_SIZE);
+            cursor = api_keys.last().map(|api_key| self.handle(&api_key.key));
         }
-        Ok(Paged { items: self.views(clients).await?, next: cursor })
+        Ok(Paged { items: self.views(api_keys).await?, next: cursor })
     }
 
     /// Returns a key that can still be changed.
@@ -87,9 +87,9 @@ impl ApiKeyService {
     /// `NotFound` or `Ended`. Also fails if the admin may not read accounts.
     pub async fn get(&self, handle: &str) -> Result<ApiKeyView> {
         self.admin.require(ReadAccounts)?;
-        let client = self.load(&mut self.backend.begin(), handle).await?;
-        let account = self.find_owner(&client.address).await?;
-        Ok(self.view(client, account).await?)
+        let api_key = self.load(&mut self.backend.begin(), handle).await?;
+        let account = self.find_owner(&api_key.address).await?;
+        Ok(self.view(api_key, account).await?)
     }
 
     /// Returns the keys that work or are being rotated, and would stop if these accounts were disabled or deleted.
@@ -102,9 +102,10 @@ impl ApiKeyService {
 
         let mut views = Vec::new();
         for account in self.repository.load_accounts(accounts).await? {
-            let mut clients = self.keys.of_account(account.id, &account.user).await?;
-            clients.retain(|client| matches!(ApiKeyStatus::of(client), ApiKeyStatus::Active | ApiKeyStatus::Rotating));
-            views.extend(try_join_all(clients.into_iter().map(|client| self.view(client, Some(account.id)))).await?);
+            let mut api_keys = self.keys.of_account(account.id, &account.user).await?;
+            api_keys
+                .retain(|api_key| matches!(ApiKeyStatus::of(api_key), ApiKeyStatus::Active | ApiKeyStatus::Rotating));
+            views.extend(try_join_all(api_keys.into_iter().map(|api_key| self.view(api_key, Some(account.id)))).await?);
         }
         Ok(views)
     }
@@ -119,10 +120,10 @@ impl ApiKeyService {
 
         let mut tx = self.backend.begin();
         loop {
-            let mut client = self.load(&mut tx, handle).await?;
-            if matches!(client.suspended_by, None | Some(SuspensionCause::Report)) {
-                client.suspended_by = Some(SuspensionCause::Admin);
-                self.save(&mut tx, &client, self.event(Action::ApiKeySuspended, &client)).await?;
+            let mut api_key = self.load(&mut tx, handle).await?;
+            if matches!(api_key.suspended_by, None | Some(SuspensionCause::Report)) {
+                api_key.suspended_by = Some(SuspensionCause::Admin);
+                self.save(&mut tx, &api_key, self.event(Action::ApiKeySuspended, &api_key)).await?;
             }
             if tx.commit().await?.is_done() {
                 return Ok(());
@@ -140,11 +141,11 @@ impl ApiKeyService {
 
         let mut tx = self.backend.begin();
         loop {
-            let mut client = self.load(&mut tx, handle).await?;
-            if !client.is_suspended() {
+            let mut api_key = self.load(&mut tx, handle).await?;
+            if !api_key.is_suspended() {
                 return Ok(());
             }
-            let owner = match self.repository.address_owner(&mut tx, &client.address).await? {
+            let owner = match self.repository.address_owner(&mut tx, &api_key.address).await? {
                 Some(id) => tx.get(&tables::user(id)).await?,
                 None => None,
             };
@@ -152,10 +153,10 @@ impl ApiKeyService {
                 return Err(ApiKeyRefusal::OwnerDisabled.into());
             }
 
-            client.is_owner_disabled = false;
-            client.owner_ends_at = owner.and_then(|user| user.ends_at());
-            client.suspended_by = None;
-            self.save(&mut tx, &client, self.event(Action::ApiKeyResumed, &client)).await?;
+            api_key.is_owner_disabled = false;
+            api_key.owner_ends_at = owner.and_then(|user| user.ends_at());
+            api_key.suspended_by = None;
+            self.save(&mut tx, &api_key, self.event(Action::ApiKeyResumed, &api_key)).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }
@@ -173,22 +174,22 @@ impl ApiKeyService {
 
         let mut tx = self.backend.begin();
         loop {
-            let mut client = self.load(&mut tx, handle).await?;
+            let mut api_key = self.load(&mut tx, handle).await?;
             // The rotation has taken the permission from this key, so a change here would have no effect.
-            if client.rotated.is_some() {
+            if api_key.rotated.is_some() {
                 return Err(ApiKeyRefusal::Rotating.into());
             }
-            if client.email_permission == permission {
+            if api_key.email_permission == permission {
                 return Ok(());
             }
 
-            let [(old_name, old_limit), (name, limit)] = [&client.email_permission, &permission]
+            let [(old_name, old_limit), (name, limit)] = [&api_key.email_permission, &permission]
                 .map(|it| it.as_ref().map(|it| (it.service.as_str(), it.per_day.to_string())).unzip());
-            let event = self.event(Action::ApiKeyEmailCodesChanged, &client);
+            let event = self.event(Action::ApiKeyEmailCodesChanged, &api_key);
             let event = event.change("name", old_name, name).change("per_day", old_limit.as_deref(), limit.as_deref());
 
-            client.set_email_permission(permission.clone());
-            self.save(&mut tx, &client, event).await?;
+            api_key.set_email_permission(permission.clone());
+            self.save(&mut tx, &api_key, event).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }
@@ -206,27 +207,28 @@ impl ApiKeyService {
 
         let mut tx = self.backend.begin();
         loop {
-            let mut client = self.load(&mut tx, handle).await?;
+            let mut api_key = self.load(&mut tx, handle).await?;
             let mut edit = self.targets.edit(&mut tx, id).await?;
             let is_active = edit.user.has_proved_address() && !edit.user.is_disabled_or_ended(tx.now);
             let address = address_of(&edit.user)?.filter(|_| is_active).ok_or(ApiKeyRefusal::InactiveRecipient)?;
 
             // An account can still reserve an address that it has forgotten, and whose keys it has thereby lost.
             let history = account_mut(&mut edit.user)?.address_history();
-            let is_remembered = client.is_owned_by(&address) || history.iter().any(|former| client.is_owned_by(former));
-            if is_remembered && self.repository.address_owner(&mut tx, &client.address).await? == Some(id) {
+            let is_remembered =
+                api_key.is_owned_by(&address) || history.iter().any(|former| api_key.is_owned_by(former));
+            if is_remembered && self.repository.address_owner(&mut tx, &api_key.address).await? == Some(id) {
                 return Err(ApiKeyRefusal::SameOwner.into());
             }
 
-            let event = self.event(Action::ApiKeyHandedOver, &client);
-            let notification = Some(AccountChange::ApiKeyReceived(client.key.prefix().to_owned()));
-            let former = client.address.clone();
+            let event = self.event(Action::ApiKeyHandedOver, &api_key);
+            let notification = Some(AccountChange::ApiKeyReceived(api_key.key.prefix().to_owned()));
+            let former = api_key.address.clone();
             let change = account_mut(&mut edit.user)?.changes.advance(tx.now);
             // The upkeep may not have disabled the former owner yet.
-            client.is_owner_disabled |= client.has_owner_ended(tx.now);
-            client.owner_ends_at = edit.user.ends_at();
-            client.hand_over(address, Some(Issuer { account: id, change, token: None }));
-            match self.keys.hand_over(&mut tx, &client, &former).await? {
+            api_key.is_owner_disabled |= api_key.has_owner_ended(tx.now);
+            api_key.owner_ends_at = edit.user.ends_at();
+            api_key.hand_over(address, Some(Issuer { account: id, change, token: None }));
+            match self.keys.hand_over(&mut tx, &api_key, &former).await? {
                 HandOver::Staged => self.targets.save(&mut tx, edit, Change { event, notification }).await?,
                 HandOver::Rotating => return Err(ApiKeyRefusal::Rotating.into()),
                 HandOver::TooManyKeys => return Err(ApiKeyRefusal::TooMany.into()),
@@ -238,20 +240,20 @@ impl ApiKeyService {
         }
     }
 
-    async fn load(&self, tx: &mut Transaction<'_>, handle: &str) -> Result<Client> {
-        let found = self.keys.get(tx, handle).await?.filter(|client| client.activated.is_some());
-        let client = found.ok_or(ApiKeyRefusal::NotFound)?;
-        if ApiKeyStatus::of(&client).has_ended() { Err(ApiKeyRefusal::Ended.into()) } else { Ok(client) }
+    async fn load(&self, tx: &mut Transaction<'_>, handle: &str) -> Result<ApiKeyRecord> {
+        let found = self.keys.get(tx, handle).await?.filter(|api_key| api_key.activated.is_some());
+        let api_key = found.ok_or(ApiKeyRefusal::NotFound)?;
+        if ApiKeyStatus::of(&api_key).has_ended() { Err(ApiKeyRefusal::Ended.into()) } else { Ok(api_key) }
     }
 
-    async fn save(&self, tx: &mut Transaction<'_>, client: &Client, event: AuditEvent) -> Result<()> {
+    async fn save(&self, tx: &mut Transaction<'_>, api_key: &ApiKeyRecord, event: AuditEvent) -> Result<()> {
         self.admin.authorise_again(tx).await?;
-        self.keys.put(tx, client)?;
+        self.keys.put(tx, api_key)?;
         Ok(self.audit.stage(tx, event)?)
     }
 
-    fn event(&self, action: Action, client: &Client) -> AuditEvent {
-        self.admin.event(action).address(&client.address).detail(client.key.prefix())
+    fn event(&self, action: Action, api_key: &ApiKeyRecord) -> AuditEvent {
+        self.admin.event(action).address(&api_key.address).detail(api_key.key.prefix())
     }
 
     async fn find_owner(&self, address: &EmailAddress) -> Result<Option<UserId>, InternalError> {
@@ -260,47 +262,47 @@ impl ApiKeyService {
     }
 
     /// Describes keys, and looks up each of their owners once.
-    async fn views(&self, clients: Vec<Client>) -> Result<Vec<ApiKeyView>, InternalError> {
+    async fn views(&self, api_keys: Vec<ApiKeyRecord>) -> Result<Vec<ApiKeyView>, InternalError> {
         let addresses: BTreeMap<_, _> =
-            clients.iter().map(|client| (client.address.normalized(), &client.address)).collect();
+            api_keys.iter().map(|api_key| (api_key.address.normalized(), &api_key.address)).collect();
         let accounts = try_join_all(addresses.values().map(|address| self.find_owner(address))).await?;
         let owners: BTreeMap<_, _> = addresses.into_keys().zip(accounts).collect();
 
-        let views = clients.into_iter().map(|client| {
-            let account = owners[&client.address.normalized()];
-            self.view(client, account)
+        let views = api_keys.into_iter().map(|api_key| {
+            let account = owners[&api_key.address.normalized()];
+            self.view(api_key, account)
         });
         try_join_all(views).await
     }
 
     /// Returns the status of a key. That of a rotation's target also depends on its source.
-    async fn status(&self, client: &Client) -> Result<ApiKeyStatus, InternalError> {
-        let status = ApiKeyStatus::of(client);
-        let (ApiKeyStatus::Active, Some(incoming)) = (status, &client.incoming) else { return Ok(status) };
+    async fn status(&self, api_key: &ApiKeyRecord) -> Result<ApiKeyStatus, InternalError> {
+        let status = ApiKeyStatus::of(api_key);
+        let (ApiKeyStatus::Active, Some(incoming)) = (status, &api_key.incoming) else { return Ok(status) };
 
         let source = self.keys.get(&mut self.backend.begin(), &self.handle(&incoming.key)).await;
         let source = InternalError::skip_unreadable(source)?;
-        let is_halted = source.is_some_and(|source| source.is_rotating_to(client.id) && source.is_suspended());
+        let is_halted = source.is_some_and(|source| source.is_rotating_to(api_key.id) && source.is_suspended());
         Ok(if is_halted { ApiKeyStatus::SourceSuspended } else { status })
     }
 
-    async fn view(&self, client: Client, account: Option<UserId>) -> Result<ApiKeyView, InternalError> {
-        let usage = self.keys.usage(&client.key).await?;
-        let emails_today = self.keys.emails_today(&client).await?;
-        let status = self.status(&client).await?;
+    async fn view(&self, api_key: ApiKeyRecord, account: Option<UserId>) -> Result<ApiKeyView, InternalError> {
+        let usage = self.keys.usage(&api_key.key).await?;
+        let emails_today = self.keys.emails_today(&api_key).await?;
+        let status = self.status(&api_key).await?;
 
         Ok(ApiKeyView {
-            handle: self.handle(&client.key),
-            prefix: client.key.prefix().to_owned(),
-            owner: client.address.to_punycode(),
+            handle: self.handle(&api_key.key),
+            prefix: api_key.key.prefix().to_owned(),
+            owner: api_key.address.to_punycode(),
             account,
             status,
-            is_handed_over: client.is_handed_over,
+            is_handed_over: api_key.is_handed_over,
             users: usage.users(),
-            email_permission: client.email_permission,
+            email_permission: api_key.email_permission,
             emails_today,
-            last_used_at: client.last_used_at,
-            name: client.name,
+            last_used_at: api_key.last_used_at,
+            name: api_key.name,
         })
     }
 }

@@ -1,6 +1,6 @@
 //! API keys as admins see them. That is never the whole key, which is half of a credential.
 
-use postern_core::model::{Client, ClientState, EmailPermission, SuspensionCause, Timestamp, UserId};
+use postern_core::model::{ApiKeyRecord, ApiKeyState, EmailPermission, SuspensionCause, Timestamp, UserId};
 use postern_identity::search::fold;
 
 /// An activated API key.
@@ -48,18 +48,18 @@ pub enum ApiKeyStatus {
 }
 
 impl ApiKeyStatus {
-    pub(super) fn of(client: &Client) -> Self {
+    pub(super) fn of(api_key: &ApiKeyRecord) -> Self {
         // A disabled key can finish its rotation, so until then admins must be able to suspend and resume it.
-        let is_rotating = client.rotated.as_ref().is_some_and(|rotated| rotated.finished_at.is_none());
-        let state = if is_rotating { ClientState::Rotating } else { client.state() };
+        let is_rotating = api_key.rotated.as_ref().is_some_and(|rotated| rotated.finished_at.is_none());
+        let state = if is_rotating { ApiKeyState::Rotating } else { api_key.state() };
 
-        match (state, client.suspended_by) {
-            (ClientState::Disabled(_), _) => Self::Disabled,
-            (ClientState::Rotated, _) => Self::Replaced,
+        match (state, api_key.suspended_by) {
+            (ApiKeyState::Disabled(_), _) => Self::Disabled,
+            (ApiKeyState::Rotated, _) => Self::Replaced,
             (_, Some(cause)) => Self::Suspended(cause),
-            _ if client.is_owner_disabled => Self::OwnerDisabled,
-            (ClientState::Rotating, None) => Self::Rotating,
-            (ClientState::Active | ClientState::Waiting, None) => Self::Active,
+            _ if api_key.is_owner_disabled => Self::OwnerDisabled,
+            (ApiKeyState::Rotating, None) => Self::Rotating,
+            (ApiKeyState::Active | ApiKeyState::Waiting, None) => Self::Active,
         }
     }
 
@@ -83,16 +83,16 @@ pub struct ApiKeyFilter {
 
 impl ApiKeyFilter {
     /// Returns the test for a key. Keys that were only requested never pass it, because anybody can request one.
-    pub(super) fn predicate(&self) -> impl Fn(&Client) -> bool {
+    pub(super) fn predicate(&self) -> impl Fn(&ApiKeyRecord) -> bool {
         let search = fold(self.search.trim()).into_owned();
-        move |client| {
+        move |api_key| {
             // Matching other parts of the key would reveal it digit by digit.
-            let is_found = client.key.prefix().contains(&search)
-                || client.key.as_str() == search
-                || fold(&client.address.normalized()).contains(&search)
-                || client.name.as_ref().is_some_and(|name| fold(name).contains(&search));
-            let has_status = !self.is_suspended_only || ApiKeyStatus::of(client).is_suspended();
-            client.activated.is_some() && is_found && has_status
+            let is_found = api_key.key.prefix().contains(&search)
+                || api_key.key.as_str() == search
+                || fold(&api_key.address.normalized()).contains(&search)
+                || api_key.name.as_ref().is_some_and(|name| fold(name).contains(&search));
+            let has_status = !self.is_suspended_only || ApiKeyStatus::of(api_key).is_suspended();
+            api_key.activated.is_some() && is_found && has_status
         }
     }
 }

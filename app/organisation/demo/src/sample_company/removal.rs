@@ -89,9 +89,9 @@ async fn remove_account(
 
 /// Keys belong to an address, so the next company would inherit them. The target of an unfinished rotation stays.
 async fn remove_api_keys(simulation: &Simulation, address: &EmailAddress) -> Result<()> {
-    let UseCases { clients, admin, .. } = &simulation.use_cases;
-    for owned in clients.list_owned(address).await? {
-        none_if_refused(clients.delete_for_admin(owned.client.key.as_str(), admin.caller().actor()).await)?;
+    let UseCases { mfa_api, admin, .. } = &simulation.use_cases;
+    for owned in mfa_api.list_owned(address).await? {
+        none_if_refused(mfa_api.delete_for_admin(owned.api_key.key.as_str(), admin.caller().actor()).await)?;
     }
     Ok(())
 }

@@ -18,7 +18,7 @@ use postern_identity::factor_method::FactorAnswer;
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::sessions::SignedIn;
 use postern_identity::{AccountDeletion, Backend, IdentityServices, Settings};
-use postern_mfa_api::Clients;
+use postern_mfa_api::MfaApi;
 use postern_sign_in::factors::email::EmailCodes;
 use postern_sign_in::factors::totp::TotpService;
 use postern_sign_in::factors::webauthn::SecurityKeys;
@@ -36,7 +36,7 @@ pub struct UseCases {
     pub admin: Administration,
     pub identity: Arc<IdentityServices>,
     pub accounts: Accounts,
-    pub clients: Clients,
+    pub mfa_api: MfaApi,
     pub deletion: AccountDeletion,
     pub email_codes: EmailCodes,
     pub sign_in: SignIn,

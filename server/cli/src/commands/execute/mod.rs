@@ -23,7 +23,7 @@ use postern_identity::admission::Invitee;
 use postern_identity::applications::{ApplicationFields, RecipeChoice};
 use postern_identity::audit::Action;
 use postern_identity::people::{AccountOrder, LifecycleState};
-use postern_mfa_api::{ApiCredentials, ClientRefusal, Clients, Initiator, Rotation};
+use postern_mfa_api::{ApiCredentials, Initiator, MfaApi, MfaApiRefusal, Rotation};
 use postern_store::Reads;
 use postern_tasks::upkeep;
 use postern_web::api::ToProblem as _;
@@ -99,7 +99,7 @@ async fn dispatch(
     process: Option<&dyn Process>,
     replies: &Sender<Reply>,
 ) -> Result<Reply, CommandError> {
-    let CommandServices { clients, maintenance, .. } = services;
+    let CommandServices { mfa_api, maintenance, .. } = services;
     let actor = admin.caller().actor();
     // The other requests record their own events.
     if matches!(
@@ -125,20 +125,20 @@ async fn dispatch(
         Request::DirectorySummary => directory::summarize(admin).await?,
         Request::Audit(command) => audit(admin, command, replies).await?,
         Request::Gate(command) => gate(admin, command).await?,
-        Request::ApiKeys(command) => api_keys(clients, admin, command).await?,
+        Request::ApiKeys(command) => api_keys(mfa_api, admin, command).await?,
         Request::RotateApiKey { old_key, old_secret, new_key, new_secret } => {
             let old = ApiCredentials { key: old_key.as_str(), secret: old_secret.expose() };
             let new = ApiCredentials { key: new_key.as_str(), secret: new_secret.expose() };
-            rotation_progress(clients.rotate(Initiator::Admin(actor), old, new).await?)
+            rotation_progress(mfa_api.rotate(Initiator::Admin(actor), old, new).await?)
         }
-        Request::Import { key, secret, client, users, dry_run } => {
+        Request::Import { key, secret, api_key, users, dry_run } => {
             let pair = ApiCredentials { key: &key.to_string(), secret: secret.expose() };
-            Output::done_with(&clients.import(pair, client.as_ref(), users, dry_run, actor).await?)
+            Output::done_with(&mfa_api.import(pair, api_key.as_ref(), users, dry_run, actor).await?)
         }
         Request::Export { key, secret } => {
             let mut export =
-                clients.begin_export(ApiCredentials { key: &key.to_string(), secret: secret.expose() }).await?;
-            let mut lines = text::json_line(&json!({ "client": export.client }));
+                mfa_api.begin_export(ApiCredentials { key: &key.to_string(), secret: secret.expose() }).await?;
+            let mut lines = text::json_line(&json!({ "client": export.api_key }));
             while replies.send(Reply::Chunk(lines)).await.is_ok()
                 && let Some(users) = export.next_page().await?
             {
@@ -353,24 +353,24 @@ async fn apps(
     })
 }
 
-async fn api_keys(clients: &Clients, admin: &Administration, command: ApiKeysCommand) -> Result<Output, CommandError> {
+async fn api_keys(mfa_api: &MfaApi, admin: &Administration, command: ApiKeysCommand) -> Result<Output, CommandError> {
     let service = admin.api_keys();
     let actor = admin.caller().actor();
     let done = |()| Output::done();
 
     Ok(match command {
         ApiKeysCommand::Create { owner } => {
-            let (key, secret) = clients.create_for_admin(&owner, actor).await?;
+            let (key, secret) = mfa_api.create_for_admin(&owner, actor).await?;
             let secret = secret.to_text();
             Output::new(&json!({ "key": key, "secret": secret }), |_| text::credentials(&key, &secret))
         }
-        ApiKeysCommand::List => Output::new(clients.list().await?.as_slice(), text::api_keys),
-        ApiKeysCommand::AllowEmail { client, service: name, per_day } => {
-            done(service.allow_email(&service.handle(&client.key), &name.unwrap_or_default(), per_day).await?)
+        ApiKeysCommand::List => Output::new(mfa_api.list().await?.as_slice(), text::api_keys),
+        ApiKeysCommand::AllowEmail { api_key, service: name, per_day } => {
+            done(service.allow_email(&service.handle(&api_key.key), &name.unwrap_or_default(), per_day).await?)
         }
-        ApiKeysCommand::Suspend(client) => done(service.suspend(&service.handle(&client.key)).await?),
-        ApiKeysCommand::Resume(client) => done(service.resume(&service.handle(&client.key)).await?),
-        ApiKeysCommand::Delete(client) => done(clients.delete_for_admin(client.target.key.as_str(), actor).await?),
+        ApiKeysCommand::Suspend(api_key) => done(service.suspend(&service.handle(&api_key.key)).await?),
+        ApiKeysCommand::Resume(api_key) => done(service.resume(&service.handle(&api_key.key)).await?),
+        ApiKeysCommand::Delete(api_key) => done(mfa_api.delete_for_admin(api_key.target.key.as_str(), actor).await?),
     })
 }
 
@@ -527,26 +527,26 @@ impl From<UseCaseError> for CommandError {
     }
 }
 
-impl From<UseCaseError<ClientRefusal>> for CommandError {
-    fn from(error: UseCaseError<ClientRefusal>) -> Self {
+impl From<UseCaseError<MfaApiRefusal>> for CommandError {
+    fn from(error: UseCaseError<MfaApiRefusal>) -> Self {
         let refusal = match error {
             UseCaseError::InternalError(error) => return error.into(),
             UseCaseError::Refused(refusal) => refusal,
         };
         let message = match &refusal {
-            ClientRefusal::UnknownApiKey => "there is no such API key".to_owned(),
-            ClientRefusal::RotationUnfinished => {
+            MfaApiRefusal::UnknownApiKey => "there is no such API key".to_owned(),
+            MfaApiRefusal::RotationUnfinished => {
                 "a rotation to this key is unfinished: finish it with `api-keys rotate`. Only if it \
                  comes from a stranger's key, delete that key with its remaining users"
                     .to_owned()
             }
-            ClientRefusal::Shared(Refusal::AccountDisabled) => {
+            MfaApiRefusal::Shared(Refusal::AccountDisabled) => {
                 "the owner's account is disabled: enable it, or choose another owner".to_owned()
             }
-            ClientRefusal::InvalidCredentials
-            | ClientRefusal::RotatedElsewhere
-            | ClientRefusal::HandedOver
-            | ClientRefusal::TooManyApiKeys => refusal.to_string(),
+            MfaApiRefusal::InvalidCredentials
+            | MfaApiRefusal::RotatedElsewhere
+            | MfaApiRefusal::HandedOver
+            | MfaApiRefusal::TooManyApiKeys => refusal.to_string(),
             other => format!("refused: {}", other.code()),
         };
         Self::Refused { code: refusal.code(), message }

@@ -24,7 +24,7 @@ pub struct Sender {
     before: String,
     pub description: std::sync::Arc<OpenApi>,
     /// The API key and secret, as headers.
-    pub client: Vec<(&'static str, String)>,
+    pub api_key: Vec<(&'static str, String)>,
     admin_token: String,
     unused_code_request: (String, Value),
 }
@@ -33,28 +33,28 @@ impl Sender {
     pub async fn new(app: &TestApp) -> Self {
         let (mut browser, before) = enrolled_visitor(app).await;
         let description = browser.openapi_document().await;
-        let client = client(app, &mut browser).await;
+        let api_key = api_key(app, &mut browser).await;
         let admin_token =
             create_token(&mut sign_in_admin(app, Some(Role::Administrator)).await, Role::Administrator).await;
         let mut sender = Self {
             browser,
             before,
             description,
-            client,
+            api_key,
             admin_token,
             unused_code_request: (String::new(), Value::Null),
         };
-        let enrolment = sender.send_as_client(&Method::POST, "/api/v1/mfa/totp", json!({})).await.expect(200);
+        let enrolment = sender.send_with_api_key(&Method::POST, "/api/v1/mfa/totp", json!({})).await.expect(200);
         let code = Phone::scan(enrolment["otpAuthUrl"].as_str().expect("a link")).code_at(app.unix_time());
         let uuid = enrolment["uuid"].as_str().expect("a uuid");
         sender.unused_code_request = (format!("/api/v1/mfa/totp/{uuid}/validate"), json!({ "code": code }));
         sender
     }
 
-    /// Sends a request with the client credentials.
-    async fn send_as_client(&mut self, method: &Method, path: &str, body: Value) -> TestResponse {
+    /// Sends a request with the API key credentials.
+    async fn send_with_api_key(&mut self, method: &Method, path: &str, body: Value) -> TestResponse {
         let request = self.browser.request(method.clone(), path).json(&body);
-        let request = self.client.iter().fold(request, |request, (name, value)| request.header(*name, value));
+        let request = self.api_key.iter().fold(request, |request, (name, value)| request.header(*name, value));
         let response = self.browser.send(self.browser.with_browser_headers(request, "/")).await;
         self.description.check(method, path, &response);
         response
@@ -99,8 +99,8 @@ impl Sender {
             request = match scheme.as_str() {
                 // The session cookie is already set, and no gateway key is configured.
                 "session" | "gateway" => request,
-                "apiKey" => request.header("x-mfa-apikey", &self.client[0].1),
-                "apiSecret" => request.header("x-mfa-apisecret", &self.client[1].1),
+                "apiKey" => request.header("x-mfa-apikey", &self.api_key[0].1),
+                "apiSecret" => request.header("x-mfa-apisecret", &self.api_key[1].1),
                 "adminToken" => request.bearer_auth(&self.admin_token),
                 other => panic!("unknown security scheme {other}: add its headers here"),
             };
@@ -112,12 +112,12 @@ impl Sender {
     pub async fn assert_unchanged(mut self) {
         assert_eq!(self.browser.api_get("/session").await.body, self.before);
         let (path, code) = self.unused_code_request.clone();
-        self.send_as_client(&Method::POST, &path, code).await.expect(200);
+        self.send_with_api_key(&Method::POST, &path, code).await.expect(200);
     }
 }
 
-/// Creates an API client and returns its credential headers.
-async fn client(app: &TestApp, browser: &mut Browser) -> Vec<(&'static str, String)> {
+/// Creates an API key and returns its credential headers.
+async fn api_key(app: &TestApp, browser: &mut Browser) -> Vec<(&'static str, String)> {
     let email = "ops@shop.example";
     browser.api_post("/mfa/api-key", json!({ "email": email })).await.expect(204);
     let message = app.mail.wait_for(2).await.pop().expect("an email");

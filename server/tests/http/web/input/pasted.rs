@@ -4,7 +4,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::account::{ADA, Owner, codes_sent_to, factors, forms, new_recovery_codes, pending_sign_in};
 use testkit::app::TestApp;
-use testkit::mfa_api::{begin_totp as begin_client_totp, service, validate_path};
+use testkit::mfa_api::{begin_totp as begin_mfa_api_totp, service, validate_path};
 use testkit::on_each_store;
 use testkit::visit::{begin_totp, forms as visit_forms, request_email_code, verify_totp, visitor};
 
@@ -53,7 +53,7 @@ on_each_store! {
         assert_eq!(crate::sign_in::factors::hotp::verify(&mut browser, &code).await.expect(200)["status"], true);
 
         let mut client = service(&app).await;
-        let (user, phone) = begin_client_totp(&mut client, json!({})).await;
+        let (user, phone) = begin_mfa_api_totp(&mut client, json!({})).await;
         let code = localize_digits(ARABIC, &phone.code_at(app.unix_time()));
         client.post(&validate_path(&user), json!({ "code": code })).await.expect(200);
     }

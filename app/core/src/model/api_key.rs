@@ -1,4 +1,4 @@
-//! Clients: services that call the API to verify second factors of their own users (subjects).
+//! API keys, with which services call the MFA API to verify second factors of their own users (subjects).
 
 use std::fmt;
 use std::str::FromStr;
@@ -11,13 +11,13 @@ use uuid::Uuid;
 
 use super::string_conversions::string_conversions;
 use super::typed_text::token_chars;
-use super::{ClientId, ClientOptions, EmailAddress, EmailPermission, IdError, Issuer, Secret, Timestamp, UserId};
+use super::{ApiKeyId, ApiKeyOptions, EmailAddress, EmailPermission, IdError, Issuer, Secret, Timestamp, UserId};
 
 /// The maximum input length for an API key or secret, in bytes.
 const MAX_PASTED_BYTES: usize = 512;
 
-/// Identifies a client: 160 random bits, written as 40 hexadecimal digits. It is sent by email and grants nothing
-/// without the [`ApiSecret`]. The key of a client that was imported can also be a UUID. Parsing ignores white space,
+/// The value of an API key: 160 random bits, written as 40 hexadecimal digits. It is sent by email and grants nothing
+/// without the [`ApiSecret`]. A key that was imported can also be a UUID. Parsing ignores white space,
 /// invisible characters and case.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
@@ -75,9 +75,9 @@ fn hyphenated_uuid(text: &str) -> Result<Uuid, IdError> {
     Uuid::parse_str(text).ok().filter(|_| is_hyphenated).ok_or(IdError)
 }
 
-/// Authenticates a client and decrypts its records: 256 random bits, written as padded base64. The secret of a client
-/// that was imported can also be a text of 32 characters, whose bytes are used as they are. The server stores only a
-/// verifier derived from it.
+/// Authenticates an API key and decrypts its records: 256 random bits, written as padded base64. The secret of an API
+/// key that was imported can also be a text of 32 characters, whose bytes are used as they are. The server stores only
+/// a verifier derived from it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ApiSecret(Secret<[u8; 32]>);
 
@@ -110,7 +110,7 @@ impl FromStr for ApiSecret {
     }
 }
 
-/// An API client's user id: a random UUIDv4 (RFC 9562 §5.4) known only to that client.
+/// An API key's user id: a random UUIDv4 (RFC 9562 §5.4) known only to its service.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
 pub struct SubjectId(Uuid);
@@ -150,12 +150,12 @@ impl fmt::Debug for SubjectId {
     }
 }
 
-/// A stored API client. Its users are stored separately.
+/// A stored API key. Its users are stored separately.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Client {
-    /// Identifies the client's records in the store.
-    pub id: ClientId,
-    /// The key that the client sends with each call.
+pub struct ApiKeyRecord {
+    /// Identifies the API key's records in the store.
+    pub id: ApiKeyId,
+    /// The value that the service sends with each call.
     pub key: ApiKey,
     /// What the owner calls the key. Only a key that was created while signed in, or has replaced one, has a name.
     #[serde(default)]
@@ -164,7 +164,7 @@ pub struct Client {
     pub address: EmailAddress,
     /// When the key was requested.
     pub requested_at: Timestamp,
-    /// Set when the client received its secret. A key that is not activated expires after 24 hours.
+    /// Set when the API key received its secret. A key that is not activated expires after 24 hours.
     pub activated: Option<Activation>,
     /// When the key was last used, to the minute.
     pub last_used_at: Option<Timestamp>,
@@ -188,16 +188,16 @@ pub struct Client {
     pub is_handed_over: bool,
     /// Set once API key rotation starts. The old key is then accepted only to finish the rotation.
     pub rotated: Option<OutgoingRotation>,
-    /// Set while this client is the target of an API key rotation. Valid only if the source client's record agrees.
+    /// Set while this API key is the target of a rotation. Valid only if the source API key's record agrees.
     pub incoming: Option<IncomingRotation>,
-    /// Per-client settings.
-    pub options: ClientOptions,
+    /// The settings of one API key.
+    pub options: ApiKeyOptions,
     /// Set while the key may send email codes.
     #[serde(default)]
     pub email_permission: Option<EmailPermission>,
     /// The [email scope](Self::email_scope) of the key that this one has replaced.
     #[serde(default)]
-    pub inherited_email_scope: Option<ClientId>,
+    pub inherited_email_scope: Option<ApiKeyId>,
     /// Incrementing this voids the pending email codes.
     #[serde(default)]
     pub code_generation: u64,
@@ -217,15 +217,15 @@ pub enum SuspensionCause {
     ForgottenAddress,
 }
 
-/// The state of a client, derived from its record.
+/// The state of an API key, derived from its record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
-pub enum ClientState {
+pub enum ApiKeyState {
     /// The API key is awaiting activation.
     Waiting,
     /// The API key is active.
     Active,
-    /// An API key rotation is migrating the records to another client.
+    /// A rotation is migrating the records to another API key.
     Rotating,
     /// The API key rotation has finished.
     Rotated,
@@ -233,16 +233,16 @@ pub enum ClientState {
     Disabled(Timestamp),
 }
 
-impl ClientState {
+impl ApiKeyState {
     /// Returns the state as one lower-case word, for admins.
     pub fn name(self) -> &'static str {
         self.into()
     }
 }
 
-impl Client {
-    /// Returns a client that is not activated.
-    pub fn new(id: ClientId, key: ApiKey, address: EmailAddress, requested_at: Timestamp) -> Self {
+impl ApiKeyRecord {
+    /// Returns an API key that is not activated.
+    pub fn new(id: ApiKeyId, key: ApiKey, address: EmailAddress, requested_at: Timestamp) -> Self {
         Self {
             id,
             key,
@@ -259,7 +259,7 @@ impl Client {
             is_handed_over: false,
             rotated: None,
             incoming: None,
-            options: ClientOptions::default(),
+            options: ApiKeyOptions::default(),
             email_permission: None,
             inherited_email_scope: None,
             code_generation: 0,
@@ -329,7 +329,7 @@ impl Client {
     }
 
     /// Returns the id under which the key's emails and wrong email codes are counted.
-    pub fn email_scope(&self) -> ClientId {
+    pub fn email_scope(&self) -> ApiKeyId {
         self.inherited_email_scope.unwrap_or(self.id)
     }
 
@@ -340,31 +340,31 @@ impl Client {
             && self.issuer.is_some_and(|issuer| issuer.account == account)
     }
 
-    /// Returns the number of API secrets issued but not yet confirmed as saved. Returns 0 for inactive clients.
+    /// Returns the number of API secrets issued but not yet confirmed as saved. Returns 0 for inactive API keys.
     pub fn unsaved_secrets(&self) -> usize {
         let activation =
-            self.activated.as_ref().filter(|_| self.state() == ClientState::Active && !self.is_suspended());
+            self.activated.as_ref().filter(|_| self.state() == ApiKeyState::Active && !self.is_suspended());
         activation.map_or(0, |activation| activation.unsaved.len())
     }
 
-    /// Returns the state. A disabled client is reported as disabled whatever the state of its rotation.
-    pub fn state(&self) -> ClientState {
+    /// Returns the state. A disabled API key is reported as disabled whatever the state of its rotation.
+    pub fn state(&self) -> ApiKeyState {
         match self {
-            Self { disabled_at: Some(at), .. } => ClientState::Disabled(*at),
-            Self { rotated: Some(rotated), .. } if rotated.finished_at.is_some() => ClientState::Rotated,
-            Self { rotated: Some(_), .. } => ClientState::Rotating,
-            Self { activated: Some(_), .. } => ClientState::Active,
-            Self { .. } => ClientState::Waiting,
+            Self { disabled_at: Some(at), .. } => ApiKeyState::Disabled(*at),
+            Self { rotated: Some(rotated), .. } if rotated.finished_at.is_some() => ApiKeyState::Rotated,
+            Self { rotated: Some(_), .. } => ApiKeyState::Rotating,
+            Self { activated: Some(_), .. } => ApiKeyState::Active,
+            Self { .. } => ApiKeyState::Waiting,
         }
     }
 
     /// Returns whether an API key rotation to `target` is in progress.
-    pub fn is_rotating_to(&self, target: ClientId) -> bool {
+    pub fn is_rotating_to(&self, target: ApiKeyId) -> bool {
         self.rotated.as_ref().is_some_and(|rotated| rotated.to == target && rotated.finished_at.is_none())
     }
 
     /// Like [`is_rotating_to`](Self::is_rotating_to), but also checks whether the rotation is being rolled back.
-    pub fn is_rotating(&self, target: ClientId, is_rollback: bool) -> bool {
+    pub fn is_rotating(&self, target: ApiKeyId, is_rollback: bool) -> bool {
         let is_aborted = |rotated: &OutgoingRotation| rotated.target.as_ref().is_some_and(|target| target.is_aborted);
         self.is_rotating_to(target) && self.rotated.as_ref().is_some_and(|rotated| is_aborted(rotated) == is_rollback)
     }
@@ -401,44 +401,44 @@ impl Activation {
     }
 }
 
-/// API key rotation state stored on the old client.
+/// The state of a rotation, stored on the old API key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OutgoingRotation {
-    /// The new client's id.
-    pub to: ClientId,
+    /// The new API key's id.
+    pub to: ApiKeyId,
     /// When the rotation was first requested.
     pub started_at: Timestamp,
     /// When the last record was moved.
     pub finished_at: Option<Timestamp>,
-    /// The new client's credentials, kept until the rotation finishes.
+    /// The new API key's credentials, kept until the rotation finishes.
     pub target: Option<RotationTarget>,
 }
 
-/// The new client's credentials during an API key rotation.
+/// The new API key's credentials during a rotation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RotationTarget {
-    /// The new client's API key.
+    /// The new API key's value.
     pub key: ApiKey,
-    /// The new client's encryption keys, wrapped with the old API secret so that the rotation can be rolled back.
+    /// The new API key's encryption keys, wrapped with the old API secret so that the rotation can be rolled back.
     #[serde(with = "serde_bytes")]
     pub keys: Vec<u8>,
-    /// Whether the rotation is being rolled back because the new client was disabled or suspended.
+    /// Whether the rotation is being rolled back because the new API key was disabled or suspended.
     pub is_aborted: bool,
 }
 
-/// API key rotation state stored on the new client.
+/// The state of a rotation, stored on the new API key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct IncomingRotation {
-    /// The old client's id.
-    pub from: ClientId,
-    /// The old client's API key.
+    /// The old API key's id.
+    pub from: ApiKeyId,
+    /// The old API key's value.
     pub key: ApiKey,
-    /// The old client's encryption keys, wrapped with the new API secret so that unmigrated users can be served.
+    /// The old API key's encryption keys, wrapped with the new API secret so that unmigrated users can be served.
     #[serde(with = "serde_bytes")]
     pub keys: Vec<u8>,
 }
 
-/// Usage statistics for an API client.
+/// Usage statistics for an API key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Usage {
     /// Users with a confirmed TOTP secret.
@@ -474,15 +474,15 @@ mod tests {
     }
 
     #[test]
-    fn suspended_client_of_version_0_1_0_stays_suspended() {
+    fn suspended_api_key_of_version_0_1_0_stays_suspended() {
         let address = "ada@example.org".parse().expect("an address");
-        let client = Client::new([1; 16].into(), [2; 20].into(), address, Timestamp::from_secs(1_000));
-        let mut record = serde_json::to_value(client).expect("JSON");
+        let api_key = ApiKeyRecord::new([1; 16].into(), [2; 20].into(), address, Timestamp::from_secs(1_000));
+        let mut record = serde_json::to_value(api_key).expect("JSON");
         let fields = record.as_object_mut().expect("a record");
         fields.retain(|name, _| !["suspended_by", "issuer", "name", "is_handed_over"].contains(&name.as_str()));
         fields.insert("is_suspended".to_owned(), true.into());
-        let client: Client = serde_json::from_value(record).expect("a readable record");
-        assert!(client.is_owner_disabled && client.suspended_by.is_none() && client.issuer.is_none());
+        let api_key: ApiKeyRecord = serde_json::from_value(record).expect("a readable record");
+        assert!(api_key.is_owner_disabled && api_key.suspended_by.is_none() && api_key.issuer.is_none());
     }
 
     #[test]
