@@ -56,7 +56,7 @@ fn highest_level<'a>(factors: impl Iterator<Item = &'a FactorRecord>) -> FactorL
 
 /// Returns the account's required assurance level.
 pub fn required_level(user: &User) -> FactorLevel {
-    let remembered = user.account.as_ref().map(|account| account.required_strength).unwrap_or_default();
+    let remembered = user.account.as_ref().map(|account| account.required_level).unwrap_or_default();
     remembered.max(highest_level(user.factors.iter()))
 }
 
@@ -155,7 +155,7 @@ pub fn count_sign_out(user: &mut User, actor: SessionHandle, device: Option<Devi
     let signed_in_at = origins.find(|origin| Some(origin.device) == device).map(|origin| origin.at);
 
     let proofs = user.sessions.iter_mut().filter(|session| session.handle == actor).flat_map(|it| &mut it.proofs);
-    if let Some(proof) = proofs.filter(|proof| proof.strength >= needed).max_by_key(|proof| proof.at)
+    if let Some(proof) = proofs.filter(|proof| proof.level >= needed).max_by_key(|proof| proof.at)
         && (device.is_none() || signed_in_at > Some(proof.at))
     {
         let count = proof.sign_outs.get_or_insert(0);
@@ -242,7 +242,7 @@ pub fn record_addition(user: &mut User, ids: &[FactorId], now: Timestamp) {
 fn remember_required_level(user: &mut User) {
     let required = required_level(user);
     if let Some(account) = &mut user.account {
-        account.required_strength = required;
+        account.required_level = required;
         account.has_had_second_factor |= required > FactorLevel::Mail;
     }
 }
@@ -301,7 +301,7 @@ pub fn remove_as_owner(user: &mut User, id: FactorId, actor: SessionHandle) -> R
     }
 
     if let Some(account) = &mut user.account {
-        account.required_strength = required;
+        account.required_level = required;
     }
     // Delete the session, or it would become valid again if the required assurance level dropped.
     if level(user, actor) == Level::NONE {
@@ -480,7 +480,7 @@ pub fn valid_admin_tokens(user: &User, now: Timestamp) -> impl Iterator<Item = &
 pub fn role_proof(user: &User, session: SessionHandle) -> Option<&Proof> {
     let proofs = user.proofs(session).iter().filter(|_| level(user, session).number() == FactorLevel::Key.number());
     proofs
-        .filter(|proof| proof.strength == FactorLevel::Key && is_confirmed_for_role(user, proof.factor))
+        .filter(|proof| proof.level == FactorLevel::Key && is_confirmed_for_role(user, proof.factor))
         .max_by_key(|proof| proof.at)
 }
 
@@ -553,7 +553,7 @@ pub fn is_passkey(factor: &FactorRecord) -> bool {
 /// Enables passkey-only sign-in for a security key that performed user verification in an email-verified session.
 /// Ignores other factor kinds.
 pub fn record_user_verification(user: &mut User, id: FactorId, session: SessionHandle) -> Result<(), Unreadable> {
-    let has_email = user.proofs(session).iter().any(|proof| proof.strength == FactorLevel::Mail);
+    let has_email = user.proofs(session).iter().any(|proof| proof.level == FactorLevel::Mail);
     for key in user.factors.iter_mut().filter(|factor| factor.id == id && factor.kind == security_key::KIND) {
         key.provenance.verified_user_with_email |= has_email && security_key::State::read(&key.state)?.verified;
     }

@@ -114,13 +114,15 @@ impl ConsolePasskeyCard {
     fn heading(&self) -> Message {
         let name = self.key.name.as_str();
         let text = match self.step {
-            Step::Verify => t!("role-key", "verify"),
-            Step::AskAdmin => t!("role-key", "no-key"),
-            Step::Approve => t!("role-key", "approve"),
-            Step::Confirm => t!("role-key", "confirm"),
-            Step::Done => return Message::new(t!("role-key-done", name = name), t!("role-key-done", "text")),
+            Step::Verify => t!("console-passkey", "verify"),
+            Step::AskAdmin => t!("console-passkey", "no-key"),
+            Step::Approve => t!("console-passkey", "approve"),
+            Step::Confirm => t!("console-passkey", "confirm"),
+            Step::Done => {
+                return Message::new(t!("console-passkey-done", name = name), t!("console-passkey-done", "text"));
+            }
         };
-        Message::new(t!("role-key", name = name), text)
+        Message::new(t!("console-passkey", name = name), text)
     }
 
     pub(super) fn view(self, origin: String, now: Timestamp) -> AnyView {
@@ -129,7 +131,7 @@ impl ConsolePasskeyCard {
             Step::Verify => (self.notes(origin, now), self.verification_form()).into_any(),
             Step::AskAdmin => self.admin_help(),
             Step::Approve => {
-                view! { <ButtonLink label=t!("role-key-security") href=Page::SECURITY.path() /> }.into_any()
+                view! { <ButtonLink label=t!("console-passkey-security") href=Page::SECURITY.path() /> }.into_any()
             }
             Step::Confirm => (self.notes(origin, now), self.confirmation_form()).into_any(),
             Step::Done => view! { <ButtonLink label=t!("lost-continue") href=next_page().path() /> }.into_any(),
@@ -137,7 +139,7 @@ impl ConsolePasskeyCard {
 
         let help = matches!(self.step, Step::Approve | Step::Confirm).then(|| {
             let help = self.admin_help();
-            view! { <Disclosure summary=t!("role-key-admin")>{help}</Disclosure> }
+            view! { <Disclosure summary=t!("console-passkey-admin")>{help}</Disclosure> }
         });
 
         let skip = (self.step != Step::Done).then(|| {
@@ -160,7 +162,7 @@ impl ConsolePasskeyCard {
     fn notes(&self, origin: String, now: Timestamp) -> AnyView {
         let note = self.refusal.as_ref().map(|refusal| describe(refusal, now, &ConsolePasskeyWording));
         view! {
-            <NoScript>{t!("role-key-no-scripts")}</NoScript>
+            <NoScript>{t!("console-passkey-no-scripts")}</NoScript>
             <ScriptNotes note origin />
         }
         .into_any()
@@ -169,7 +171,7 @@ impl ConsolePasskeyCard {
     fn verification_form(&self) -> AnyView {
         let id = self.key.id.to_string();
         let credential = security_key::State::of(&self.key).map(|key| key.credential_id);
-        let label = t!("role-key-use", name = &self.key.name);
+        let label = t!("console-passkey-use", name = &self.key.name);
         view! {
             <CeremonyForm action=VerifyKey::PATH options="/api/v1/security-keys/authentication" ceremony="get" credential>
                 <input type="hidden" name=field!(VerifyKey.id) value=id />
@@ -182,7 +184,7 @@ impl ConsolePasskeyCard {
     fn confirmation_form(&self) -> AnyView {
         let id = self.key.id.to_string();
         let options = format!("/api/v1/security-keys/{id}/role-confirmation");
-        let label = t!("role-key-confirm-with", name = self.console_passkeys.join(" / "));
+        let label = t!("console-passkey-confirm-with", name = self.console_passkeys.join(" / "));
         view! {
             <CeremonyForm action=ConfirmKey::PATH options ceremony="get">
                 <input type="hidden" name=field!(ConfirmKey.id) value=id />
@@ -196,7 +198,7 @@ impl ConsolePasskeyCard {
         let approval_code = self.approval_code.clone();
         view! {
             <div class="panel">
-                <p>{t!("role-key-admin", "text")}</p>
+                <p>{t!("console-passkey-admin", "text")}</p>
                 <p><code class="fingerprint">{approval_code}</code></p>
             </div>
         }
@@ -208,6 +210,6 @@ struct ConsolePasskeyWording;
 
 impl Wording for ConsolePasskeyWording {
     fn unknown_key(&self) -> Message {
-        message!("role-key-other")
+        message!("console-passkey-other")
     }
 }

@@ -20,7 +20,8 @@ pub(super) enum AccountOutcome {
     /// A key was verified in order to see its approval code. Holds its name too, as another key may have answered.
     KeyVerified(FactorId, String),
     /// No key that waits for approval has the approval code that was entered.
-    UnknownFingerprint,
+    #[serde(rename = "UnknownFingerprint")]
+    UnknownApprovalCode,
     SessionEnded,
     OtherSessionsEnded,
     TrustRevoked,
@@ -39,13 +40,13 @@ impl AccountOutcome {
             Self::ApplicationUnlocked(_) => paths::CONNECT,
             _ => starting_page(),
         };
-        let is_error = matches!(self, Self::UnknownFingerprint);
+        let is_error = matches!(self, Self::UnknownApprovalCode);
         Reply::flash(if is_error { FlashMessage::custom_error(&self) } else { FlashMessage::custom(&self) }, page)
     }
 
     fn note(self) -> NoteView {
         NoteView::done(match self {
-            Self::UnknownFingerprint => return NoteView::refused(message!("recovery-unknown-fingerprint")),
+            Self::UnknownApprovalCode => return NoteView::refused(message!("recovery-unknown-approval-code")),
             Self::NameChanged => message!("account-name-changed"),
             Self::FactorRenamed => Message::title_only(t!("account-renamed")),
             Self::FactorRemoved(name) => Message::title_only(t!("account-factor-removed", name = name)),

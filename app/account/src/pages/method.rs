@@ -114,9 +114,9 @@ impl Method {
         let approval = self.needs_approval().then(|| badge(t!("security-needs-approval")));
         let confirmation = self.is_confirmed_for_role.map(|is_confirmed| {
             if is_confirmed {
-                positive_badge(t!("security-role-key"))
+                positive_badge(t!("security-console-passkey"))
             } else {
-                badge(t!("security-role-key", "not-confirmed"))
+                badge(t!("security-console-passkey", "not-confirmed"))
             }
         });
 

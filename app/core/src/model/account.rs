@@ -78,7 +78,8 @@ pub struct Account {
     /// The language of the account's pages and emails.
     pub language: Language,
     /// The highest assurance level the account has reached, unless the owner lowered it.
-    pub(crate) required_strength: FactorLevel,
+    #[serde(rename = "required_strength")]
+    pub(crate) required_level: FactorLevel,
     /// Whether the account has ever had a second factor.
     pub has_had_second_factor: bool,
     /// Whether a passkey has been offered after a sign-in, which happens only once.
@@ -194,7 +195,7 @@ impl Account {
             last_active_at: Some(now),
             last_accesses: LastAccesses::starting_at(now),
             language,
-            required_strength: FactorLevel::Mail,
+            required_level: FactorLevel::Mail,
             has_had_second_factor: false,
             was_offered_passkey: false,
             passkey_suggestion_dismissed_at: None,
@@ -455,7 +456,7 @@ mod tests {
     /// Does not compile after a field is added. If that field gives access, add a `CredentialKind` for it.
     const _: fn(User, RoleGrant, Account) = |user, role, account| {
         let User { factors: _, sessions: _, account: _, subject: _ } = user;
-        let RoleGrant { role: _, confirmed_keys: _, owner_confirmations: _, tokens: _ } = role;
+        let RoleGrant { role: _, console_passkeys: _, owner_confirmations: _, tokens: _ } = role;
         let Account {
             // These hold or validate credentials.
             invitation: _,
@@ -483,7 +484,7 @@ mod tests {
             last_active_at: _,
             last_accesses: _,
             language: _,
-            required_strength: _,
+            required_level: _,
             has_had_second_factor: _,
             was_offered_passkey: _,
             passkey_suggestion_dismissed_at: _,

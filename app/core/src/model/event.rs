@@ -113,7 +113,8 @@ pub enum EventKind {
     /// A security key was approved for level 3.
     KeyApproved,
     /// The owner confirmed a security key for the account's role.
-    RoleKeyConfirmed,
+    #[serde(rename = "RoleKeyConfirmed")]
+    ConsolePasskeyConfirmed,
     /// An admin issued a recovery link.
     RecoveryLinkIssued,
     /// A sign-in redeemed a recovery link.
@@ -205,7 +206,7 @@ impl EventKind {
                 | Self::Enrolled
                 | Self::CodesRenewed
                 | Self::KeyApproved
-                | Self::RoleKeyConfirmed
+                | Self::ConsolePasskeyConfirmed
                 | Self::ApiKeyCreated
         )
     }
@@ -226,7 +227,7 @@ impl EventKind {
             | Self::Deleted
             | Self::Disowned
             | Self::KeyApproved
-            | Self::RoleKeyConfirmed
+            | Self::ConsolePasskeyConfirmed
             | Self::RecoveryLinkIssued
             | Self::RecoveryLinkRedeemed
             | Self::AddressReleased

@@ -94,7 +94,8 @@ pub struct RoleGrant {
     /// The role.
     pub role: Role,
     /// The security keys that an admin confirmed for the role.
-    pub confirmed_keys: Vec<FactorId>,
+    #[serde(rename = "confirmed_keys")]
+    pub console_passkeys: Vec<FactorId>,
     /// The security keys that the owner confirmed with a console passkey. A "This wasn't me" report can undo these.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub owner_confirmations: Vec<OwnerConfirmation>,
@@ -105,12 +106,12 @@ pub struct RoleGrant {
 impl RoleGrant {
     /// Returns a grant that works with no key yet.
     pub const fn new(role: Role) -> Self {
-        Self { role, confirmed_keys: Vec::new(), owner_confirmations: Vec::new(), tokens: Vec::new() }
+        Self { role, console_passkeys: Vec::new(), owner_confirmations: Vec::new(), tokens: Vec::new() }
     }
 
     /// Returns whether an admin or the owner has confirmed this key. The role works with no other.
     pub fn is_confirmed(&self, key: FactorId) -> bool {
-        self.confirmed_keys.contains(&key) || self.owner_confirmations.iter().any(|it| it.key == key)
+        self.console_passkeys.contains(&key) || self.owner_confirmations.iter().any(|it| it.key == key)
     }
 }
 

@@ -15,7 +15,8 @@ pub struct Proof {
     /// The id of the verified factor.
     pub factor: FactorId,
     /// The factor's assurance level.
-    pub strength: FactorLevel,
+    #[serde(rename = "strength")]
+    pub level: FactorLevel,
     /// The verification time.
     pub at: Timestamp,
     /// Whether this was a passkey-only sign-in, where user verification (PIN or biometrics) is the second factor.
@@ -28,7 +29,7 @@ pub struct Proof {
 impl Proof {
     /// Creates a verification record with `is_passkey_sign_in` unset.
     pub const fn new(factor: FactorId, level: FactorLevel, at: Timestamp) -> Self {
-        Self { factor, strength: level, at, is_passkey_sign_in: false, sign_outs: None }
+        Self { factor, level, at, is_passkey_sign_in: false, sign_outs: None }
     }
 }
 

@@ -42,7 +42,7 @@ impl Level {
     pub fn for_account(proofs: &[Proof], has_second_factor: bool, is_remembered: bool) -> Self {
         match Self::for_visitor(proofs) {
             _ if proofs.iter().any(|proof| proof.is_passkey_sign_in) => {
-                Self(proofs.iter().map(|proof| proof.strength.number()).max().unwrap_or_default())
+                Self(proofs.iter().map(|proof| proof.level.number()).max().unwrap_or_default())
             }
             Self(1) if has_second_factor && is_remembered => Self(2),
             Self(1) if has_second_factor => Self::NONE,
@@ -53,7 +53,7 @@ impl Level {
     /// Returns the level that a visitor has reached: 1 for email; 2 for email and a code; 3 for email and a security
     /// key. It is for display only and grants nothing.
     pub(crate) fn for_visitor(proofs: &[Proof]) -> Self {
-        let passed = |factor_level| proofs.iter().any(|proof| proof.strength == factor_level);
+        let passed = |factor_level| proofs.iter().any(|proof| proof.level == factor_level);
         match (passed(FactorLevel::Mail), passed(FactorLevel::Code), passed(FactorLevel::Key)) {
             (false, _, _) => Self(0),
             (true, false, false) => Self(1),

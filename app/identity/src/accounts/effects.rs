@@ -210,7 +210,7 @@ impl<'a> Effects<'a> {
             | AccountChange::ApplicationLocked(_)
             | AccountChange::Reported { .. }
             | AccountChange::AddressRestored(_) => false,
-            AccountChange::KeyApproved(_) | AccountChange::RoleKeyConfirmed(_) => true,
+            AccountChange::KeyApproved(_) | AccountChange::ConsolePasskeyConfirmed(_) => true,
             _ => !is_recovery && origin.source != EventSource::Admin,
         };
         let link = if is_reportable { report_link::new(backend, self.id, user, &origin, change.kind())? } else { None };

@@ -81,7 +81,7 @@ impl Principal {
             ends_at: row.ends_at,
             mailbox_verified_at: Some(now),
             has_second_factor,
-            has_waiting_key: row.has_unapproved_key,
+            has_waiting_key: row.has_waiting_key,
             has_authenticator: has_second_factor,
             locked_applications: Vec::new(),
             minimum_level: minimum_level(has_second_factor, settings),

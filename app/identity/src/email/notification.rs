@@ -67,7 +67,7 @@ pub enum AccountChange {
     /// An admin confirmed a key that was approved already, so there is nothing to report.
     KeyConfirmed(FactorSummary),
     /// The owner confirmed a key for the role.
-    RoleKeyConfirmed(FactorSummary),
+    ConsolePasskeyConfirmed(FactorSummary),
     RecoveryLinkIssued(Box<Recovery>),
     RecoveryLinkRedeemed(Box<Recovery>),
     AddressReleased(String),
@@ -135,7 +135,7 @@ impl AccountChange {
             Self::Deleted => EventKind::Deleted,
             Self::Reported { .. } => EventKind::Disowned,
             Self::KeyApproved(_) | Self::KeyConfirmed(_) => EventKind::KeyApproved,
-            Self::RoleKeyConfirmed(_) => EventKind::RoleKeyConfirmed,
+            Self::ConsolePasskeyConfirmed(_) => EventKind::ConsolePasskeyConfirmed,
             Self::RecoveryLinkIssued(_) => EventKind::RecoveryLinkIssued,
             Self::RecoveryLinkRedeemed(_) => EventKind::RecoveryLinkRedeemed,
             Self::AddressReleased(_) => EventKind::AddressReleased,
@@ -161,7 +161,7 @@ impl AccountChange {
             | Self::AdminTokenCreated(name)
             | Self::TokenAssigned(name) => Some(name.clone()),
             // Names can change and repeat, so this has the id too, as when an admin confirms a key.
-            Self::RoleKeyConfirmed(key) => Some(format!("{} ({})", key.name, key.id)),
+            Self::ConsolePasskeyConfirmed(key) => Some(format!("{} ({})", key.name, key.id)),
             Self::RoleChanged(role) => role.map(|role| role.name().to_owned()),
             _ => self.factor().map(|factor| factor.name.clone()),
         }
@@ -178,7 +178,7 @@ impl AccountChange {
             | Self::KeySynced(factor)
             | Self::KeyApproved(factor)
             | Self::KeyConfirmed(factor)
-            | Self::RoleKeyConfirmed(factor) => Some(factor),
+            | Self::ConsolePasskeyConfirmed(factor) => Some(factor),
             _ => None,
         }
     }
@@ -220,7 +220,7 @@ impl AccountChange {
             }
             Self::KeyApproved(_) => t!("notification-key-approved", "text"),
             Self::KeyConfirmed(_) => t!("notification-key-approved", "confirmed"),
-            Self::RoleKeyConfirmed(_) => t!("notification-role-key-confirmed", "text"),
+            Self::ConsolePasskeyConfirmed(_) => t!("notification-console-passkey-confirmed", "text"),
             Self::RecoveryLinkIssued(recovery) => match &recovery.issuer {
                 Some(person) if person.is_help_desk() => {
                     t!("notification-recovery-link-issued", "help-desk", issuer = person.name_and_address())
@@ -271,7 +271,7 @@ fn title(kind: EventKind) -> String {
         EventKind::Deleted => t!("notification-deleted"),
         EventKind::Disowned => t!("notification-reported"),
         EventKind::KeyApproved => t!("notification-key-approved"),
-        EventKind::RoleKeyConfirmed => t!("notification-role-key-confirmed"),
+        EventKind::ConsolePasskeyConfirmed => t!("notification-console-passkey-confirmed"),
         EventKind::RecoveryLinkIssued => t!("notification-recovery-link-issued"),
         EventKind::RecoveryLinkRedeemed => t!("notification-recovery-link-redeemed"),
         EventKind::AddressReleased => t!("notification-address-released"),

@@ -32,8 +32,8 @@ pub struct PersonRow {
     pub ends_at: Option<Timestamp>,
     pub has_role: bool,
     /// Whether a security key is waiting for approval.
-    #[serde(default)]
-    pub has_unapproved_key: bool,
+    #[serde(default, rename = "has_unapproved_key")]
+    pub has_waiting_key: bool,
     /// Whether the account has an invitation that was neither accepted nor revoked.
     pub has_invitation: bool,
     /// When that invitation expires, if it was sent.
@@ -86,7 +86,7 @@ impl PersonRow {
             standing: standing(user),
             ends_at: account.ends_at,
             has_role: account.role.is_some(),
-            has_unapproved_key: user.has_waiting_key(),
+            has_waiting_key: user.has_waiting_key(),
             has_invitation: invitation.is_some(),
             invitation_expires_at: invitation.filter(|it| !it.is_unsent).map(|it| it.expires_at),
             is_rejected: invitation.is_some_and(|invitation| invitation.is_rejected),

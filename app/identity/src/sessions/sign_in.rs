@@ -176,7 +176,7 @@ impl UserSessions {
         if user.is_invited() {
             return Err(Refusal::InvitationExpired.into());
         }
-        if let Some(proof) = new_session.entry.proofs.iter().find(|proof| proof.strength == FactorLevel::Mail)
+        if let Some(proof) = new_session.entry.proofs.iter().find(|proof| proof.level == FactorLevel::Mail)
             && let Some(email) = user.find_by_kind_mut(&EMAIL)
         {
             email.last_used_at = email.last_used_at.max(Some(proof.at));

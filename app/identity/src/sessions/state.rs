@@ -126,7 +126,7 @@ impl SessionState {
     /// Returns whether this is the only second factor that the session has verified.
     pub fn relies_only_on(&self, factor: FactorId) -> bool {
         let mut second_factors =
-            self.user.proofs(self.session.handle).iter().filter(|proof| proof.strength > FactorLevel::Mail);
+            self.user.proofs(self.session.handle).iter().filter(|proof| proof.level > FactorLevel::Mail);
         second_factors.all(|proof| proof.factor == factor) && self.verified_at(factor).is_some()
     }
 

@@ -342,9 +342,7 @@ fn other_factor_verified_since_failure(user: &User, kind: &FactorKind, throttle:
     let is_other_kind = |proof: &Proof| user.factor(proof.factor).is_some_and(|factor| factor.kind != *kind);
     let mut proofs = user.sessions.iter().flat_map(|session| &session.proofs);
     proofs.any(|proof| {
-        proof.at > last_failure
-            && is_other_kind(proof)
-            && (user.account.is_none() || proof.strength > FactorLevel::Mail)
+        proof.at > last_failure && is_other_kind(proof) && (user.account.is_none() || proof.level > FactorLevel::Mail)
     })
 }
 

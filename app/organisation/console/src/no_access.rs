@@ -40,7 +40,7 @@ pub fn no_access_view(state: &SessionState, demo_form: Option<&'static str>) -> 
 /// `keys` are the names and approval codes of the keys that this session has used.
 pub fn key_needed_view(keys: Vec<(String, String)>, demo_form: Option<&'static str>) -> AnyView {
     let fact = |(name, approval_code): (String, String)| {
-        view! { <Fact name><p class="quiet">{t!("recovery-fingerprint")}</p><code>{approval_code}</code></Fact> }
+        view! { <Fact name><p class="quiet">{t!("recovery-approval-code")}</p><code>{approval_code}</code></Fact> }
     };
     let facts: Vec<_> = keys.into_iter().map(fact).collect();
 

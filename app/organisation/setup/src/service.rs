@@ -227,7 +227,7 @@ impl Setup {
             self.check_available(&mut tx, new.id, &new.details).await?;
             let mut account = Account::new(new.details.user_name(), context.browser.language, now);
             account.display_name = Some(name.clone());
-            account.role = Some(RoleGrant { confirmed_keys: vec![key.id], ..RoleGrant::new(Role::Administrator) });
+            account.role = Some(RoleGrant { console_passkeys: vec![key.id], ..RoleGrant::new(Role::Administrator) });
 
             let mut edit = self.editor.create(&mut tx, new.id);
             edit.user.account = Some(account);
@@ -280,7 +280,9 @@ impl Setup {
 
         let by_issuer = |action| self.audit.event(action, issuer.clone(), None).about(*id, user);
         effects.audit.push(by_issuer(Action::RoleGranted).detail(Role::Administrator.name()));
-        effects.audit.push(by_issuer(Action::RoleKeyConfirmed).detail(format_args!("{} ({})", key.name, key.id)));
+        effects
+            .audit
+            .push(by_issuer(Action::ConsolePasskeyConfirmed).detail(format_args!("{} ({})", key.name, key.id)));
         effects.log_external(EventKind::RoleChanged, EventSource::Admin)?;
         effects.notify_of_admin(user, &AccountChange::RoleChanged(Some(Role::Administrator)))
     }

@@ -131,7 +131,7 @@ async fn report_undoes_a_chain_of_confirmations_but_not_earlier_ones_or_an_admin
 
     let mailbox_reader = app.visitor().await.context;
     let details = app.portal.reports.preview(&mailbox_reader, &link).await.done();
-    assert_eq!(details.kind, EventKind::RoleKeyConfirmed);
+    assert_eq!(details.kind, EventKind::ConsolePasskeyConfirmed);
     assert_eq!(details.effects.unconfirmed_keys, ["Security key 3", "Security key 4"]);
 
     app.portal.reports.report(&mailbox_reader, &link).await.done();

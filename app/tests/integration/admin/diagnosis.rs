@@ -220,7 +220,7 @@ async fn admins_changes_to_key_role_and_address_are_reported() {
     remove_as_admin(&ada, &security_key::KIND).await;
     admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done();
     admin.accounts().set_address(&ADA, &BOB.parse().expect("an address")).await.done();
-    let reasons = vec![Reason::ApprovedKeyNeeded, Reason::AddressNotVerified, Reason::RoleKeyNeeded];
+    let reasons = vec![Reason::ApprovedKeyNeeded, Reason::AddressNotVerified, Reason::ConsolePasskeyNeeded];
     assert_eq!(diagnose(&app, BOB).await, (vec![SecondFactor], reasons));
 }
 

@@ -356,7 +356,7 @@ impl Model {
 
     pub async fn approval_code(&self, at: usize) -> Option<String> {
         let id = self.credentials[at].id.to_string();
-        self.account().await.factors.into_iter().find(|it| it.id == id)?.fingerprint
+        self.account().await.factors.into_iter().find(|it| it.id == id)?.approval_code
     }
 
     /// Checks that a first key is approved exactly if it was added within the enrolment window or a recovery.

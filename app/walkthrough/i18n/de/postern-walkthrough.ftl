@@ -351,7 +351,7 @@ signed-counter = Zähler
 signed-public-key = Öffentlicher Schlüssel
     .matches = Die Signatur passt
     .lesson = Postern braucht kein Geheimnis, um einen Passkey zu prüfen.
-admin-fingerprint = Freigabecode
+admin-approval-code = Freigabecode
 
 ## Demo: mailbox
 

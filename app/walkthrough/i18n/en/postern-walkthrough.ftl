@@ -354,7 +354,7 @@ signed-counter = Counter
 signed-public-key = Public key
     .matches = The signature matches
     .lesson = Postern needs no secret to check a passkey.
-admin-fingerprint = Approval code
+admin-approval-code = Approval code
 
 ## Demo: mailbox
 

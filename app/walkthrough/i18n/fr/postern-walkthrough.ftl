@@ -351,7 +351,7 @@ signed-counter = Compteur
 signed-public-key = Clé publique
     .matches = La signature correspond
     .lesson = Postern n’a besoin d’aucun secret pour vérifier une clé d’accès.
-admin-fingerprint = Code d’approbation
+admin-approval-code = Code d’approbation
 
 ## Demo: mailbox
 

@@ -69,7 +69,7 @@ pub fn describe_event(kind: EventKind, name: &str) -> String {
         EventKind::Deleted => t!("activity-deleted"),
         EventKind::AddressRestored => t!("activity-address-restored"),
         EventKind::KeyApproved => t!("activity-key-approved"),
-        EventKind::RoleKeyConfirmed => t!("activity-role-key-confirmed"),
+        EventKind::ConsolePasskeyConfirmed => t!("activity-console-passkey-confirmed"),
         EventKind::RecoveryLinkIssued => t!("activity-recovery-link-issued"),
         EventKind::RecoveryLinkRedeemed => t!("activity-recovery-link-redeemed"),
         EventKind::AddressReleased => t!("activity-address-released"),

@@ -158,7 +158,7 @@ impl FromArgMatches for ActionCommand {
         let value = arguments.try_get_one::<String>(VALUE).unwrap_or_default();
         let is_confirmed = matches!(arguments.try_get_one::<bool>("yes"), Ok(Some(true)));
 
-        let operation = AccountOperation { action, value: value.cloned(), fingerprint: None };
+        let operation = AccountOperation { action, value: value.cloned(), approval_code: None };
         Ok(Self { account: Account::from_arg_matches(arguments)?, operation, is_confirmed })
     }
 

@@ -106,7 +106,7 @@ fn reason_text(reason: &Reason) -> String {
         Reason::AddressNotVerified => {
             "an administrator has set this address. No application opens until an email code is verified.".to_owned()
         }
-        Reason::RoleKeyNeeded => "its role needs a console passkey. Run `postern accounts approve-key ACCOUNT APPROVAL_CODE`.".to_owned(),
+        Reason::ConsolePasskeyNeeded => "its role needs a console passkey. Run `postern accounts approve-key ACCOUNT APPROVAL_CODE`.".to_owned(),
         Reason::MailServerDown { reply } => format!("no email can be sent: {reply}"),
         Reason::EmailRejected { reply } => format!("the mail server rejected the last email: {reply}"),
         Reason::EmailDelayed { reply } => format!("the last email could not be sent yet: {reply}"),

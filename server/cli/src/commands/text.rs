@@ -362,7 +362,7 @@ fn factor(factor: &FactorView) -> String {
     let left = factor.left.map_or(String::new(), |left| format!(", {left} left"));
     let details = [
         Some(format!("id {}", factor.id)),
-        factor.fingerprint.as_ref().map(|fingerprint| format!("approval code {fingerprint}")),
+        factor.approval_code.as_ref().map(|approval_code| format!("approval code {approval_code}")),
         factor.provider.as_ref().map(|provider| format!("claims to be from {}", sanitize(provider))),
         factor.needs_approval.then(|| "waiting for approval".to_owned()),
         factor.confirmed_for_role.then(|| "console passkey".to_owned()),
@@ -487,7 +487,7 @@ mod tests {
             last_used_in: None,
             left: None,
             id: String::new(),
-            fingerprint: None,
+            approval_code: None,
             needs_approval: false,
             confirmed_for_role: false,
             suspended: false,

@@ -108,7 +108,7 @@ async fn lost_key_is_left_to_the_help_desk_and_its_replacement_shows_its_approva
     add_key(&mut browser, &mut Authenticator::new(2)).await;
     let page = browser.open(LOST).await;
     let factors = app.services().admin.inspection().account(&ADA).await.expect("an account").factors;
-    let approval_codes: Vec<_> = factors.into_iter().filter_map(|factor| factor.fingerprint).collect();
+    let approval_codes: Vec<_> = factors.into_iter().filter_map(|factor| factor.approval_code).collect();
     assert_eq!(page.texts(".fingerprint"), approval_codes[1..]);
     assert!(page.texts("#remove").concat().contains("Removing it yourself needs another passkey"), "{}", page.text());
     assert!(page.attributes(REMOVE_LINKS, "href").iter().all(|href| !href.contains(&lost_key)));

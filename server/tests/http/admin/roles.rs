@@ -51,7 +51,7 @@ pub async fn sign_in_admin_with_key(app: &TestApp, role: Option<Role>) -> (Brows
     let admin = &app.services().admin;
     let factors = admin.inspection().account(&ADA).await.expect("an account").factors;
     if let Some(role) = role {
-        let approval_code = factors.iter().find_map(|factor| factor.fingerprint.as_deref());
+        let approval_code = factors.iter().find_map(|factor| factor.approval_code.as_deref());
         admin.accounts().grant_role(&ADA, role, approval_code).await.expect("a role");
     }
     let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
@@ -296,7 +296,7 @@ async fn each_use_of_a_role_is_granted_by_its_own_assertion_and_emailed_to_admin
     let admin = &app.services().admin;
     add_key(&mut signed_in(&app, GRACE).await, &mut Authenticator::new(2)).await;
     let grace = async || admin.inspection().account(&GRACE).await.expect("an account");
-    let approval_code = grace().await.factors.into_iter().find_map(|factor| factor.fingerprint).expect("a key");
+    let approval_code = grace().await.factors.into_iter().find_map(|factor| factor.approval_code).expect("a key");
     admin.accounts().set_end_date(&GRACE, "2098-01-01T00:00:00Z".parse().ok()).await.expect("an end date");
     let (mut ada, mut key) = sign_in_admin_with_key(&app, Some(Administrator)).await;
 
@@ -385,7 +385,7 @@ async fn approval_code_is_shown_only_to_a_session_that_used_the_key() {
     let mut phisher = grace.sign_in_again(&app, GRACE).await;
     add_key(&mut phisher, &mut Authenticator::new(3)).await;
     let factors = app.services().admin.inspection().account(&GRACE).await.expect("an account").factors;
-    let approval_codes: Vec<_> = factors.into_iter().filter_map(|factor| factor.fingerprint).collect();
+    let approval_codes: Vec<_> = factors.into_iter().filter_map(|factor| factor.approval_code).collect();
     let shown = |response: TestResponse| -> Vec<bool> {
         assert!(response.body.contains("ecurity"), "{response:?}");
         approval_codes.iter().map(|approval_code| response.body.contains(approval_code)).collect()

@@ -185,7 +185,7 @@ async fn second_administrator_counts_only_with_a_console_passkey() {
     let expected = ("Approve passkey".to_owned(), format!("/admin/people/person?id={}", account.id));
     assert_eq!(links(&browser.open("/admin").await, ".overview .item a"), [expected]);
 
-    let approval_code = account.factors.iter().find_map(|factor| factor.fingerprint.as_deref()).expect("a key");
+    let approval_code = account.factors.iter().find_map(|factor| factor.approval_code.as_deref()).expect("a key");
     admin.accounts().approve_key(&GRACE, approval_code).await.expect("a key");
     assert_eq!(problems(&mut browser).await.len(), 0);
     admin.accounts().disable(&GRACE).await.expect("an account");

@@ -150,7 +150,7 @@ async fn pass_end_date(app: &TestApp) {
     let successor = "successor@example.org";
     add_key(&mut signed_in(app, successor).await, &mut Authenticator::new(9)).await;
     let factors = admin.inspection().account(&successor).await.expect("an account").factors;
-    let approval_code = factors.iter().find_map(|factor| factor.fingerprint.as_deref());
+    let approval_code = factors.iter().find_map(|factor| factor.approval_code.as_deref());
     admin.accounts().grant_role(&successor, Role::Administrator, approval_code).await.expect("a role");
 
     let ends_at = app.services().backend.now() + Duration::from_secs(1);

@@ -60,7 +60,7 @@ async fn approve_key(fingerprint: Input) -> UiResult {
     match accounts.approve_key(&request.context, fingerprint.text()).await {
         Ok(()) => Ok(AccountOutcome::KeyApproved.redirect()),
         Err(UseCaseError::Refused(Refusal::NotEnrolled)) => {
-            Ok(AccountOutcome::UnknownFingerprint.redirect().with(field!(ApproveKey.fingerprint), fingerprint.text()))
+            Ok(AccountOutcome::UnknownApprovalCode.redirect().with(field!(ApproveKey.fingerprint), fingerprint.text()))
         }
         Err(error) => Err(error.into()),
     }
@@ -72,7 +72,7 @@ async fn summarize_approve_key(form: ApproveKey) -> UiResult<ActionSummary> {
     let key = security_key::find_by_approval_code(state.enrolled(), approval_code);
     let name = key.map(|key| key.name.as_str()).unwrap_or_default();
     let summary = ActionSummary::new(t!("step-up-action-approve-key"));
-    Ok(summary.detail(t!("step-up-factor"), name).detail(t!("admin-fingerprint"), approval_code))
+    Ok(summary.detail(t!("step-up-factor"), name).detail(t!("admin-approval-code"), approval_code))
 }
 
 /// `tokens` are the serial numbers of the hardware tokens that wait for confirmation.
@@ -135,7 +135,7 @@ fn method_row(method: &Method, approval: Option<AnyView>, is_open: bool, now: Ti
     });
     let confirm = (method.is_confirmed_for_role == Some(false) && !method.needs_approval()).then(|| {
         let href = returning_to(console_passkey_url(method.record.id), PAGE);
-        let label = t!("security-role-key", "confirm");
+        let label = t!("security-console-passkey", "confirm");
         let described = format!("{label}: {}", method.record.name);
         view! { <ButtonLink label href kind=Kind::Outlined described /> }
     });
@@ -170,17 +170,17 @@ fn approval_code(key: &Method) -> AnyView {
     let value = if let Some(approval_code) = key.approval_code.clone() {
         view! { <code class="fingerprint">{approval_code}</code> }.into_any()
     } else {
-        let described = format!("{}: {}", t!("recovery-fingerprint-hidden"), key.record.name);
+        let described = format!("{}: {}", t!("recovery-approval-code-hidden"), key.record.name);
         let credential = security_key::State::of(&key.record).map(|key| key.credential_id);
         view! {
             <CeremonyForm action=ShowApprovalCode::PATH options=IDENTIFICATION_OPTIONS ceremony="get" credential>
-                <Submit label=t!("recovery-fingerprint-hidden") kind=Kind::Quiet described />
+                <Submit label=t!("recovery-approval-code-hidden") kind=Kind::Quiet described />
             </CeremonyForm>
-            <noscript>{t!("security-fingerprint", "no-scripts")}</noscript>
+            <noscript>{t!("security-approval-code", "no-scripts")}</noscript>
         }
         .into_any()
     };
-    view! { <dl><Fact name=t!("security-fingerprint")>{value}</Fact></dl> }.into_any()
+    view! { <dl><Fact name=t!("security-approval-code")>{value}</Fact></dl> }.into_any()
 }
 
 /// The approval code is typed, so that nobody approves a key that they have never held.
@@ -191,7 +191,7 @@ fn approval_form(key: &Method, refused_value: Option<String>) -> AnyView {
     view! {
         <PostForm once=true action=ApproveKey::PATH>
             <TextField
-                label=t!("admin-fingerprint")
+                label=t!("admin-approval-code")
                 name=field!(ApproveKey.fingerprint)
                 id
                 value=refused_value.unwrap_or_default()

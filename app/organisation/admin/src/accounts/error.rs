@@ -19,7 +19,8 @@ pub enum AccountRefusal {
     /// Only in the flash messages that Postern 0.4.0 has stored.
     OwnAccount,
     /// None of the account's keys has the approval code.
-    UnknownFingerprint,
+    #[serde(rename = "UnknownFingerprint")]
+    UnknownApprovalCode,
     LastAdministrator,
     /// Nobody extends or removes their own end date.
     OwnEndDate,
@@ -48,7 +49,7 @@ impl AccountRefusal {
             Self::Request(refusal) => refusal.to_problem(),
             Self::Email(refusal) => refusal.problem(),
             Self::OwnAccount => RequestRefusal::OWN_ACCOUNT.to_problem(),
-            Self::UnknownFingerprint => Problem::new(BAD_SETTING, t!("admin-refusal-unknown-fingerprint")),
+            Self::UnknownApprovalCode => Problem::new(BAD_SETTING, t!("admin-refusal-unknown-approval-code")),
             Self::OwnEndDate => Problem::new(OWN_ACCOUNT, t!("admin-refusal-end-date", "own")),
             Self::EndDatePassed => Problem::new(END_DATE_PASSED, t!("admin-refusal-end-date", "passed")),
             Self::LastAdministrator => Problem::new(LAST_ADMINISTRATOR, t!("admin-refusal-last-administrator")),

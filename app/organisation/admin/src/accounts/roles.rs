@@ -17,7 +17,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `NotWithToken`, `UnknownFingerprint`, `OWN_ACCOUNT` for a key of the admin's own, or `LastAdministrator` if no
+    /// `NotWithToken`, `UnknownApprovalCode`, `OWN_ACCOUNT` for a key of the admin's own, or `LastAdministrator` if no
     /// other would remain. A session needs a step-up for this request.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn grant_role(&self, account: AccountRef<'_>, role: Role, approval_code: Option<&str>) -> Result<()> {

@@ -168,7 +168,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `UnknownFingerprint`, `OWN_ACCOUNT` for the admin's own, or for an account with a role `NotWithToken` or a
+    /// `UnknownApprovalCode`, `OWN_ACCOUNT` for the admin's own, or for an account with a role `NotWithToken` or a
     /// step-up.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn approve_key(&self, account: AccountRef<'_>, approval_code: &str) -> Result<()> {
@@ -187,7 +187,7 @@ impl AccountService {
         }
 
         let key = security_key::find_by_approval_code(user.all_factors(), approval_code);
-        let key = key.ok_or(AccountRefusal::UnknownFingerprint)?.clone();
+        let key = key.ok_or(AccountRefusal::UnknownApprovalCode)?.clone();
         if user.role().is_some() {
             self.admin.require_assertion()?;
         }
@@ -197,11 +197,11 @@ impl AccountService {
         assurance::approve_key(user, key.id, self.backend.now());
         let others: Vec<FactorId> = user.all_factors().map(|it| it.id).filter(|id| *id != key.id).collect();
         if let Some(grant) = &mut account_mut(user)?.role {
-            grant.confirmed_keys.retain(|id| others.contains(id));
-            grant.confirmed_keys.push(key.id);
+            grant.console_passkeys.retain(|id| others.contains(id));
+            grant.console_passkeys.push(key.id);
             grant.owner_confirmations.retain(|confirmation| confirmation.key != key.id);
             // The approval code stays out of the log, because whoever confirms a key must get it from its owner.
-            let event = self.admin.event(Action::RoleKeyConfirmed).about(*id, user);
+            let event = self.admin.event(Action::ConsolePasskeyConfirmed).about(*id, user);
             effects.audit.push(event.detail(format_args!("{} ({})", key.name, key.id)));
         }
 

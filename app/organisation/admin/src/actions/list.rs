@@ -30,13 +30,14 @@ pub struct AccountOperation {
     pub value: Option<String>,
     /// For `grant-role`: the approval code of the passkey that becomes a console passkey.
     #[schema(example = "1A2B-3C4D-5E6F-7A8B-9C0D")]
-    pub fingerprint: Option<String>,
+    #[serde(rename = "fingerprint")]
+    pub approval_code: Option<String>,
 }
 
 impl AccountOperation {
     /// `value` is empty for an action that takes none.
     pub fn new(action: AccountAction, value: &str) -> Self {
-        Self { action, value: Some(value.to_owned()), fingerprint: None }
+        Self { action, value: Some(value.to_owned()), approval_code: None }
     }
 }
 
@@ -85,7 +86,7 @@ impl Administration {
     /// value is invalid or taken, or if the change would remove the last administrator.
     pub async fn apply(&self, account: AccountRef<'_>, operation: &AccountOperation) -> Result<ActionOutcome> {
         let value = operation.value.as_deref().unwrap_or_default().trim();
-        let approval_code = non_blank(operation.fingerprint.as_ref());
+        let approval_code = non_blank(operation.approval_code.as_ref());
         let accounts = self.accounts();
 
         match operation.action {

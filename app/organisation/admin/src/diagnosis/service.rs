@@ -248,7 +248,7 @@ impl DiagnosisService {
             (!user.has_proved_address(), Reason::AddressNotVerified),
             (self.policy.lacks_second_factor(user) && !has_missed_enrolment, Reason::SecondFactorNeeded),
             (lacks_first_key && needs_approval, Reason::FirstKeyNeedsApproval),
-            (user.role().is_some() && !has_console_passkey(user), Reason::RoleKeyNeeded),
+            (user.role().is_some() && !has_console_passkey(user), Reason::ConsolePasskeyNeeded),
         ];
         reasons.extend(others.into_iter().filter_map(|(applies, reason)| applies.then_some(reason)));
         reasons.extend(self.radius_back_offs(found).await?);

@@ -72,7 +72,8 @@ pub enum Reason {
     /// An administrator has set the address, and no email code was verified since.
     AddressNotVerified,
     /// The account has a role, but no key with which it works.
-    RoleKeyNeeded,
+    #[serde(rename = "role-key-needed")]
+    ConsolePasskeyNeeded,
     /// No email can be sent.
     MailServerDown { reply: String },
     /// The mail server has rejected the last email.

@@ -308,7 +308,7 @@ fn factor(user: &User, record: &FactorRecord, shows_approval_code: bool) -> Resu
         last_used_at: record.last_used_at.map(Timestamp::rfc3339),
         last_used_in: record.last_used_in.clone(),
         left: left.map(|codes| codes.remaining()),
-        fingerprint: security_key::approval_code(record).filter(|_| shows_approval_code),
+        approval_code: security_key::approval_code(record).filter(|_| shows_approval_code),
         needs_approval: record.provenance.needs_approval,
         confirmed_for_role: user.role().is_some_and(|grant| grant.is_confirmed(record.id)),
         suspended: user.factor(record.id).is_none(),

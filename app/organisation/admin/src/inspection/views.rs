@@ -181,7 +181,8 @@ pub struct FactorView {
     /// Number of unused recovery codes. Null for other factors.
     pub left: Option<usize>,
     /// The approval code of a passkey. Only the command line gets it: whoever approves a passkey asks its owner.
-    pub fingerprint: Option<String>,
+    #[serde(rename = "fingerprint")]
+    pub approval_code: Option<String>,
     /// Whether the passkey is waiting for approval, and so gives only level 2.
     pub needs_approval: bool,
     /// Whether it is a console passkey.

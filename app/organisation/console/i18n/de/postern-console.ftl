@@ -23,7 +23,7 @@ step-up-confirmed = Identität bestätigt.
 
 ## Account recovery
 
-recovery-fingerprint = Freigabecode:
+recovery-approval-code = Freigabecode:
 recovery-release = Adresse freigeben
 
 ## Account
@@ -58,7 +58,7 @@ admin-demo = Verwaltungskonsole ausprobieren
     .button = Als Demo-Administrator öffnen
 admin-done = Erledigt
 admin-refused = Das hat nicht funktioniert
-admin-fingerprint = Freigabecode
+admin-approval-code = Freigabecode
 admin-invited = Eine Einladung wurde an { $address } gesendet.
     .demo = Die Einladung an { $address } liegt im Postausgang der Demo. Sie können sie dort annehmen.
 admin-refusal-no-account = Dieses Konto gibt es nicht.
@@ -588,7 +588,7 @@ console-reason-approved-key = Anwendungen, die einen Passkey verlangen, bleiben 
     .waiting = Der neue Passkey wartet auf Freigabe. Bis dahin bleiben Anwendungen geschlossen, die einen verlangen.
 console-reason-first-key = Eine Anwendung verlangt einen Passkey. Die Einrichtungsfrist ist abgelaufen, daher braucht der erste eine Freigabe.
 console-reason-enrolment-missed = Die Person hat nicht rechtzeitig einen zweiten Faktor hinzugefügt. Sie braucht einen Link zur Wiederherstellung oder eine neue Einrichtungsfrist.
-console-reason-role-key = Die Rolle braucht einen Konsolen-Passkey.
+console-reason-console-passkey = Die Rolle braucht einen Konsolen-Passkey.
 console-reason-address-not-verified = Ein Administrator hat diese Adresse eingetragen. Anwendungen öffnen sich erst, wenn die Person einen dorthin gesendeten Code eingibt.
 console-reason-second-factor = Das Portal verlangt einen zweiten Faktor, den die Person zuerst hinzufügen muss.
 console-reason-no-recovery-codes = Alle Wiederherstellungscodes sind verbraucht.
@@ -1697,7 +1697,7 @@ console-event-recovery-link-redeemed = { $subject } hat sich mit einem Link zur 
 console-event-refresh-token-reused = Ein Refresh-Token von { $subject } für { $application } wurde zweimal verwendet und deshalb widerrufen.
 console-event-reminder-sent = { $actor } hat { $subject } daran erinnert, eine Anmeldemethode hinzuzufügen.
 console-event-role-granted = { $actor } hat die Rolle { $role } an { $subject } vergeben.
-console-event-role-key-confirmed = { $actor } hat einen Konsolen-Passkey von { $subject } bestätigt.
+console-event-console-passkey-confirmed = { $actor } hat einen Konsolen-Passkey von { $subject } bestätigt.
 console-event-role-revoked = { $actor } hat { $subject } die Rolle { $role } entzogen.
 console-event-sessions-ended = { $actor } hat Sitzungen von { $subject } beendet.
 console-event-own-sessions-ended = { $actor } hat Sitzungen auf eigenen Geräten beendet.

@@ -24,7 +24,7 @@ step-up-confirmed = Identity confirmed.
 
 ## Account recovery
 
-recovery-fingerprint = Approval code:
+recovery-approval-code = Approval code:
 recovery-release = Release address
 
 ## Account
@@ -59,7 +59,7 @@ admin-demo = Try the admin console
     .button = Open as demo administrator
 admin-done = Done
 admin-refused = That did not work
-admin-fingerprint = Approval code
+admin-approval-code = Approval code
 admin-invited = An invitation was sent to { $address }.
     .demo = The invitation to { $address } is in the demo’s outbox. You can accept it there.
 admin-refusal-no-account = There is no such account.
@@ -590,7 +590,7 @@ console-reason-approved-key = Applications that need a passkey stay closed until
     .waiting = Their new passkey is waiting for approval. Until then, applications that need one stay closed.
 console-reason-first-key = An application needs a passkey. Their enrolment window has closed, so their first one will need approval.
 console-reason-enrolment-missed = They did not add a second factor in time. They need a recovery link or a new enrolment window.
-console-reason-role-key = Their role needs a console passkey.
+console-reason-console-passkey = Their role needs a console passkey.
 console-reason-address-not-verified = An administrator set this address. No application opens until the person enters an email code sent to it.
 console-reason-second-factor = The portal requires a second factor, which they must add first.
 console-reason-no-recovery-codes = All recovery codes are used.
@@ -1699,7 +1699,7 @@ console-event-recovery-link-redeemed = { $subject } signed in with a recovery li
 console-event-refresh-token-reused = A refresh token of { $subject } for { $application } was used twice, and was revoked.
 console-event-reminder-sent = { $actor } reminded { $subject } to add a sign-in method.
 console-event-role-granted = { $actor } granted { $subject } the role { $role }.
-console-event-role-key-confirmed = { $actor } confirmed a console passkey of { $subject }.
+console-event-console-passkey-confirmed = { $actor } confirmed a console passkey of { $subject }.
 console-event-role-revoked = { $actor } revoked the role { $role } of { $subject }.
 console-event-sessions-ended = { $actor } ended sessions of { $subject }.
 console-event-own-sessions-ended = { $actor } ended sessions on their devices.

@@ -23,7 +23,7 @@ step-up-confirmed = Identité confirmée.
 
 ## Account recovery
 
-recovery-fingerprint = Code d’approbation :
+recovery-approval-code = Code d’approbation :
 recovery-release = Libérer l’adresse
 
 ## Account
@@ -58,7 +58,7 @@ admin-demo = Essayer la console d’administration
     .button = Ouvrir comme administrateur de démonstration
 admin-done = Terminé
 admin-refused = L’action a échoué
-admin-fingerprint = Code d’approbation
+admin-approval-code = Code d’approbation
 admin-invited = Une invitation a été envoyée à { $address }.
     .demo = L’invitation pour { $address } est dans la boîte d’envoi de la démo. Vous pouvez l’y accepter.
 admin-refusal-no-account = Ce compte n’existe pas.
@@ -589,7 +589,7 @@ console-reason-approved-key = Les applications qui exigent une clé d’accès r
     .waiting = Sa nouvelle clé d’accès est en attente d’approbation. D’ici là, les applications qui en exigent une restent fermées.
 console-reason-first-key = Une application exige une clé d’accès. Le délai de configuration est écoulé : la première devra être approuvée.
 console-reason-enrolment-missed = Aucun second facteur n’a été ajouté à temps : il faut un lien de récupération ou un nouveau délai de configuration.
-console-reason-role-key = Son rôle exige une clé d’accès à la console.
+console-reason-console-passkey = Son rôle exige une clé d’accès à la console.
 console-reason-address-not-verified = Un administrateur a saisi cette adresse. Aucune application ne s’ouvre avant la saisie d’un code envoyé à celle-ci.
 console-reason-second-factor = Le portail exige un second facteur, que la personne doit d’abord ajouter.
 console-reason-no-recovery-codes = Tous les codes de récupération ont été utilisés.
@@ -1698,7 +1698,7 @@ console-event-recovery-link-redeemed = { $subject } a ouvert une session avec un
 console-event-refresh-token-reused = Un jeton d’actualisation de { $subject } pour { $application } a été utilisé deux fois, puis révoqué.
 console-event-reminder-sent = { $actor } a rappelé à { $subject } d’ajouter une méthode de connexion.
 console-event-role-granted = { $actor } a attribué le rôle { $role } à { $subject }.
-console-event-role-key-confirmed = { $actor } a confirmé une clé d’accès à la console pour { $subject }.
+console-event-console-passkey-confirmed = { $actor } a confirmé une clé d’accès à la console pour { $subject }.
 console-event-role-revoked = { $actor } a révoqué le rôle { $role } de { $subject }.
 console-event-sessions-ended = { $actor } a fermé des sessions de { $subject }.
 console-event-own-sessions-ended = { $actor } a fermé des sessions sur ses appareils.

@@ -105,7 +105,7 @@ impl Category {
             | Action::GroupJoined
             | Action::GroupLeft
             | Action::RoleGranted
-            | Action::RoleKeyConfirmed
+            | Action::ConsolePasskeyConfirmed
             | Action::RoleRevoked
             | Action::SetupLinkIssued
             | Action::SetupLinkRedeemed => Self::Groups,

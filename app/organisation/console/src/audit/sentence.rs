@@ -144,7 +144,7 @@ fn template(event: &AuditEvent) -> String {
         Action::EnrolmentWindowOpened => with_slots!("console-event-factor-enrolment-opened", actor, subject),
         Action::ReminderSent => with_slots!("console-event-reminder-sent", actor, subject),
         Action::RoleGranted => with_slots!("console-event-role-granted", actor, subject, role),
-        Action::RoleKeyConfirmed => with_slots!("console-event-role-key-confirmed", actor, subject),
+        Action::ConsolePasskeyConfirmed => with_slots!("console-event-console-passkey-confirmed", actor, subject),
         Action::RoleRevoked => with_slots!("console-event-role-revoked", actor, subject, role),
         Action::SessionsEnded if is_own => with_slots!("console-event-own-sessions-ended", actor),
         Action::SessionsEnded => with_slots!("console-event-sessions-ended", actor, subject),

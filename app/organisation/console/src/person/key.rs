@@ -45,7 +45,7 @@ pub fn view(context: &PersonContext) -> Subpage {
     let fields = view! {
         <p>{text}</p>
         {warning}
-        <TextField name label=t!("admin-fingerprint") value hint refused mono=true autocomplete="off" />
+        <TextField name label=t!("admin-approval-code") value hint refused mono=true autocomplete="off" />
     };
     let form = context.form(ApprovePersonKey::PATH, t!("console-person-approve-key"), fields);
     context.subpage(t!("console-person-approve-key"), form)
@@ -61,5 +61,5 @@ async fn approve_person_key(id: Input, fingerprint: Input) -> UiResult {
 
 async fn summarize_key(form: ApprovePersonKey) -> UiResult<ActionSummary> {
     let (summary, _) = summarize(&form.id, label(AccountAction::ApproveKey)).await?;
-    Ok(summary.detail(t!("admin-fingerprint"), form.fingerprint.text()))
+    Ok(summary.detail(t!("admin-approval-code"), form.fingerprint.text()))
 }

@@ -75,5 +75,5 @@ async fn summarize_role(form: GrantRole) -> UiResult<ActionSummary> {
     let (summary, _) = summarize(&form.id, label(AccountAction::GrantRole)).await?;
     Ok(summary
         .detail(t!("console-person-role"), i18n::role(parse(form.role.text(), "role")?))
-        .detail(t!("admin-fingerprint"), form.fingerprint.text()))
+        .detail(t!("admin-approval-code"), form.fingerprint.text()))
 }

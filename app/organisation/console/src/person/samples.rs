@@ -101,7 +101,7 @@ fn factor(id: &str, kind: &str, name: &str) -> FactorView {
         last_used_at: Some(at().rfc3339()),
         last_used_in: Some(BrowserName { browser: Some("Safari".into()), system: Some("iPhone".into()) }),
         left: None,
-        fingerprint: None,
+        approval_code: None,
         needs_approval: false,
         confirmed_for_role: false,
         suspended: false,
@@ -246,7 +246,8 @@ fn locked_admin() -> Person {
     person.account.locked_applications = vec!["VPN".into()];
     person.account.admin_tokens =
         vec![AdminTokenView { id: "token".into(), name: "Reports".into(), scopes, expires_at: at().rfc3339() }];
-    person.sign_in.reasons = vec![Reason::FactorBlocked { factor: totp::KIND.to_string() }, Reason::RoleKeyNeeded];
+    person.sign_in.reasons =
+        vec![Reason::FactorBlocked { factor: totp::KIND.to_string() }, Reason::ConsolePasskeyNeeded];
     person
 }
 

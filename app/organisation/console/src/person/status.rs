@@ -67,7 +67,7 @@ const fn is_obstacle(reason: &Reason) -> bool {
             | Reason::NoRecoveryCodeLeft
             | Reason::ApprovedKeyNeeded
             | Reason::FirstKeyNeedsApproval
-            | Reason::RoleKeyNeeded
+            | Reason::ConsolePasskeyNeeded
             | Reason::AddressNotVerified
     )
 }
@@ -164,7 +164,7 @@ fn describe(reason: &Reason, context: &PersonContext) -> String {
         Reason::ApprovedKeyNeeded => t!("console-reason-approved-key"),
         Reason::FirstKeyNeedsApproval => t!("console-reason-first-key"),
         Reason::EnrolmentMissed => t!("console-reason-enrolment-missed"),
-        Reason::RoleKeyNeeded => t!("console-reason-role-key"),
+        Reason::ConsolePasskeyNeeded => t!("console-reason-console-passkey"),
         Reason::AddressNotVerified => t!("console-reason-address-not-verified"),
         Reason::SecondFactorNeeded => t!("console-reason-second-factor"),
         Reason::NoRecoveryCodeLeft => t!("console-reason-no-recovery-codes"),

@@ -84,20 +84,20 @@ impl Authentication {
             let key = user.factor(proof.factor).filter(|factor| factor.kind == security_key::KIND);
             match key.map(|key| security_key::State::read(&key.state)).transpose()? {
                 // A phisher can add a key that is not approved, so applications must not take it for one.
-                Some(_) if proof.strength < FactorLevel::Key => {}
+                Some(_) if proof.level < FactorLevel::Key => {}
                 Some(key) => methods.push(if key.backup_eligible { "swk" } else { "hwk" }),
                 None => methods.push("otp"),
             }
         }
 
         // A trusted browser has level 2, but has verified only an email code.
-        let has_email = proofs.iter().any(|proof| proof.strength == FactorLevel::Mail);
-        if proofs.iter().any(|proof| proof.is_passkey_sign_in || (has_email && proof.strength > FactorLevel::Mail)) {
+        let has_email = proofs.iter().any(|proof| proof.level == FactorLevel::Mail);
+        if proofs.iter().any(|proof| proof.is_passkey_sign_in || (has_email && proof.level > FactorLevel::Mail)) {
             methods.push("mfa");
         }
 
         let factor_level = FactorLevel::from_number(required_level);
-        let latest = proofs.iter().max_by_key(|proof: &&Proof| (proof.strength >= factor_level, proof.at));
+        let latest = proofs.iter().max_by_key(|proof: &&Proof| (proof.level >= factor_level, proof.at));
         Ok(Self {
             level: state.level,
             reported_level,

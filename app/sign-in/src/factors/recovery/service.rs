@@ -196,7 +196,7 @@ impl RecoveryCodeService {
 
 /// Returns whether the session has proved a second factor that was enrolled a moment ago.
 fn has_just_enrolled(user: &User, session: SessionHandle, now: Timestamp) -> bool {
-    let proofs = user.proofs(session).iter().filter(|proof| proof.strength > FactorLevel::Mail);
+    let proofs = user.proofs(session).iter().filter(|proof| proof.level > FactorLevel::Mail);
     proofs.filter_map(|proof| user.factor(proof.factor)?.confirmed_at).any(|at| now < at + ENROLMENT_PERIOD)
 }
 

@@ -51,7 +51,7 @@ impl SecurityKeys {
                 assurance::confirm_for_role(user, context.session.handle, key, signer, effects.now)?;
 
                 let key = FactorSummary::new(user, user.factor(key).ok_or(Refusal::NotEnrolled)?);
-                effects.record(user, context, &KIND, &AccountChange::RoleKeyConfirmed(key))
+                effects.record(user, context, &KIND, &AccountChange::ConsolePasskeyConfirmed(key))
             })
             .await
     }

@@ -113,7 +113,7 @@ fn key_card(Key { record, state }: Key, approval_code: Option<String>, flash: &F
                     </Fact>
                     <Fact name=t!("manage-last-used")>{used}</Fact>
                     <Fact name=t!("webauthn-user-check")>{user_check}</Fact>
-                    {approval_code.map(|code| view! { <Fact name=t!("admin-fingerprint")><code>{code}</code></Fact> })}
+                    {approval_code.map(|code| view! { <Fact name=t!("admin-approval-code")><code>{code}</code></Fact> })}
                     {usage.map(|usage| view! { <Fact name=t!("webauthn-use")>{usage}</Fact> })}
                 </Facts>
                 <Disclosure summary=t!("manage-rename") open=refused>

@@ -114,7 +114,7 @@ async fn check_own_end_date(collector: &mut ErrorCollector) {
     // The last administrator gets no end date.
     add_key(&mut signed_in(&app, GRACE).await, &mut Authenticator::new(2)).await;
     let factors = admin.inspection().account(&GRACE).await.expect("an account").factors;
-    let approval_code = factors.iter().find_map(|factor| factor.fingerprint.as_deref());
+    let approval_code = factors.iter().find_map(|factor| factor.approval_code.as_deref());
     admin.accounts().grant_role(&GRACE, Role::Administrator, approval_code).await.expect("a role");
     let ends_at = "2100-01-01T00:00:00Z".parse().expect("a time");
     admin.accounts().set_end_date(&ADA, Some(ends_at)).await.expect("an end date");
