@@ -103,11 +103,11 @@ fn walkthrough_is_home(config: &Config) -> bool {
 
 /// Adds the sample company and the simulated devices.
 fn with_demo(routes: Routes, services: &Services) -> Routes {
-    let Services { sample_company, admin, identity, oidc, notes, demo, sign_in, .. } = services;
+    let Services { sample_company, identity, oidc, notes, demo, sign_in, .. } = services;
     let company =
-        sample_company::routes(sample_company.clone(), admin, identity.sessions.clone(), oidc.clone(), notes.clone());
+        sample_company::routes(sample_company.clone(), identity.sessions.clone(), oidc.clone(), notes.clone());
     let routes = sample_company::adapt_features(routes, sample_company.clone());
-    demo.attach(Routes::from_iter([routes, company]), identity, sign_in.clone(), admin)
+    demo.attach(Routes::from_iter([routes, company]), identity, sign_in.clone(), notes.clone())
 }
 
 /// Returns all routes behind the edge service.

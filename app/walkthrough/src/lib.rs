@@ -15,7 +15,7 @@
 //!
 //! Whatever uses the store fails if it is unavailable or a record is unreadable. `# Errors` sections omit both.
 //!
-//! May use `postern-core`, `postern-identity`, `postern-web`, `postern-sign-in` and `postern-admin`.
+//! May use `postern-core`, `postern-identity`, `postern-web` and `postern-sign-in`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]

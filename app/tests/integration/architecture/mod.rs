@@ -113,6 +113,34 @@ fn app_crates_do_no_io_and_read_no_clock() {
     }
 }
 
+/// Returns the folder name and the manifest of each crate that is directly in `folder`.
+fn crates_in(folder: &str) -> Vec<(String, String)> {
+    let mut found = Vec::new();
+    for entry in fs::read_dir(repository().join(folder)).expect("a folder") {
+        let entry = entry.expect("an entry");
+        let manifest = entry.path().join("Cargo.toml");
+        if manifest.exists() {
+            found.push((entry.file_name().to_string_lossy().into_owned(), read(&manifest)));
+        }
+    }
+    assert!(!found.is_empty(), "no crates in {folder}");
+    found
+}
+
+/// That leaves `app/src`, `server` and the tests, which assemble the features.
+#[test]
+fn no_feature_but_account_depends_on_the_crates_for_organisations() {
+    let mut extras: Vec<String> = crates_in("app/organisation").into_iter().map(|(name, _)| name).collect();
+    // It shows a person's applications, so depending on it would mean depending on them.
+    extras.push("account".to_owned());
+
+    for (name, manifest) in crates_in("app").iter().filter(|(name, _)| name != "account") {
+        for extra in &extras {
+            assert!(!manifest.contains(&format!("postern-{extra}")), "app/{name} depends on {extra}");
+        }
+    }
+}
+
 /// Cargo would skip them without a word.
 #[test]
 fn crates_without_a_test_binary_have_no_unit_tests() {

@@ -14,11 +14,11 @@ pub mod token;
 
 use std::sync::Arc;
 
-use postern_admin::{Administration, Authorizer};
 use postern_identity::accounts::UserRepository;
 use postern_identity::email::DemoOutbox;
 use postern_identity::{Backend, IdentityServices};
 use postern_sign_in::SignIn;
+use postern_web::session::Notes;
 use postern_web::ui::prelude::*;
 
 use authenticator::{DemoAuthenticator, DemoCodes, browser_id};
@@ -41,16 +41,10 @@ impl DemoDevices {
     }
 
     /// Adds the devices' routes to `features`, and makes their forms show the panels. Only a demo may call this.
-    pub fn attach(
-        &self,
-        features: Routes,
-        identity: &IdentityServices,
-        sign_in: SignIn,
-        admin: &Administration,
-    ) -> Routes {
+    pub fn attach(&self, features: Routes, identity: &IdentityServices, sign_in: SignIn, notes: Notes) -> Routes {
         Routes::from_iter([
             features.before_pages(load_panels),
-            mailbox::routes().provide(Authorizer::new(admin)),
+            mailbox::routes().provide(notes),
             authenticator::routes(),
             demo_key::routes().provide(sign_in),
         ])

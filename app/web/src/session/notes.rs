@@ -7,6 +7,7 @@ use std::time::Duration;
 use postern_core::engine::InternalError;
 use postern_core::model::SessionContext;
 use postern_core::port::{Count, Window};
+use postern_core::rules::SESSION_LIFETIME;
 use postern_identity::Backend;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -15,6 +16,9 @@ use super::tables;
 
 /// Default TTL of a session note.
 pub(crate) const NOTE_LIFETIME: Duration = Duration::from_mins(10);
+
+/// The note that makes a session the demo's administrator.
+const DEMO_NOTE: &str = "/admin/demo";
 
 /// Stores short-lived values for a session.
 #[derive(Clone)]
@@ -108,5 +112,16 @@ impl Notes {
     pub async fn delete(&self, context: &SessionContext, page: impl Display) -> Result<(), InternalError> {
         let key = tables::note::<()>(context.session.handle, page);
         self.backend.remove(&key).await
+    }
+
+    /// Makes a session the demo's administrator for an hour. The sample company must exist, because its creation marks
+    /// the store as a demo's.
+    pub async fn admit_as_demo_administrator(&self, context: &SessionContext) -> Result<(), InternalError> {
+        self.put_with_ttl(context, DEMO_NOTE, &true, SESSION_LIFETIME).await
+    }
+
+    /// Returns whether the portal is a demo and the session was admitted as its administrator.
+    pub async fn is_demo_administrator(&self, context: &SessionContext) -> Result<bool, InternalError> {
+        Ok(self.backend.settings.is_demo && self.get::<bool>(context, DEMO_NOTE).await?.is_some())
     }
 }

@@ -9,7 +9,6 @@ use http::header;
 use http::request::Parts;
 use postern_core::engine::InternalError;
 use postern_core::model::{AdminTokenValue, Network, Permission, SessionContext};
-use postern_core::rules::SESSION_LIFETIME;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 use postern_core::{assurance, metrics};
 use postern_identity::audit::{Actor, ActorKind, ActorToken};
@@ -24,9 +23,6 @@ use crate::admin::{Identity, step_up};
 use crate::administration::Administration;
 use crate::error::RequestRefusal;
 use crate::targets::has_console_passkey;
-
-/// The session note that makes a session the demo's administrator.
-const DEMO_NOTE: &str = "/admin/demo";
 
 /// How often the use of an admin token is written.
 const LAST_USE_PRECISION: Duration = Duration::from_hours(24);
@@ -117,27 +113,16 @@ impl Authorizer {
         Ok(())
     }
 
-    /// Makes a session the demo's administrator for an hour. The sample company must exist, because its creation marks
-    /// the store as a demo's.
-    pub async fn admit_as_demo_administrator(&self, context: &SessionContext) -> Result<(), InternalError> {
-        self.notes().put_with_ttl(context, DEMO_NOTE, &true, SESSION_LIFETIME).await
-    }
-
     /// Returns the demo's administrator, if the portal is a demo and the session was admitted. It cannot manage roles,
     /// because that needs a key that was confirmed for the role.
     pub async fn for_demo(&self, context: &SessionContext) -> Result<Option<Administration>, InternalError> {
-        if !self.0.dependencies.backend.settings.is_demo
-            || self.notes().get::<bool>(context, DEMO_NOTE).await?.is_none()
-        {
+        let notes = Notes::new(Arc::clone(&self.0.dependencies.backend));
+        if !notes.is_demo_administrator(context).await? {
             return Ok(None);
         }
         let permissions = Permission::VARIANTS.iter().copied().filter(|it| *it != Permission::ManageRoles).collect();
         let network = Some(context.network);
         Ok(Some(self.0.acting_as(Identity { permissions, network, ..Identity::unrestricted(ActorKind::Demo, None) })))
-    }
-
-    fn notes(&self) -> Notes {
-        Notes::new(Arc::clone(&self.0.dependencies.backend))
     }
 }
 

@@ -3,10 +3,10 @@
 
 use std::cmp::Reverse;
 
-use postern_admin::Authorizer;
 use postern_core::model::Email;
 use postern_identity::email::DemoOutbox;
 use postern_identity::i18n::SLOT;
+use postern_web::session::Notes;
 use postern_web::ui::prelude::*;
 
 pub fn routes() -> Routes {
@@ -15,7 +15,7 @@ pub fn routes() -> Routes {
 
 async fn load_page() -> UiResult {
     let (request, outbox) = context::<DemoOutbox>()?;
-    let is_administrator = expect_context::<Authorizer>().for_demo(&request.context).await?.is_some();
+    let is_administrator = expect_context::<Notes>().is_demo_administrator(&request.context).await?;
 
     let mut emails = outbox.emails(request.context.session.handle).await?;
     if is_administrator {

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use postern_admin::Authorizer;
 use postern_identity::sessions::UserSessions;
 use postern_walkthrough::devices::authenticator::{DemoAuthenticator, browser_id, with_browser_id};
+use postern_web::session::Notes;
 use postern_web::ui::prelude::*;
 
 use super::exit::is_employee;
@@ -34,9 +34,9 @@ pub fn routes() -> Routes {
 #[server(prefix = "/forms", endpoint = "sample-company/console", protocol = HtmlForm)]
 pub async fn open_console() -> UiResult {
     let (request, company) = context::<SampleCompany>()?;
-    let authorizer = expect_context::<Authorizer>();
+    let notes = expect_context::<Notes>();
     company.create().await?;
-    authorizer.admit_as_demo_administrator(&request.context).await?;
+    notes.admit_as_demo_administrator(&request.context).await?;
     Ok(Reply::redirect(Page::ADMIN))
 }
 
