@@ -9,12 +9,12 @@ use http::header;
 use http::request::Parts;
 use parking_lot::Mutex;
 use postern_core::engine::{InternalError, UseCaseError};
-use postern_core::model::{EmailAddress, Network, Refusal, SessionContext};
+use postern_core::model::{EmailAddress, Network, Refusal};
 use postern_core::rules::Availability;
 use postern_identity::i18n;
 use postern_identity::sessions::SessionState;
 
-use super::lifecycle::{CurrentSession, SessionStatus, Sessions};
+use super::lifecycle::{ActiveSession, CurrentSession, NoSession, Sessions};
 
 /// The request extension from which the session is extracted. The server inserts it, and calls
 /// [`commit`](Self::commit) after the handler.
@@ -83,52 +83,32 @@ pub enum StartSession {
     OrTransient,
 }
 
-/// A valid session. As an extractor, it rejects requests that have none with 401.
-#[derive(Clone)]
-pub struct ActiveSession {
-    pub context: SessionContext,
-    pub current: CurrentSession,
-    /// The account as it was at the start of the request. `None` unless signed in.
-    pub state: Option<Arc<SessionState>>,
-}
-
-/// Why a request has no [`ActiveSession`].
-pub enum NoSession {
-    /// There is no session, or an anonymous session has expired.
-    Missing,
-    /// The session belonged to an account, and has expired or was revoked.
-    SignedOut,
-    Failed(UseCaseError),
-}
-
 impl ActiveSession {
     /// Resumes or starts the session of a request. The rest of the request uses the language of its account.
     ///
     /// # Errors
-    /// Fails if there is no valid session and `start` allows no new one. [`NoSession::Failed`] means that a session
-    /// could not be loaded or started, as when the store is unavailable or the network is rate limited.
+    /// Fails if there is no valid session and `start` allows no new one.
     pub async fn extract(request: &Parts, start: StartSession) -> Result<Self, NoSession> {
-        let current = CurrentSession::extract(request).await.map_err(|error| NoSession::Failed(error.into()))?;
+        let current = CurrentSession::extract(request).await?;
         let may_start = || match start {
             StartSession::Never => false,
             StartSession::WithoutCookie => !current.has_cookie(&request.headers),
             StartSession::Always | StartSession::OrTransient => true,
         };
 
-        let (context, state) = match current.resume().await.map_err(NoSession::Failed)? {
-            SessionStatus::Active(context, state) => (context, state),
-            _ if start == StartSession::OrTransient => {
-                (current.begin_or_transient().await.map_err(NoSession::Failed)?, None)
+        let begun = match current.resume().await {
+            Ok(session) => {
+                if let Some(account) = session.state.as_ref().and_then(|state| state.account()) {
+                    i18n::set_language(account.language);
+                }
+                return Ok(session);
             }
-            _ if may_start() => (current.begin().await.map_err(NoSession::Failed)?, None),
-            SessionStatus::SignedOut => return Err(NoSession::SignedOut),
-            SessionStatus::Missing => return Err(NoSession::Missing),
+            Err(NoSession::Failed(error)) => Err(error),
+            Err(_) if start == StartSession::OrTransient => current.begin_or_transient().await,
+            Err(_) if may_start() => current.begin().await,
+            Err(reason) => return Err(reason),
         };
-
-        if let Some(account) = state.as_ref().and_then(|state| state.account()) {
-            i18n::set_language(account.language);
-        }
-        Ok(Self { context, current, state })
+        Ok(Self { context: begun.map_err(NoSession::Failed)?, current, state: None })
     }
 
     /// Resumes the session of a request if it belongs to an account. Never starts one.

@@ -176,15 +176,31 @@ struct State {
     is_read_only: bool,
 }
 
-/// The result of [`CurrentSession::resume`].
-#[expect(clippy::large_enum_variant, reason = "returned once per request and never stored")]
-pub enum SessionStatus {
-    /// The session is valid. Includes the account state if signed in.
-    Active(SessionContext, Option<Arc<SessionState>>),
-    /// The session belonged to an account, and has expired or was revoked.
-    SignedOut,
+/// A valid session. As an extractor, it rejects requests that have none with 401.
+#[derive(Clone)]
+pub struct ActiveSession {
+    /// The session, browser and network, as use cases take them.
+    pub context: SessionContext,
+    /// Replaces or ends the session.
+    pub current: CurrentSession,
+    /// The account as it was at the start of the request. `None` unless signed in.
+    pub state: Option<Arc<SessionState>>,
+}
+
+/// Why a request has no [`ActiveSession`].
+pub enum NoSession {
     /// There is no session, or an anonymous session has expired.
     Missing,
+    /// The session belonged to an account, and has expired or was revoked.
+    SignedOut,
+    /// A session could not be loaded or started, as when the store is unavailable or the network is rate limited.
+    Failed(UseCaseError),
+}
+
+impl From<InternalError> for NoSession {
+    fn from(error: InternalError) -> Self {
+        Self::Failed(error.into())
+    }
 }
 
 impl CurrentSession {
@@ -229,27 +245,24 @@ impl CurrentSession {
     }
 
     /// Checks that the session is valid, and extends the idle timeout of an account's session.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the account cannot be read.
-    pub async fn resume(&self) -> Result<SessionStatus> {
+    pub(super) async fn resume(&self) -> Result<ActiveSession, NoSession> {
         let sessions = &self.0.sessions;
         let Some(context) = self.context() else {
             // The record expires with the session, so only the browser knows that it was signed in.
             let was_signed_in = !self.0.browser.accounts.is_empty();
-            return Ok(if was_signed_in { SessionStatus::SignedOut } else { SessionStatus::Missing });
+            return Err(if was_signed_in { NoSession::SignedOut } else { NoSession::Missing });
         };
         if context.session.check_live(sessions.backend.now()).is_ok() {
             match sessions.service.touch(&context).await {
+                Ok(state) => return Ok(ActiveSession { context, current: self.clone(), state: state.map(Arc::new) }),
                 Err(UseCaseError::Refused(_)) => {
                     let is_being_rotated = sessions.service.was_just_superseded(&context, ROTATION_GRACE).await?;
                     self.0.state.lock().is_being_rotated = is_being_rotated;
                 }
-                state => return Ok(SessionStatus::Active(context, state?.map(Arc::new))),
+                Err(error) => return Err(NoSession::Failed(error)),
             }
         }
-        Ok(if context.is_signed_in() { SessionStatus::SignedOut } else { SessionStatus::Missing })
+        Err(if context.is_signed_in() { NoSession::SignedOut } else { NoSession::Missing })
     }
 
     /// Replaces the current session with a new anonymous session.
@@ -283,9 +296,10 @@ impl CurrentSession {
     ///
     /// Fails if the account cannot be read.
     pub async fn resume_or_begin(&self) -> Result<SessionContext> {
-        match self.resume().await? {
-            SessionStatus::Active(context, _) => Ok(context),
-            SessionStatus::SignedOut | SessionStatus::Missing => self.begin_or_transient().await,
+        match self.resume().await {
+            Ok(session) => Ok(session.context),
+            Err(NoSession::SignedOut | NoSession::Missing) => self.begin_or_transient().await,
+            Err(NoSession::Failed(error)) => Err(error),
         }
     }
 

@@ -16,8 +16,8 @@ mod submissions;
 mod tables;
 
 pub use demo_token::DemoToken;
-pub use extract::{ActiveSession, Creator, LazySession, NoSession, StartSession};
-pub use lifecycle::{CurrentSession, SessionStatus, Sessions};
+pub use extract::{Creator, LazySession, StartSession};
+pub use lifecycle::{ActiveSession, CurrentSession, NoSession, Sessions};
 pub(crate) use notes::NOTE_LIFETIME;
 pub use notes::Notes;
 pub use repository::EncryptedSessionStore;
