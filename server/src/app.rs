@@ -42,7 +42,7 @@ use postern_sso::radius::REQUESTS_METRIC;
 use postern_store::OpenStore;
 use postern_tasks::{Poller, Tasks, applications, audit, clock, directory, logout, upkeep};
 use postern_vault::{Vaults, sweep_vaults};
-use postern_web::session::Sessions;
+use postern_web::session::SessionLoader;
 use postern_web::ui::factor::FactorCatalog;
 use tokio::net::TcpListener;
 use tokio::time::sleep;
@@ -211,7 +211,7 @@ impl App {
             config,
             services,
             factors: factor_modules(config, platform),
-            sessions: Arc::new(Sessions::new(services.backend.clone(), services.identity.sessions.clone())),
+            sessions: Arc::new(SessionLoader::new(services.backend.clone(), services.identity.sessions.clone())),
             vaults,
             streams,
             health: self.health.clone(),

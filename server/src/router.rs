@@ -20,7 +20,7 @@ use postern_vault::Vaults;
 use postern_walkthrough::StoreKind;
 use postern_web::api::{ApiRouter, Description};
 use postern_web::reference;
-use postern_web::session::Sessions;
+use postern_web::session::SessionLoader;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::path::Page;
 use postern_web::ui::{Routes, Site, SiteData, application_icons};
@@ -36,7 +36,7 @@ pub struct RouterConfig<'a> {
     pub config: &'a Config,
     pub services: &'a Services,
     pub factors: FactorCatalog,
-    pub sessions: Arc<Sessions>,
+    pub sessions: Arc<SessionLoader>,
     pub vaults: Vaults,
     pub streams: Streams,
     pub health: health::Health,

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use http::request::Parts;
 use postern_core::model::Timestamp;
-use postern_identity::sessions::UserSessions;
+use postern_identity::sessions::SessionService;
 use postern_web::api::prelude::*;
 use postern_web::api::schemas::FactorKind;
 use postern_web::session::StartSession;
@@ -16,7 +16,7 @@ const TAG: Tag = Tag {
     position: 10,
 };
 
-pub(super) fn routes() -> ApiRouter<Arc<UserSessions>> {
+pub(super) fn routes() -> ApiRouter<Arc<SessionService>> {
     ApiRouter::tagged(TAG, routes!(show, end))
 }
 
@@ -71,7 +71,7 @@ struct FactorResponse {
         ErrorResponses<(SessionRoute, SessionStart)>,
     ),
 )]
-async fn show(State(sessions): State<Arc<UserSessions>>, request: Parts) -> ApiResult<impl IntoResponse> {
+async fn show(State(sessions): State<Arc<SessionService>>, request: Parts) -> ApiResult<impl IntoResponse> {
     let context = ActiveSession::extract(&request, StartSession::WithoutCookie).await?.context;
     let state = sessions.load_state(&context).await?;
     let factors = state.enrolled().map(|factor| FactorResponse {
@@ -102,7 +102,7 @@ async fn show(State(sessions): State<Arc<UserSessions>>, request: Parts) -> ApiR
         ErrorResponses<(SessionRoute, StateChange)>,
     ),
 )]
-async fn end(ActiveSession { context, current, .. }: ActiveSession) -> ApiResult<StatusCode> {
-    current.end(&context).await?;
+async fn end(ActiveSession { context, control, .. }: ActiveSession) -> ApiResult<StatusCode> {
+    control.end(&context).await?;
     Ok(StatusCode::NO_CONTENT)
 }

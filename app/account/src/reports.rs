@@ -11,7 +11,7 @@ use postern_core::rules::limits;
 use postern_identity::accounts::{AccountEditor, UserEdit, UserRepository};
 use postern_identity::audit::{Action, Actor, AuditLog};
 use postern_identity::email::{AccountChange, ReportEffects, ReportTicket, report_link};
-use postern_identity::sessions::UserSessions;
+use postern_identity::sessions::SessionService;
 use postern_identity::{ApiKeys, Backend, IdentityServices, Suspension, i18n};
 
 /// The event behind a "This wasn't me" link, and the effects of reporting it.
@@ -41,7 +41,7 @@ pub enum RestoreRequirement {
 pub struct Reports {
     backend: Arc<Backend>,
     editor: Arc<AccountEditor>,
-    pub(super) sessions: Arc<UserSessions>,
+    pub(super) sessions: Arc<SessionService>,
     repository: UserRepository,
     audit: AuditLog,
     api_keys: Arc<dyn ApiKeys>,

@@ -18,7 +18,7 @@ use postern_identity::accounts::{
 use postern_identity::applications::{ApplicationVerdict, Principal, Registry};
 use postern_identity::audit::{Action, AuditEvent};
 use postern_identity::email::{AccountChange, CodeForm, FactorSummary};
-use postern_identity::sessions::{SessionState, UserSessions};
+use postern_identity::sessions::{SessionService, SessionState};
 use postern_identity::{AccountDeletion, Backend, DeletionReason, IdentityServices};
 use postern_sign_in::factors::email::{EmailCodes, SendReceipt};
 use postern_sign_in::factors::recovery::RecoveryCodeService;
@@ -32,7 +32,7 @@ pub struct Accounts {
     pub(super) editor: Arc<AccountEditor>,
     pub(super) factor_editor: Arc<FactorEditor>,
     pub(super) policy: Arc<AccountPolicy>,
-    pub(super) sessions: Arc<UserSessions>,
+    pub(super) sessions: Arc<SessionService>,
     pub(super) security_keys: SecurityKeys,
     pub(super) recovery_codes: RecoveryCodeService,
     pub(super) email_codes: EmailCodes,

@@ -8,7 +8,7 @@ use postern_core::engine::Records;
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Entropy, Expect, Key, LoadedRecord, Store, StoreError, Write};
 use postern_core::seal::{LookupKey, MasterBytes, Sealer};
-use postern_identity::sessions::StoredSessions;
+use postern_identity::sessions::StoreSessionRecords;
 use postern_identity::{Adapters, Backend, Settings, audit, portal_key};
 use zeroize::Zeroizing;
 
@@ -58,7 +58,7 @@ pub async fn open_store(
     let Adapters { store, session_records, clock, entropy, blocking_pool, .. } = adapters;
     let records = Records { store: Arc::clone(&store), sealer: Arc::new(sealer), entropy: Arc::clone(&entropy) };
     let session_records =
-        session_records.unwrap_or_else(|| Arc::new(StoredSessions { store: store.clone(), clock: clock.clone() }));
+        session_records.unwrap_or_else(|| Arc::new(StoreSessionRecords { store: store.clone(), clock: clock.clone() }));
     let backend =
         Backend { settings, store, clock, entropy, blocking_pool, records, session_records, lookup, restored_at };
     Ok((backend, identity))

@@ -8,7 +8,7 @@ use crate::accounts::{AccountEditor, UserEdit, address_of};
 use crate::api_keys::{ApiKeys, Suspension};
 use crate::audit::AuditEvent;
 use crate::hardware_tokens::{HardwareTokens, assigned_serials};
-use crate::sessions::UserSessions;
+use crate::sessions::SessionService;
 
 /// Why an account is deleted.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -23,7 +23,7 @@ pub enum DeletionReason {
 #[derive(Clone)]
 pub struct AccountDeletion {
     pub editor: Arc<AccountEditor>,
-    pub sessions: Arc<UserSessions>,
+    pub sessions: Arc<SessionService>,
     pub api_keys: Arc<dyn ApiKeys>,
 }
 

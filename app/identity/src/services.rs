@@ -11,7 +11,7 @@ use crate::audit::AuditLog;
 use crate::backend::Backend;
 use crate::email::EmailQueue;
 use crate::people::People;
-use crate::sessions::UserSessions;
+use crate::sessions::SessionService;
 use crate::verification::Verifier;
 
 /// What the services of features are built from. It has no use cases: a constructor keeps the parts that it uses.
@@ -27,7 +27,7 @@ pub struct IdentityServices {
     pub policy: Arc<AccountPolicy>,
     pub editor: Arc<AccountEditor>,
     pub factor_editor: Arc<FactorEditor>,
-    pub sessions: Arc<UserSessions>,
+    pub sessions: Arc<SessionService>,
     pub verifier: Arc<Verifier>,
 }
 
@@ -58,7 +58,7 @@ impl IdentityServices {
             factors: factors.clone(),
         });
 
-        let sessions = Arc::new(UserSessions {
+        let sessions = Arc::new(SessionService {
             backend: backend.clone(),
             repository: repository.clone(),
             editor: editor.clone(),

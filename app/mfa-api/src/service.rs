@@ -15,7 +15,7 @@ use postern_core::rules::step_up;
 use postern_identity::accounts::{AccountEditor, AccountPolicy, UserRepository};
 use postern_identity::audit::{Action, Actor, ActorKind, AuditLog};
 use postern_identity::email::EmailQueue;
-use postern_identity::sessions::{SessionState, UserSessions};
+use postern_identity::sessions::{SessionService, SessionState};
 use postern_identity::{ApiKeys as _, Backend, IdentityServices};
 use serde::{Deserialize, Serialize};
 use strum::IntoEnumIterator as _;
@@ -37,7 +37,7 @@ pub struct MfaApi {
     pub(super) backend: Arc<Backend>,
     pub(super) editor: Arc<AccountEditor>,
     pub(super) policy: Arc<AccountPolicy>,
-    pub(super) sessions: Arc<UserSessions>,
+    pub(super) sessions: Arc<SessionService>,
     pub(super) repository: UserRepository,
     pub(super) audit: AuditLog,
     pub(super) emails: EmailQueue,

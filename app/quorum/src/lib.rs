@@ -48,7 +48,9 @@ pub use pages::samples::samples;
 pub use pasted::is_armored;
 pub use postern_core::model::{DrillId, QuorumId as SessionId};
 pub use requester::Requester;
-pub use service::{MAX_SHARES, NewSession, Quorum, RedealRequest, SessionRequest, ShareStatus, SubmittedShare};
+pub use service::{
+    MAX_SHARES, NewQuorumSession, Quorum, QuorumSessionRequest, RedealRequest, ShareStatus, SubmittedShare,
+};
 pub use share::{Share, ShareError};
 pub use shared_secret::SharedSecret;
 

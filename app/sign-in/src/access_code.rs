@@ -33,7 +33,7 @@ async fn verify_access_code(access_code: Input) -> UiResult {
     let code = AccessCode::from_pasted(access_code.required()?)?;
 
     let signed_in = sign_in.verify_access_code(&request.context, &code).await?;
-    request.session.sign_in(signed_in).await?;
+    request.control.sign_in(signed_in).await?;
     Ok(Reply::redirect(next_page()))
 }
 

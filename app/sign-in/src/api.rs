@@ -60,12 +60,12 @@ fn already_signed_in() -> Problem {
     ),
 )]
 async fn begin(State(keys): State<SecurityKeys>, request: Parts) -> ApiResult<impl IntoResponse> {
-    let ActiveSession { context, current, .. } = ActiveSession::extract(&request, StartSession::OrTransient).await?;
+    let ActiveSession { context, control, .. } = ActiveSession::extract(&request, StartSession::OrTransient).await?;
     if context.is_signed_in() {
         return Err(already_signed_in());
     }
-    if current.is_transient() {
-        return Ok(Json(keys.begin_passkey_sign_in_by_cookie(&current)?));
+    if control.is_transient() {
+        return Ok(Json(keys.begin_passkey_sign_in_by_cookie(&control)?));
     }
     Ok(Json(keys.begin_passkey_sign_in(&context).await?))
 }
@@ -94,13 +94,13 @@ async fn finish(
 ) -> ApiResult<impl IntoResponse> {
     let cookie = body.as_ref().ok().and_then(|Json(assertion)| keys.ceremony_cookie(&request.headers, assertion));
     let start = if cookie.is_some() { StartSession::OrTransient } else { StartSession::Never };
-    let ActiveSession { context, current, .. } = ActiveSession::extract(&request, start).await?;
+    let ActiveSession { context, control, .. } = ActiveSession::extract(&request, start).await?;
     let Json(assertion) = body?;
     if context.is_signed_in() {
         return Err(already_signed_in());
     }
 
     let (id, signed_in) = keys.sign_in_with_passkey(&context, &assertion, cookie.as_ref()).await?;
-    current.sign_in(signed_in).await?;
+    control.sign_in(signed_in).await?;
     Ok(Json(Verified { status: true, id: id.to_string() }))
 }

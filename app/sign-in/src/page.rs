@@ -50,7 +50,7 @@ async fn load_page() -> UiResult {
     }
 
     let flash = request.flash(PAGE).await?;
-    if !request.session.is_new()
+    if !request.control.is_new()
         && let Some(step) = load_later_step(&request, &sign_in, &flash).await?
     {
         let application = return_application();
@@ -85,7 +85,7 @@ async fn has_unsaved_factors(request: &RequestContext, sign_in: &SignIn) -> UiRe
     Ok(sign_in.is_sign_up_open()
         && request.app.features().walkthrough == Availability::Everyone
         && next_page() != Page::ADD_FACTOR
-        && !request.session.is_new()
+        && !request.control.is_new()
         && request.state().await?.enrolled().any(is_second_factor))
 }
 
@@ -145,7 +145,7 @@ async fn send_code(address: Input) -> UiResult {
     let mut context = request.context.clone();
     if context.session.pending.is_some() {
         context.session = sign_in.cancel(&context).await?;
-        request.session.update(&context.session).await?;
+        request.control.update(&context.session).await?;
     }
 
     let receipt = request_code(&request, &sign_in, &context, Some(address)).await?;
@@ -183,7 +183,7 @@ async fn request_code(
         Some(address) => sign_in.email_codes.send(&context, CodeForm::SignIn, address).await?,
         None => sign_in.email_codes.resend(&context, CodeForm::SignIn).await?,
     };
-    request.session.update(&context.session).await?;
+    request.control.update(&context.session).await?;
     Ok(receipt)
 }
 
@@ -191,7 +191,7 @@ async fn request_code(
 #[server(prefix = "/forms", endpoint = "sign-in/another", protocol = HtmlForm)]
 async fn cancel() -> UiResult {
     let (request, sign_in) = context::<SignIn>()?;
-    request.session.update(&sign_in.cancel(&request.context).await?).await?;
+    request.control.update(&sign_in.cancel(&request.context).await?).await?;
     Ok(Reply::redirect(PAGE).forget_address())
 }
 
@@ -201,7 +201,7 @@ async fn verify_code(code: Input) -> UiResult {
     let code = code.code()?;
     match sign_in.verify_email_code(&request.context, &code).await? {
         SignInOutcome::SecondFactorRequired(session) => {
-            request.session.update(&session).await?;
+            request.control.update(&session).await?;
             Ok(Reply::redirect(PAGE))
         }
         SignInOutcome::SignedIn(signed_in) => {
@@ -238,7 +238,7 @@ async fn verify_passkey(answer: Input) -> UiResult {
         Ok((_, signed_in)) => complete_sign_in(&request, None, signed_in).await,
         // A transient session cannot carry a message through a redirect.
         Err(UseCaseError::Refused(refusal))
-            if request.session.is_transient() && !matches!(refusal, Refusal::TooManySessions { .. }) =>
+            if request.control.is_transient() && !matches!(refusal, Refusal::TooManySessions { .. }) =>
         {
             load_first_step(&request, &expect_context::<SignIn>(), refusal.into()).await
         }
@@ -253,7 +253,7 @@ async fn verify_passkey(answer: Input) -> UiResult {
 /// device, and is shown how to replace it first.
 async fn complete_sign_in(request: &RequestContext, outcome: Option<Outcome>, signed_in: SignedIn) -> UiResult {
     let offers_passkey = signed_in.offers_passkey;
-    request.session.sign_in(signed_in).await?;
+    request.control.sign_in(signed_in).await?;
     Ok(match (outcome, next_page()) {
         _ if offers_passkey => Reply::redirect(Page::PASSKEY_OFFER),
         (Some(outcome @ Outcome::RecoveryUsed), _) => Reply::done(outcome, Page::LOST_DEVICE),

@@ -23,7 +23,7 @@ use postern_identity::admission::{accept_invitation, admit, check_invitation_lin
 use postern_identity::email::{AccountChange, FactorSummary, Recovery};
 use postern_identity::factor_method::{Choice, Delivery, FactorAnswer, FactorMethod, Recipient};
 use postern_identity::sessions::{
-    NewAccountSession, SessionState, SignInDevice, SignedIn, UserSessions, restored_address, session_origin,
+    NewAccountSession, SessionService, SessionState, SignInDevice, SignedIn, restored_address, session_origin,
 };
 use postern_identity::{Backend, IdentityServices, Passed, VerificationRequest, Verifier};
 use postern_web::session::Notes;
@@ -85,7 +85,7 @@ pub struct SignIn {
     backend: Arc<Backend>,
     editor: Arc<AccountEditor>,
     pub(super) policy: Arc<AccountPolicy>,
-    pub(super) sessions: Arc<UserSessions>,
+    pub(super) sessions: Arc<SessionService>,
     verifier: Arc<Verifier>,
     factors: Factors,
     repository: UserRepository,

@@ -2,7 +2,7 @@
 
 use http::StatusCode;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{ErrorPage, ReturnAddress, SignOutPage, after_sign_out, current_session};
+use postern_web::ui::{ErrorPage, ReturnAddress, SignOutPage, after_sign_out, session_control};
 
 use crate::paths;
 
@@ -28,7 +28,7 @@ async fn load_sign_out_page() -> UiResult {
 #[server(prefix = "/forms", endpoint = "session/begin", protocol = HtmlForm)]
 async fn begin_session(#[server(rename = "sign-in")] sign_in: Option<String>) -> UiResult {
     let page = if sign_in.is_some() || ReturnAddress::current().is_some() { Page::SIGN_IN } else { Page::OVERVIEW };
-    match current_session().await?.resume_or_begin().await {
+    match session_control().await?.resume_or_begin().await {
         Ok(_) => Ok(Reply::redirect(page)),
         Err(error) => Ok(postern_web::ui::error_reply(&error, &site(), &with_return_address(page.path()))),
     }
@@ -37,14 +37,14 @@ async fn begin_session(#[server(rename = "sign-in")] sign_in: Option<String>) ->
 #[server(prefix = "/forms", endpoint = "session/end", protocol = HtmlForm)]
 async fn end_session() -> UiResult {
     let request = request()?;
-    request.session.end(&request.context).await?;
+    request.control.end(&request.context).await?;
     Ok(Reply::redirect(paths::SESSION_ENDED))
 }
 
 #[server(prefix = "/forms", endpoint = "sign-out", protocol = HtmlForm)]
 async fn sign_out() -> UiResult {
     let request = request()?;
-    request.session.end_earlier_sign_ins(&request.context, None).await?;
+    request.control.end_earlier_sign_ins(&request.context, None).await?;
     request.sign_out().await?;
     Ok(after_sign_out(&request).signed_out())
 }

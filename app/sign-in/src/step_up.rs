@@ -5,7 +5,7 @@ use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
 use postern_core::model::{FactorId, FactorKind, FactorLevel, Refusal};
 use postern_identity::factor_method::FactorAnswer;
-use postern_identity::sessions::{SessionState, UserSessions};
+use postern_identity::sessions::{SessionService, SessionState};
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::flash::{FlashContent, FormRefusal};
 use postern_web::ui::prelude::*;
@@ -128,7 +128,11 @@ pub async fn answer_step_up(kind: &FactorKind, answer: UiResult<FactorAnswer>) -
 }
 
 /// Resumes the form that the step-up page has described. For any other, returns to its page.
-async fn resume(request: &RequestContext, sessions: &UserSessions, verified: FactorId) -> Result<Reply, InternalError> {
+async fn resume(
+    request: &RequestContext,
+    sessions: &SessionService,
+    verified: FactorId,
+) -> Result<Reply, InternalError> {
     let Some(pending) = PendingStepUp::load(request).await? else { return Ok(continue_without_form()) };
 
     // The form keeps waiting for the right key. This only spares a detour: whoever needs the proof checks it again.

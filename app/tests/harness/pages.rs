@@ -11,7 +11,7 @@ use postern_admin::status_api::HealthyProcess;
 use postern_identity::sessions::SignedIn;
 use postern_sign_in::factors;
 use postern_web::api::Description;
-use postern_web::session::{LazySession, Sessions, cookies};
+use postern_web::session::{LazySession, SessionLoader, cookies};
 use postern_web::ui::{Assets, SiteData};
 use scraper::{Html, Selector};
 use tower::ServiceExt as _;
@@ -66,7 +66,7 @@ impl Page {
 
 pub struct Pages {
     router: Router,
-    sessions: Arc<Sessions>,
+    sessions: Arc<SessionLoader>,
 }
 
 impl Pages {
@@ -88,7 +88,7 @@ impl Pages {
         );
         Self {
             router: Description::new(ORIGIN).register(routes.into_router()).with_state(site),
-            sessions: Arc::new(Sessions::new(portal.backend.clone(), portal.identity.sessions.clone())),
+            sessions: Arc::new(SessionLoader::new(portal.backend.clone(), portal.identity.sessions.clone())),
         }
     }
 

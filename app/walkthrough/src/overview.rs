@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use postern_identity::i18n::SLOT;
-use postern_identity::sessions::UserSessions;
+use postern_identity::sessions::SessionService;
 use postern_web::ui::prelude::*;
 
 use crate::company::CompanyViews;
 use crate::comparison::Comparison;
-use crate::progress::{Door, NextStep, NextStepButton, SessionFooter, SessionView, Step, StepState};
+use crate::progress::{Door, NextStep, NextStepButton, SessionFooter, SessionSummary, Step, StepState};
 use crate::steps::StartDemo;
 
 const SCRIPTS: &[&str] = &["countdown.js"];
@@ -39,15 +39,15 @@ async fn load_walkthrough(title: String) -> UiResult {
 
     let steps = Step::list(&state, Page::WALKTHROUGH, None);
     let can_save = state.address()?.is_some() && state.account().is_none();
-    let session = SessionView::new(&state)?;
+    let session = SessionSummary::new(&state)?;
     Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage steps session can_save company /> }))
 }
 
 /// Replaces the session. The new one is created first, so that hitting the per-network rate limit loses no factors.
 #[server(prefix = "/forms", endpoint = "session/start-over", protocol = HtmlForm)]
 async fn start_over() -> UiResult {
-    let (request, sessions) = context::<Arc<UserSessions>>()?;
-    request.session.begin().await?;
+    let (request, sessions) = context::<Arc<SessionService>>()?;
+    request.control.begin().await?;
     sessions.end(&request.context).await?;
     Ok(Reply::redirect(request.app.walkthrough()))
 }
@@ -57,7 +57,7 @@ async fn start_over() -> UiResult {
 #[component]
 fn WalkthroughPage(
     steps: Vec<Step>,
-    session: SessionView,
+    session: SessionSummary,
     can_save: bool,
     company: Option<CompanyViews>,
 ) -> impl IntoView {

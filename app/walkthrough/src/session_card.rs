@@ -7,7 +7,7 @@ use postern_web::ui::prelude::*;
 
 use crate::attacks::AttackLog;
 use crate::devices::mailbox::DemoEmails;
-use crate::progress::{SessionBar, SessionView, end_session_button};
+use crate::progress::{SessionBar, SessionSummary, end_session_button};
 
 /// The store that holds the portal's sessions.
 #[derive(Clone, Copy, Debug)]
@@ -17,8 +17,8 @@ pub enum StoreKind {
 }
 
 /// The view model of the card.
-pub struct SessionCard {
-    pub session: SessionView,
+pub(crate) struct SessionCard {
+    pub session: SessionSummary,
     pub store: StoreKind,
     /// One line for each kind of data that the session holds.
     pub contents: Vec<String>,
@@ -33,11 +33,11 @@ impl SessionCard {
         let has_address = can_save || codes.pending(&request.context, Purpose::Prove).await?.is_some();
 
         let contents = contents(state, log, has_address);
-        Ok(Self { session: SessionView::new(state)?, store: expect_context(), contents, can_save })
+        Ok(Self { session: SessionSummary::new(state)?, store: expect_context(), contents, can_save })
     }
 
     pub fn render(self) -> AnyView {
-        let Self { session: SessionView { expires_in_secs, has_factors, .. }, store, contents, can_save } = self;
+        let Self { session: SessionSummary { expires_in_secs, has_factors, .. }, store, contents, can_save } = self;
         let store = match store {
             StoreKind::Embedded => t!("results-store", "embedded"),
             StoreKind::Redis => t!("results-store", "redis"),

@@ -24,7 +24,7 @@ use postern_platform::telemetry::request_id::{self, RequestId};
 use postern_sso::oidc;
 use postern_store::Reads;
 use postern_web::api::set_retry_after;
-use postern_web::session::{LazySession, Sessions};
+use postern_web::session::{LazySession, SessionLoader};
 use postern_web::ui::Site;
 use tower::layer::layer_fn;
 use tower::{ServiceExt as _, service_fn};
@@ -42,7 +42,7 @@ use crate::health;
 
 pub struct Edge {
     site: Site,
-    sessions: Arc<Sessions>,
+    sessions: Arc<SessionLoader>,
     proxies: Proxies,
     admission: Admission,
     /// `None` on a real portal.
@@ -72,7 +72,7 @@ impl Edge {
     pub fn new(
         config: &Config,
         site: Site,
-        sessions: Arc<Sessions>,
+        sessions: Arc<SessionLoader>,
         proxies: Proxies,
         per_network: usize,
         large_body_paths: Vec<String>,

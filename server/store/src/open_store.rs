@@ -13,8 +13,8 @@ use postern_core::port::{Clock, IndexRange, Key, SessionRecords, Store, StoreErr
 use super::embedded::{ChangeLog, EmbeddedStore};
 use super::error::OpenError;
 use super::marker::marker_path;
-use super::redis::{Poll, RedisSessions, RedisSettings, RedisStore, Rollback};
-use super::timed::{TimedSessions, TimedStore};
+use super::redis::{Poll, RedisSessionRecords, RedisSettings, RedisStore, Rollback};
+use super::timed::{TimedSessionRecords, TimedStore};
 
 /// How often the embedded store removes expired rows and flushes deferred writes.
 const SWEEP_INTERVAL: Duration = Duration::from_mins(1);
@@ -247,7 +247,7 @@ impl OpenStore {
     /// Returns the storage for sessions on Redis. `None` for the embedded store, in which they are ordinary records.
     pub fn session_records(&self, clock: Arc<dyn Clock>) -> Option<Arc<dyn SessionRecords>> {
         let Adapter::Redis(redis) = &self.adapter else { return None };
-        Some(Arc::new(TimedSessions::new(RedisSessions::new(redis, clock))))
+        Some(Arc::new(TimedSessionRecords::new(RedisSessionRecords::new(redis, clock))))
     }
 
     /// Waits for an unrecoverable store error and returns its message. Never resolves for Redis, which reconnects.

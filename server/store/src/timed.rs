@@ -41,7 +41,7 @@ impl StoreDecorator for TimedStore {
 }
 
 /// A session store decorator that records latency and error metrics.
-pub struct TimedSessions<S> {
+pub(crate) struct TimedSessionRecords<S> {
     inner: S,
     create: Operation,
     save: Operation,
@@ -49,7 +49,7 @@ pub struct TimedSessions<S> {
     delete: Operation,
 }
 
-impl<S> TimedSessions<S> {
+impl<S> TimedSessionRecords<S> {
     pub fn new(inner: S) -> Self {
         let [create, save, load, delete] =
             ["session_create", "session_save", "session_load", "session_delete"].map(Operation::new);
@@ -58,7 +58,7 @@ impl<S> TimedSessions<S> {
 }
 
 #[async_trait]
-impl<S: SessionRecords> SessionRecords for TimedSessions<S> {
+impl<S: SessionRecords> SessionRecords for TimedSessionRecords<S> {
     async fn insert(
         &self,
         id: HashedSessionId,

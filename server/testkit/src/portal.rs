@@ -20,7 +20,7 @@ use postern_quorum::Streams;
 use postern_sign_in::factors;
 use postern_testing::{InlinePool, ManualClock, MemoryStore};
 use postern_vault::Vaults;
-use postern_web::session::Sessions;
+use postern_web::session::SessionLoader;
 use reqwest::Method;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
@@ -67,7 +67,7 @@ impl TestPortal {
         let factors = factors::built_in(1);
         let portal = Services::open(adapters, &[Secret::new([7; 32])], settings, factors.methods()).await;
         let portal = Arc::new(portal.expect("the services start"));
-        let sessions = Arc::new(Sessions::new(portal.backend.clone(), portal.identity.sessions.clone()));
+        let sessions = Arc::new(SessionLoader::new(portal.backend.clone(), portal.identity.sessions.clone()));
         let shared_store = Arc::clone(&store);
         let shared_portal = Arc::clone(&portal);
         let router = router::router(RouterConfig {

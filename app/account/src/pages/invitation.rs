@@ -75,7 +75,7 @@ async fn accept_invitation(ticket: Input) -> UiResult {
         reply = reply.signed_out();
     }
     let signed_in = sign_in.accept_invitation(&request.context, ticket.text()).await?;
-    request.session.sign_in(signed_in).await?;
+    request.control.sign_in(signed_in).await?;
     Ok(reply)
 }
 

@@ -5,7 +5,7 @@ use postern_core::engine::UseCaseError;
 use postern_web::session::browser;
 use postern_web::ui::path::is_local;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{current_session, error_reply};
+use postern_web::ui::{error_reply, session_control};
 
 use crate::service::Accounts;
 
@@ -20,7 +20,7 @@ async fn choose_language(language: String, page: String) -> UiResult {
     let site = site();
     let language = language.parse().map_err(|_| UiError::BadRequest)?;
     // Set the cookie even if the account update is rejected because the session has ended.
-    if let Some(context) = current_session().await?.context()
+    if let Some(context) = session_control().await?.context()
         && context.is_signed_in()
         && let Err(error @ UseCaseError::InternalError(_)) = accounts.set_language(&context, language).await
     {

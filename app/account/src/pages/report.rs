@@ -74,7 +74,7 @@ async fn report(ticket: Input) -> UiResult {
     let effects = reports.report(&request.context, ticket.text()).await?;
 
     // The session may be transient, or the report may have revoked it.
-    if request.session.context().is_none() || reports.sessions.load_state(&request.context).await.is_err() {
+    if request.control.context().is_none() || reports.sessions.load_state(&request.context).await.is_err() {
         request = match request.replace_with_visitor_session().await {
             // Without a session, the result would not survive a redirect.
             Err(UseCaseError::Refused(_)) => return render(ticket.text().to_owned(), Stage::Done(effects)).await,
@@ -94,7 +94,7 @@ async fn restore_address(ticket: Input) -> UiResult {
     reports.address_restore_requirement(&request.context, ticket.text()).await?.ok_or(Refusal::LinkExpired)?;
     let request = request.start_over().await?;
     match reports.begin_address_restore(&request.context, ticket.text()).await? {
-        Some(session) => request.session.update(&session).await?,
+        Some(session) => request.control.update(&session).await?,
         None => return Ok(Reply::done(Outcome::AddressRestored, Page::SIGN_IN)),
     }
     Ok(Reply::redirect(Page::SIGN_IN))

@@ -171,7 +171,7 @@ async fn create_account(#[server(default)] keep: Vec<String>, #[server(default)]
     if matches!(created, Err(UseCaseError::Refused(Refusal::NotConfirmed))) {
         save_skipped(&request, &skipped).await?;
     }
-    request.session.sign_in(created?).await?;
+    request.control.sign_in(created?).await?;
     Ok(Reply::done(Outcome::AccountCreated, Page::ACCOUNT))
 }
 

@@ -16,7 +16,7 @@ use crate::accounts::{self, AccountEditor, AccountPolicy, AuthEvent, last_writte
 use crate::backend::Backend;
 use crate::email::{AccountChange, FactorSummary};
 use crate::services::IdentityServices;
-use crate::sessions::UserSessions;
+use crate::sessions::SessionService;
 
 /// The name under which attempts to confirm a token are counted.
 const CONFIRMATION: FactorKind = FactorKind::new("hardware-token");
@@ -27,7 +27,7 @@ pub struct HardwareTokens {
     backend: Arc<Backend>,
     editor: Arc<AccountEditor>,
     policy: Arc<AccountPolicy>,
-    sessions: Arc<UserSessions>,
+    sessions: Arc<SessionService>,
 }
 
 impl HardwareTokens {

@@ -4,7 +4,7 @@ use postern_core::engine::InternalError;
 use postern_core::model::{Network, User};
 use postern_core::rules::level::Level;
 
-use super::service::UserSessions;
+use super::service::SessionService;
 use super::state::SessionState;
 use crate::audit::{Action, Actor, ActorKind, AuditEvent, AuditedApplication};
 
@@ -17,7 +17,7 @@ pub struct ApplicationAccess<'a> {
     pub network: Network,
 }
 
-impl UserSessions {
+impl SessionService {
     /// Audits the first access to an application. `remember` adds it to the account's record and returns whether it is
     /// new. Later accesses call the store only once a day, to record that the application is still in use.
     ///

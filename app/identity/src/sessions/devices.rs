@@ -6,7 +6,7 @@ use postern_core::model::{
 };
 
 use super::device_id;
-use super::service::UserSessions;
+use super::service::SessionService;
 use crate::audit::{Action, Actor, AuditedApplication};
 
 /// How many sign-ins the accounts cookie lists.
@@ -20,7 +20,7 @@ pub struct SignInDevice {
     pub handle: DeviceHandle,
 }
 
-impl UserSessions {
+impl SessionService {
     /// Names the browser that signs in to an account. It keeps its handle only if the account knows its current id, so
     /// that a copy of its cookies becomes another device once either has signed in again. The handle must also still
     /// have a live session or grants, so that a copy of the accounts cookie ends nothing that follows a sign-out.

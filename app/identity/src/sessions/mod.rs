@@ -2,7 +2,7 @@
 //!
 //! | file | contents |
 //! |---|---|
-//! | `service` | [`UserSessions`]: beginning, loading and ending a session |
+//! | `service` | [`SessionService`]: beginning, loading and ending a session |
 //! | `sign_in` | a pending sign-in, and the session that it opens |
 //! | `devices`, `device_id` | recognising a browser, and signing it out without a session |
 //! | `application_access` | auditing the first access to an application |
@@ -24,7 +24,7 @@ pub mod tables;
 
 pub use application_access::ApplicationAccess;
 pub use devices::SignInDevice;
-pub use repository::StoredSessions;
-pub use service::UserSessions;
+pub use repository::StoreSessionRecords;
+pub use service::SessionService;
 pub use sign_in::{NewAccountSession, RECOVER, SignedIn, restored_address, session_origin};
 pub use state::SessionState;

@@ -9,13 +9,13 @@ use postern_core::port::{Clock, Commit, Durability, Expect, SessionRecords, Stor
 use super::tables;
 
 /// Session records in the application's store.
-pub struct StoredSessions {
+pub struct StoreSessionRecords {
     pub store: Arc<dyn Store>,
     pub clock: Arc<dyn Clock>,
 }
 
 #[async_trait]
-impl SessionRecords for StoredSessions {
+impl SessionRecords for StoreSessionRecords {
     async fn insert(
         &self,
         id: HashedSessionId,

@@ -31,7 +31,7 @@ const SESSION_RATE_LIMIT: Window = Window::new(120, Duration::from_mins(1)).defe
 const RETURNING_BROWSER_RATE_LIMIT: Window = Window::new(20, Duration::from_mins(1)).deferred();
 
 /// Begins, loads and ends the sessions of visitors and accounts.
-pub struct UserSessions {
+pub struct SessionService {
     pub(crate) backend: Arc<Backend>,
     pub(crate) repository: UserRepository,
     pub(crate) editor: Arc<AccountEditor>,
@@ -39,7 +39,7 @@ pub struct UserSessions {
     pub(crate) policy: Arc<AccountPolicy>,
 }
 
-impl UserSessions {
+impl SessionService {
     /// Creates an anonymous session. `devices` are the ids in the browser's device cookie.
     ///
     /// # Errors

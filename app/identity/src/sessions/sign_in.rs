@@ -11,7 +11,7 @@ use postern_core::model::{
 use postern_core::rules::{SESSION_LIFETIME, limits};
 
 use super::devices::SignInDevice;
-use super::service::UserSessions;
+use super::service::SessionService;
 use crate::accounts::{Effects, FoundAccount, has_address};
 use crate::email::AccountChange;
 
@@ -74,7 +74,7 @@ pub struct SignedIn {
     pub offers_passkey: bool,
 }
 
-impl UserSessions {
+impl SessionService {
     /// Returns `context` with a session that outlasts an email code and a second factor. The caller must save it.
     ///
     /// A visitor's session is never extended, because its factors would be too. If it ends too soon, it begins again

@@ -26,7 +26,7 @@ use crate::accounts::{
 use crate::audit::AuditLog;
 use crate::backend::Backend;
 use crate::email::{AccountChange, EmailQueue, FactorSummary};
-use crate::sessions::{NewAccountSession, UserSessions};
+use crate::sessions::{NewAccountSession, SessionService};
 
 /// Verifies the factors of a session's user, or of the account to which it signs in.
 pub struct Verifier {
@@ -34,7 +34,7 @@ pub struct Verifier {
     pub(crate) repository: UserRepository,
     pub(crate) editor: Arc<AccountEditor>,
     pub(crate) policy: Arc<AccountPolicy>,
-    pub(crate) sessions: Arc<UserSessions>,
+    pub(crate) sessions: Arc<SessionService>,
     pub(crate) activity: ActivityLog,
     pub(crate) audit: AuditLog,
     pub(crate) emails: EmailQueue,

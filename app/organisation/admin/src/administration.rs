@@ -12,7 +12,7 @@ use postern_identity::audit::{ActorKind, AuditLog};
 use postern_identity::email::EmailQueue;
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::people::People;
-use postern_identity::sessions::UserSessions;
+use postern_identity::sessions::SessionService;
 use postern_identity::{AccountDeletion, ApiKeys, Backend, Verifier};
 use postern_sso::oidc::Provider;
 
@@ -25,7 +25,7 @@ pub struct Dependencies {
     pub backend: Arc<Backend>,
     pub editor: Arc<AccountEditor>,
     pub policy: Arc<AccountPolicy>,
-    pub sessions: Arc<UserSessions>,
+    pub sessions: Arc<SessionService>,
     pub verifier: Arc<Verifier>,
     pub factors: Factors,
     pub repository: UserRepository,

@@ -21,7 +21,7 @@ use postern_identity::accounts::{
 use postern_identity::audit::{Action, Actor, AuditLog};
 use postern_identity::email::AccountChange;
 use postern_identity::people::People;
-use postern_identity::sessions::{NewAccountSession, SignInDevice, SignedIn, UserSessions, session_origin};
+use postern_identity::sessions::{NewAccountSession, SessionService, SignInDevice, SignedIn, session_origin};
 use postern_identity::{Backend, IdentityServices};
 use postern_sign_in::factors::recovery::RecoveryCodeService;
 use postern_sign_in::factors::webauthn::{SecurityKeys, default_name};
@@ -37,7 +37,7 @@ pub struct Setup {
     pub(super) backend: Arc<Backend>,
     repository: UserRepository,
     editor: Arc<AccountEditor>,
-    pub(super) sessions: Arc<UserSessions>,
+    pub(super) sessions: Arc<SessionService>,
     pub(super) recovery_codes: RecoveryCodeService,
     pub(super) people: People,
     pub(super) security_keys: SecurityKeys,

@@ -19,7 +19,7 @@ use super::deal::{Deal, ShareSet};
 use super::drill::{Drill, DrillCustodian};
 use super::error::QuorumRefusal;
 use super::requester::Requester;
-use super::service::{Code, Quorum, SessionRequest, ShareStatus, SubmittedShare};
+use super::service::{Code, Quorum, QuorumSessionRequest, ShareStatus, SubmittedShare};
 
 const TAG: Tag = Tag {
     name: "Quorum",
@@ -414,7 +414,7 @@ async fn start_session(
     let share = first_share.expose();
     let secs = ttl.unwrap_or(DEFAULT_TTL_SECS);
 
-    let request = SessionRequest {
+    let request = QuorumSessionRequest {
         requester: requester.as_ref(),
         share,
         ttl_secs: secs,

@@ -11,7 +11,7 @@ use super::form::{Field, FormError, current_requester, parse_lines, parse_names,
 use super::session::redirect_to_new_session;
 use crate::paths;
 use crate::requester::Requester;
-use crate::service::{RedealRequest, SessionRequest};
+use crate::service::{QuorumSessionRequest, RedealRequest};
 
 pub fn routes(availability: Availability) -> Routes {
     let codes = Routes::new().public_page(paths::QUORUM_REQUEST, load_code_request).public_form::<RequestCodes>();
@@ -47,9 +47,9 @@ impl RequestForm {
         Self { lifetime: duration_secs.into(), threshold: "3".into(), ..Self::default() }
     }
 
-    fn session<'a>(&'a self, requester: Option<&'a Requester>) -> SessionRequest<'a> {
+    fn session<'a>(&'a self, requester: Option<&'a Requester>) -> QuorumSessionRequest<'a> {
         let ttl_secs = parse_number(&self.lifetime);
-        SessionRequest {
+        QuorumSessionRequest {
             requester,
             share: self.share.text(),
             ttl_secs,

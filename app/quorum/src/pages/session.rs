@@ -20,7 +20,7 @@ use crate::pasted::is_armored;
 use crate::paths::session as path;
 use crate::recipient::fingerprint;
 use crate::records::Redeal;
-use crate::service::{Code, NEW_SHARES_RETENTION, NewSession, Progress, Quorum, ShareStatus, SubmittedShare};
+use crate::service::{Code, NEW_SHARES_RETENTION, NewQuorumSession, Progress, Quorum, ShareStatus, SubmittedShare};
 
 /// The cookie with the session's private key, which only the requester's browser has.
 const PRIVATE_KEY_COOKIE: &str = "postern-quorum";
@@ -53,7 +53,7 @@ fn private_key() -> Option<Secret<String>> {
     page_cookie(PRIVATE_KEY_COOKIE, |key| key.starts_with("AGE-SECRET-KEY-1").then(|| key.to_owned().into()))
 }
 
-pub fn redirect_to_new_session(session: &NewSession) -> Reply {
+pub fn redirect_to_new_session(session: &NewQuorumSession) -> Reply {
     let path = path(session.id);
     let max_age = Duration::from_secs(site().now().secs_until(session.expires_at));
     let reply = Reply::redirect_to(&path).page_cookie(PRIVATE_KEY_COOKIE, session.private_key.expose(), &path, max_age);

@@ -11,7 +11,7 @@ use crate::deal::Deal;
 use crate::error::Result;
 use crate::paths;
 use crate::requester::Requester;
-use crate::service::{NewSession, Progress, Quorum, SessionRequest};
+use crate::service::{NewQuorumSession, Progress, Quorum, QuorumSessionRequest};
 use crate::share::Share;
 
 /// The test key of RFC 6238 Appendix B.
@@ -32,12 +32,16 @@ pub struct Trial(Vec<Secret<String>>);
 
 impl Trial {
     /// Splits the sample key, and requests a code with the first share.
-    pub async fn begin(quorum: &Quorum, network: Network, requester: Option<&Requester>) -> Result<(Self, NewSession)> {
+    pub async fn begin(
+        quorum: &Quorum,
+        network: Network,
+        requester: Option<&Requester>,
+    ) -> Result<(Self, NewQuorumSession)> {
         let deal = Deal { secret: KEY.to_owned().into(), size: SIZE, threshold: THRESHOLD, ..Deal::default() };
         let shares = quorum.deal(network, requester, deal).await?.shares;
 
         let reason = t!("quorum-sample-reason");
-        let request = SessionRequest {
+        let request = QuorumSessionRequest {
             requester,
             share: shares[0].expose(),
             ttl_secs: LIFETIME.as_secs(),

@@ -66,7 +66,7 @@ const SESSION_WRONG_KEY_LIMIT: Window = Window::new(20, TEN_MINUTES);
 
 /// Parameters for starting a quorum session.
 #[derive(Clone, Copy, Debug)]
-pub struct SessionRequest<'a> {
+pub struct QuorumSessionRequest<'a> {
     /// `None` if nobody is signed in.
     pub requester: Option<&'a Requester>,
     /// The custodian's own share.
@@ -81,7 +81,7 @@ pub struct SessionRequest<'a> {
 
 /// A newly created quorum session, including its private key, which is never stored.
 #[derive(Debug)]
-pub struct NewSession {
+pub struct NewQuorumSession {
     pub id: QuorumId,
     pub private_key: Secret<String>,
     pub group: Group,
@@ -220,13 +220,18 @@ impl Quorum {
     /// # Errors
     ///
     /// Fails if the request is invalid, the share is retired, or the network is rate limited.
-    pub async fn begin_session(&self, network: Network, request: SessionRequest<'_>) -> Result<NewSession> {
+    pub async fn begin_session(&self, network: Network, request: QuorumSessionRequest<'_>) -> Result<NewQuorumSession> {
         self.begin(network, request, None).await
     }
 
-    async fn begin(&self, network: Network, request: SessionRequest<'_>, redeal: Option<Redeal>) -> Result<NewSession> {
+    async fn begin(
+        &self,
+        network: Network,
+        request: QuorumSessionRequest<'_>,
+        redeal: Option<Redeal>,
+    ) -> Result<NewQuorumSession> {
         self.check_network_limit(&NEW_SESSION_LIMIT, network).await?;
-        let SessionRequest { requester, share, ttl_secs, reason, threshold_and_size } = request;
+        let QuorumSessionRequest { requester, share, ttl_secs, reason, threshold_and_size } = request;
         let share: Share = share.parse().map_err(QuorumRefusal::from)?;
         let Group { threshold, size, .. } = share.group;
 
@@ -260,7 +265,7 @@ impl Quorum {
         self.write_tombstone(&id, expires_at).await?;
 
         let private_key = Secret::new(identity.to_string().expose_secret().to_owned());
-        Ok(NewSession { id, private_key, group: share.group, public_key: session.public_key, expires_at })
+        Ok(NewQuorumSession { id, private_key, group: share.group, public_key: session.public_key, expires_at })
     }
 
     /// Approves a TOTP code request by submitting a share.

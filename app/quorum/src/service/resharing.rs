@@ -7,7 +7,7 @@ use postern_core::model::{Network, QuorumId};
 use postern_core::port::{Expect, WorkOrder, WorkPriority};
 use postern_identity::audit::Action;
 
-use super::{Limit, NewSession, Quorum, SessionRequest};
+use super::{Limit, NewQuorumSession, Quorum, QuorumSessionRequest};
 use crate::deal::{create_shares, validate_threshold};
 use crate::error::{QuorumRefusal, Result};
 use crate::recipient::{normalize_key, parse_recipients};
@@ -23,7 +23,7 @@ const RESHARE_LIMIT: Limit = Limit::new("quorum-redeals", 10, Duration::from_hou
 /// The request to replace the shares of a group.
 #[derive(Clone, Debug)]
 pub struct RedealRequest<'a> {
-    pub session: SessionRequest<'a>,
+    pub session: QuorumSessionRequest<'a>,
     /// The number of new shares required to reconstruct the secret.
     pub threshold: u64,
     /// The new custodians' names. May be shorter than `recipients`.
@@ -38,7 +38,7 @@ impl Quorum {
     /// # Errors
     ///
     /// Fails like [`Self::begin_session`], or if the threshold or a recipient is invalid.
-    pub async fn begin_redeal(&self, network: Network, request: RedealRequest<'_>) -> Result<NewSession> {
+    pub async fn begin_redeal(&self, network: Network, request: RedealRequest<'_>) -> Result<NewQuorumSession> {
         self.check_network_limit(&RESHARE_LIMIT, network).await?;
         let RedealRequest { session, threshold, names, recipients } = request;
         self.check_size(recipients.len())?;

@@ -6,7 +6,8 @@ use age::x25519::Identity;
 use postern_core::model::Secret;
 use postern_core::port::Entropy;
 use postern_quorum::{
-    Deal, NewSession, QuorumRefusal, RedealRequest, SessionRequest, Share, ShareStatus, SubmittedShare, UseCaseError,
+    Deal, NewQuorumSession, QuorumRefusal, QuorumSessionRequest, RedealRequest, Share, ShareStatus, SubmittedShare,
+    UseCaseError,
 };
 
 use super::setup::{HOUR, SECRET};
@@ -31,8 +32,8 @@ impl Custodians {
 }
 
 impl TestApp {
-    async fn request_redeal(&self, share: &str, custodians: &Custodians) -> Result<NewSession, QuorumRefusal> {
-        let session = SessionRequest {
+    async fn request_redeal(&self, share: &str, custodians: &Custodians) -> Result<NewQuorumSession, QuorumRefusal> {
+        let session = QuorumSessionRequest {
             requester: None,
             share,
             ttl_secs: HOUR,
@@ -44,16 +45,16 @@ impl TestApp {
         self.quorum.begin_redeal(network(1), request).await.or_refusal()
     }
 
-    async fn approve(&self, redeal: &NewSession, share: &str) -> Result<ShareStatus, QuorumRefusal> {
+    async fn approve(&self, redeal: &NewQuorumSession, share: &str) -> Result<ShareStatus, QuorumRefusal> {
         let share = SubmittedShare::Plain(share);
         self.quorum.submit_share_after_viewing(&redeal.id, network(1), share).await.or_refusal()
     }
 
-    async fn redeal(&self, redeal: &NewSession) -> Result<(), QuorumRefusal> {
+    async fn redeal(&self, redeal: &NewQuorumSession) -> Result<(), QuorumRefusal> {
         self.quorum.redeal(&redeal.id, network(1), redeal.private_key.expose()).await.or_refusal()
     }
 
-    async fn new_shares(&self, redeal: &NewSession) -> Option<Vec<String>> {
+    async fn new_shares(&self, redeal: &NewQuorumSession) -> Option<Vec<String>> {
         let progress = self.quorum.progress(&redeal.id).await.expect("a session");
         Some(
             progress

@@ -1,7 +1,7 @@
 //! A request that names an account ends when that account's access is revoked.
 
 use age::x25519::Identity;
-use postern_quorum::{NewSession, QuorumRefusal, RedealRequest, Requester, SessionRequest, SubmittedShare};
+use postern_quorum::{NewQuorumSession, QuorumRefusal, QuorumSessionRequest, RedealRequest, Requester, SubmittedShare};
 
 use super::setup::HOUR;
 use crate::harness::accounts::{email_account, report_latest};
@@ -12,11 +12,17 @@ async fn identify(visitor: &Visitor) -> Requester {
     Requester::new(&state).done()
 }
 
-const fn request<'a>(requester: &'a Requester, share: &'a str) -> SessionRequest<'a> {
-    SessionRequest { requester: Some(requester), share, ttl_secs: HOUR, reason: "", threshold_and_size: (None, None) }
+const fn request<'a>(requester: &'a Requester, share: &'a str) -> QuorumSessionRequest<'a> {
+    QuorumSessionRequest {
+        requester: Some(requester),
+        share,
+        ttl_secs: HOUR,
+        reason: "",
+        threshold_and_size: (None, None),
+    }
 }
 
-async fn approved_request(visitor: &Visitor) -> NewSession {
+async fn approved_request(visitor: &Visitor) -> NewQuorumSession {
     let app = &visitor.app;
     let shares = app.deal_shares(2, 2).await;
     let requester = identify(visitor).await;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use postern_core::model::Secret;
-use postern_quorum::{NewSession, QuorumRefusal, SessionId, ShareStatus, SharedSecret, SubmittedShare};
+use postern_quorum::{NewQuorumSession, QuorumRefusal, SessionId, ShareStatus, SharedSecret, SubmittedShare};
 
 use super::setup::HOUR;
 use crate::harness::{ResultExt, TestApp, network};
@@ -158,7 +158,7 @@ async fn store_never_contains_plaintext_secret_shares_or_private_key() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(3, 5).await;
     let key = b"12345678901234567890";
-    let sensitive = |session: &NewSession| {
+    let sensitive = |session: &NewQuorumSession| {
         let mut sensitive = vec![key.to_vec(), session.private_key.expose().clone().into_bytes()];
         for share in &shares {
             sensitive.push(share.clone().into_bytes());
@@ -168,7 +168,7 @@ async fn store_never_contains_plaintext_secret_shares_or_private_key() {
         sensitive
     };
     let sealer = postern_core::seal::Sealer::new(&[Secret::new([1; 32])]).expect("a key");
-    let assert_no_leak = |session: &NewSession, step: &str| {
+    let assert_no_leak = |session: &NewQuorumSession, step: &str| {
         for (record_key, value) in app.store.records() {
             let decrypted = sealer.open(&record_key, &value).map(|plain| plain.to_vec()).unwrap_or_default();
             for secret in sensitive(session) {

@@ -2,7 +2,8 @@
 
 use postern_core::model::Secret;
 use postern_quorum::{
-    Deal, NewSession, QuorumRefusal, SessionId, SessionRequest, ShareSet, ShareStatus, SharedSecret, SubmittedShare,
+    Deal, NewQuorumSession, QuorumRefusal, QuorumSessionRequest, SessionId, ShareSet, ShareStatus, SharedSecret,
+    SubmittedShare,
 };
 
 use crate::harness::{ResultExt, TestApp, network};
@@ -32,7 +33,7 @@ impl TestApp {
         share_set.shares.iter().map(|share| share.expose().clone()).collect()
     }
 
-    pub(super) async fn begin(&self, first: &str) -> NewSession {
+    pub(super) async fn begin(&self, first: &str) -> NewQuorumSession {
         self.try_begin(first, HOUR, (None, None)).await.expect("a session")
     }
 
@@ -41,8 +42,8 @@ impl TestApp {
         first: &str,
         ttl_secs: u64,
         numbers: (Option<u64>, Option<u64>),
-    ) -> Result<NewSession, QuorumRefusal> {
-        let request = SessionRequest {
+    ) -> Result<NewQuorumSession, QuorumRefusal> {
+        let request = QuorumSessionRequest {
             requester: None,
             share: first,
             ttl_secs,
@@ -52,8 +53,8 @@ impl TestApp {
         self.quorum.begin_session(network(1), request).await.or_refusal()
     }
 
-    pub(super) async fn begin_from(&self, host: u8, first: &str) -> NewSession {
-        let request = SessionRequest {
+    pub(super) async fn begin_from(&self, host: u8, first: &str) -> NewQuorumSession {
+        let request = QuorumSessionRequest {
             requester: None,
             share: first,
             ttl_secs: HOUR,
@@ -70,7 +71,7 @@ impl TestApp {
     /// Encrypts a share to the session's `age` public key and submits it.
     pub(super) async fn submit_encrypted(
         &self,
-        session: &NewSession,
+        session: &NewQuorumSession,
         host: u8,
         text: &str,
     ) -> Result<ShareStatus, QuorumRefusal> {
@@ -79,7 +80,7 @@ impl TestApp {
         self.quorum.submit_share(&session.id, network(host), SubmittedShare::Encrypted(&file)).await.or_refusal()
     }
 
-    pub(super) async fn code(&self, session: &NewSession) -> Result<String, QuorumRefusal> {
+    pub(super) async fn code(&self, session: &NewQuorumSession) -> Result<String, QuorumRefusal> {
         self.quorum
             .code(&session.id, network(1), session.private_key.expose())
             .await

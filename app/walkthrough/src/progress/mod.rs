@@ -10,5 +10,5 @@ mod steps;
 
 pub use door::Door;
 pub use rail::with_rail;
-pub use session::{SessionBar, SessionFooter, SessionView, end_session_button};
+pub use session::{SessionBar, SessionFooter, SessionSummary, end_session_button};
 pub use steps::{NextStep, NextStepButton, Step, StepState, last_used_factor};

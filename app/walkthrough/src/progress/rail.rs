@@ -5,17 +5,17 @@ use postern_identity::sessions::SessionState;
 use postern_web::ui::prelude::*;
 
 use super::door::Door;
-use super::session::{SessionPanel, SessionView};
+use super::session::{SessionPanel, SessionSummary};
 use super::steps::{Step, StepState};
 use crate::paths;
 
 /// Wraps the content of the step `here` in the layout. `outcome` is from its flash message.
 pub fn with_rail(state: &SessionState, here: Page, outcome: Option<Outcome>, content: AnyView) -> UiResult<AnyView> {
-    Ok(layout(Step::list(state, here, outcome), SessionView::new(state)?, here, content))
+    Ok(layout(Step::list(state, here, outcome), SessionSummary::new(state)?, here, content))
 }
 
 /// The rail lists all steps, then the session. On phones, the steps and the time are on top.
-pub fn layout(steps: Vec<Step>, session: SessionView, here: Page, content: AnyView) -> AnyView {
+pub fn layout(steps: Vec<Step>, session: SessionSummary, here: Page, content: AnyView) -> AnyView {
     let skip = if session.account.is_none() { skip_link(&steps, here) } else { None };
     let links = steps.into_iter().map(|step| step_link(step, here)).collect_view();
 

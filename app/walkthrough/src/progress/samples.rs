@@ -1,7 +1,7 @@
 //! Steps and sessions for sample pages.
 
 pub use super::rail::layout;
-use super::session::SessionView;
+use super::session::SessionSummary;
 use super::steps::{Step, StepState};
 
 /// Returns the steps with these states. The passkey is not set up.
@@ -13,10 +13,10 @@ pub fn steps_with(email: StepState, app: StepState, token: StepState) -> Vec<Ste
     steps
 }
 
-pub fn session(level: u8) -> SessionView {
-    SessionView { level, account: None, expires_in_secs: 2460, has_factors: level > 0 }
+pub fn session(level: u8) -> SessionSummary {
+    SessionSummary { level, account: None, expires_in_secs: 2460, has_factors: level > 0 }
 }
 
-pub fn account_session(level: u8) -> SessionView {
-    SessionView { account: Some("ada@example.org".to_owned()), ..session(level) }
+pub fn account_session(level: u8) -> SessionSummary {
+    SessionSummary { account: Some("ada@example.org".to_owned()), ..session(level) }
 }

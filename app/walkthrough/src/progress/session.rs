@@ -10,7 +10,7 @@ use crate::paths;
 
 /// View model for the session summary.
 #[derive(Clone, Debug)]
-pub struct SessionView {
+pub struct SessionSummary {
     /// Assurance level, 0 to 3.
     pub level: u8,
     /// The account's email address, or `None` if not signed in.
@@ -20,7 +20,7 @@ pub struct SessionView {
     pub has_factors: bool,
 }
 
-impl SessionView {
+impl SessionSummary {
     pub fn new(state: &SessionState) -> UiResult<Self> {
         let address = if state.account().is_some() { Some(state.address()?) } else { None };
         Ok(Self {
@@ -34,7 +34,7 @@ impl SessionView {
 
 /// The sidebar's session summary. Anonymous sessions also show their remaining time.
 #[component]
-pub fn SessionPanel(session: SessionView) -> impl IntoView {
+pub fn SessionPanel(session: SessionSummary) -> impl IntoView {
     if let Some(address) = session.account {
         return account_session_view("session-panel", address, session.level);
     }
@@ -72,7 +72,7 @@ pub fn SessionBar(expires_in_secs: u64) -> impl IntoView {
 
 /// A one-line session summary. `start_over` is the form action that restarts an anonymous session.
 #[component]
-pub fn SessionFooter(session: SessionView, start_over: Option<&'static str>) -> impl IntoView {
+pub fn SessionFooter(session: SessionSummary, start_over: Option<&'static str>) -> impl IntoView {
     if let Some(address) = session.account {
         return account_session_view("session-foot", address, session.level);
     }

@@ -14,7 +14,7 @@ use postern_core::rules::Availability;
 use postern_identity::i18n;
 use postern_identity::sessions::SessionState;
 
-use super::lifecycle::{ActiveSession, CurrentSession, NoSession, Sessions};
+use super::lifecycle::{ActiveSession, NoSession, SessionControl, SessionLoader};
 
 /// The request extension from which the session is extracted. The server inserts it, and calls
 /// [`commit`](Self::commit) after the handler.
@@ -22,13 +22,13 @@ use super::lifecycle::{ActiveSession, CurrentSession, NoSession, Sessions};
 pub struct LazySession(Arc<Inner>);
 
 struct Inner {
-    sessions: Arc<Sessions>,
+    sessions: Arc<SessionLoader>,
     network: Network,
-    loaded: Mutex<Option<CurrentSession>>,
+    loaded: Mutex<Option<SessionControl>>,
 }
 
 impl LazySession {
-    pub fn new(sessions: Arc<Sessions>, network: Network) -> Self {
+    pub fn new(sessions: Arc<SessionLoader>, network: Network) -> Self {
         Self(Arc::new(Inner { sessions, network, loaded: Mutex::default() }))
     }
 
@@ -36,7 +36,7 @@ impl LazySession {
         request.extensions.get().ok_or(InternalError::MissingSession)
     }
 
-    pub(crate) fn sessions(&self) -> &Sessions {
+    pub(crate) fn sessions(&self) -> &SessionLoader {
         &self.0.sessions
     }
 
@@ -57,7 +57,7 @@ impl LazySession {
     }
 }
 
-impl CurrentSession {
+impl SessionControl {
     /// Returns the session of a request, which is loaded only once.
     pub(crate) async fn extract(request: &Parts) -> Result<Self, InternalError> {
         let lazy = LazySession::extract(request)?;
@@ -89,14 +89,14 @@ impl ActiveSession {
     /// # Errors
     /// Fails if there is no valid session and `start` allows no new one.
     pub async fn extract(request: &Parts, start: StartSession) -> Result<Self, NoSession> {
-        let current = CurrentSession::extract(request).await?;
+        let control = SessionControl::extract(request).await?;
         let may_start = || match start {
             StartSession::Never => false,
-            StartSession::WithoutCookie => !current.has_cookie(&request.headers),
+            StartSession::WithoutCookie => !control.has_cookie(&request.headers),
             StartSession::Always | StartSession::OrTransient => true,
         };
 
-        let begun = match current.resume().await {
+        let begun = match control.resume().await {
             Ok(session) => {
                 if let Some(account) = session.state.as_ref().and_then(|state| state.account()) {
                     i18n::set_language(account.language);
@@ -104,11 +104,11 @@ impl ActiveSession {
                 return Ok(session);
             }
             Err(NoSession::Failed(error)) => Err(error),
-            Err(_) if start == StartSession::OrTransient => current.begin_or_transient().await,
-            Err(_) if may_start() => current.begin().await,
+            Err(_) if start == StartSession::OrTransient => control.begin_or_transient().await,
+            Err(_) if may_start() => control.begin().await,
             Err(reason) => return Err(reason),
         };
-        Ok(Self { context: begun.map_err(NoSession::Failed)?, current, state: None })
+        Ok(Self { context: begun.map_err(NoSession::Failed)?, control, state: None })
     }
 
     /// Resumes the session of a request if it belongs to an account. Never starts one.

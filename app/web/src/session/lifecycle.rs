@@ -16,10 +16,10 @@ use postern_core::port::{Durability, Expect, StoreError, WriteOutcome};
 use postern_core::rules::SESSION_LIFETIME;
 use postern_identity::Backend;
 use postern_identity::audit::AuditedApplication;
-use postern_identity::sessions::{SessionState, SignedIn, UserSessions};
+use postern_identity::sessions::{SessionService, SessionState, SignedIn};
 use serde_json::Value;
 use tower_sessions::session::{Error, Id, Record};
-use tower_sessions::{Expiry, Session as StoredSession};
+use tower_sessions::{Expiry, Session as TowerSession};
 
 use super::accounts_cookie::{self, AccountsCookie};
 use super::repository::{EncryptedSessionStore, hash_id, to_date};
@@ -41,16 +41,16 @@ const ROTATION_GRACE: Duration = Duration::from_secs(2);
 const MAX_IDS: usize = 4;
 
 /// Loads sessions from request cookies and rotates their IDs.
-pub struct Sessions {
+pub struct SessionLoader {
     pub submissions: Submissions,
     repository: Arc<EncryptedSessionStore>,
-    service: Arc<UserSessions>,
+    service: Arc<SessionService>,
     backend: Arc<Backend>,
     accounts_cookie: AccountsCookie,
 }
 
-impl Sessions {
-    pub fn new(backend: Arc<Backend>, service: Arc<UserSessions>) -> Self {
+impl SessionLoader {
+    pub fn new(backend: Arc<Backend>, service: Arc<SessionService>) -> Self {
         let accounts_cookie = AccountsCookie::new(&backend.lookup);
         Self {
             submissions: Submissions::new(backend.clone()),
@@ -75,12 +75,12 @@ impl Sessions {
     }
 
     /// Loads the session for the first known cookie ID. Unknown IDs are never adopted, to prevent session fixation.
-    pub async fn load(self: Arc<Self>, headers: &HeaderMap, network: Network) -> Result<CurrentSession, InternalError> {
+    pub async fn load(self: Arc<Self>, headers: &HeaderMap, network: Network) -> Result<SessionControl, InternalError> {
         let ids = self.ids(headers);
         let (stored, session) = self.find(&ids).await?.unzip();
         let https = self.backend.is_https();
         let next_id = Id::default();
-        Ok(CurrentSession(Arc::new(Inner {
+        Ok(SessionControl(Arc::new(Inner {
             stored: stored.unwrap_or_else(|| self.open(None)),
             stored_handle: session.as_ref().map(|session| session.handle),
             presented_ids: ids,
@@ -101,7 +101,7 @@ impl Sessions {
         matches!(self.find(&self.ids(headers)).await, Ok(Some(_)))
     }
 
-    async fn find(&self, ids: &[Id]) -> Result<Option<(StoredSession, Session)>, InternalError> {
+    async fn find(&self, ids: &[Id]) -> Result<Option<(TowerSession, Session)>, InternalError> {
         for id in ids {
             let stored = self.open(Some(*id));
             if let Some(Value::String(text)) = stored.get_value(SESSION_KEY).await.map_err(to_internal_error)? {
@@ -114,12 +114,12 @@ impl Sessions {
         Ok(None)
     }
 
-    fn open(&self, id: Option<Id>) -> StoredSession {
-        StoredSession::new(id, Arc::clone(&self.repository), None)
+    fn open(&self, id: Option<Id>) -> TowerSession {
+        TowerSession::new(id, Arc::clone(&self.repository), None)
     }
 
     /// Stores the data of `session` under a new id, and returns that id.
-    async fn create(&self, session: &StoredSession, id: Id, durability: Durability) -> Result<Id, Error> {
+    async fn create(&self, session: &TowerSession, id: Id, durability: Durability) -> Result<Id, Error> {
         let entry = session.get_value(SESSION_KEY).await?.map(|value| (SESSION_KEY.to_owned(), value));
         let mut record = Record { id, data: entry.into_iter().collect(), expiry_date: session.expiry_date() };
         self.repository.insert(&mut record, durability).await?;
@@ -146,13 +146,14 @@ impl Sessions {
     }
 }
 
-/// The session of the current request, which may be missing or expired.
+/// Begins, replaces and ends the session of one request, which may be missing or expired. Collects the cookies of the
+/// response.
 #[derive(Clone)]
-pub struct CurrentSession(Arc<Inner>);
+pub struct SessionControl(Arc<Inner>);
 
 struct Inner {
-    sessions: Arc<Sessions>,
-    stored: StoredSession,
+    sessions: Arc<SessionLoader>,
+    stored: TowerSession,
     /// The handle of the session with which the request arrived.
     stored_handle: Option<SessionHandle>,
     presented_ids: Vec<Id>,
@@ -182,7 +183,7 @@ pub struct ActiveSession {
     /// The session, browser and network, as use cases take them.
     pub context: SessionContext,
     /// Replaces or ends the session.
-    pub current: CurrentSession,
+    pub control: SessionControl,
     /// The account as it was at the start of the request. `None` unless signed in.
     pub state: Option<Arc<SessionState>>,
 }
@@ -203,7 +204,7 @@ impl From<InternalError> for NoSession {
     }
 }
 
-impl CurrentSession {
+impl SessionControl {
     /// Returns the [`SessionContext`] without checking that its session is still valid.
     pub fn context(&self) -> Option<SessionContext> {
         let session = self.0.state.lock().session.clone()?;
@@ -254,7 +255,7 @@ impl CurrentSession {
         };
         if context.session.check_live(sessions.backend.now()).is_ok() {
             match sessions.service.touch(&context).await {
-                Ok(state) => return Ok(ActiveSession { context, current: self.clone(), state: state.map(Arc::new) }),
+                Ok(state) => return Ok(ActiveSession { context, control: self.clone(), state: state.map(Arc::new) }),
                 Err(UseCaseError::Refused(_)) => {
                     let is_being_rotated = sessions.service.was_just_superseded(&context, ROTATION_GRACE).await?;
                     self.0.state.lock().is_being_rotated = is_being_rotated;
@@ -283,7 +284,7 @@ impl CurrentSession {
         match self.begin().await {
             Err(UseCaseError::Refused(Refusal::TooManySessions { .. })) => {
                 self.discard().await?;
-                let Sessions { service, backend, .. } = &*self.0.sessions;
+                let SessionLoader { service, backend, .. } = &*self.0.sessions;
                 Ok(self.build_context(service.visitor_session(backend.now())))
             }
             result => result,
@@ -310,7 +311,7 @@ impl CurrentSession {
     /// Fails if the session cannot be serialised.
     pub async fn sign_in(&self, signed_in: SignedIn) -> Result<(), InternalError> {
         let SignedIn { session, devices, accounts, address, .. } = signed_in;
-        let Sessions { backend, accounts_cookie, .. } = &*self.0.sessions;
+        let SessionLoader { backend, accounts_cookie, .. } = &*self.0.sessions;
         let https = backend.is_https();
         let address = address.map(|address| address_cookie::build(&backend.records, &address, https)).transpose()?;
         let accounts = accounts_cookie.build(&accounts, &*backend.entropy, https)?;
@@ -375,7 +376,7 @@ impl CurrentSession {
         context: &SessionContext,
         application: Option<&AuditedApplication>,
     ) -> Result<(), InternalError> {
-        let Sessions { service, backend, .. } = &*self.0.sessions;
+        let SessionLoader { service, backend, .. } = &*self.0.sessions;
         if context.browser.accounts.is_empty() {
             return Ok(());
         }
@@ -441,7 +442,7 @@ impl CurrentSession {
 
     /// Moves the session to its next id. Returns `None` if a concurrent request has rotated or ended it first.
     ///
-    /// Unlike [`StoredSession::cycle_id`], this deletes the old record last, so that an outage loses no session.
+    /// Unlike [`TowerSession::cycle_id`], this deletes the old record last, so that an outage loses no session.
     /// Only that deletion waits for the disk, and takes the writes before it along.
     async fn rotate(&self, old_id: Id) -> Result<Option<Id>, Error> {
         let Inner { sessions, stored, next_id, .. } = &*self.0;

@@ -17,7 +17,7 @@ mod tables;
 
 pub use demo_token::DemoToken;
 pub use extract::{Creator, LazySession, StartSession};
-pub use lifecycle::{ActiveSession, CurrentSession, NoSession, Sessions};
+pub use lifecycle::{ActiveSession, NoSession, SessionControl, SessionLoader};
 pub(crate) use notes::NOTE_LIFETIME;
 pub use notes::Notes;
 pub use repository::EncryptedSessionStore;

@@ -10,7 +10,7 @@ use http::request::Parts;
 use leptos::prelude::with_context;
 
 use crate::session::cookies::HostCookie;
-use crate::session::{CurrentSession, NOTE_LIFETIME};
+use crate::session::{NOTE_LIFETIME, SessionControl};
 
 /// The cookie that holds a nonce.
 #[derive(Clone, Copy)]
@@ -23,18 +23,18 @@ impl NonceCookie {
     pub const FLASH: Self = Self(HostCookie { https_name: "__Host-postern-message", max_age: NOTE_LIFETIME });
 
     /// Returns a new nonce, which the response gives to the browser.
-    pub fn issue(self, session: &CurrentSession, random: [u8; 16], https: bool) -> String {
+    pub fn issue(self, control: &SessionControl, random: [u8; 16], https: bool) -> String {
         let nonce = BASE64URL_NOPAD.encode(&random);
-        self.set(session, nonce.clone(), https);
+        self.set(control, nonce.clone(), https);
         nonce
     }
 
-    pub fn set(self, session: &CurrentSession, nonce: String, https: bool) {
-        session.set_cookie(self.0.build(nonce, https));
+    pub fn set(self, control: &SessionControl, nonce: String, https: bool) {
+        control.set_cookie(self.0.build(nonce, https));
     }
 
-    pub fn remove(self, session: &CurrentSession, https: bool) {
-        session.set_cookie(self.0.removal(https));
+    pub fn remove(self, control: &SessionControl, https: bool) {
+        control.set_cookie(self.0.removal(https));
     }
 
     /// Returns the nonce that the current request presents.

@@ -17,7 +17,7 @@ use super::flash::FlashMessage;
 use super::path::{Page, parameter};
 use super::return_address::ReturnAddress;
 use super::site::Site;
-use crate::session::{ActiveSession, CurrentSession, browser};
+use crate::session::{ActiveSession, SessionControl, browser};
 
 /// The key of the session's flash message.
 const FLASH_KEY: &str = "flash-message";
@@ -57,14 +57,15 @@ impl SessionPolicy {
 pub struct RequestContext {
     pub app: Site,
     pub context: SessionContext,
-    pub session: CurrentSession,
+    /// Signs in, replaces or ends the session, and sets cookies.
+    pub control: SessionControl,
     /// The account as it was at the start of the request. `None` unless signed in.
     loaded: Option<Arc<SessionState>>,
 }
 
 impl RequestContext {
-    pub(super) fn new(app: Site, ActiveSession { context, current, state }: ActiveSession) -> Self {
-        Self { app, context, session: current, loaded: state }
+    pub(super) fn new(app: Site, ActiveSession { context, control, state }: ActiveSession) -> Self {
+        Self { app, context, control, loaded: state }
     }
 
     /// Returns the session and user state. If signed in, this is the snapshot from the start of the request.
@@ -92,7 +93,7 @@ impl RequestContext {
     pub fn switch_language(&self, language: Language) {
         i18n::set_language(language);
         if language != self.context.browser.language {
-            self.session.set_cookie(browser::language_cookie(language, self.app.is_https()));
+            self.control.set_cookie(browser::language_cookie(language, self.app.is_https()));
         }
     }
 
@@ -115,7 +116,7 @@ impl RequestContext {
     /// # Errors
     /// Fails if the message exceeds its size limit.
     pub async fn set_flash(&self, page: Page, message: &FlashMessage) -> Result<(), InternalError> {
-        if self.session.is_transient() {
+        if self.control.is_transient() {
             return Ok(());
         }
 
@@ -141,7 +142,7 @@ impl RequestContext {
             let removed = if let Some(values) = message.form_values() {
                 self.app.notes.put_deferred(&self.context, FLASH_KEY, &(page, values), FLASH_TTL).await
             } else {
-                NonceCookie::FLASH.remove(&self.session, self.app.is_https());
+                NonceCookie::FLASH.remove(&self.control, self.app.is_https());
                 self.clear_flash().await
             };
             // Pages can still be read while the store refuses writes.
@@ -152,7 +153,7 @@ impl RequestContext {
 
     /// Returns a random value that only this browser gets.
     pub(super) fn issue_nonce(&self, cookie: NonceCookie) -> String {
-        cookie.issue(&self.session, self.app.backend.entropy.id(), self.app.is_https())
+        cookie.issue(&self.control, self.app.backend.entropy.id(), self.app.is_https())
     }
 
     /// Clears the flash message, if this browser may have one. Its cookie stays, because the response to a form can be
@@ -187,7 +188,7 @@ impl RequestContext {
     /// Fails if the session has already ended.
     pub async fn sign_out(&self) -> Result<()> {
         self.app.sessions.end(&self.context).await?;
-        provide_context(Self { context: self.session.begin_or_transient().await?, loaded: None, ..self.clone() });
+        provide_context(Self { context: self.control.begin_or_transient().await?, loaded: None, ..self.clone() });
         Ok(())
     }
 
@@ -196,7 +197,7 @@ impl RequestContext {
     /// # Errors
     /// Fails if the network is over its limit on new sessions.
     pub async fn replace_with_visitor_session(&self) -> Result<Self> {
-        let request = Self { context: self.session.begin().await?, loaded: None, ..self.clone() };
+        let request = Self { context: self.control.begin().await?, loaded: None, ..self.clone() };
         // Ensure that the reply's flash message is stored in the new session.
         provide_context(request.clone());
         Ok(request)
@@ -214,12 +215,12 @@ pub(super) fn provide_request(site: &Site) {
     }
 }
 
-/// Returns the session of the current request, whether or not it is valid.
+/// Returns the control of the current request's session, whether or not that is valid.
 ///
 /// # Errors
 /// Fails if the route lacks the session middleware.
-pub async fn current_session() -> Result<CurrentSession, InternalError> {
-    CurrentSession::extract(&expect_context()).await
+pub async fn session_control() -> Result<SessionControl, InternalError> {
+    SessionControl::extract(&expect_context()).await
 }
 
 /// Gives a page that needs no session the frame and the language of whoever is signed in.

@@ -293,7 +293,7 @@ impl Endpoint<FormHandler> {
             provide_context(FormBody(body.clone()));
         } else if let Some(nonce) = shown {
             // After a wrong code, the step-up page must show the same action, whatever other tabs have submitted.
-            NonceCookie::STEP_UP.set(&context.session, nonce, context.app.is_https());
+            NonceCookie::STEP_UP.set(&context.control, nonce, context.app.is_https());
         }
 
         match run(body.clone()).await {

@@ -46,7 +46,7 @@ mod submission;
 mod tables;
 
 pub use components::TOKEN_FIELD;
-pub use context::{RequestContext, SessionPolicy, context, current_session, query, request, resume_sign_in};
+pub use context::{RequestContext, SessionPolicy, context, query, request, resume_sign_in, session_control};
 pub use destination::{ApplicationRequest, Destination, PendingAuthorization, PendingId};
 pub use document::{OrganisationName, render_document, tools};
 pub use endpoint::KeepOpener;

@@ -166,7 +166,7 @@ impl PendingStepUp {
     pub async fn delete(&self, request: &RequestContext) -> Result<(), InternalError> {
         let https = request.app.is_https();
         if NonceCookie::STEP_UP.read(https).is_some_and(|nonce| nonce == self.nonce) {
-            NonceCookie::STEP_UP.remove(&request.session, https);
+            NonceCookie::STEP_UP.remove(&request.control, https);
         }
         request.app.notes.delete(&request.context, &self.note).await
     }

@@ -40,7 +40,7 @@ pub fn SignOutPage(
 
 /// Leads to a page that confirms a sign-out. The sign-in page needs a session, which the network may have been denied.
 pub fn after_sign_out(request: &RequestContext) -> Reply {
-    if request.session.context().is_some() {
+    if request.control.context().is_some() {
         Reply::done(Outcome::SignedOut, Page::SIGN_IN)
     } else {
         Reply::redirect(Page::SIGN_OUT)

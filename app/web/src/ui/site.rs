@@ -9,7 +9,7 @@ use postern_core::rules::{Features, SessionTimeouts};
 use postern_identity::Backend;
 use postern_identity::applications::Registry;
 use postern_identity::i18n::support_contact;
-use postern_identity::sessions::UserSessions;
+use postern_identity::sessions::SessionService;
 
 use super::path::Page;
 use crate::session::{Notes, Submissions};
@@ -20,7 +20,7 @@ pub type Site = Arc<SiteData>;
 /// State shared by all pages. Each feature provides its own services separately.
 pub struct SiteData {
     pub(super) backend: Arc<Backend>,
-    pub(super) sessions: Arc<UserSessions>,
+    pub(super) sessions: Arc<SessionService>,
     pub(super) applications: Registry,
     pub(super) notes: Notes,
     pub(super) submissions: Submissions,
@@ -37,7 +37,7 @@ pub struct SiteData {
 impl SiteData {
     pub fn new(
         backend: Arc<Backend>,
-        sessions: Arc<UserSessions>,
+        sessions: Arc<SessionService>,
         applications: Registry,
         assets: Assets,
         walkthrough_is_home: bool,

@@ -18,7 +18,7 @@ use super::error_page::{ErrorPage, error_reply};
 use super::path;
 use super::site::Site;
 use crate::session::{
-    CurrentSession, LazySession, Lease, MAX_OUTCOME_BYTES, Submission, SubmissionState, SubmissionToken, Submissions,
+    LazySession, Lease, MAX_OUTCOME_BYTES, SessionControl, Submission, SubmissionState, SubmissionToken, Submissions,
     Submitter,
 };
 
@@ -51,8 +51,8 @@ pub(super) async fn submit_once(
         Some(token) if !policy.starts_session() && token.is_too_old(site.now()) => {
             return Ok(conflict(ErrorPage::PageTooOld));
         }
-        Some(_) if policy.starts_session() => CurrentSession::extract(request).await?.submitter().await?.or(network),
-        Some(_) if is_per_session => CurrentSession::extract(request).await?.submitter().await?,
+        Some(_) if policy.starts_session() => SessionControl::extract(request).await?.submitter().await?.or(network),
+        Some(_) if is_per_session => SessionControl::extract(request).await?.submitter().await?,
         Some(_) => network,
     };
     let Some(submitter) = submitter else { return run.await };

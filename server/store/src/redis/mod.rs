@@ -60,7 +60,7 @@ use self::rollback::Bookmark;
 pub use self::rollback::Rollback;
 use self::router::Router;
 use self::scan::RedisScan;
-pub use self::sessions::RedisSessions;
+pub use self::sessions::RedisSessionRecords;
 pub use self::settings::RedisSettings;
 pub use self::tls::without_tls;
 use super::error::{OpenError, Result, report_quarantined_job, unavailable};

@@ -24,7 +24,7 @@ use super::errors::{SESSION_EXPIRED, is_temporary};
 use super::keys::{KeyNames, Kind};
 use super::replication::BARRIER_SCRIPT;
 use super::rollback::Bookmark;
-use super::{Ack, RedisSessions, RedisStore, random, scripts, to_store_error};
+use super::{Ack, RedisSessionRecords, RedisStore, random, scripts, to_store_error};
 use crate::error::{Result, unavailable};
 use crate::reservations::{ReservationQueue, ReservationTable as _};
 
@@ -213,7 +213,7 @@ impl SelfTest {
     }
 
     async fn check_sessions(&self) -> Result<()> {
-        let sessions = RedisSessions::new(&self.store, Arc::new(SystemClock));
+        let sessions = RedisSessionRecords::new(&self.store, Arc::new(SystemClock));
         let expires_at = self.now + TTL;
         let mut id = [0; 16];
         SystemEntropy.fill(&mut id);

@@ -29,12 +29,12 @@ const TTL_MARGIN: Duration = Duration::from_mins(1);
 const CIPHERTEXT_FIELD: &str = "sealed";
 
 /// Session storage that shares a [`RedisStore`]'s connections.
-pub struct RedisSessions {
+pub struct RedisSessionRecords {
     store: RedisStore,
     clock: Arc<dyn Clock>,
 }
 
-impl RedisSessions {
+impl RedisSessionRecords {
     pub fn new(store: &RedisStore, clock: Arc<dyn Clock>) -> Self {
         Self { store: store.clone(), clock }
     }
@@ -69,7 +69,7 @@ impl RedisSessions {
 }
 
 #[async_trait]
-impl SessionRecords for RedisSessions {
+impl SessionRecords for RedisSessionRecords {
     async fn insert(
         &self,
         id: HashedSessionId,

@@ -6,7 +6,7 @@ use futures::future::join_all;
 use http::{HeaderMap, header};
 use postern_core::model::Network;
 use postern_testing::MemoryStore;
-use postern_web::session::{EncryptedSessionStore, Sessions, SubmissionState, Submitter};
+use postern_web::session::{EncryptedSessionStore, SessionLoader, SubmissionState, Submitter};
 use testkit::account::{
     ADA, GRACE, Owner, forms, is_signed_in, issued_session_id, pass_totp_step, pending_sign_in, request_sign_in_code,
     session_count, signed_in, wait_for_emails,
@@ -284,7 +284,7 @@ async fn duplicate_that_waited_does_not_use_a_session_that_ended_meanwhile() {
     browser.get("/").await;
     let id = browser.session_id().to_owned();
     let cookie = HeaderMap::from_iter([(header::COOKIE, format!("postern={id}").parse().expect("a header"))]);
-    let session = Arc::new(Sessions::new(portal.backend.clone(), portal.identity.sessions.clone()))
+    let session = Arc::new(SessionLoader::new(portal.backend.clone(), portal.identity.sessions.clone()))
         .load(&cookie, Network::LOCAL)
         .await;
     let handle = session.expect("a store").context().expect("a session").session.handle;

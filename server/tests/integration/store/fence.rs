@@ -6,7 +6,7 @@ use std::time::Duration;
 use postern_backup::{current_stamp, version_key};
 use postern_core::port::{Clock as _, Key, Lane, LogEntry, NewJob, SessionRecords as _, Store as _, StoreError};
 use postern_platform::SystemClock;
-use postern_store::{RedisSessions, RedisStore};
+use postern_store::{RedisSessionRecords, RedisStore};
 use testkit::process::{MASTER_KEY, Process};
 use testkit::redis::RedisServer;
 
@@ -15,7 +15,7 @@ async fn assert_fenced(url: &str) {
     let later = now + Duration::from_hours(1);
     let key = Key::new("ada", "record");
     let older = RedisStore::connect(url).await.expect("a connection");
-    let sessions = RedisSessions::new(&older, Arc::new(SystemClock));
+    let sessions = RedisSessionRecords::new(&older, Arc::new(SystemClock));
     older.set_fence(&version_key(), current_stamp());
     older.put(version_key(), current_stamp(), None, now).await.expect("an empty store");
     older.put(key.clone(), vec![1], None, now).await.expect("its own version");

@@ -7,16 +7,16 @@ use postern_core::model::Secret;
 use postern_core::port::Store;
 use postern_identity::{Adapters, Settings};
 use postern_platform::SystemEntropy;
-use postern_store::{EmbeddedStore, RedisSessions, RedisStore};
+use postern_store::{EmbeddedStore, RedisSessionRecords, RedisStore};
 use postern_testing::{InlinePool, ManualClock, MemoryStore};
-use postern_web::session::{EncryptedSessionStore, Sessions};
+use postern_web::session::{EncryptedSessionStore, SessionLoader};
 use tempfile::TempDir;
 use testkit::redis::RedisServer;
 
 #[derive(Clone)]
 pub struct Fixture {
     pub sessions: Arc<EncryptedSessionStore>,
-    pub service: Arc<Sessions>,
+    pub service: Arc<SessionLoader>,
     pub clock: Arc<ManualClock>,
     pub backend: Arc<Backend>,
 }
@@ -39,7 +39,7 @@ async fn fixture(store: Arc<dyn Store>, redis: Option<RedisStore>, backend: Back
     let clock = Arc::new(ManualClock::default());
     let adapters = Adapters {
         store,
-        session_records: redis.map(|redis| Arc::new(RedisSessions::new(&redis, clock.clone())) as _),
+        session_records: redis.map(|redis| Arc::new(RedisSessionRecords::new(&redis, clock.clone())) as _),
         clock: clock.clone(),
         entropy: Arc::new(SystemEntropy),
         blocking_pool: Arc::new(InlinePool),
@@ -48,7 +48,7 @@ async fn fixture(store: Arc<dyn Store>, redis: Option<RedisStore>, backend: Back
     let portal = Services::open(adapters, &[Secret::new([7; 32])], Settings::default(), Vec::new()).await;
     let portal = Arc::new(portal.expect("the services start"));
     let sessions = Arc::new(EncryptedSessionStore::new(portal.backend.clone()));
-    let service = Arc::new(Sessions::new(portal.backend.clone(), portal.identity.sessions.clone()));
+    let service = Arc::new(SessionLoader::new(portal.backend.clone(), portal.identity.sessions.clone()));
     Fixture { sessions, service, clock, backend: Arc::new(backend) }
 }
 

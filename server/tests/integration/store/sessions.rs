@@ -6,7 +6,7 @@ use http::{HeaderMap, header};
 use postern_core::model::{Network, Session, Timestamp};
 use postern_core::port::Clock;
 use postern_testing::ManualClock;
-use postern_web::session::CurrentSession;
+use postern_web::session::SessionControl;
 use serde_json::{Value, json};
 use time::OffsetDateTime;
 use tower_sessions::SessionStore;
@@ -164,12 +164,12 @@ fn cookie_header(ids: &[Id]) -> HeaderMap {
     ids.iter().map(|id| (header::COOKIE, format!("postern={id}").parse().expect("a header"))).collect()
 }
 
-async fn request(fixture: &Fixture, ids: &[Id]) -> CurrentSession {
+async fn request(fixture: &Fixture, ids: &[Id]) -> SessionControl {
     fixture.service.clone().load(&cookie_header(ids), Network::LOCAL).await.expect("a store")
 }
 
 /// Commits the session and returns the session id from `Set-Cookie`, if any.
-async fn commit(session: CurrentSession) -> Option<Id> {
+async fn commit(session: SessionControl) -> Option<Id> {
     let mut headers = HeaderMap::new();
     session.commit(&mut headers).await.expect("a store");
     let cookie = headers.get(header::SET_COOKIE)?.to_str().expect("ASCII");
@@ -182,7 +182,7 @@ async fn begin(fixture: &Fixture) -> Id {
     commit(session).await.expect("a cookie")
 }
 
-async fn elevated_request(fixture: &Fixture, id: Id) -> CurrentSession {
+async fn elevated_request(fixture: &Fixture, id: Id) -> SessionControl {
     let session = request(fixture, &[id]).await;
     session.context().expect("a session").rotation.request();
     session

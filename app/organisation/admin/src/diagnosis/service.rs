@@ -23,7 +23,7 @@ use postern_identity::accounts::{AccountPolicy, ActivityLog, FoundAccount, UserR
 use postern_identity::admission::is_valid_invitation;
 use postern_identity::applications::{AccessVerdict, Registry};
 use postern_identity::email::EmailQueue;
-use postern_identity::sessions::UserSessions;
+use postern_identity::sessions::SessionService;
 use postern_identity::sessions::tables::email_code_failures;
 use postern_identity::{Backend, Verifier};
 use postern_sso::oidc::Provider;
@@ -63,7 +63,7 @@ pub struct DiagnosisService {
     pub(super) inspection: InspectionService,
     pub(super) backend: Arc<Backend>,
     pub(super) policy: Arc<AccountPolicy>,
-    sessions: Arc<UserSessions>,
+    sessions: Arc<SessionService>,
     verifier: Arc<Verifier>,
     factors: Factors,
     repository: UserRepository,

@@ -21,7 +21,7 @@ pub async fn show(request: &RequestContext, setup: &Setup) -> Reply {
 }
 
 async fn codes_page(request: &RequestContext, setup: &Setup) -> UiResult {
-    let context = request.session.context().ok_or(InternalError::MissingSession)?;
+    let context = request.control.context().ok_or(InternalError::MissingSession)?;
     let address = setup.sessions.load_state(&context).await?.account_address()?.to_string();
     let server = ServerState::load(setup).await?;
     // Last, so that no failure can lose codes that are valid already.

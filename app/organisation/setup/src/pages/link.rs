@@ -27,7 +27,7 @@ pub fn ticket() -> Secret<String> {
 }
 
 pub fn remove_cookie(request: &RequestContext) {
-    request.session.set_cookie(COOKIE.removal(request.app.is_https()));
+    request.control.set_cookie(COOKIE.removal(request.app.is_https()));
 }
 
 /// Returns when a link expires, or `None` if it is not valid.
@@ -40,7 +40,7 @@ pub async fn open(request: &RequestContext, setup: &Setup, ticket: &str) -> UiRe
     if expiry(setup, ticket).await?.is_none() {
         return without_link(request).await;
     }
-    request.session.set_cookie(COOKIE.build(ticket.to_owned(), request.app.is_https()));
+    request.control.set_cookie(COOKIE.build(ticket.to_owned(), request.app.is_https()));
     Ok(Reply::redirect(paths::SETUP))
 }
 

@@ -84,7 +84,7 @@ async fn create_administrator(answer: Input) -> UiResult {
         request = request.start_over().await?;
     }
     let signed_in = setup.create_administrator(&request.context, new).await?;
-    request.session.sign_in(signed_in).await?;
+    request.control.sign_in(signed_in).await?;
     link::remove_cookie(&request);
     let reply = codes::show(&request, &setup).await;
     Ok(if switches_account { reply.signed_out() } else { reply })

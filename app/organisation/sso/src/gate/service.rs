@@ -10,7 +10,7 @@ use postern_core::rules::limits::CLOCK_SKEW;
 use postern_identity::accounts::{AccountEditor, AccountPolicy, UserRepository};
 use postern_identity::applications::{Application, Catalog, Monitor, Principal, Registry, RemoteUser, Source};
 use postern_identity::audit::{ActorKind, AuditedApplication};
-use postern_identity::sessions::{ApplicationAccess, SessionState, UserSessions};
+use postern_identity::sessions::{ApplicationAccess, SessionService, SessionState};
 use postern_identity::{Backend, IdentityServices, Settings};
 
 use super::error::{GateRefusal, PassState, Result, UseCaseError};
@@ -23,7 +23,7 @@ pub struct Gate {
     pub(super) backend: Arc<Backend>,
     pub(super) editor: Arc<AccountEditor>,
     pub(super) policy: Arc<AccountPolicy>,
-    pub(super) sessions: Arc<UserSessions>,
+    pub(super) sessions: Arc<SessionService>,
     pub(super) repository: UserRepository,
     pub(super) registry: Registry,
     pub(super) monitor: Monitor,

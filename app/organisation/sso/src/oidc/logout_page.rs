@@ -86,7 +86,7 @@ async fn sign_out(
     let had_accounts = !request.context.browser.accounts.is_empty();
     let application = logout.as_ref().map(|logout| logout.application.audited());
 
-    request.session.end_earlier_sign_ins(&request.context, application.as_ref()).await?;
+    request.control.end_earlier_sign_ins(&request.context, application.as_ref()).await?;
     if was_signed_in {
         request.sign_out().await?;
     }

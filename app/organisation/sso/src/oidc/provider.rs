@@ -10,7 +10,7 @@ use postern_identity::accounts::{AccountEditor, UserRepository};
 use postern_identity::applications::{Algorithm, Catalog, Monitor, OpenIdApplication, Registry, Scope};
 use postern_identity::audit::{AuditEvent, AuditLog};
 use postern_identity::schedule::Schedule;
-use postern_identity::sessions::UserSessions;
+use postern_identity::sessions::SessionService;
 use postern_identity::{Backend, IdentityServices};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -31,7 +31,7 @@ const SWEEP_INTERVAL: Duration = Duration::from_hours(1);
 pub struct Provider {
     pub(super) backend: Arc<Backend>,
     pub(super) editor: Arc<AccountEditor>,
-    pub(super) sessions: Arc<UserSessions>,
+    pub(super) sessions: Arc<SessionService>,
     pub(super) repository: UserRepository,
     pub(super) audit: AuditLog,
     pub(super) registry: Registry,

@@ -14,7 +14,7 @@ use postern_identity::accounts::{
 };
 use postern_identity::email::{self, CodeForm, EmailQueue, Envelope, RESEND_LIMIT};
 use postern_identity::factor_method::SentCode;
-use postern_identity::sessions::{UserSessions, tables};
+use postern_identity::sessions::{SessionService, tables};
 use postern_identity::{Backend, CodeSlot, IdentityServices, Passed, Verifier};
 
 /// Details of a newly sent email code.
@@ -38,7 +38,7 @@ pub struct EmailCodes {
     pub(super) backend: Arc<Backend>,
     repository: UserRepository,
     editor: Arc<AccountEditor>,
-    sessions: Arc<UserSessions>,
+    sessions: Arc<SessionService>,
     verifier: Arc<Verifier>,
     emails: EmailQueue,
 }

@@ -14,7 +14,7 @@ use postern_core::model::{
 };
 use postern_core::rules::limits;
 use postern_identity::accounts::{FactorEditor, checked_name};
-use postern_identity::sessions::{SessionState, UserSessions};
+use postern_identity::sessions::{SessionService, SessionState};
 use postern_identity::{Backend, IdentityServices, Passed, Verifier};
 
 /// TOTP or HOTP parameters, with conversion to and from the stored factor state.
@@ -79,7 +79,7 @@ impl<S: OathSetting> Status<S> {
 pub struct OathService<S> {
     backend: Arc<Backend>,
     factor_editor: Arc<FactorEditor>,
-    pub(in crate::factors) sessions: Arc<UserSessions>,
+    pub(in crate::factors) sessions: Arc<SessionService>,
     pub(in crate::factors) verifier: Arc<Verifier>,
     setting: PhantomData<S>,
 }

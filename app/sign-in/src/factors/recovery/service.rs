@@ -14,7 +14,7 @@ use postern_core::port::{Window, WorkOrder, WorkPriority};
 use postern_core::seal::hash_secret;
 use postern_identity::accounts::{AccountEditor, AccountPolicy, AuthEvent, log, tables};
 use postern_identity::email::AccountChange;
-use postern_identity::sessions::UserSessions;
+use postern_identity::sessions::SessionService;
 use postern_identity::{Backend, IdentityServices, Passed, VerificationRequest, Verifier};
 
 /// Per-account rate limit on regenerating recovery codes, which costs ten Argon2 hashes.
@@ -39,7 +39,7 @@ pub struct RecoveryCodeService {
     backend: Arc<Backend>,
     editor: Arc<AccountEditor>,
     policy: Arc<AccountPolicy>,
-    pub(super) sessions: Arc<UserSessions>,
+    pub(super) sessions: Arc<SessionService>,
     verifier: Arc<Verifier>,
 }
 

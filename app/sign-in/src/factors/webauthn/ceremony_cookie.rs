@@ -10,7 +10,7 @@ use postern_core::model::{FactorId, KeyResponseError, Refusal};
 use postern_core::port::{Expect, Window};
 use postern_core::rules::limits::CEREMONY_LIFETIME;
 use postern_identity::Backend;
-use postern_web::session::CurrentSession;
+use postern_web::session::SessionControl;
 use postern_web::session::cookies::HostCookie;
 
 use super::tables;
@@ -28,9 +28,9 @@ pub struct CeremonyCookie(pub(super) AuthenticationCeremony);
 
 impl CeremonyCookie {
     /// Gives the cookie to the browser, in place of an earlier one.
-    pub(super) fn set(self, backend: &Backend, session: &CurrentSession) -> Result<(), InternalError> {
+    pub(super) fn set(self, backend: &Backend, control: &SessionControl) -> Result<(), InternalError> {
         let value = backend.records.seal_text(&tables::ceremony_cookie(), &(self.0, backend.now()))?;
-        session.set_cookie(COOKIE.build(value, backend.is_https()));
+        control.set_cookie(COOKIE.build(value, backend.is_https()));
         Ok(())
     }
 

@@ -20,9 +20,9 @@ use postern_identity::accounts::{
     AccountEditor, AccountPolicy, AuthEvent, FactorEditor, FoundAccount, UserRepository, checked_name, log_result,
 };
 use postern_identity::email::AccountChange;
-use postern_identity::sessions::{SessionState, SignedIn, UserSessions};
+use postern_identity::sessions::{SessionService, SessionState, SignedIn};
 use postern_identity::{Backend, IdentityServices, Passed, VerificationRequest, Verifier};
-use postern_web::session::CurrentSession;
+use postern_web::session::SessionControl;
 use serde::{Deserialize, Serialize};
 
 use super::ceremony_cookie::CeremonyCookie;
@@ -68,7 +68,7 @@ pub struct SecurityKeys {
     pub(super) editor: Arc<AccountEditor>,
     factor_editor: Arc<FactorEditor>,
     policy: Arc<AccountPolicy>,
-    pub(super) sessions: Arc<UserSessions>,
+    pub(super) sessions: Arc<SessionService>,
     pub(super) verifier: Arc<Verifier>,
     ignores_browser_origin: bool,
 }
@@ -310,9 +310,9 @@ impl SecurityKeys {
     }
 
     /// Like [`Self::begin_passkey_sign_in`], for a transient session. The browser keeps the ceremony.
-    pub(crate) fn begin_passkey_sign_in_by_cookie(&self, session: &CurrentSession) -> Result<RequestChallengeResponse> {
+    pub(crate) fn begin_passkey_sign_in_by_cookie(&self, control: &SessionControl) -> Result<RequestChallengeResponse> {
         let (ceremony, options) = AuthenticationCeremony::begin_with_passkey(self.relying_party())?;
-        CeremonyCookie(ceremony).set(&self.backend, session)?;
+        CeremonyCookie(ceremony).set(&self.backend, control)?;
         Ok(options)
     }
 

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use postern_core::engine::Result;
 use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::model::{Refusal, SessionContext, UserId};
-use postern_identity::sessions::UserSessions;
+use postern_identity::sessions::SessionService;
 use postern_identity::{Backend, IdentityServices};
 use postern_sign_in::factors::webauthn::SecurityKeys;
 
@@ -21,7 +21,7 @@ const NO_COUNTER: u32 = 0;
 #[derive(Clone)]
 pub struct DemoKey {
     backend: Arc<Backend>,
-    sessions: Arc<UserSessions>,
+    sessions: Arc<SessionService>,
     keys: SecurityKeys,
 }
 

@@ -22,11 +22,11 @@ pub struct ApplicationView {
     pub slug: String,
     pub name: String,
     pub authorization_url: String,
-    pub session: Option<ApplicationSession>,
+    pub session: Option<SignedInView>,
 }
 
 /// Somebody who is signed in to an application.
-pub struct ApplicationSession {
+pub struct SignedInView {
     pub claims: Claims,
     pub logout_url: String,
 }
@@ -68,7 +68,7 @@ async fn load_page() -> UiResult {
     }
 
     let session = notes.get::<String>(context, &note).await?.and_then(|id_token| {
-        Some(ApplicationSession { claims: claims_of(&id_token)?, logout_url: client.logout_url(&id_token) })
+        Some(SignedInView { claims: claims_of(&id_token)?, logout_url: client.logout_url(&id_token) })
     });
     let name = application.name.clone();
     let page = ApplicationView { slug, name, authorization_url: client.authorization_url(), session };
@@ -98,7 +98,7 @@ pub fn view(ApplicationView { slug, name, authorization_url, session }: Applicat
     .into_any()
 }
 
-fn signed_in_view(slug: &str, authorization_url: &str, session: ApplicationSession) -> AnyView {
+fn signed_in_view(slug: &str, authorization_url: &str, session: SignedInView) -> AnyView {
     let text = |name| session.claims.get(name).and_then(Value::as_str);
     let name = text("name").unwrap_or_default();
     let level =
@@ -162,7 +162,7 @@ fn payroll_explanation() -> AnyView {
 }
 
 /// Renders the claims of the ID token, and the other requests that an application can make.
-fn details(authorization_url: &str, ApplicationSession { claims, logout_url }: ApplicationSession) -> AnyView {
+fn details(authorization_url: &str, SignedInView { claims, logout_url }: SignedInView) -> AnyView {
     let facts = SHOWN_CLAIMS.into_iter().filter_map(|name| {
         let value = claims.get(name)?.to_string();
         Some(view! { <Fact name><code>{value}</code></Fact> })

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use postern_identity::sessions::UserSessions;
+use postern_identity::sessions::SessionService;
 use postern_walkthrough::devices::authenticator::{DemoAuthenticator, browser_id, with_browser_id};
 use postern_web::session::Notes;
 use postern_web::ui::prelude::*;
@@ -43,7 +43,7 @@ pub async fn open_console() -> UiResult {
 #[server(prefix = "/forms", endpoint = "sample-company/employee", protocol = HtmlForm)]
 pub async fn sign_in_as_employee(confirmed: Option<String>) -> UiResult {
     let (mut request, company) = context::<SampleCompany>()?;
-    let sessions = expect_context::<Arc<UserSessions>>();
+    let sessions = expect_context::<Arc<SessionService>>();
     let authenticator = expect_context::<DemoAuthenticator>();
     let employee = company.employee().await?;
 
@@ -61,7 +61,7 @@ pub async fn sign_in_as_employee(confirmed: Option<String>) -> UiResult {
 
         let signed_in = company.sign_in(&request.context, &employee).await?;
         context.session = signed_in.session.clone();
-        request.session.sign_in(signed_in).await?;
+        request.control.sign_in(signed_in).await?;
     }
 
     let browser = authenticator.add(&context, browser_id(), employee.token).await?;

@@ -12,7 +12,7 @@ pub mod samples;
 
 use std::sync::Arc;
 
-use postern_identity::sessions::UserSessions;
+use postern_identity::sessions::SessionService;
 use postern_sso::oidc::Provider;
 use postern_walkthrough::CompanyViews;
 use postern_web::session::Notes;
@@ -39,7 +39,7 @@ pub fn adapt_features(features: Routes, company: SampleCompany) -> Routes {
 }
 
 /// Returns the routes. They need the demo's authenticator as context.
-pub fn routes(company: SampleCompany, sessions: Arc<UserSessions>, provider: Provider, notes: Notes) -> Routes {
+pub fn routes(company: SampleCompany, sessions: Arc<SessionService>, provider: Provider, notes: Notes) -> Routes {
     Routes::from_iter([company::routes(), entry::routes(), exit::routes(), reset::routes(), application::routes()])
         .before_pages_and_forms(guide::provide_name_and_guide)
         .provide(company)

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use postern_core::engine::none_if_refused;
-use postern_identity::sessions::UserSessions;
+use postern_identity::sessions::SessionService;
 use postern_web::ui::prelude::*;
 
 use super::company::{PAGE, WasReset};
@@ -18,7 +18,7 @@ pub fn routes() -> Routes {
 #[server(prefix = "/forms", endpoint = "sample-company/reset", protocol = HtmlForm)]
 async fn reset_company() -> UiResult {
     let (request, company) = context::<SampleCompany>()?;
-    let sessions = expect_context::<Arc<UserSessions>>();
+    let sessions = expect_context::<Arc<SessionService>>();
     company.reset().await?;
     if none_if_refused(sessions.load_state(&request.context).await)?.is_none() {
         // The reset has deleted the account of this session, and the flash message needs a session.

@@ -5,7 +5,7 @@ use postern_sso::oidc::{Claims, acr};
 use postern_web::ui::path::Page;
 use postern_web::ui::samples::{Samples, at};
 
-use super::application::{self, ApplicationSession, ApplicationView};
+use super::application::{self, ApplicationView, SignedInView};
 use super::entry::{Loss, confirmation_view};
 use super::{company, exit, reset};
 use crate::paths;
@@ -29,15 +29,15 @@ pub fn samples(samples: &mut Samples) {
     }
 }
 
-fn page(slug: &str, name: &str, session: Option<ApplicationSession>) -> ApplicationView {
+fn page(slug: &str, name: &str, session: Option<SignedInView>) -> ApplicationView {
     ApplicationView { slug: slug.to_owned(), name: name.to_owned(), authorization_url: AUTHORIZE.to_owned(), session }
 }
 
-fn session() -> ApplicationSession {
+fn session() -> SignedInView {
     let claims = Claims::from_iter([
         ("acr".to_owned(), acr(2).into()),
         ("amr".to_owned(), ["mfa", "otp"].into()),
         ("name".to_owned(), EMPLOYEE.into()),
     ]);
-    ApplicationSession { claims, logout_url: LOGOUT.to_owned() }
+    SignedInView { claims, logout_url: LOGOUT.to_owned() }
 }
