@@ -14,7 +14,7 @@ use crate::harness::oidc::{Client, deliver_logouts, has_access, register, store_
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, sign_in_admin};
 use crate::sso::app_passwords::{CALENDAR, WIKI, send};
-use crate::sso::gate::{check, pass};
+use crate::sso::gate::{check, gate_cookie};
 
 const NOTES: Client = Client { id: "notes", level: 1, who: None };
 
@@ -30,7 +30,7 @@ async fn leaver_loses_all_access_and_returning_revives_none() {
     register(&app, &[NOTES]).await;
     let (ada, mut key) = with_key(&app).await;
     let password = ada.try_create_password(CALENDAR, &["wiki.example.org"]).await.done();
-    let cookie = pass(gate, &ada, WIKI).await;
+    let cookie = gate_cookie(gate, &ada, WIKI).await;
     let tokens = NOTES.redeem(&app, &NOTES.authorize(&ada).await.expect("a code")).await.expect("tokens");
     let directory = follow_ada_and_bob(&app).await;
     let access = async || {

@@ -89,8 +89,13 @@ impl Visitor {
 pub async fn send(app: &TestApp, address: &str, password: &str) -> Result<Identity, AppPasswordRefusal> {
     let target = address.parse::<Target>().expect(address);
     let method = Method::get();
-    let request =
-        GateRequest { target: &target, method: &method, passes: &[], shared_passes: &[], network: Network::LOCAL };
+    let request = GateRequest {
+        target: &target,
+        method: &method,
+        host_cookies: &[],
+        shared_cookies: &[],
+        network: Network::LOCAL,
+    };
     match gate(app).check_app_password(request, password).await {
         Ok(identity) => Ok(identity),
         Err(UseCaseError::Refused(refusal)) => Err(refusal),

@@ -1,4 +1,4 @@
-//! Forward auth: store calls per request, and validation of the forward auth cookie ("pass").
+//! Forward auth: store calls per request, and validation of the gate cookie.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use postern_core::rules::gate::{
 use postern_identity::Settings;
 use postern_identity::applications::{AccessVerdict, GateSettings};
 use postern_mfa_api::MfaApiRefusal;
-use postern_sso::gate::{Gate, GateRefusal, GateRequest, Identity, PassState, Result, UseCaseError};
+use postern_sso::gate::{CookieState, Gate, GateRefusal, GateRequest, Identity, Result, UseCaseError};
 use postern_testing::Authenticator;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, email_account, with_key, with_totp};
@@ -46,26 +46,27 @@ fn target(url: &str) -> Target {
 }
 
 /// Issues a forward auth cookie for the URL and returns its value.
-pub async fn pass(gate: &Gate, session: &Visitor, url: &str) -> String {
+pub async fn gate_cookie(gate: &Gate, session: &Visitor, url: &str) -> String {
     let state = session.app.portal.identity.sessions.load_state(&session.context).await.done();
-    match gate.issue_pass(&target(url), &Method::get(), &state, Network::LOCAL).await {
-        Ok(pass) => pass.expect("it is not public").value,
-        Err(error) => panic!("no pass: {error:?}"),
+    match gate.issue_cookie(&target(url), &Method::get(), &state, Network::LOCAL).await {
+        Ok(gate_cookie) => gate_cookie.expect("it is not public").value,
+        Err(error) => panic!("no gate_cookie: {error:?}"),
     }
 }
 
-pub async fn check(gate: &Gate, url: &str, passes: &[&str]) -> Result<Identity> {
-    check_with_shared(gate, url, passes, &[]).await
+pub async fn check(gate: &Gate, url: &str, host_cookies: &[&str]) -> Result<Identity> {
+    check_with_shared(gate, url, host_cookies, &[]).await
 }
 
-async fn check_with_shared(gate: &Gate, url: &str, passes: &[&str], shared_passes: &[&str]) -> Result<Identity> {
+async fn check_with_shared(gate: &Gate, url: &str, host_cookies: &[&str], shared_cookies: &[&str]) -> Result<Identity> {
     let target = target(url);
     let method = Method::get();
-    gate.check(GateRequest { target: &target, method: &method, passes, shared_passes, network: Network::LOCAL }).await
+    gate.check(GateRequest { target: &target, method: &method, host_cookies, shared_cookies, network: Network::LOCAL })
+        .await
 }
 
-async fn refusal(gate: &Gate, url: &str, passes: &[&str]) -> GateRefusal {
-    match check(gate, url, passes).await {
+async fn refusal(gate: &Gate, url: &str, host_cookies: &[&str]) -> GateRefusal {
+    match check(gate, url, host_cookies).await {
         Err(UseCaseError::Refused(refusal)) => refusal,
         other => panic!("not refused: {other:?}"),
     }
@@ -93,11 +94,11 @@ async fn gate_cookie_opens_only_its_own_host() {
     let app = TestApp::open().await;
     let gate = gate(&app);
     let (ada, _) = with_key(&app).await;
-    let pass = pass(&gate, &ada, WIKI).await;
+    let gate_cookie = gate_cookie(&gate, &ada, WIKI).await;
 
-    assert!(check(&gate, WIKI, &[&pass]).await.is_ok());
-    assert_eq!(refusal(&gate, CODE_HOST_URL, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
-    assert!(check_with_shared(&gate, WIKI, &[], &[&pass]).await.is_err(), "another host could have planted it");
+    assert!(check(&gate, WIKI, &[&gate_cookie]).await.is_ok());
+    assert_eq!(refusal(&gate, CODE_HOST_URL, &[&gate_cookie]).await, GateRefusal::SignIn(CookieState::Invalid));
+    assert!(check_with_shared(&gate, WIKI, &[], &[&gate_cookie]).await.is_err(), "another host could have planted it");
 }
 
 #[tokio::test]
@@ -105,13 +106,13 @@ async fn shared_cookie_opens_its_domain_but_never_gives_level_3() {
     let app = TestApp::open().await;
     let gate = sharing_gate(&app);
     let (ada, _) = with_key(&app).await;
-    let shared = pass(&gate, &ada, WIKI).await;
+    let shared = gate_cookie(&gate, &ada, WIKI).await;
 
     assert_eq!(check_with_shared(&gate, "https://example.org/", &[], &[&shared]).await.done().level, 2);
     for url in ["https://example.org/admin", "https://wiki.example.org/admin"] {
         assert!(check_with_shared(&gate, url, &[&shared], &[&shared]).await.is_err(), "{url}");
 
-        let own = pass(&gate, &ada, url).await;
+        let own = gate_cookie(&gate, &ada, url).await;
         assert_eq!(check_with_shared(&gate, url, &[&own], &[&shared]).await.done().level, 3);
         assert!(check_with_shared(&gate, CODE_HOST_URL, &[&own], &[&own]).await.is_err(), "{url}");
     }
@@ -122,7 +123,9 @@ async fn revoked_cookie_of_one_scope_does_not_hide_a_valid_one_of_the_other() {
     let app = TestApp::open().await;
     let gate = sharing_gate(&app);
     let (ada, _) = with_key(&app).await;
-    let issue = async || (pass(&gate, &ada, "https://wiki.example.org/admin").await, pass(&gate, &ada, WIKI).await);
+    let issue = async || {
+        (gate_cookie(&gate, &ada, "https://wiki.example.org/admin").await, gate_cookie(&gate, &ada, WIKI).await)
+    };
     let (revoked_own, revoked_shared) = issue().await;
 
     app.portal.accounts.end_other_sessions(&ada.context).await.done();
@@ -139,9 +142,9 @@ async fn non_canonical_path_must_satisfy_all_rules_for_its_host() {
     let app = TestApp::open().await;
     let gate = gate(&app);
     let ada = email_account(&app).await;
-    let pass = pass(&gate, &ada, WIKI).await;
+    let gate_cookie = gate_cookie(&gate, &ada, WIKI).await;
     let url = "https://wiki.example.org/f/50%2510.txt";
-    assert!(check(&gate, url, &[&pass]).await.is_ok());
+    assert!(check(&gate, url, &[&gate_cookie]).await.is_ok());
     app.advance(MINUTE * 2);
     let rule = |path: &str, level, max_age, allowed_members| Rule {
         hosts: vec![HostPattern::parse("wiki.example.org").expect("a host")],
@@ -158,8 +161,8 @@ async fn non_canonical_path_must_satisfy_all_rules_for_its_host() {
         rules.insert(rules.len() - 1, added);
         let rules = Rules::new(rules.clone());
         app.declare_rules(GateSettings { rules, ..GateSettings::default() });
-        assert_eq!(refusal(&gate, url, &[&pass]).await.name(), reason);
-        assert!(check(&gate, WIKI, &[&pass]).await.is_ok());
+        assert_eq!(refusal(&gate, url, &[&gate_cookie]).await.name(), reason);
+        assert!(check(&gate, WIKI, &[&gate_cookie]).await.is_ok());
     }
 }
 
@@ -168,25 +171,25 @@ async fn forward_auth_reads_once_per_request_and_writes_once_per_minute() {
     let app = TestApp::open().await;
     let gate = gate(&app);
     let ada = email_account(&app).await;
-    let pass = pass(&gate, &ada, WIKI).await;
-    let calls = async |passes: &[&str], is_allowed: bool| {
+    let gate_cookie = gate_cookie(&gate, &ada, WIKI).await;
+    let calls = async |host_cookies: &[&str], is_allowed: bool| {
         let before = app.store.calls();
-        assert_eq!(check(&gate, WIKI, passes).await.is_ok(), is_allowed);
+        assert_eq!(check(&gate, WIKI, host_cookies).await.is_ok(), is_allowed);
         app.store.calls() - before
     };
     // The first access to an application is audited.
-    assert_eq!([calls(&[&pass], true).await, calls(&[&pass], true).await], [3, 1]);
+    assert_eq!([calls(&[&gate_cookie], true).await, calls(&[&gate_cookie], true).await], [3, 1]);
     app.advance(MINUTE);
-    assert_eq!([calls(&[&pass], true).await, calls(&[&pass], true).await], [2, 1]);
-    assert_eq!([calls(&[], false).await, calls(&["made up", &pass[1..]], false).await], [0, 0]);
+    assert_eq!([calls(&[&gate_cookie], true).await, calls(&[&gate_cookie], true).await], [2, 1]);
+    assert_eq!([calls(&[], false).await, calls(&["made up", &gate_cookie[1..]], false).await], [0, 0]);
     // Forward auth requests reset the session's idle timeout.
     for _ in 0..3 {
         app.advance(MINUTE * 59);
-        calls(&[&pass], true).await;
+        calls(&[&gate_cookie], true).await;
     }
     assert!(ada.has_valid_session().await);
     app.advance(HOUR);
-    assert_eq!(refusal(&gate, WIKI, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
+    assert_eq!(refusal(&gate, WIKI, &[&gate_cookie]).await, GateRefusal::SignIn(CookieState::Invalid));
 }
 
 #[tokio::test]
@@ -194,14 +197,14 @@ async fn gate_cookie_keeps_the_assurance_level_it_was_issued_with() {
     let app = TestApp::open().await;
     let gate = gate(&app);
     let (ada, _) = with_totp(&app).await;
-    let stolen = pass(&gate, &ada, WIKI).await;
+    let stolen = gate_cookie(&gate, &ada, WIKI).await;
 
     let mut key = Authenticator::new(1);
     ada.register(&mut key).await;
     ada.step_up_with(&mut key).await;
     assert_eq!(check(&gate, WIKI, &[&stolen]).await.expect("a step-up ends no cookie").level, 2);
 
-    let newer = pass(&gate, &ada, WIKI).await;
+    let newer = gate_cookie(&gate, &ada, WIKI).await;
     // If a request has several cookies for the same session, the newest is used.
     let identity = check(&gate, WIKI, &[&stolen, &newer, &stolen]).await.expect("allowed");
     assert_eq!((identity.level, identity.name.as_str()), (3, "Ada.Byron@example.org"), "the domain has no capitals");
@@ -214,25 +217,25 @@ async fn tampered_conflicting_and_revoked_gate_cookies_are_rejected() {
     let app = TestApp::open().await;
     let gate = gate(&app);
     let (ada, phone) = with_totp(&app).await;
-    let pass = pass(&gate, &ada, CODE_HOST_URL).await;
-    for index in 0..pass.len() {
-        let mut changed = pass.clone().into_bytes();
+    let gate_cookie = gate_cookie(&gate, &ada, CODE_HOST_URL).await;
+    for index in 0..gate_cookie.len() {
+        let mut changed = gate_cookie.clone().into_bytes();
         changed[index] = if changed[index] == b'A' { b'B' } else { b'A' };
         let changed = String::from_utf8(changed).expect("text");
         assert_eq!(
             refusal(&gate, CODE_HOST_URL, &[&changed]).await,
-            GateRefusal::SignIn(PassState::Invalid),
+            GateRefusal::SignIn(CookieState::Invalid),
             "{index}"
         );
     }
     let bob = app.visitor().await.sign_in(BOB).await;
-    let bob_pass = self::pass(&gate, &bob, WIKI).await;
-    let ada_pass = self::pass(&gate, &ada, WIKI).await;
-    assert_eq!(refusal(&gate, WIKI, &[&ada_pass, &bob_pass]).await, GateRefusal::SignIn(PassState::Several));
+    let bob_cookie = self::gate_cookie(&gate, &bob, WIKI).await;
+    let ada_cookie = self::gate_cookie(&gate, &ada, WIKI).await;
+    assert_eq!(refusal(&gate, WIKI, &[&ada_cookie, &bob_cookie]).await, GateRefusal::SignIn(CookieState::Several));
     app.advance(Duration::from_secs(phone.setting.period));
     let other_session = app.visitor().await.sign_in_with_totp(&phone).await;
     app.portal.accounts.end_other_sessions(&other_session.context).await.done();
-    assert_eq!(refusal(&gate, CODE_HOST_URL, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
+    assert_eq!(refusal(&gate, CODE_HOST_URL, &[&gate_cookie]).await, GateRefusal::SignIn(CookieState::Invalid));
 }
 
 #[tokio::test]
@@ -240,13 +243,13 @@ async fn ending_the_other_sessions_ends_the_gate_cookies_of_this_one() {
     let app = TestApp::open().await;
     let gate = gate(&app);
     let ada = email_account(&app).await;
-    let stolen = pass(&gate, &ada, WIKI).await;
+    let stolen = gate_cookie(&gate, &ada, WIKI).await;
 
     app.portal.accounts.end_other_sessions(&ada.context).await.done();
-    assert!(check(&gate, WIKI, &[&pass(&gate, &ada, WIKI).await]).await.is_ok());
+    assert!(check(&gate, WIKI, &[&gate_cookie(&gate, &ada, WIKI).await]).await.is_ok());
 
     app.advance(MINUTE * 59);
-    assert_eq!(refusal(&gate, WIKI, &[&stolen]).await, GateRefusal::SignIn(PassState::Invalid));
+    assert_eq!(refusal(&gate, WIKI, &[&stolen]).await, GateRefusal::SignIn(CookieState::Invalid));
     app.advance(MINUTE * 2);
     assert!(!ada.has_valid_session().await, "a revoked cookie does not keep the session active");
 }
@@ -256,10 +259,10 @@ async fn first_second_factor_ends_the_earlier_gate_cookies() {
     let app = TestApp::open().await;
     let gate = gate(&app);
     let ada = email_account(&app).await;
-    let stolen = pass(&gate, &ada, WIKI).await;
+    let stolen = gate_cookie(&gate, &ada, WIKI).await;
 
     ada.enrol_totp().await;
-    assert_eq!(refusal(&gate, WIKI, &[&stolen]).await, GateRefusal::SignIn(PassState::Invalid));
+    assert_eq!(refusal(&gate, WIKI, &[&stolen]).await, GateRefusal::SignIn(CookieState::Invalid));
 }
 
 #[tokio::test]
@@ -268,7 +271,7 @@ async fn account_without_a_required_second_factor_is_rejected() {
     let app = TestApp::with(settings).await;
     let ada = email_account(&app).await;
     let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
-    let result = gate(&app).issue_pass(&target(WIKI), &Method::get(), &state, Network::LOCAL).await;
+    let result = gate(&app).issue_cookie(&target(WIKI), &Method::get(), &state, Network::LOCAL).await;
     assert!(matches!(result, Err(UseCaseError::Refused(GateRefusal::SecondFactorNeeded))), "{result:?}");
 }
 
@@ -282,7 +285,7 @@ async fn recent_totp_verification_does_not_satisfy_level_3_max_age_rule() {
     ada.submit_current_totp(&phone).await.done();
     let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
     let rejected =
-        gate.issue_pass(&target("https://root.example.org/"), &Method::get(), &state, Network::LOCAL).await.refusal();
+        gate.issue_cookie(&target("https://root.example.org/"), &Method::get(), &state, Network::LOCAL).await.refusal();
     assert_eq!(rejected, GateRefusal::Session(Shortfall::Fresh(FactorLevel::Key)));
 }
 
@@ -292,13 +295,13 @@ async fn gate_cookie_lasts_as_long_as_configured_session() {
     let app = TestApp::with(Settings { session_timeouts, ..Settings::default() }).await;
     let gate = gate(&app);
     let ada = email_account(&app).await;
-    let pass = pass(&gate, &ada, WIKI).await;
+    let gate_cookie = gate_cookie(&gate, &ada, WIKI).await;
     for _ in 0..2 {
         app.advance_to_just_before(HOUR * 15);
-        assert!(check(&gate, WIKI, &[&pass]).await.is_ok());
+        assert!(check(&gate, WIKI, &[&gate_cookie]).await.is_ok());
     }
     app.advance(MINUTE);
-    assert_eq!(refusal(&gate, WIKI, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
+    assert_eq!(refusal(&gate, WIKI, &[&gate_cookie]).await, GateRefusal::SignIn(CookieState::Invalid));
 }
 
 #[tokio::test]
@@ -313,7 +316,7 @@ async fn address_set_by_an_admin_opens_nothing_until_an_email_code_proves_it() {
     let bob = app.visitor().await.sign_in_with_passkey(&mut key).await;
 
     let state = portal.identity.sessions.load_state(&bob.context).await.done();
-    let refused = portal.gate.issue_pass(&target(WIKI), &Method::get(), &state, Network::LOCAL).await;
+    let refused = portal.gate.issue_cookie(&target(WIKI), &Method::get(), &state, Network::LOCAL).await;
     assert!(matches!(refused, Err(UseCaseError::Refused(GateRefusal::Session(Shortfall::Mailbox)))), "{refused:?}");
     assert_eq!(portal.admin.diagnosis().check_access(&BOB, WIKI).await.done(), AccessVerdict::MailboxNotVerified);
     assert!(application.authorize(&bob).await.is_none());
@@ -323,7 +326,7 @@ async fn address_set_by_an_admin_opens_nothing_until_an_email_code_proves_it() {
     assert_eq!(postern_quorum::Requester::new(&state).done().address, None);
 
     bob.verify_address(BOB).await;
-    assert!(check(&portal.gate, WIKI, &[&pass(&portal.gate, &bob, WIKI).await]).await.is_ok());
+    assert!(check(&portal.gate, WIKI, &[&gate_cookie(&portal.gate, &bob, WIKI).await]).await.is_ok());
     assert!(portal.admin.diagnosis().check_access(&BOB, WIKI).await.done().is_allowed());
     assert!(application.authorize(&bob).await.is_some());
     bob.try_create_password(CALENDAR, &["wiki.example.org"]).await.done();

@@ -83,8 +83,13 @@ async fn public_paths<'p>(app: &TestApp, host: &str, paths: &'p BTreeSet<String>
     let mut public = BTreeSet::new();
     for path in paths {
         let Ok(target) = Target::new("https", host, path) else { continue };
-        let request =
-            GateRequest { target: &target, method: &method, passes: &[], shared_passes: &[], network: Network::LOCAL };
+        let request = GateRequest {
+            target: &target,
+            method: &method,
+            host_cookies: &[],
+            shared_cookies: &[],
+            network: Network::LOCAL,
+        };
         if app.services().gate.check(request).await.is_ok() {
             public.insert(path);
         }

@@ -17,12 +17,12 @@ use postern_web::session::cookies;
 use postern_web::ui::path::Page;
 use postern_web::ui::{ApplicationRequest, Destination, ReturnAddress, Site};
 
-use super::error::{AppPasswordRefusal, GateRefusal, PassState, UseCaseError};
+use super::error::{AppPasswordRefusal, CookieState, GateRefusal, UseCaseError};
 use super::page;
 use super::prefetch::START_PATH;
 use super::problems::{self, AppPasswordRateLimit, GateRoute};
 use super::service::{Gate, GateRequest, Identity, RefusedUser};
-use super::tokens::{CODE_PATH, HOST_COOKIE, SHARED_COOKIE, nonce_cookie, without_pass};
+use super::tokens::{CODE_PATH, HOST_COOKIE, SHARED_COOKIE, nonce_cookie, without_gate_cookies};
 
 pub const FORWARD_AUTH: &str = "/api/v1/forward-auth";
 pub const AUTH_REQUEST: &str = "/api/v1/auth-request";
@@ -194,10 +194,15 @@ impl ForwardAuth {
             return Err(Denial::CodeExchange(target));
         }
 
-        let passes: Vec<&str> = cookies::values(headers, HOST_COOKIE).collect();
-        let shared_passes: Vec<&str> = cookies::values(headers, SHARED_COOKIE).collect();
-        let request =
-            GateRequest { target: &target, method: &method, passes: &passes, shared_passes: &shared_passes, network };
+        let host_cookies: Vec<&str> = cookies::values(headers, HOST_COOKIE).collect();
+        let shared_cookies: Vec<&str> = cookies::values(headers, SHARED_COOKIE).collect();
+        let request = GateRequest {
+            target: &target,
+            method: &method,
+            host_cookies: &host_cookies,
+            shared_cookies: &shared_cookies,
+            network,
+        };
 
         match app_password(headers) {
             Some(password) => {
@@ -210,10 +215,10 @@ impl ForwardAuth {
                 Ok(identity) => Ok(identity),
                 Err(UseCaseError::Refused(refusal)) => {
                     if !is_navigation(headers) {
-                        Box::pin(self.gate.record_missing_cookie(request, refusal.pass_state(), headers)).await;
+                        Box::pin(self.gate.record_missing_cookie(request, refusal.cookie_state(), headers)).await;
                     }
 
-                    let has_session = refusal.pass_state() == PassState::Valid;
+                    let has_session = refusal.cookie_state() == CookieState::Valid;
                     let user = if has_session { self.gate.find_refused_user(request).await } else { None };
                     Err(Denial::Browser(Box::new(BrowserDenial { target, method, refusal, user })))
                 }
@@ -264,7 +269,7 @@ impl ForwardAuth {
         let name = gate.application_name(target.host());
         let request = ApplicationRequest { url, form_action, nonce, name: name.clone() };
         if method.is_get() && refusal.is_resolvable() {
-            let ticket = gate.tokens.issue_ticket(request, refusal.pass_state())?;
+            let ticket = gate.tokens.issue_ticket(request, refusal.cookie_state())?;
             return Ok(family.redirect(format!("{}{}?ticket={ticket}", site.origin(), Page::GATE), cookie));
         }
 
@@ -307,7 +312,7 @@ impl ForwardAuth {
 
         let kind = if refusal.is_resolvable() { problems::SIGN_IN_NEEDED } else { problems::GATE_CLOSED };
         let response = Problem::new(kind, format!("{who}{reason}")).into_response();
-        let may_have_password = refusal.pass_state() == PassState::Missing && is_non_browser(headers);
+        let may_have_password = refusal.cookie_state() == CookieState::Missing && is_non_browser(headers);
         if may_have_password { with_basic_challenge(response, target) } else { response }
     }
 
@@ -332,12 +337,12 @@ impl ForwardAuth {
         };
 
         match (grant.is_prefetch, grant.is_for(headers)) {
-            (false, true) => Ok(family.redirect(grant.return_to, grant.pass.header())),
+            (false, true) => Ok(family.redirect(grant.return_to, grant.cookie.header())),
             // Tabs that open at once overwrite each other's nonce. Those that lose still keep their URL.
             (false, false) => Ok(family.redirect(grant.return_to, None)),
             (true, true) => {
                 let icon = format!("{}{}", self.site.origin(), self.site.assets.icon);
-                Ok(family.redirect(icon, grant.pass.header()))
+                Ok(family.redirect(icon, grant.cookie.header()))
             }
             (true, false) => Err(forbidden("The code is not for this browser.")),
         }
@@ -390,7 +395,7 @@ fn allow(identity: &Identity, headers: &HeaderMap) -> Result<Response, StatusCod
     }
 
     response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
-    response.headers_mut().insert(header::COOKIE, without_pass(headers));
+    response.headers_mut().insert(header::COOKIE, without_gate_cookies(headers));
     response.headers_mut().insert(header::AUTHORIZATION, without_app_password(headers));
     Ok(response)
 }

@@ -7,9 +7,9 @@ use postern_identity::applications::{Principal, RefusedRequest};
 use postern_identity::sessions::SessionState;
 use serde::{Deserialize, Serialize};
 
-/// The state of a request's gate cookie, the *pass*.
+/// The state of a request's gate cookie.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum PassState {
+pub enum CookieState {
     /// No gate cookie was sent.
     Missing,
     /// The gate cookie cannot be decrypted, or its session has ended.
@@ -26,7 +26,7 @@ pub enum GateRefusal {
     /// No access rule matches the request.
     Unmatched(Unmatched),
     /// There is no valid session.
-    SignIn(PassState),
+    SignIn(CookieState),
     /// The session does not satisfy the access rule.
     Session(Shortfall),
     /// The portal requires a second factor, and the account has none.
@@ -73,10 +73,10 @@ impl GateRefusal {
     }
 
     /// Returns the gate cookie state implied by this denial.
-    pub(crate) const fn pass_state(self) -> PassState {
+    pub(crate) const fn cookie_state(self) -> CookieState {
         match self {
             Self::SignIn(state) => state,
-            Self::Unmatched(_) | Self::Session(_) | Self::SecondFactorNeeded => PassState::Valid,
+            Self::Unmatched(_) | Self::Session(_) | Self::SecondFactorNeeded => CookieState::Valid,
         }
     }
 

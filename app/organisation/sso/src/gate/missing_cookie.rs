@@ -7,15 +7,20 @@ use postern_core::rules::gate::Target;
 use postern_identity::applications::{Catalog, RefusedRequest};
 use postern_web::session::cookies;
 
-use super::error::PassState;
+use super::error::CookieState;
 use super::service::{Gate, GateRequest};
 use super::tokens::{CODE_PATH, NONCE_COOKIE};
 
 impl Gate {
     /// Takes a script's request that was refused. Lists it among the application's refusals if signing in may not help.
-    pub(super) async fn record_missing_cookie(&self, request: GateRequest<'_>, pass: PassState, headers: &HeaderMap) {
+    pub(super) async fn record_missing_cookie(
+        &self,
+        request: GateRequest<'_>,
+        state: CookieState,
+        headers: &HeaderMap,
+    ) {
         let catalog = self.registry.last_known();
-        let Some(cause) = MissingCookie::diagnose(&catalog, request.target, pass, headers) else { return };
+        let Some(cause) = MissingCookie::diagnose(&catalog, request.target, state, headers) else { return };
         let Some(application) = catalog.application_at(request.target.host()) else { return };
 
         self.monitor.record_refusal(&application.id, cause.into_record(self.backend.now()), request.network).await;
@@ -31,8 +36,8 @@ enum MissingCookie {
 }
 
 impl MissingCookie {
-    fn diagnose(catalog: &Catalog, target: &Target, pass: PassState, headers: &HeaderMap) -> Option<Self> {
-        if pass == PassState::Valid {
+    fn diagnose(catalog: &Catalog, target: &Target, state: CookieState, headers: &HeaderMap) -> Option<Self> {
+        if state == CookieState::Valid {
             return None;
         }
 
@@ -44,7 +49,7 @@ impl MissingCookie {
         };
 
         let is_protected = catalog.application_at(page.host()).is_some();
-        (is_protected && pass == PassState::Missing).then(|| Self::OtherHost(page.host().to_owned()))
+        (is_protected && state == CookieState::Missing).then(|| Self::OtherHost(page.host().to_owned()))
     }
 
     /// Describes the cause and its cure, for admins.

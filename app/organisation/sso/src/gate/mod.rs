@@ -1,4 +1,4 @@
-//! The gate: forward auth for applications behind a reverse proxy. Browsers authenticate with the gate cookie (`Pass`),
+//! The gate: forward auth for applications behind a reverse proxy. Browsers authenticate with the gate cookie,
 //! issued at `/gate`. Other clients send an app password.
 
 pub mod api;
@@ -18,14 +18,14 @@ mod token_service;
 mod tokens;
 
 pub use app_passwords::{AppPasswordRequest, OfferedHost};
-pub use error::{AppPasswordRefusal, GateRefusal, PassState, Result, UseCaseError};
+pub use error::{AppPasswordRefusal, CookieState, GateRefusal, Result, UseCaseError};
 pub(crate) use level_prompt::claim_level_prompt;
 pub(crate) use page::{RefusalPage, expired_link};
 #[cfg(debug_assertions)]
 pub use samples::samples;
 pub use service::{Gate, GateRequest, Identity};
 pub(crate) use service::{RefusedUser, check_session, principal_of};
-pub use tokens::PassCookie;
+pub use tokens::GateCookie;
 
 use postern_web::ui::Routes;
 

@@ -20,10 +20,10 @@ use postern_web::ui::{
     return_application,
 };
 
-use super::error::{GateRefusal, PassState, UseCaseError};
+use super::error::{CookieState, GateRefusal, UseCaseError};
 use super::level_prompt::claim_level_prompt;
 use super::service::{Gate, RefusedUser};
-use super::tokens::{Grant, PassCookie, SHARED_COOKIE};
+use super::tokens::{GateCookie, Grant, SHARED_COOKIE};
 
 const PAGE: Page = Page::GATE;
 
@@ -46,7 +46,7 @@ async fn load_page() -> UiResult {
     // A ticket comes from the proxy, a return address from another page of the portal.
     let ticket = query("ticket").and_then(|text| gate.tokens.read_ticket(&text));
     // Returning with a valid cookie is a step-up, not a redirect loop.
-    let failed_pass = ticket.as_ref().map(|ticket| ticket.pass).filter(|pass| *pass != PassState::Valid);
+    let failed_cookie = ticket.as_ref().map(|ticket| ticket.cookie_state).filter(|state| *state != CookieState::Valid);
     if let Some(ticket) = ticket {
         ReturnAddress::new(&site, Destination::Application(ticket.request))?.set_current();
     }
@@ -63,8 +63,8 @@ async fn load_page() -> UiResult {
     let host = target.host();
     let name = return_application().map_or_else(|| host.to_owned(), |application| application.name);
     let state = request.state().await?;
-    let pass = match gate.issue_pass(&target, &method, &state, request.context.network).await {
-        Ok(pass) => pass,
+    let cookie = match gate.issue_cookie(&target, &method, &state, request.context.network).await {
+        Ok(cookie) => cookie,
         Err(UseCaseError::InternalError(error)) => return Err(error.into()),
         Err(UseCaseError::Refused(GateRefusal::SignIn(_))) => return Ok(Reply::redirect(Page::SIGN_IN)),
         Err(UseCaseError::Refused(GateRefusal::Unmatched(unmatched))) => return Ok(no_rule(&site, unmatched, host)),
@@ -75,11 +75,11 @@ async fn load_page() -> UiResult {
         }
     };
 
-    if let Some(failed_pass) = failed_pass
+    if let Some(failed_cookie) = failed_cookie
         && count_return(&gate, &request.context, &return_to).await? > MAX_RETURNS
     {
-        let is_shared = pass.is_some_and(|pass| pass.domain.is_some());
-        return Ok(redirect_loop(&return_to, failed_pass, is_shared).reply(&site));
+        let is_shared = cookie.is_some_and(|cookie| cookie.domain.is_some());
+        return Ok(redirect_loop(&return_to, failed_cookie, is_shared).reply(&site));
     }
     // A shared cookie opens other applications too, so this may be the only chance to ask for them.
     let is_behind_proxy = |application: &Application| application.proxy().is_some();
@@ -90,20 +90,20 @@ async fn load_page() -> UiResult {
     // This is a page, because CSP `form-action` blocks cross-origin redirects after a form submission.
     let text = t!("gate-opens", host = &name);
     let notice = Notice::new(t!("gate-opening"), text, t!("gate-open", host = &name), return_to.to_string());
-    match pass {
-        Some(pass) if !gate.can_set_cookie(pass.domain.as_deref()) => {
-            let images = gate.prefetch_urls(state.session.handle, &return_to, pass.domain.clone())?;
+    match cookie {
+        Some(cookie) if !gate.can_set_cookie(cookie.domain.as_deref()) => {
+            let images = gate.prefetch_urls(state.session.handle, &return_to, cookie.domain.clone())?;
             let follow = Follow::AfterPrefetch { images, target: return_to.to_string() };
 
             let nonce = nonce.unwrap_or_default();
-            let grant = Grant { nonce, pass, return_to: return_to.to_string(), is_prefetch: false };
+            let grant = Grant { nonce, cookie, return_to: return_to.to_string(), is_prefetch: false };
             Ok(match gate.tokens.issue_code(state.session.user, &return_to, &grant).await? {
                 Some(href) => Notice { href, follow, ..notice }.reply(&site),
                 None => too_many_codes(&site, &return_to),
             })
         }
-        pass => {
-            let cookie = pass.and_then(PassCookie::header);
+        cookie => {
+            let cookie = cookie.and_then(GateCookie::header);
             Ok(Notice { follow: Follow::Automatically, ..notice }.reply(&site).cookie(cookie))
         }
     }
@@ -257,13 +257,13 @@ pub fn no_rule(site: &Site, unmatched: Unmatched, host: &str) -> Reply {
 }
 
 /// Builds the redirect loop error page, with the likely reason why the gate cookie is not arriving.
-fn redirect_loop(target: &Target, state: PassState, is_shared: bool) -> Notice {
+fn redirect_loop(target: &Target, state: CookieState, is_shared: bool) -> Notice {
     let has_cookie = cookies::contains(&expect_context::<Parts>().headers, SHARED_COOKIE);
     let host = target.host();
     let explanation = match state {
         _ if !target.is_https() => t!("gate-without-https", host = host),
         _ if !is_shared => t!("gate-host-cookie-lost", host = host),
-        PassState::Several | PassState::Invalid => t!("gate-other-cookie"),
+        CookieState::Several | CookieState::Invalid => t!("gate-other-cookie"),
         _ if has_cookie => t!("gate-cookie-not-verified-on", host = host),
         _ => t!("gate-cookie-refused"),
     };

@@ -86,7 +86,7 @@ async fn redirect_with_code() -> UiResult {
     }
 
     let scope = domain.as_deref().map_or(Scope::Host(target.host()), Scope::Domain);
-    let grant = Grant { nonce, pass: gate.tokens.issue_pass(scope, &state)?, return_to: url, is_prefetch: true };
+    let grant = Grant { nonce, cookie: gate.tokens.issue_cookie(scope, &state)?, return_to: url, is_prefetch: true };
     Ok(match gate.tokens.issue_code(state.session.user, &target, &grant).await? {
         Some(url) => Reply::redirect_to(&url),
         None => Reply::default().status(StatusCode::TOO_MANY_REQUESTS),

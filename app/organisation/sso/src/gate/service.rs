@@ -13,9 +13,9 @@ use postern_identity::audit::{ActorKind, AuditedApplication};
 use postern_identity::sessions::{ApplicationAccess, SessionService, SessionState};
 use postern_identity::{Backend, IdentityServices, Settings};
 
-use super::error::{GateRefusal, PassState, Result, UseCaseError};
+use super::error::{CookieState, GateRefusal, Result, UseCaseError};
 use super::token_service::Tokens;
-use super::tokens::{Pass, PassCookie, Scope};
+use super::tokens::{CookieClaims, GateCookie, Scope};
 
 /// The forward auth service.
 #[derive(Clone)]
@@ -36,9 +36,9 @@ pub struct GateRequest<'a> {
     pub target: &'a Target,
     pub method: &'a Method,
     /// The values of the host's own gate cookie.
-    pub passes: &'a [&'a str],
+    pub host_cookies: &'a [&'a str],
     /// The values of the gate cookie that a domain shares.
-    pub shared_passes: &'a [&'a str],
+    pub shared_cookies: &'a [&'a str],
     /// The client's IP network.
     pub network: Network,
 }
@@ -131,10 +131,10 @@ impl Gate {
         };
 
         let domain = catalog.gate().shared_domain(request.target.host(), &requirements);
-        let (pass, mut state) = self.load_session(domain, request).await?;
+        let (claims, mut state) = self.load_session(domain, request).await?;
         // A stolen gate cookie must not gain privileges from a later step-up.
-        let level = state.level.min(pass.level);
-        let principal = self.admit(&catalog, request, &requirements, &state, level, pass.issued_at).await?;
+        let level = state.level.min(claims.level);
+        let principal = self.admit(&catalog, request, &requirements, &state, level, claims.issued_at).await?;
         let at_host = catalog.application_at(request.target.host());
         let application = &audited_application(at_host, request.target);
         let handle = state.session.handle;
@@ -179,17 +179,17 @@ impl Gate {
         Box::pin(self.monitor.record_refusal(&application.id, refusal, request.network)).await;
     }
 
-    /// Returns the host's own pass, or the one that `domain` shares.
-    fn choose_pass(&self, domain: Option<&str>, request: GateRequest<'_>) -> Result<Pass, PassState> {
-        let own = self.tokens.read_pass(Scope::Host(request.target.host()), request.passes);
+    /// Returns the host's own gate cookie, or the one that `domain` shares.
+    fn choose_cookie(&self, domain: Option<&str>, request: GateRequest<'_>) -> Result<CookieClaims, CookieState> {
+        let own = self.tokens.read_cookie(Scope::Host(request.target.host()), request.host_cookies);
         let Some(domain) = domain else { return own };
 
         // Every host of the domain can copy this one, so it is not phishing-resistant.
-        let shared = self.tokens.read_pass(Scope::Domain(domain), request.shared_passes);
-        let shared = shared.map(|pass| Pass { level: pass.level.limited_to(FactorLevel::Code), ..pass });
+        let shared = self.tokens.read_cookie(Scope::Domain(domain), request.shared_cookies);
+        let shared = shared.map(|claims| CookieClaims { level: claims.level.limited_to(FactorLevel::Code), ..claims });
 
         // Either may be left from an earlier session. A refusal renews the shared one, which must then win.
-        let is_newer = |own: &Pass, shared: &Pass| {
+        let is_newer = |own: &CookieClaims, shared: &CookieClaims| {
             shared.issued_at < own.issued_at && own.issued_at <= self.backend.now() + CLOCK_SKEW
         };
         match (own, shared) {
@@ -199,12 +199,16 @@ impl Gate {
         }
     }
 
-    async fn load_session(&self, domain: Option<&str>, request: GateRequest<'_>) -> Result<(Pass, SessionState)> {
-        let pass = self.choose_pass(domain, request).map_err(GateRefusal::SignIn)?;
-        let session_ended = GateRefusal::SignIn(PassState::Invalid);
-        let admitted = self.sessions.touch_as_of(&pass.context(request.network), pass.generation).await;
+    async fn load_session(
+        &self,
+        domain: Option<&str>,
+        request: GateRequest<'_>,
+    ) -> Result<(CookieClaims, SessionState)> {
+        let claims = self.choose_cookie(domain, request).map_err(GateRefusal::SignIn)?;
+        let session_ended = GateRefusal::SignIn(CookieState::Invalid);
+        let admitted = self.sessions.touch_as_of(&claims.context(request.network), claims.generation).await;
         let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
-        Ok((pass, state))
+        Ok((claims, state))
     }
 
     /// Describes the user of a request that [`check`](Self::check) has refused. Returns `None` if nobody is signed in,
@@ -230,23 +234,23 @@ impl Gate {
     /// # Errors
     ///
     /// The [`GateRefusal`] of the rule that the session does not meet.
-    pub async fn issue_pass(
+    pub async fn issue_cookie(
         &self,
         target: &Target,
         method: &Method,
         state: &SessionState,
         network: Network,
-    ) -> Result<Option<PassCookie>> {
+    ) -> Result<Option<GateCookie>> {
         let catalog = self.catalog_for(target).await?;
         let Some(requirements) = catalog.requirements(target, method).map_err(GateRefusal::Unmatched)? else {
             return Ok(None);
         };
-        let request = GateRequest { target, method, passes: &[], shared_passes: &[], network };
+        let request = GateRequest { target, method, host_cookies: &[], shared_cookies: &[], network };
         self.admit(&catalog, request, &requirements, state, state.level, state.now).await?;
 
         let host = target.host();
         let scope = catalog.gate().shared_domain(host, &requirements).map_or(Scope::Host(host), Scope::Domain);
-        Ok(Some(self.tokens.issue_pass(scope, state)?))
+        Ok(Some(self.tokens.issue_cookie(scope, state)?))
     }
 
     /// Returns the name of the stored application at a host. Those of the rules file have only hosts.
@@ -263,7 +267,7 @@ impl Gate {
         !self.can_set_cookie(catalog.gate().shared_domain(target.host(), &requirements))
     }
 
-    /// Returns whether the portal itself can set a gate cookie with this [domain](PassCookie::domain).
+    /// Returns whether the portal itself can set a gate cookie with this [domain](GateCookie::domain).
     pub(super) fn can_set_cookie(&self, domain: Option<&str>) -> bool {
         domain.is_some_and(|domain| is_within(self.registry.last_known().portal_host(), domain))
     }
@@ -304,7 +308,7 @@ pub(super) fn identity(
 /// Returns the account of a session. Fails with [`GateRefusal::SignIn`] for a visitor.
 pub(crate) fn principal_of(state: &SessionState, catalog: &Catalog, settings: &Settings) -> Result<Principal> {
     Ok(Principal::of(state.session.user, state.user(), catalog.groups(), settings)?
-        .ok_or(GateRefusal::SignIn(PassState::Invalid))?)
+        .ok_or(GateRefusal::SignIn(CookieState::Invalid))?)
 }
 
 /// Checks a session of `principal` against an access requirement. Verifications after `until` are ignored.

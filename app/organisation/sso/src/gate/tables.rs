@@ -5,7 +5,7 @@ use postern_core::model::UserId;
 use postern_core::port::Key;
 use postern_core::seal::LookupKey;
 
-use super::tokens::{Grant, Pass, PrefetchTicket, Scope, Ticket};
+use super::tokens::{CookieClaims, Grant, PrefetchTicket, Scope, Ticket};
 
 const GATE: &str = "gate";
 
@@ -20,7 +20,7 @@ pub(super) fn issued_codes(account: UserId, is_prefetch: bool) -> Key {
 }
 
 /// The associated data of a gate cookie.
-pub(super) fn pass(scope: Scope<'_>) -> RecordKey<Pass> {
+pub(super) fn cookie(scope: Scope<'_>) -> RecordKey<CookieClaims> {
     match scope {
         Scope::Host(host) => RecordKey::new(GATE, format_args!("gate-host-pass/{host}"), KIB),
         Scope::Domain(domain) => RecordKey::new(GATE, format_args!("gate-pass/{domain}"), KIB),
@@ -28,7 +28,7 @@ pub(super) fn pass(scope: Scope<'_>) -> RecordKey<Pass> {
 }
 
 /// Identifies the value of a gate cookie in the cache of decrypted ones. It is never stored.
-pub(super) fn cached_pass(scope: Scope<'_>, value: &str) -> Key {
+pub(super) fn cached_cookie(scope: Scope<'_>, value: &str) -> Key {
     match scope {
         Scope::Host(host) => Key::new(value, host),
         Scope::Domain(domain) => Key::new(value, format_args!("*.{domain}")),

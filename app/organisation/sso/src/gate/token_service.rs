@@ -16,9 +16,9 @@ use postern_identity::sessions::SessionState;
 use postern_web::session::cookies;
 use postern_web::ui::ApplicationRequest;
 
-use super::error::PassState;
+use super::error::CookieState;
 use super::tables;
-use super::tokens::{CODE_PATH, Grant, NONCE_COOKIE, Pass, PassCookie, PrefetchTicket, Scope, Ticket};
+use super::tokens::{CODE_PATH, CookieClaims, GateCookie, Grant, NONCE_COOKIE, PrefetchTicket, Scope, Ticket};
 
 const CODE_TTL: Duration = Duration::from_mins(2);
 
@@ -28,51 +28,56 @@ const CODES_PER_ACCOUNT: Window = Window::new(120, Duration::from_mins(1)).defer
 /// Issues and validates gate cookies, return URL tokens and one-time codes.
 pub struct Tokens {
     backend: Arc<Backend>,
-    passes: RecordCache<Pass>,
+    cache: RecordCache<CookieClaims>,
 }
 
 impl Tokens {
     pub fn new(backend: Arc<Backend>) -> Self {
-        Self { backend, passes: RecordCache::default() }
+        Self { backend, cache: RecordCache::default() }
     }
 
-    pub fn issue_pass(&self, scope: Scope<'_>, state: &SessionState) -> Result<PassCookie, InternalError> {
+    pub fn issue_cookie(&self, scope: Scope<'_>, state: &SessionState) -> Result<GateCookie, InternalError> {
         let Session { handle, user, started_at, expires_at, .. } = state.session;
         let generation = state.user().generation(handle);
-        let pass = Pass { user, handle, started_at, expires_at, level: state.level, issued_at: state.now, generation };
-        let value = self.backend.records.seal_text(&tables::pass(scope), &pass)?;
+        let claims =
+            CookieClaims { user, handle, started_at, expires_at, level: state.level, issued_at: state.now, generation };
+        let value = self.backend.records.seal_text(&tables::cookie(scope), &claims)?;
 
         let domain = match scope {
             Scope::Host(_) => None,
             Scope::Domain(domain) => Some(domain.to_owned()),
         };
-        Ok(PassCookie { value, domain, max_age_secs: state.now.secs_until(expires_at) })
+        Ok(GateCookie { value, domain, max_age_secs: state.now.secs_until(expires_at) })
     }
 
     /// Decrypts the gate cookie. Any subdomain can set another shared one, so all values are checked and the
     /// request is rejected if they belong to different sessions.
-    pub(crate) fn read_pass(&self, scope: Scope<'_>, values: &[&str]) -> Result<Pass, PassState> {
+    pub(crate) fn read_cookie(&self, scope: Scope<'_>, values: &[&str]) -> Result<CookieClaims, CookieState> {
         let open = |value: &&str| {
-            let key = tables::cached_pass(scope, value);
-            let decrypt = |_: &[u8]| self.backend.records.open_text(&tables::pass(scope), value);
-            self.passes.get_or_open(&key, Vec::new(), decrypt).ok()
+            let key = tables::cached_cookie(scope, value);
+            let decrypt = |_: &[u8]| self.backend.records.open_text(&tables::cookie(scope), value);
+            self.cache.get_or_open(&key, Vec::new(), decrypt).ok()
         };
 
-        let mut passes: Vec<Pass> = values.iter().filter_map(open).collect();
+        let mut opened: Vec<CookieClaims> = values.iter().filter_map(open).collect();
         // Keep only the newest cookie for each session.
-        passes.sort_by_key(|pass| (pass.handle, Reverse((pass.generation, pass.issued_at))));
-        passes.dedup_by_key(|pass| pass.handle);
+        opened.sort_by_key(|claims| (claims.handle, Reverse((claims.generation, claims.issued_at))));
+        opened.dedup_by_key(|claims| claims.handle);
 
-        match (passes.pop(), passes.is_empty(), values.is_empty()) {
-            (Some(pass), true, _) => Ok(pass),
-            (Some(_), false, _) => Err(PassState::Several),
-            (None, _, true) => Err(PassState::Missing),
-            (None, _, false) => Err(PassState::Invalid),
+        match (opened.pop(), opened.is_empty(), values.is_empty()) {
+            (Some(claims), true, _) => Ok(claims),
+            (Some(_), false, _) => Err(CookieState::Several),
+            (None, _, true) => Err(CookieState::Missing),
+            (None, _, false) => Err(CookieState::Invalid),
         }
     }
 
-    pub(crate) fn issue_ticket(&self, request: ApplicationRequest, pass: PassState) -> Result<String, InternalError> {
-        self.backend.records.seal_text(&tables::ticket(), &Ticket { request, pass })
+    pub(crate) fn issue_ticket(
+        &self,
+        request: ApplicationRequest,
+        cookie_state: CookieState,
+    ) -> Result<String, InternalError> {
+        self.backend.records.seal_text(&tables::ticket(), &Ticket { request, cookie_state })
     }
 
     pub(crate) fn read_ticket(&self, text: &str) -> Option<Ticket> {

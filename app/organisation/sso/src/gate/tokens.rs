@@ -1,9 +1,9 @@
 //! Tokens that the gate issues to browsers.
 //!
-//! - A *pass* is an encrypted cookie that identifies a session, to the gate only. It is sealed with its [`Scope`].
+//! - A *gate cookie* identifies a session, to the gate only. It is sealed with its [`Scope`].
 //! - A *ticket* carries the return address to the portal, encrypted, so that anonymous requests cause no writes. It
 //!   grants nothing, so it does not expire.
-//! - A one-time *code* is exchanged for the pass at the application's host, for which the portal cannot set cookies.
+//! - A one-time *code* is exchanged for that cookie at the application's host, for which the portal cannot set cookies.
 //! - A *prefetch ticket* lets one session fetch a code for one host in the background: see [`super::prefetch`].
 
 use std::time::Duration;
@@ -16,7 +16,7 @@ use postern_web::session::cookies;
 use postern_web::ui::ApplicationRequest;
 use serde::{Deserialize, Serialize};
 
-use super::error::PassState;
+use super::error::CookieState;
 
 /// Name of a host's gate cookie. The `__Host-` prefix stops other hosts from setting it (RFC 6265bis §4.1.3.2).
 pub const HOST_COOKIE: &str = "__Host-postern-gate";
@@ -32,7 +32,7 @@ pub const CODE_PATH: &str = "/postern-gate/pass/";
 
 const NONCE_TTL: Duration = Duration::from_hours(1);
 
-/// Where a pass is valid.
+/// Where a gate cookie is valid.
 #[derive(Clone, Copy, Debug)]
 pub enum Scope<'a> {
     Host(&'a str),
@@ -41,7 +41,7 @@ pub enum Scope<'a> {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Pass {
+pub struct CookieClaims {
     pub user: UserId,
     pub handle: SessionHandle,
     pub started_at: Timestamp,
@@ -56,7 +56,7 @@ pub struct Pass {
 
 /// The gate cookie's encrypted value and attributes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PassCookie {
+pub struct GateCookie {
     pub value: String,
     /// The domain that shares the cookie, or `None` if it belongs to one host.
     pub domain: Option<String>,
@@ -64,7 +64,7 @@ pub struct PassCookie {
     pub max_age_secs: u64,
 }
 
-impl Pass {
+impl CookieClaims {
     /// Builds a [`SessionContext`] for the cookie's session, without checking that the session is still active.
     pub fn context(&self, network: Network) -> SessionContext {
         let session = Session {
@@ -80,7 +80,7 @@ impl Pass {
     }
 }
 
-impl PassCookie {
+impl GateCookie {
     pub(super) fn header(self) -> Option<HeaderValue> {
         let name = if self.domain.is_some() { SHARED_COOKIE } else { HOST_COOKIE };
         let mut cookie = cookies::build(name, self.value, Duration::from_secs(self.max_age_secs), true);
@@ -96,14 +96,15 @@ pub fn nonce_cookie(nonce: String) -> Option<HeaderValue> {
 }
 
 /// Returns the `Cookie` header to forward upstream, with the gate's own cookies removed.
-pub fn without_pass(headers: &HeaderMap) -> HeaderValue {
+pub fn without_gate_cookies(headers: &HeaderMap) -> HeaderValue {
     cookies::without(headers, &[HOST_COOKIE, SHARED_COOKIE, NONCE_COOKIE])
 }
 
 #[derive(Serialize, Deserialize)]
 pub struct Ticket {
     pub request: ApplicationRequest,
-    pub pass: PassState,
+    #[serde(rename = "pass")]
+    pub cookie_state: CookieState,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -121,7 +122,8 @@ pub struct PrefetchTicket {
 #[derive(Serialize, Deserialize)]
 pub struct Grant {
     pub nonce: String,
-    pub pass: PassCookie,
+    #[serde(rename = "pass")]
+    pub cookie: GateCookie,
     pub return_to: String,
     /// Whether the browser redeems the code in the background, and so is not sent on to `return_to`.
     #[serde(default)]
@@ -154,7 +156,7 @@ mod tests {
         {
             headers.append(header::COOKIE, HeaderValue::from_bytes(line).expect("valid header"));
         }
-        assert_eq!(without_pass(&headers).as_bytes(), b"a=\xeb; b; c=__Secure-postern-gate");
-        assert_eq!(without_pass(&HeaderMap::new()), "");
+        assert_eq!(without_gate_cookies(&headers).as_bytes(), b"a=\xeb; b; c=__Secure-postern-gate");
+        assert_eq!(without_gate_cookies(&HeaderMap::new()), "");
     }
 }

@@ -23,7 +23,7 @@ use super::repository::GrantRepository;
 use super::request::{AuthorizationRequest, Callback, Confirmation, Parameters};
 use super::tables;
 use super::token::{Hash, Token, TokenKind};
-use crate::gate::{self, GateRefusal, PassState, check_session, principal_of};
+use crate::gate::{self, CookieState, GateRefusal, check_session, principal_of};
 
 /// How many authorization codes a browser gets. Any site can make it ask for one, and each is a write.
 const CODES_PER_DEVICE: Window = Window::new(100, Duration::from_mins(5));
@@ -89,12 +89,13 @@ impl Provider {
         request: &AuthorizationRequest,
         requested_at: Timestamp,
     ) -> gate::Result<Authorization> {
-        let signed_out =
-            |error: postern_core::engine::UseCaseError| error.map_refusal(|_| GateRefusal::SignIn(PassState::Invalid));
+        let signed_out = |error: postern_core::engine::UseCaseError| {
+            error.map_refusal(|_| GateRefusal::SignIn(CookieState::Invalid))
+        };
         let user = state.user();
         let session = &context.session;
         let (Some(account), Some(origin)) = (state.account(), user.session_origin(session.handle)) else {
-            return Err(GateRefusal::SignIn(PassState::Invalid).into());
+            return Err(GateRefusal::SignIn(CookieState::Invalid).into());
         };
 
         // The requirement and the account's groups must be of one moment, because a group can be renamed.

@@ -26,7 +26,7 @@ use super::error::OAuthError;
 use super::path::AUTHORIZE;
 use super::provider::Provider;
 use super::request::{AuthorizationRequest, Callback, Parameters, with_query};
-use crate::gate::{self, GateRefusal, PassState, RefusalPage, RefusedUser};
+use crate::gate::{self, CookieState, GateRefusal, RefusalPage, RefusedUser};
 
 /// How long an application is expected to wait for the response. After that it has probably forgotten its `state`.
 const REQUEST_LIFETIME: Duration = Duration::from_hours(1);
@@ -166,7 +166,7 @@ impl Flow<'_> {
             }
             self.provider.authorize(context, &state, self.application, authorization, self.requested_at).await
         } else {
-            Err(GateRefusal::SignIn(PassState::Invalid).into())
+            Err(GateRefusal::SignIn(CookieState::Invalid).into())
         };
 
         let refusal = match authorized {

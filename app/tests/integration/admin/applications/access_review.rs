@@ -13,7 +13,8 @@ use postern_identity::people::tables::rebuild_marker;
 use serde_json::{Value, json};
 
 use super::setup::{
-    ADMITTED, CAROL, WIKI, add, audited, change_wiki, check, fields, member, open, outcome, pass, portal, with_file,
+    ADMITTED, CAROL, WIKI, add, audited, change_wiki, check, fields, gate_cookie, member, open, outcome, portal,
+    with_file,
 };
 use crate::harness::accounts::{BOB, HOUR, MINUTE, with_key};
 use crate::harness::oidc::{Client, register};
@@ -69,10 +70,10 @@ async fn review_agrees_with_the_gate_on_every_path() {
     assert_eq!(rows, expected);
 
     for (browser, address, start) in [(&carol, CAROL, ""), (&dan, "dan@example.org", "guests")] {
-        let pass = pass(browser, &format!("{WIKI}{start}")).await.expect("a gate cookie");
+        let gate_cookie = gate_cookie(browser, &format!("{WIKI}{start}")).await.expect("a gate cookie");
         for section in ["/", "/admin", "/guests", "POST /guests"] {
             let (method, path) = section.split_once(' ').unwrap_or(("GET", section));
-            let decision = check(&app, method, &format!("https://wiki.example.org{path}"), &[&pass]).await;
+            let decision = check(&app, method, &format!("https://wiki.example.org{path}"), &[&gate_cookie]).await;
             let row = format!("{address} {section} allowed");
             assert_eq!(rows.iter().any(|it| it.starts_with(&row)), outcome(decision) == ADMITTED, "{row}");
         }

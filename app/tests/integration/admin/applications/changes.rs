@@ -7,8 +7,8 @@ use postern_sso::gate::UseCaseError;
 use serde_json::json;
 
 use super::setup::{
-    ADMITTED, CAROL, NOT_LISTED, SECOND, WIKI, add, audited, change_wiki, check, fields, group, member, named, open,
-    outcome, pass, portal, with_file,
+    ADMITTED, CAROL, NOT_LISTED, SECOND, WIKI, add, audited, change_wiki, check, fields, gate_cookie, group, member,
+    named, open, outcome, portal, with_file,
 };
 use crate::admin::roles::with_scopes;
 use crate::harness::{ADA, ResultExt, sign_in_admin};
@@ -104,14 +104,14 @@ async fn change_applies_at_once_on_its_instance_and_within_2_seconds_on_another(
     let other = with_file(app.second_instance().await, &[]);
     let carol = member(&app, CAROL, &[]).await;
     add(&app, json!({})).await.done();
-    let pass = pass(&carol, WIKI).await.expect("a gate cookie");
+    let gate_cookie = gate_cookie(&carol, WIKI).await.expect("a gate cookie");
     app.advance(SECOND * 2);
-    assert_eq!(outcome(check(&other, "GET", WIKI, &[&pass]).await), ADMITTED);
+    assert_eq!(outcome(check(&other, "GET", WIKI, &[&gate_cookie]).await), ADMITTED);
 
     change_wiki(&app, json!({ "who": [] })).await.done();
-    assert_eq!(outcome(check(&app, "GET", WIKI, &[&pass]).await), NOT_LISTED);
+    assert_eq!(outcome(check(&app, "GET", WIKI, &[&gate_cookie]).await), NOT_LISTED);
     app.advance(SECOND * 2);
-    assert_eq!(outcome(check(&other, "GET", WIKI, &[&pass]).await), NOT_LISTED);
+    assert_eq!(outcome(check(&other, "GET", WIKI, &[&gate_cookie]).await), NOT_LISTED);
 }
 
 #[tokio::test]
@@ -119,15 +119,15 @@ async fn request_for_a_stored_application_takes_one_store_call() {
     let app = portal().await;
     let carol = member(&app, CAROL, &["staff"]).await;
     add(&app, json!({ "who": ["group:staff"] })).await.done();
-    let pass = pass(&carol, WIKI).await.expect("a gate cookie");
+    let gate_cookie = gate_cookie(&carol, WIKI).await.expect("a gate cookie");
     // The first request is audited.
-    check(&app, "GET", WIKI, &[&pass]).await.expect("admitted");
+    check(&app, "GET", WIKI, &[&gate_cookie]).await.expect("admitted");
     for _ in 0..5 {
         // The server looks for changes every second.
         app.portal.applications.refresh().await.expect("a store");
         app.advance(SECOND);
         let before = app.store.calls();
-        check(&app, "GET", WIKI, &[&pass]).await.expect("admitted");
+        check(&app, "GET", WIKI, &[&gate_cookie]).await.expect("admitted");
         assert_eq!(app.store.calls() - before, 1);
     }
 }
@@ -138,15 +138,15 @@ async fn instance_that_cannot_learn_of_changes_admits_nobody() {
     let assets = "https://wiki.example.org/assets";
     let carol = member(&app, CAROL, &[]).await;
     add(&app, json!({ "paths": [{ "path": "/assets", "public": true }] })).await.done();
-    let pass = pass(&carol, WIKI).await.expect("a gate cookie");
+    let gate_cookie = gate_cookie(&carol, WIKI).await.expect("a gate cookie");
     app.store.set_down(true);
     app.advance(SECOND * 2);
     for url in [WIKI, assets] {
-        let result = check(&app, "GET", url, &[&pass]).await;
+        let result = check(&app, "GET", url, &[&gate_cookie]).await;
         assert!(matches!(result, Err(UseCaseError::InternalError(_))), "{url}: {result:?}");
     }
     app.store.set_down(false);
-    assert_eq!(outcome(check(&app, "GET", WIKI, &[&pass]).await), ADMITTED);
+    assert_eq!(outcome(check(&app, "GET", WIKI, &[&gate_cookie]).await), ADMITTED);
 }
 
 #[tokio::test]

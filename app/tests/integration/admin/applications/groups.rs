@@ -9,8 +9,8 @@ use postern_sso::gate::UseCaseError;
 use serde_json::json;
 
 use super::setup::{
-    ADMITTED, CAROL, NOT_LISTED, SECOND, WIKI, add, audited, change_wiki, check, group, member, named, open, pass,
-    portal, with_file,
+    ADMITTED, CAROL, NOT_LISTED, SECOND, WIKI, add, audited, change_wiki, check, gate_cookie, group, member, named,
+    open, portal, with_file,
 };
 use crate::harness::accounts::BOB;
 use crate::harness::oidc::{Client, register};
@@ -107,10 +107,10 @@ async fn renamed_group_keeps_its_members_and_applications() {
     let admin = &app.portal.admin;
     let carol = member(&app, CAROL, &["staff"]).await;
     add(&app, json!({ "who": ["group:staff"] })).await.done();
-    let pass = pass(&carol, WIKI).await.expect("a gate cookie");
+    let gate_cookie = gate_cookie(&carol, WIKI).await.expect("a gate cookie");
     admin.groups().change(&group("staff"), &named("Employees")).await.done();
 
-    let identity = check(&app, "GET", WIKI, &[&pass]).await.expect("admitted");
+    let identity = check(&app, "GET", WIKI, &[&gate_cookie]).await.expect("admitted");
     assert_eq!(identity.groups, ["Employees"]);
     assert_eq!(
         admin.applications().get("Wiki").await.done().application.settings.who.expect("a list"),
@@ -203,7 +203,7 @@ async fn member_of_a_corrupt_group_is_admitted_nowhere_and_stays_a_member() {
     app.store.put(key, b"corrupt".to_vec(), None, app.now()).await.expect("a store");
     add(&app, json!({})).await.done();
     app.portal.admin.groups().add_member(&CAROL, &group("staff")).await.done();
-    let result = pass(&carol, WIKI).await;
+    let result = gate_cookie(&carol, WIKI).await;
     assert!(matches!(result, Err(UseCaseError::InternalError(_))), "{result:?}");
     assert_eq!(open(&bob, WIKI).await, ADMITTED);
 }

@@ -7,7 +7,7 @@ use postern_testing::Authenticator;
 use serde_json::json;
 
 use super::setup::{
-    ADMITTED, CAROL, NEEDS_LEVEL_2, Outcome, WIKI, add, change_wiki, check, member, open, outcome, pass, portal,
+    ADMITTED, CAROL, NEEDS_LEVEL_2, Outcome, WIKI, add, change_wiki, check, gate_cookie, member, open, outcome, portal,
 };
 use crate::harness::accounts::{BOB, DECADE, MILLISECOND, MINUTE, report_latest, with_totp};
 use crate::harness::{ResultExt, TestApp};
@@ -25,10 +25,10 @@ async fn old_level_applies_until_the_start_and_the_new_one_from_then_on() {
     let app = portal().await;
     let carol = member(&app, CAROL, &[]).await;
     add_wiki_with_upcoming_level(&app).await;
-    let pass = pass(&carol, WIKI).await.expect("a gate cookie");
+    let gate_cookie = gate_cookie(&carol, WIKI).await.expect("a gate cookie");
     let assert_outcome = async |expected: Outcome, level: u8| {
         for url in [WIKI, "https://wiki.example.org/guests"] {
-            assert_eq!(outcome(check(&app, "GET", url, &[&pass]).await), expected, "{url}");
+            assert_eq!(outcome(check(&app, "GET", url, &[&gate_cookie]).await), expected, "{url}");
         }
         assert_eq!(app.portal.admin.applications().get("Wiki").await.done().application.level, level);
     };

@@ -3,18 +3,18 @@
 use postern_admin::ApplicationRefusal;
 use postern_core::rules::gate::Unmatched;
 use postern_identity::applications::{HostProblem, InvalidField};
-use postern_sso::gate::{GateRefusal, PassState};
+use postern_sso::gate::{CookieState, GateRefusal};
 use serde_json::json;
 
 use super::setup::{
-    ADMITTED, CAROL, NEEDS_LEVEL_2, NOT_LISTED, Outcome, WIKI, add, change_wiki, check, fields, group, member, open,
-    outcome, pass, portal, with_file,
+    ADMITTED, CAROL, NEEDS_LEVEL_2, NOT_LISTED, Outcome, WIKI, add, change_wiki, check, fields, gate_cookie, group,
+    member, open, outcome, portal, with_file,
 };
 use crate::harness::accounts::{BOB, MINUTE};
 use crate::harness::{ResultExt, TestApp};
 
 const NO_RULE: Outcome = Err(GateRefusal::Unmatched(Unmatched::NoRule));
-const NEEDS_SIGN_IN: Outcome = Err(GateRefusal::SignIn(PassState::Missing));
+const NEEDS_SIGN_IN: Outcome = Err(GateRefusal::SignIn(CookieState::Missing));
 
 fn wiki(path: &str) -> String {
     format!("https://wiki.example.org{path}")
@@ -47,9 +47,9 @@ async fn leaving_the_group_ends_access_with_the_next_request() {
     let app = portal().await;
     let carol = member(&app, CAROL, &["staff"]).await;
     add(&app, json!({ "who": ["group:staff"] })).await.done();
-    let pass = pass(&carol, WIKI).await.expect("a gate cookie");
+    let gate_cookie = gate_cookie(&carol, WIKI).await.expect("a gate cookie");
     app.portal.admin.groups().remove_member(&CAROL, &group("staff")).await.done();
-    assert_eq!(outcome(check(&app, "GET", WIKI, &[&pass]).await), NOT_LISTED);
+    assert_eq!(outcome(check(&app, "GET", WIKI, &[&gate_cookie]).await), NOT_LISTED);
 }
 
 #[tokio::test]

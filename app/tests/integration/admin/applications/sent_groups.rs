@@ -5,14 +5,14 @@ use postern_core::rules::gate::HostPattern;
 use postern_identity::applications::{SentGroups, Warning};
 use serde_json::json;
 
-use super::setup::{CAROL, WIKI, add, change_wiki, check, fields, file, group, member, named, pass, portal};
+use super::setup::{CAROL, WIKI, add, change_wiki, check, fields, file, gate_cookie, group, member, named, portal};
 use crate::harness::oidc::{Client, REDIRECT_URI, claims_of, register};
 use crate::harness::{ResultExt, Visitor};
 
 /// Returns the `Remote-Groups` that the wiki gets.
 async fn received(browser: &Visitor) -> String {
-    let pass = pass(browser, WIKI).await.expect("a gate cookie");
-    check(&browser.app, "GET", WIKI, &[&pass]).await.expect("admitted").groups.join(",")
+    let gate_cookie = gate_cookie(browser, WIKI).await.expect("a gate cookie");
+    check(&browser.app, "GET", WIKI, &[&gate_cookie]).await.expect("admitted").groups.join(",")
 }
 
 #[tokio::test]

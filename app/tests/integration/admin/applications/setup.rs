@@ -88,21 +88,27 @@ pub async fn member(app: &TestApp, address: &str, groups: &[&str]) -> Visitor {
 }
 
 /// Returns the gate cookie that a browser gets on its way to a URL. It is empty if the URL is public.
-pub async fn pass(browser: &Visitor, url: &str) -> gate::Result<String> {
+pub async fn gate_cookie(browser: &Visitor, url: &str) -> gate::Result<String> {
     let portal = &browser.app.portal;
     let state = portal.identity.sessions.load_state(&browser.context).await.done();
     let target: Target = url.parse().expect(url);
-    let cookie = portal.gate.issue_pass(&target, &Method::get(), &state, browser.context.network).await?;
+    let cookie = portal.gate.issue_cookie(&target, &Method::get(), &state, browser.context.network).await?;
     Ok(cookie.map(|cookie| cookie.value).unwrap_or_default())
 }
 
 /// Asks the gate about a request, as a proxy does.
-pub async fn check(app: &TestApp, method: &str, url: &str, passes: &[&str]) -> gate::Result<Identity> {
+pub async fn check(app: &TestApp, method: &str, url: &str, host_cookies: &[&str]) -> gate::Result<Identity> {
     let target: Target = url.parse().expect(url);
     let method = Method::parse(method).expect(method);
     app.portal
         .gate
-        .check(GateRequest { target: &target, method: &method, passes, shared_passes: &[], network: Network::LOCAL })
+        .check(GateRequest {
+            target: &target,
+            method: &method,
+            host_cookies,
+            shared_cookies: &[],
+            network: Network::LOCAL,
+        })
         .await
 }
 
@@ -115,8 +121,8 @@ pub fn outcome<T>(result: gate::Result<T>) -> Outcome {
 
 /// Gets a gate cookie for a URL, and requests the URL with it.
 pub async fn open(browser: &Visitor, url: &str) -> Outcome {
-    let result = match pass(browser, url).await {
-        Ok(pass) => check(&browser.app, "GET", url, &[&pass]).await,
+    let result = match gate_cookie(browser, url).await {
+        Ok(gate_cookie) => check(&browser.app, "GET", url, &[&gate_cookie]).await,
         Err(error) => Err(error),
     };
     outcome(result)

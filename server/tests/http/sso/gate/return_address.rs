@@ -145,10 +145,10 @@ async fn url_of_up_to_4000_bytes_arrives_whole() {
 async fn tabs_that_open_at_once_are_not_a_redirect_loop() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let mut browser = signed_in(&app, ADA).await;
-    let without_pass = browser.clone();
+    let without_cookie = browser.clone();
     for urls in [[1, 2, 3, 4, 5], [6; 5]] {
         for url in urls.map(|page| format!("https://wiki.example.org/{page}")) {
-            let redirect = navigate(&app, &without_pass, &url).await;
+            let redirect = navigate(&app, &without_cookie, &url).await;
             assert_returns_to(&browser.open(&portal_path(&redirect)).await, &url);
         }
         app.advance(60);
@@ -222,14 +222,14 @@ async fn form_with_stricter_rule_than_its_page_leads_to_step_up() {
 async fn refusal_names_the_account_and_what_is_missing() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let mut ada = signed_in(&app, ADA).await;
-    let before_pass = ada.clone();
+    let before_cookie = ada.clone();
     open_tab(&app, &mut ada, WIKI).await;
     for (url, on_page, in_problem) in [
         ("https://books.example.org/", "not on the access list", "not on the access list"),
         ("https://hr.example.org/", "members of the group payroll", "these groups: payroll"),
         ("https://code.example.org/", "To open code.example.org", "needs level 2"),
     ] {
-        let at_portal = open_tab(&app, &mut before_pass.clone(), url).await.text();
+        let at_portal = open_tab(&app, &mut before_cookie.clone(), url).await.text();
         let problem = send(auth_request(&app, &ada, ProxyFamily::Original, "GET", url)).await.body;
         for (text, reason) in [(at_portal, on_page), (problem, in_problem)] {
             assert!(text.contains(ADA) && text.contains(reason) && !text.contains("grace"), "{text}");
