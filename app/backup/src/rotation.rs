@@ -21,7 +21,7 @@ pub struct RotationCounts {
     pub changed: u64,
     /// Values already encrypted with the newest key.
     pub newest: u64,
-    /// Values encrypted with an API secret, which only an API key rotation re-encrypts.
+    /// Values encrypted with an API secret, which only a rotation of its key re-encrypts.
     #[serde(rename = "of_clients")]
     pub of_api_keys: u64,
     /// Values modified concurrently. The next pass retries them.

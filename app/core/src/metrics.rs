@@ -33,7 +33,7 @@ pub fn count_attempt(factor: &FactorKind, result: &'static str) {
     counter!(ATTEMPTS, "factor" => factor.as_str().to_owned(), "result" => result).increment(1);
 }
 
-/// Returns the `result` label of a rejected attempt. Refusals that admins do not need to distinguish share the label
+/// Returns the `result` label of a rejected attempt. Refusals that operators do not need to distinguish share the label
 /// `refused`.
 pub const fn refusal_label(refusal: &Refusal) -> &'static str {
     match refusal {

@@ -350,8 +350,8 @@ impl Backend {
         &self.settings.name
     }
 
-    /// Checks that the replay window after a restore has passed. TOTP records owned by API keys are encrypted with
-    /// the API key's secret, so the restore cannot mark recent codes as used.
+    /// Checks that the replay window after a restore has passed. The MFA API's TOTP records are encrypted with
+    /// an API secret, so the restore cannot mark recent codes as used.
     ///
     /// # Errors
     /// Fails if the store was restored in the last three minutes.

@@ -56,7 +56,7 @@ pub enum MfaApiRefusal {
     MailOutage,
     #[error("this code is unknown, expired, used or void. Request a new one")]
     UnknownCode,
-    /// An error that is not specific to API keys, such as a wrong code or an email rate limit.
+    /// An error that is not specific to the MFA API, such as a wrong code or an email rate limit.
     #[error("refused: {}", .0.code())]
     #[serde(untagged)]
     Shared(Refusal),

@@ -1,5 +1,5 @@
 //! API keys, with which services call the MFA API to verify second factors of their own users. Users are encrypted with
-//! keys derived from the key's API secret, so the store and the master key are not enough to read them.
+//! keys derived from the API secret, so the store and the master key are not enough to read them.
 //!
 //! [`MfaApi`] manages API keys, and [`Ownership`] ties them to addresses and accounts. Authentication yields a
 //! [`Caller`], which enrols and verifies its users' factors.

@@ -287,7 +287,7 @@ impl Ownership {
             .ok_or(MfaApiRefusal::UnknownApiKey)?)
     }
 
-    /// Adds an API key to its owner's list, and drops the entries of API keys that have expired.
+    /// Adds an API key to its owner's list, and drops the entries that have expired.
     pub(super) async fn add_to_owner(&self, tx: &mut Transaction<'_>, api_key: &ApiKeyRecord) -> Result<()> {
         let list = tables::owned_keys(&self.backend.lookup, &api_key.address);
         let mut keys = tx.get(&list).await?.unwrap_or_default();

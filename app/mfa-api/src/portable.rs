@@ -158,7 +158,7 @@ impl MfaApi {
         Ok(Export { api_key: PortableApiKey { key, email, verifier, options }, caller, remaining })
     }
 
-    /// Imports users, first creating the API key from `api_key` if needed. Existing users are left unchanged, so an
+    /// Imports users, first creating `api_key` if needed. Existing users are left unchanged, so an
     /// interrupted import can be retried.
     ///
     /// # Errors

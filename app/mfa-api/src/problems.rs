@@ -33,7 +33,7 @@ problem_kinds! {
 refusal_sets! {
     /// Routes that take an API key and secret in their headers.
     MfaApiRoute: HOST, STORE_UNAVAILABLE, WRONG_API_CREDENTIALS, TOO_MANY_REFUSALS;
-    /// Verification routes for API keys, which throttle but never lock out.
+    /// Verification routes, which throttle but never lock out.
     MfaApiAttempt: THROTTLED;
     ApiKeyRequest: ACCOUNT_REQUIRED, GATEWAY, WRONG_API_CREDENTIALS, TOO_MANY_REFUSALS, NOT_AN_ADDRESS, TOO_MANY_SENDS;
     ApiKeyActivation: ACCOUNT_DISABLED, GATEWAY, WRONG_API_CREDENTIALS, NOT_AN_ADDRESS, NO_API_KEY, ALREADY_ACTIVATED, TOO_MANY_API_KEYS, TOO_MANY_REFUSALS;

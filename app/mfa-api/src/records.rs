@@ -187,7 +187,7 @@ pub struct Caller {
     pub(super) records: Records,
     pub(super) index: LookupKey,
     pub(super) network: Network,
-    /// The API key being replaced, while a key rotation to this API key is in progress.
+    /// The API key being replaced, while a rotation to this one is in progress.
     pub(super) source: Option<Box<Caller>>,
 }
 

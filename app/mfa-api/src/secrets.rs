@@ -19,7 +19,7 @@ impl DerivedKeys {
     }
 }
 
-/// Returns the hash that is stored to verify an API key's secret.
+/// Returns the hash that is stored to verify an API secret.
 pub(super) fn verifier(secret: &ApiSecret) -> [u8; 32] {
     *derive(secret, b"verifier").expose()
 }

@@ -52,7 +52,7 @@ pub struct ApiCredentials<'a> {
     pub secret: &'a str,
 }
 
-/// An API key and its usage statistics, for the owner's API key list.
+/// An API key and its usage statistics, as its owner sees them.
 #[derive(Clone, Debug)]
 pub struct OwnedApiKey {
     pub api_key: ApiKeyRecord,
@@ -62,7 +62,7 @@ pub struct OwnedApiKey {
     pub throttled_users: usize,
 }
 
-/// A row in the admin's API key listing.
+/// A row in the list of all API keys.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ApiKeySummary {
     pub key: String,

@@ -107,7 +107,7 @@ pub fn current_actor_name() -> String {
     actor_name(current_user_name(), sudo_user().as_deref())
 }
 
-/// Names the operator of a command, such as `root (sudo: ada)`. The kernel vouches for `user`. Whoever controls that
+/// Names the actor of a command, such as `root (sudo: ada)`. The kernel vouches for `user`. Whoever controls that
 /// account can claim any `sudo_user`, so it is only added, and ignored unless it looks like a user name.
 pub fn actor_name(user: String, sudo_user: Option<&str>) -> String {
     let is_allowed = |c: char| c.is_alphanumeric() || r"._-@$\".contains(c);

@@ -1,4 +1,4 @@
-//! `/account/role-key`: confirms a further key for the account's role, with a key that is confirmed already.
+//! `/account/role-key`: adds a console passkey, with one that the account has already.
 
 use postern_core::assurance;
 use postern_core::factor::security_key::{self, AuthenticationResponse};

@@ -110,7 +110,7 @@ impl FromStr for ApiSecret {
     }
 }
 
-/// An API key's user id: a random UUIDv4 (RFC 9562 §5.4) known only to its service.
+/// The id of an MFA API user: a random UUIDv4 (RFC 9562 §5.4) known only to its service.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
 pub struct SubjectId(Uuid);

@@ -94,7 +94,7 @@ pub struct SessionOrigin {
     pub actions: ActionCounts,
 }
 
-/// The user record of an anonymous visitor, an account or an API key's user.
+/// The user record of an anonymous visitor, an account or an MFA API user.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct User {
     /// The non-suspended factors, oldest first.

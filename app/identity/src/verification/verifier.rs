@@ -144,7 +144,7 @@ pub struct Accepted {
     generation: u32,
 }
 
-/// Verification context for portal users, as opposed to API keys' users.
+/// Verification context for portal users, as opposed to those of the MFA API.
 pub struct UserVerification<'a> {
     verifier: &'a Verifier,
     request: VerificationRequest<'a>,

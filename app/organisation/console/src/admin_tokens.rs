@@ -33,18 +33,18 @@ pub fn routes() -> Routes {
 
 async fn load_list(admin: Administration, frame: Frame) -> Result<Reply> {
     let tokens = if admin.caller().actor().id.is_some() { Some(own_tokens().await?) } else { None };
-    Ok(page_reply(t!("console-api-tokens"), list_view(frame, tokens)))
+    Ok(page_reply(t!("console-admin-tokens"), list_view(frame, tokens)))
 }
 
 async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.admin_tokens().owner()?;
-    Ok(page_reply(t!("console-create-api-token"), new_view(frame)))
+    Ok(page_reply(t!("console-create-admin-token"), new_view(frame)))
 }
 
 async fn load_revoke(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.admin_tokens().owner()?;
     let token = own_token(&requested_id()).await?;
-    Ok(page_reply(t!("console-revoke-api-token"), revoke_view(frame, &token)))
+    Ok(page_reply(t!("console-revoke-admin-token"), revoke_view(frame, &token)))
 }
 
 /// Returns the tokens of the account that is signed in, including expired ones.
@@ -69,15 +69,15 @@ async fn create(name: Input, #[server(default)] scope: Vec<String>, days: Input)
     let frame = Frame::load(&admin, NEW).await?;
     let token = admin.admin_tokens().create(new).await?;
     let page = created_view(frame, token.expose().clone());
-    Ok(page_reply(t!("console-api-token-created"), page))
+    Ok(page_reply(t!("console-admin-token-created"), page))
 }
 
 async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
     let days: u64 = parse(form.days.text(), "days")?;
-    Ok(ActionSummary::new(t!("console-create-api-token"))
+    Ok(ActionSummary::new(t!("console-create-admin-token"))
         .detail(t!("console-name"), form.name.text())
-        .detail(t!("console-api-token-scopes"), form.scope.join("\n"))
-        .detail(t!("console-api-token-lifetime"), t!("console-api-token-days", count = days)))
+        .detail(t!("console-admin-token-scopes"), form.scope.join("\n"))
+        .detail(t!("console-admin-token-lifetime"), t!("console-admin-token-days", count = days)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-tokens/revoke", protocol = HtmlForm)]
@@ -86,17 +86,17 @@ async fn revoke(token: Input) -> UiResult {
     admin.admin_tokens().owner()?;
     let token = own_token(token.text()).await?;
     admin.admin_tokens().revoke(token.id).await?;
-    Ok(done(LIST, t!("console-revoke-api-token", "done", name = token.name)))
+    Ok(done(LIST, t!("console-revoke-admin-token", "done", name = token.name)))
 }
 
 async fn summarize_revoke(form: Revoke) -> UiResult<ActionSummary> {
     let token = own_token(form.token.text()).await?;
-    Ok(ActionSummary::new(t!("console-revoke-api-token")).detail(t!("console-api-token"), token.name).destructive())
+    Ok(ActionSummary::new(t!("console-revoke-admin-token")).detail(t!("console-admin-token"), token.name).destructive())
 }
 
 /// `tokens` is `None` for the demo's administrator, who has no account.
 pub fn list_view(frame: Frame, tokens: Option<Vec<AdminToken>>) -> AnyView {
-    let create = tokens.is_some().then(|| add_link(t!("console-create-api-token"), NEW));
+    let create = tokens.is_some().then(|| add_link(t!("console-create-admin-token"), NEW));
     let actions = view! {
         <ButtonLink label=t!("console-api-reference") href=API_REFERENCE kind=Kind::Outlined />
         {create}
@@ -104,29 +104,29 @@ pub fn list_view(frame: Frame, tokens: Option<Vec<AdminToken>>) -> AnyView {
     .into_any();
 
     let empty =
-        |text: String| view! { <EmptyState icon=IconName::Code title=t!("console-no-api-tokens") text /> }.into_any();
+        |text: String| view! { <EmptyState icon=IconName::Code title=t!("console-no-admin-tokens") text /> }.into_any();
     let content = match tokens {
-        None => empty(t!("console-api-tokens-demo")),
-        Some(tokens) if tokens.is_empty() => empty(t!("console-api-tokens-intro")),
+        None => empty(t!("console-admin-tokens-demo")),
+        Some(tokens) if tokens.is_empty() => empty(t!("console-admin-tokens-intro")),
         Some(tokens) => table(&frame, tokens),
     };
 
-    view! { <ConsolePage frame title=t!("console-api-tokens") actions>{content}</ConsolePage> }.into_any()
+    view! { <ConsolePage frame title=t!("console-admin-tokens") actions>{content}</ConsolePage> }.into_any()
 }
 
 fn table(frame: &Frame, tokens: Vec<AdminToken>) -> AnyView {
     let columns = vec![
         Column::new(t!("console-name"), Place::FirstLine),
-        Column::new(t!("console-api-token-scopes"), Place::SecondLine),
-        Column::new(t!("console-api-token-valid-until"), Place::End),
+        Column::new(t!("console-admin-token-scopes"), Place::SecondLine),
+        Column::new(t!("console-admin-token-valid-until"), Place::End),
         Column::actions(),
     ];
 
     let row = |token: AdminToken| {
-        let label = t!("console-revoke-api-token", "short");
+        let label = t!("console-revoke-admin-token", "short");
         let href = id_url(REVOKE, &token.id.to_string());
         let expiry = if token.expires_at <= frame.now {
-            view! { <Badge text=t!("console-api-token-expired") /> }.into_any()
+            view! { <Badge text=t!("console-admin-token-expired") /> }.into_any()
         } else {
             view! { <Day at=token.expires_at /> }.into_any()
         };
@@ -156,19 +156,19 @@ pub fn new_view(frame: Frame) -> AnyView {
         view! { <Checkbox name value=scope label=scope hint=describe_scope(*permission) checked /> }.into_any()
     };
     let checkboxes: Vec<_> = frame.permissions.iter().map(checkbox).collect();
-    let options = LIFETIMES.map(|days| (days.to_string(), t!("console-api-token-days", count = days))).into();
+    let options = LIFETIMES.map(|days| (days.to_string(), t!("console-admin-token-days", count = days))).into();
     let chosen = frame.entered(Create::PATH, field!(Create.days), &DEFAULT_LIFETIME.to_string());
     let value = frame.entered(Create::PATH, field!(Create.name), "");
 
     let fields = view! {
         <TextField label=t!("console-name") name=field!(Create.name) value autocomplete="off" />
-        <Fieldset legend=t!("console-api-token-scopes") hint=t!("console-api-token-scopes-hint")>{checkboxes}</Fieldset>
-        <Select name=field!(Create.days) label=t!("console-api-token-lifetime") options chosen />
+        <Fieldset legend=t!("console-admin-token-scopes") hint=t!("console-admin-token-scopes-hint")>{checkboxes}</Fieldset>
+        <Select name=field!(Create.days) label=t!("console-admin-token-lifetime") options chosen />
     }
     .into_any();
     view! {
-        <ConsolePage frame title=t!("console-create-api-token")>
-            <Form action=Create::PATH label=t!("console-create-api-token") cancel=LIST.path()>{fields}</Form>
+        <ConsolePage frame title=t!("console-create-admin-token")>
+            <Form action=Create::PATH label=t!("console-create-admin-token") cancel=LIST.path()>{fields}</Form>
         </ConsolePage>
     }
     .into_any()
@@ -187,11 +187,11 @@ fn describe_scope(permission: Permission) -> String {
 
 pub fn created_view(frame: Frame, secret: String) -> AnyView {
     view! {
-        <ConsolePage frame title=t!("console-api-token-created")>
+        <ConsolePage frame title=t!("console-admin-token-created")>
             <Panel is_narrow=true>
-                {warning_banner(t!("console-api-token-created", "text"))}
-                <CopyValue id="secret" label=t!("console-api-token") value=secret />
-                <div class="actions"><ButtonLink label=t!("console-api-token-saved") href=LIST.path() /></div>
+                {warning_banner(t!("console-admin-token-created", "text"))}
+                <CopyValue id="secret" label=t!("console-admin-token") value=secret />
+                <div class="actions"><ButtonLink label=t!("console-admin-token-saved") href=LIST.path() /></div>
             </Panel>
         </ConsolePage>
     }
@@ -199,15 +199,15 @@ pub fn created_view(frame: Frame, secret: String) -> AnyView {
 }
 
 pub fn revoke_view(frame: Frame, token: &AdminToken) -> AnyView {
-    let title = t!("console-revoke-api-token", "question", name = token.name.as_str());
+    let title = t!("console-revoke-admin-token", "question", name = token.name.as_str());
     let hidden = vec![(field!(Revoke.token), token.id.to_string())];
     let scopes = scopes(token);
     view! {
         <ConsolePage frame title>
-            <Form action=Revoke::PATH hidden label=t!("console-revoke-api-token") kind=Kind::Danger cancel=LIST.path()>
-                <p>{t!("console-revoke-api-token", "text")}</p>
+            <Form action=Revoke::PATH hidden label=t!("console-revoke-admin-token") kind=Kind::Danger cancel=LIST.path()>
+                <p>{t!("console-revoke-admin-token", "text")}</p>
                 {scopes}
-                <p>{t!("console-revoke-api-token", "issued")}</p>
+                <p>{t!("console-revoke-admin-token", "issued")}</p>
             </Form>
         </ConsolePage>
     }

@@ -73,7 +73,7 @@ pub fn invalid_field(name: &str) -> String {
     let label = match name {
         "address" => t!("console-email-address"),
         "note" => return t!("console-invite-note", "invalid"),
-        "days" => t!("console-api-token-lifetime"),
+        "days" => t!("console-admin-token-lifetime"),
         "description" => t!("console-description"),
         "group" | "to" => t!("console-group"),
         "groups" => t!("console-groups"),
@@ -83,7 +83,7 @@ pub fn invalid_field(name: &str) -> String {
         "period" => t!("console-audit-period"),
         "position" => t!("console-access-position"),
         "role" => t!("console-person-role"),
-        "scope" => t!("console-api-token-scopes"),
+        "scope" => t!("console-admin-token-scopes"),
         "search" => t!("console-search"),
         "seed" => return t!("console-token-seed-invalid"),
         "serial" => t!("console-token-serial"),

@@ -1,4 +1,4 @@
-//! Creates and revokes the admin tokens of the admin.
+//! Creates and revokes the caller's admin tokens.
 
 mod error;
 pub(crate) mod problems;

@@ -35,7 +35,7 @@ pub struct NewAdminToken<'a> {
     pub days: u64,
 }
 
-/// Creates and revokes the admin tokens of the admin.
+/// Creates and revokes the caller's admin tokens.
 #[derive(Clone)]
 pub struct AdminTokenService {
     admin: Admin,
@@ -66,7 +66,7 @@ impl AdminTokenService {
         if identity.is_stale { Err(step_up()) } else { Ok(owner) }
     }
 
-    /// Creates an admin token for the admin, notifies them, and returns its value, which is not stored.
+    /// Creates an admin token for the caller, notifies them, and returns its value, which is not stored.
     ///
     /// # Errors
     ///
@@ -117,7 +117,7 @@ impl AdminTokenService {
         }
     }
 
-    /// Revokes one of the admin's admin tokens, with the invitations and recovery links that it has issued. Does
+    /// Revokes one of the caller's admin tokens, with the invitations and recovery links that it has issued. Does
     /// nothing if there is none with this id.
     ///
     /// # Errors

@@ -79,7 +79,7 @@ fn details(entry: &AuditEntry) -> AnyView {
     let facts = [
         (t!("console-audit-time"), Some(exact_time(event.at))),
         (t!("console-audit-actor"), event.actor.name.clone()),
-        (t!("console-api-token"), event.actor.token.as_ref().map(|token| token.name.clone())),
+        (t!("console-admin-token"), event.actor.token.as_ref().map(|token| token.name.clone())),
         (t!("console-audit-level"), event.level.map(level_name)),
         (t!("console-audit-subject"), subject.map(|subject| subject.user_name.clone())),
         (t!("console-email-address"), event.address.as_ref().map(EmailAddress::to_punycode)),

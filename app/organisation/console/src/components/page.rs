@@ -147,7 +147,7 @@ fn sidebar(frame: &Frame) -> Sidebar {
         other.push(link(paths::API_KEYS, t!("console-api-keys"), IconName::Key, None));
     }
     other.extend([
-        link(Page::ADMIN_TOKENS, t!("console-api-tokens"), IconName::Code, None),
+        link(Page::ADMIN_TOKENS, t!("console-admin-tokens"), IconName::Code, None),
         link(paths::SETTINGS, t!("console-settings"), IconName::Sliders, None),
         link(paths::GUIDES, t!("console-guides"), IconName::LifeBuoy, None),
     ]);

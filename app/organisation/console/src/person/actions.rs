@@ -117,7 +117,7 @@ pub fn question(action: AccountAction, context: &PersonContext, item: &str) -> O
     let account = context.account();
     let own = context.person.is_caller.then(|| t!("console-person-own-account"));
     let tokens = account.admin_tokens.len();
-    let tokens = (tokens > 0).then(|| t!("console-person-loses-api-tokens", count = tokens));
+    let tokens = (tokens > 0).then(|| t!("console-person-loses-admin-tokens", count = tokens));
     let issued = account.role.map(|_| t!("console-person-loses-issued"));
 
     let (title, warning, consequences) = match action {
