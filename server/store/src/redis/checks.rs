@@ -4,14 +4,14 @@ use std::time::{Duration, Instant};
 
 use futures::future::try_join_all;
 use postern_core::model::Timestamp;
-use postern_core::port::{Key, StoreMemory};
+use postern_core::port::{Key, StoreError, StoreMemory};
 
 use super::client::Client;
-use super::errors::is_temporary;
+use super::errors::{is_temporary, to_store_error};
 use super::keys::Kind;
 use super::node::NodeInfo;
-use super::{Ack, RedisStore, scripts, to_store_error, unexpected_reply, unusable};
-use crate::error::{OpenError, Result, unavailable};
+use super::{Ack, RedisStore, scripts, unexpected_reply, unusable};
+use crate::error::{OpenError, Result};
 
 /// Thresholds above which `postern doctor` warns about Redis latency and clock skew.
 const MAX_LATENCY: Duration = Duration::from_millis(20);
@@ -70,7 +70,7 @@ impl RedisStore {
 
             let records = self.names.prefix();
             let sessions = "?".repeat(SESSION_KEY_LEN);
-            unavailable(format!(
+            StoreError::Unusable(format!(
                 "Redis replies \"{details}\"; the user in redis.url needs the keys ~{records}* for records and \
                  ~{sessions} for sessions, and the commands +@all -@dangerous +info +role"
             ))

@@ -10,7 +10,7 @@ use futures::future::{select_all, try_join_all};
 use postern_platform::happy_eyeballs;
 
 use super::client::{Client, Pool};
-use super::errors::{TIMED_OUT, failure, is_hang_up, is_permanent};
+use super::errors::{TIMED_OUT, failure, is_hang_up, is_permanent, outage};
 
 /// Redis command timeout, chosen so that requests fail with 503 within two seconds.
 pub(super) const COMMAND_TIMEOUT: Duration = Duration::from_millis(1_500);
@@ -81,7 +81,7 @@ impl Drop for Connections {
 /// Replaces the host of `server` with one of its addresses. TLS still verifies the name.
 async fn choose_address(server: &Server) -> FredResult<Server> {
     let choice = happy_eyeballs::choose_address(format!("{}:{}", server.host, server.port));
-    let address = tokio::time::timeout(HANDSHAKE_TIMEOUT, choice).await.map_err(|_| failure(TIMED_OUT))??;
+    let address = tokio::time::timeout(HANDSHAKE_TIMEOUT, choice).await.map_err(|_| outage(TIMED_OUT))??;
     let host = match address {
         SocketAddr::V4(address) => address.ip().to_string(),
         SocketAddr::V6(address) => format!("[{}%{}]", address.ip(), address.scope_id()),

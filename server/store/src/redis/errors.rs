@@ -1,17 +1,15 @@
-//! Turns the errors of fred into messages for operators.
+//! Classifies the errors of fred, and turns them into messages for operators.
 //!
-//! fred keeps only the `Debug` text of I/O and TLS errors, so they are recognised by that text. Messages name no host,
-//! because `/readyz` shows them.
+//! An error is classified by its [`ErrorKind`] or by Redis's error code, never by a message of ours. fred keeps only the
+//! `Debug` text of I/O and TLS errors, so their cause is read from that text. Messages name no host, because `/readyz`
+//! shows them.
 
 use fred::prelude::{Error, ErrorKind};
 use postern_core::port::StoreError;
 
+use super::codec;
+
 pub(super) const FENCED: &str = "it was upgraded, moved or replaced, so this process may no longer write to it";
-pub(super) const MIGRATING: &str = "the hash slot is being migrated to another Redis node";
-pub(super) const SESSION_EXPIRED: &str = "Redis expires new sessions at once; check its clock and that of this machine";
-pub(super) const NOT_CONNECTED: &str = "not connected to Redis yet";
-pub(super) const SLOT_UNSERVED: &str = "no Redis node serves the hash slot";
-const CONNECTION_FAILED: &str = "the connection to Redis failed";
 pub(super) const TIMED_OUT: &str = "Redis does not answer in time";
 const CHECK_CREDENTIALS: &str = "check the user and password in redis.url";
 const UNTRUSTED: &str = "the certificate of Redis is not from a trusted CA; set redis.ca_file to that CA's certificate";
@@ -30,30 +28,13 @@ const REFUSALS: [(&str, &str); 8] = [
     ("ERR This instance has cluster support disabled", "remove -cluster from the scheme of redis.url"),
 ];
 
-/// Parts of the messages for states of Redis that may end while Postern is running.
-const TEMPORARY_FAILURES: &[&str] = &[
-    "BUSY",
-    "CLUSTERDOWN",
-    "LOADING",
-    "MASTERDOWN",
-    "MISCONF",
-    "READONLY",
-    "Broken pipe",
-    "Connection closed",
-    "Connection refused",
-    "Connection reset",
-    "No route to host",
-    "min-replicas-to-write",
-    "redis.wait_replicas",
-    // A script's reply during the migration of its hash slot.
-    "non local key",
-    CONNECTION_FAILED,
-    MIGRATING,
-    NOT_CONNECTED,
-    SESSION_EXPIRED,
-    SLOT_UNSERVED,
-    TIMED_OUT,
-];
+/// The kinds with which fred reports a lost, closed or silent connection.
+const OUTAGE_KINDS: [ErrorKind; 3] = [ErrorKind::IO, ErrorKind::Canceled, ErrorKind::Timeout];
+
+/// The error codes for states of Redis that may end while Postern is running. Redis 6.2 has them in the middle of a
+/// script's reply. A script whose hash slot is being migrated gets no code, only the last text.
+const OUTAGE_REPLIES: [&str; 8] =
+    ["BUSY", "CLUSTERDOWN", "LOADING", "MASTERDOWN", "MISCONF", "NOREPLICAS", "READONLY", "non local key"];
 
 /// A part of a rustls error, and the message for it. The first match applies.
 const TLS_ERRORS: [(&str, &str); 11] = [
@@ -89,6 +70,34 @@ pub(super) fn failure(message: impl Into<String>) -> Error {
     Error::new(ErrorKind::Unknown, message.into())
 }
 
+/// Like [`failure`], for a state that is no fault of the setup.
+pub(super) fn outage(message: impl Into<String>) -> Error {
+    Error::new(ErrorKind::IO, message.into())
+}
+
+/// Returns an error with a message of our own, which is an outage if `cause` is one.
+pub(super) fn caused_by(cause: &Error, message: String) -> Error {
+    if is_outage(cause) { outage(message) } else { failure(message) }
+}
+
+/// Restores an error from its `Display` text, `kind: details`, which is all that the session library keeps.
+pub(super) fn parse_error(text: &str) -> Error {
+    let (name, details) = text.split_once(": ").unwrap_or(("", text));
+    let kind = OUTAGE_KINDS.into_iter().find(|kind| kind.to_str() == name);
+    Error::new(kind.unwrap_or(ErrorKind::Unknown), details.to_owned())
+}
+
+#[expect(clippy::needless_pass_by_value, reason = "passed to `map_err`")]
+pub(super) fn to_store_error(error: Error) -> StoreError {
+    match error.details() {
+        _ if codec::is_corruption(&error) => codec::corrupt("value"),
+        details if details.starts_with("FENCED") => StoreError::WrongState(FENCED.to_owned()),
+        details if details.contains("OOM command") => StoreError::Full(describe(&error)),
+        _ if is_outage(&error) => StoreError::Unavailable(describe(&error)),
+        _ => StoreError::Unusable(describe(&error)),
+    }
+}
+
 /// Returns whether the configuration must change before another attempt can succeed.
 pub(super) fn is_permanent(error: &Error) -> bool {
     matches!(error.kind(), ErrorKind::Auth | ErrorKind::Config) || explain(error.details()).is_some()
@@ -96,12 +105,14 @@ pub(super) fn is_permanent(error: &Error) -> bool {
 
 /// Returns whether a failure is known to be no fault of the setup. An unknown reply is not, because each server that
 /// imitates Redis has its own words for what it lacks.
-pub(super) fn is_temporary(error: &StoreError) -> bool {
-    match error {
-        StoreError::Full(_) => true,
-        StoreError::Unavailable(reason) => TEMPORARY_FAILURES.iter().any(|part| reason.contains(part)),
-        _ => false,
-    }
+fn is_outage(error: &Error) -> bool {
+    let has_outage_code = OUTAGE_REPLIES.iter().any(|code| error.details().contains(code));
+    (has_outage_code || OUTAGE_KINDS.contains(error.kind())) && !is_permanent(error)
+}
+
+/// Returns whether a failure may end without a change to the setup.
+pub(super) const fn is_temporary(error: &StoreError) -> bool {
+    matches!(error, StoreError::Unavailable(_) | StoreError::Full(_))
 }
 
 /// Returns whether Redis closed the connection without giving a reason.
@@ -127,13 +138,13 @@ pub(super) fn describe(error: &Error) -> String {
     explain(details).unwrap_or_else(|| {
         let is_debug_text = ["Os {", "Custom {", "Error {", "Kind("].iter().any(|start| details.starts_with(start));
         let message = match details.split('"').nth(1) {
-            _ if details.starts_with("Request timed out") => TIMED_OUT,
+            _ if *error.kind() == ErrorKind::Timeout => TIMED_OUT,
             _ if details.contains("NOREPLICAS") => {
                 "the Redis primary has fewer replicas than its min-replicas-to-write requires; check the replicas"
             }
             _ if !is_debug_text => details,
             Some(quoted) => quoted,
-            None => CONNECTION_FAILED,
+            None => "the connection to Redis failed",
         };
         message.to_owned()
     })
@@ -148,13 +159,19 @@ mod tests {
     #[test]
     fn restart_of_redis_is_temporary_but_an_unknown_reply_is_not() {
         for (error, expected) in [
-            (failure("Connection closed."), true),
+            (Error::new(ErrorKind::IO, "Connection closed."), true),
+            (Error::new(ErrorKind::Timeout, "Request timed out."), true),
+            (outage("any words"), true),
+            (failure("check redis.wait_replicas"), false),
+            (io::Error::other(rustls::Error::from(rustls::CertificateError::Expired)).into(), false),
             (io::Error::from(io::ErrorKind::UnexpectedEof).into(), true),
             (io::Error::from_raw_os_error(111).into(), true),
             (failure("LOADING Redis is loading the dataset in memory"), true),
             (failure("ERR unknown command 'GETDEL'"), false),
         ] {
-            assert_eq!(is_temporary(&StoreError::Unavailable(describe(&error))), expected, "{error}");
+            let text = error.to_string();
+            assert_eq!(is_temporary(&to_store_error(error)), expected, "{text}");
+            assert_eq!(is_temporary(&to_store_error(parse_error(&text))), expected, "from a session: {text}");
         }
     }
 

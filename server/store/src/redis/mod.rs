@@ -33,7 +33,7 @@ use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
 use fred::interfaces::{KeysInterface as _, LuaInterface as _, SortedSetsInterface as _};
-use fred::prelude::{Config, Error, FredResult, FromValue, Value};
+use fred::prelude::{Config, FredResult, FromValue, Value};
 use fred::types::Expiration;
 use fred::types::scripts::Script;
 use futures::FutureExt as _;
@@ -48,7 +48,7 @@ use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 
 use self::client::Client;
 use self::codec::{arg, time_arg};
-use self::errors::{FENCED, describe, is_permanent};
+use self::errors::{describe, is_permanent, to_store_error};
 use self::fence::Fence;
 use self::keys::{KeyNames, Kind};
 use self::node::NodeInfo;
@@ -258,16 +258,6 @@ fn batched<F: Future>(command: F) -> impl Future<Output = F::Output> {
 
 fn unusable(reason: impl std::fmt::Display) -> OpenError {
     OpenError(format!("Redis cannot be used: {reason}"))
-}
-
-#[expect(clippy::needless_pass_by_value, reason = "passed to `map_err`")]
-fn to_store_error(error: Error) -> StoreError {
-    match error.details() {
-        _ if codec::is_corruption(&error) => codec::corrupt("value"),
-        details if details.starts_with("FENCED") => StoreError::WrongState(FENCED.to_owned()),
-        details if details.contains("OOM command") => StoreError::Full(describe(&error)),
-        _ => StoreError::Unavailable(describe(&error)),
-    }
 }
 
 fn span_millis(span: Duration) -> i64 {
@@ -525,5 +515,5 @@ fn random() -> Result<u64> {
 }
 
 fn unexpected_reply() -> StoreError {
-    StoreError::Unavailable("unexpected Redis reply".to_owned())
+    StoreError::Unusable("unexpected Redis reply".to_owned())
 }

@@ -11,7 +11,7 @@ use tokio::time::sleep;
 
 use super::client::{Client, Pool};
 use super::connections::Connections;
-use super::errors::{NOT_CONNECTED, describe, failure};
+use super::errors::{describe, outage};
 use super::node;
 
 /// The connections take turns. Together with the command timeout, this bounds the detection of a silent node to 2.5
@@ -62,7 +62,7 @@ impl SupervisedPool {
 
     /// Returns the pool, or at once the reason why there is none.
     pub fn get(&self) -> FredResult<Pool> {
-        self.0.borrow().clone().unwrap_or_else(|| Err(failure(NOT_CONNECTED)))
+        self.0.borrow().clone().unwrap_or_else(|| Err(outage("not connected to Redis yet")))
     }
 
     /// Like [`get`](Self::get), but waits for the result of the first attempt to connect.

@@ -10,9 +10,8 @@ use fred::prelude::{FredResult, Value};
 use postern_core::port::StoreError;
 
 use super::client::{Client, Pool};
-use super::errors::failure;
+use super::errors::{outage, to_store_error};
 use super::keys::KeyNames;
-use super::to_store_error;
 
 /// How long Redis waits for its replicas. Less than the command timeout, so that the reply still arrives.
 const REPLICA_TIMEOUT_MILLIS: u32 = 1_000;
@@ -83,7 +82,7 @@ impl Barrier {
 pub(super) async fn await_replicas(client: &Client, required: u32) -> FredResult<()> {
     let count: u32 = client.command("WAIT", vec![required.into(), REPLICA_TIMEOUT_MILLIS.into()]).await?;
     if count < required {
-        return Err(failure(format!("the write reached {count} of {required} replicas in time (redis.wait_replicas)")));
+        return Err(outage(format!("the write reached {count} of {required} replicas in time (redis.wait_replicas)")));
     }
     Ok(())
 }

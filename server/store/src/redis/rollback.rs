@@ -14,7 +14,8 @@ use postern_core::port::{Commit, IDENTITY, Operation};
 
 use super::client::Client;
 use super::codec::arg;
-use super::{Ack, RedisStore, scripts, to_store_error};
+use super::errors::to_store_error;
+use super::{Ack, RedisStore, scripts};
 use crate::error::Result;
 
 /// The number of bookmarks, which are reused instead of removed. Processes that share one may miss a rollback, but never

@@ -10,7 +10,7 @@ use tokio::time::{Instant, sleep, timeout};
 use super::client::Pool;
 use super::cluster::{Cluster, Redirect};
 use super::connections::{COMMAND_TIMEOUT, Connections};
-use super::errors::{MIGRATING, SLOT_UNSERVED, failure};
+use super::errors::{failure, outage};
 use super::pool::SupervisedPool;
 use super::sentinels::Sentinels;
 use super::shard::{Shard, Shards};
@@ -18,6 +18,7 @@ use super::standalone::Standalone;
 
 /// The pause before a command is sent again while its slot is being migrated.
 const MIGRATION_PAUSE: Duration = Duration::from_millis(10);
+const MIGRATING: &str = "the hash slot is being migrated to another Redis node";
 
 /// A handle to all connections. Dropping the last one disconnects.
 #[derive(Clone)]
@@ -85,7 +86,7 @@ impl Router {
                 return Err(error);
             };
             if Instant::now() >= deadline {
-                return Err(failure(MIGRATING));
+                return Err(outage(MIGRATING));
             }
             if redirect.replace(next).is_some() {
                 sleep(MIGRATION_PAUSE).await;
@@ -103,7 +104,7 @@ impl Router {
         let shards = self.shards();
         let (Some(cluster), Some(Redirect::Moved(server) | Redirect::Ask(server))) = (&self.cluster, redirect) else {
             let owner = shards.iter().find(|shard| shard.owns(key));
-            return Target::pooled(owner.ok_or_else(|| failure(SLOT_UNSERVED))?).await;
+            return Target::pooled(owner.ok_or_else(|| outage("no Redis node serves the hash slot"))?).await;
         };
 
         let is_asking = matches!(redirect, Some(Redirect::Ask(_)));
@@ -116,7 +117,7 @@ impl Router {
 
         // `ASKING` applies to the next command on its connection, so that connection cannot be shared.
         let connecting = timeout(COMMAND_TIMEOUT, Connections::open(&cluster.config, server, 1));
-        let connection = connecting.await.map_err(|_| failure(MIGRATING))??;
+        let connection = connecting.await.map_err(|_| outage(MIGRATING))??;
         if is_asking {
             connection.pool.next().command::<Value>("ASKING", Vec::new()).await?;
         }

@@ -8,10 +8,11 @@ use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Key, Scan, Scope, StoredValue};
 
+use super::codec;
+use super::errors::to_store_error;
 use super::keys::{KeyNames, Kind};
 use super::router::Router;
 use super::shard::Shards;
-use super::{codec, to_store_error};
 use crate::error::{DamagedKeys, Result, unavailable};
 
 /// The `COUNT` hint for `SCAN`.

@@ -20,11 +20,11 @@ use strum::IntoEnumIterator as _;
 
 use super::client::Client;
 use super::codec::arg;
-use super::errors::{SESSION_EXPIRED, is_temporary};
+use super::errors::{is_temporary, to_store_error};
 use super::keys::{KeyNames, Kind};
 use super::replication::BARRIER_SCRIPT;
 use super::rollback::Bookmark;
-use super::{Ack, RedisSessionRecords, RedisStore, random, scripts, to_store_error};
+use super::{Ack, RedisSessionRecords, RedisStore, random, scripts};
 use crate::error::{Result, unavailable};
 use crate::reservations::{ReservationQueue, ReservationTable as _};
 
@@ -32,6 +32,7 @@ use crate::reservations::{ReservationQueue, ReservationTable as _};
 const TTL: Duration = Duration::from_hours(1);
 /// Not UTF-8, like the encrypted values of the portal.
 const VALUE: &[u8] = b"\x00\xff";
+const SESSION_EXPIRED: &str = "Redis expires new sessions at once; check its clock and that of this machine";
 const POLICY: Policy = Policy {
     free_attempts: 1,
     first_wait: TTL,
@@ -54,7 +55,7 @@ impl RedisStore {
                 return error;
             }
             let reason = error.into_reason();
-            unavailable(format!(
+            StoreError::Unusable(format!(
                 "{reason}. Correct this, or use a server that the guide \"Connect to Redis\" lists as supported"
             ))
         })
@@ -245,5 +246,5 @@ fn verify(subject: &str, is_correct: bool) -> Result<()> {
 }
 
 fn wrong_result(subject: &str) -> StoreError {
-    unavailable(format!("the server returns a wrong result for {subject}"))
+    StoreError::Unusable(format!("the server returns a wrong result for {subject}"))
 }

@@ -19,7 +19,7 @@ use tokio::sync::broadcast::error::RecvError;
 
 use super::client::{Client, Pool};
 use super::connections::{Connections, POOL_SIZE};
-use super::errors::{describe, failure, is_permanent};
+use super::errors::{caused_by, describe, failure, is_permanent};
 use super::node;
 use super::pool::{Connector, SupervisedPool};
 
@@ -88,7 +88,7 @@ impl Sentinels {
             } else {
                 format!("no sentinel can be used: {}", describe(&error))
             };
-            if is_permanent(&error) { Error::new(ErrorKind::Config, message) } else { failure(message) }
+            if is_permanent(&error) { Error::new(ErrorKind::Config, message) } else { caused_by(&error, message) }
         })?;
 
         let others: Vec<Vec<Report>> = self.query("SENTINELS").await?;
@@ -119,17 +119,18 @@ impl Sentinels {
         }
 
         let mut replies = HashMap::new();
-        let mut reason = "none responds".to_owned();
+        let mut cause = failure("none responds");
         for result in join_all(queries).await {
             match result {
                 Ok((id, reply)) => drop(replies.insert(id, reply)),
-                Err(error) => reason = describe(&error),
+                Err(error) => cause = error,
             }
         }
 
         if replies.is_empty() {
+            let reason = describe(&cause);
             let message = format!("the sentinels report no primary for the sentinelServiceName in redis.url: {reason}");
-            return Err(failure(message));
+            return Err(caused_by(&cause, message));
         }
         Ok(replies.into_values().collect())
     }

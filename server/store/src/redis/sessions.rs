@@ -11,16 +11,16 @@ use data_encoding::BASE64_NOPAD;
 use fred::interfaces::KeysInterface as _;
 use fred::prelude::Client;
 use postern_core::model::{HashedSessionId, Timestamp};
-use postern_core::port::{Clock, Durability, SessionRecords, WriteOutcome};
+use postern_core::port::{Clock, Durability, SessionRecords, StoreError, WriteOutcome};
 use time::OffsetDateTime;
 use tower_sessions::SessionStore;
 use tower_sessions::session::{Id, Record};
 use tower_sessions::session_store::{self, Error};
 use tower_sessions_redis_store::RedisStore as RedisSessionStore;
 
-use super::errors::failure;
-use super::{Ack, RedisStore, batched, span_millis, to_store_error};
-use crate::error::{Result, unavailable};
+use super::errors::{parse_error, to_store_error};
+use super::{Ack, RedisStore, batched, span_millis};
+use crate::error::Result;
 
 /// Extra TTL added to session keys to tolerate clock skew between instances.
 const TTL_MARGIN: Duration = Duration::from_mins(1);
@@ -48,12 +48,12 @@ impl RedisSessionRecords {
         let operation = &operation;
         let command = |client: super::client::Client| async move {
             match operation(RedisSessionStore::new(Client::clone(&client))).await {
-                // The library keeps only the text of fred's error, `kind: details`. Redirects are in the details.
-                Err(Error::Backend(text)) => Err(failure(text.split_once(": ").map_or(&*text, |(_, details)| details))),
+                Err(Error::Backend(text)) => Err(parse_error(&text)),
                 result => Ok(result),
             }
         };
-        self.store.send(&key, ack, command).await.map_err(to_store_error)?.map_err(unavailable)
+        let reply = self.store.send(&key, ack, command).await.map_err(to_store_error)?;
+        reply.map_err(|error| StoreError::Unusable(error.to_string()))
     }
 
     fn ttl(&self, expires_at: Timestamp) -> Duration {

@@ -6,6 +6,8 @@
 pub enum StoreError {
     /// The store did not reply, or could not carry out the operation. Whether a write happened is unknown.
     Unavailable(String),
+    /// Like `Unavailable`, but not known to end by itself: for example, Redis denies a command or replies wrongly.
+    Unusable(String),
     /// The store is out of memory, or its disk refuses writes. Reads still work.
     Full(String),
     /// A stored value or the database file is damaged.
@@ -21,6 +23,7 @@ impl StoreError {
     pub fn into_reason(self) -> String {
         match self {
             Self::Unavailable(reason)
+            | Self::Unusable(reason)
             | Self::Full(reason)
             | Self::Corrupt(reason)
             | Self::WrongState(reason)
