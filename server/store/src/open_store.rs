@@ -144,7 +144,7 @@ impl OpenStore {
         let is_up = self.store.ping().await.is_ok();
         let (is_shared, version) = match &self.adapter {
             Adapter::Embedded(_) => (false, Some(EmbeddedStore::VERSION.to_owned())),
-            Adapter::Redis(redis) if is_up => (true, redis.version().await.ok()),
+            Adapter::Redis(redis) if is_up => (true, redis.primaries.version().await.ok()),
             Adapter::Redis(_) => (true, None),
         };
         StoreStatus { is_shared, version, is_up }
@@ -212,7 +212,7 @@ impl OpenStore {
     pub async fn advice(&self, now: Timestamp) -> Result<Vec<String>, StoreError> {
         match &self.adapter {
             Adapter::Embedded(_) => Ok(Vec::new()),
-            Adapter::Redis(redis) => redis.advice(now).await,
+            Adapter::Redis(redis) => redis.primaries.advice(now).await,
         }
     }
 
@@ -225,7 +225,7 @@ impl OpenStore {
     pub async fn identity_memory(&self) -> Result<Option<StoreMemory>, StoreError> {
         match &self.adapter {
             Adapter::Embedded(_) => Ok(None),
-            Adapter::Redis(redis) => redis.identity_memory().await,
+            Adapter::Redis(redis) => redis.primaries.identity_memory().await,
         }
     }
 

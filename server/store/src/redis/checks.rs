@@ -10,7 +10,8 @@ use super::client::Client;
 use super::errors::{is_temporary, to_store_error};
 use super::keys::Kind;
 use super::node::NodeInfo;
-use super::{Ack, RedisStore, scripts, unexpected_reply, unusable};
+use super::primaries::{Ack, Primaries};
+use super::{RedisStore, scripts, unexpected_reply, unusable};
 use crate::error::{OpenError, Result};
 
 /// Thresholds above which `postern doctor` warns about Redis latency and clock skew.
@@ -24,6 +25,34 @@ const MAX_PROBE_CANDIDATES: u32 = 1_000_000;
 const ACL_ERRORS: [&str; 3] = ["NOPERM", "The user executing the script", "ACL failure"];
 
 impl RedisStore {
+    /// Checks that every primary runs and replicates the commands of requests, on records and on sessions. Leaves no
+    /// key behind. Unlike the [self-test](Self::self_test), it is cheap enough for `/readyz`.
+    ///
+    /// # Errors
+    ///
+    /// Fails with the reason why such a request would fail.
+    pub async fn probe(&self) -> Result<()> {
+        self.primaries.probe_commands(Ack::Replicas).await
+    }
+
+    /// Fails if Redis would refuse requests until its configuration changes, and logs the risks of its setup.
+    pub(crate) async fn check_setup(&self) -> Result<(), OpenError> {
+        match self.self_test().await {
+            Ok(()) => {}
+            Err(error) if is_temporary(&error) => {
+                tracing::warn!(%error, "the self-test of Redis did not finish; run `postern doctor` once it has recovered");
+            }
+            Err(error) => return Err(unusable(error.into_reason())),
+        }
+
+        for risk in self.primaries.risks().await.unwrap_or_default() {
+            tracing::warn!(risk, "Redis is not set up as recommended");
+        }
+        Ok(())
+    }
+}
+
+impl Primaries {
     /// Returns the `INFO` of every primary.
     pub(super) async fn nodes(&self) -> Result<Vec<NodeInfo>> {
         let mut reads = Vec::new();
@@ -44,16 +73,6 @@ impl RedisStore {
     pub(crate) async fn version(&self) -> Result<String> {
         let nodes = self.nodes().await?;
         nodes.first().and_then(|node| node.get("redis_version")).map(str::to_owned).ok_or_else(unexpected_reply)
-    }
-
-    /// Checks that every primary runs and replicates the commands of requests, on records and on sessions. Leaves no
-    /// key behind. Unlike the [self-test](Self::self_test), it is cheap enough for `/readyz`.
-    ///
-    /// # Errors
-    ///
-    /// Fails with the reason why such a request would fail.
-    pub async fn probe(&self) -> Result<()> {
-        self.probe_commands(Ack::Replicas).await
     }
 
     pub(super) async fn probe_commands(&self, ack: Ack) -> Result<()> {
@@ -87,22 +106,6 @@ impl RedisStore {
             keys.extend((0..MAX_PROBE_CANDIDATES).map(session).find(|key| shard.owns(key.as_bytes())));
         }
         keys
-    }
-
-    /// Fails if Redis would refuse requests until its configuration changes, and logs the risks of its setup.
-    pub(crate) async fn check_setup(&self) -> Result<(), OpenError> {
-        match self.self_test().await {
-            Ok(()) => {}
-            Err(error) if is_temporary(&error) => {
-                tracing::warn!(%error, "the self-test of Redis did not finish; run `postern doctor` once it has recovered");
-            }
-            Err(error) => return Err(unusable(error.into_reason())),
-        }
-
-        for risk in self.risks().await.unwrap_or_default() {
-            tracing::warn!(risk, "Redis is not set up as recommended");
-        }
-        Ok(())
     }
 
     /// Returns how the setup departs from the one in `deploy/redis`, each point once.

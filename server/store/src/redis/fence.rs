@@ -37,7 +37,7 @@ impl RedisStore {
         mut keys: Vec<String>,
         mut args: Vec<Value>,
     ) -> Result<(Vec<String>, Vec<Value>)> {
-        if let Some(fence) = self.fence.get().filter(|_| !self.router.is_clustered()) {
+        if let Some(fence) = self.fence.get().filter(|_| !self.primaries.router.is_clustered()) {
             keys.push(fence.name.clone());
             args.push(fence.value.clone());
         } else {
@@ -51,7 +51,7 @@ impl RedisStore {
     pub(super) async fn check_fence(&self) -> Result<()> {
         let Some(fence) = self.fence.get() else { return Ok(()) };
 
-        match codec::decode_record(self.get(&fence.name).await?, Timestamp::from_millis(0))? {
+        match codec::decode_record(self.primaries.get(&fence.name).await?, Timestamp::from_millis(0))? {
             Some(record) if fence.value.as_bytes() != Some(&record.value) => {
                 Err(StoreError::WrongState(FENCED.to_owned()))
             }

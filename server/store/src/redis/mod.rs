@@ -14,6 +14,7 @@ mod keys;
 mod node;
 mod poll;
 mod pool;
+mod primaries;
 mod replication;
 mod reservation;
 mod rollback;
@@ -32,12 +33,10 @@ use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
-use fred::interfaces::{KeysInterface as _, LuaInterface as _, SortedSetsInterface as _};
-use fred::prelude::{Config, FredResult, FromValue, Value};
+use fred::interfaces::{KeysInterface as _, SortedSetsInterface as _};
+use fred::prelude::{Config, FredResult, Value};
 use fred::types::Expiration;
-use fred::types::scripts::Script;
-use futures::FutureExt as _;
-use futures::future::{join, try_join_all};
+use futures::future::try_join_all;
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Commit, Content, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT,
@@ -54,8 +53,8 @@ use self::keys::{KeyNames, Kind};
 use self::node::NodeInfo;
 pub use self::poll::Poll;
 use self::pool::RETRY_INTERVAL;
+use self::primaries::{Ack, Primaries, batched};
 pub use self::replication::Reads;
-use self::replication::await_replicas;
 use self::rollback::Bookmark;
 pub use self::rollback::Rollback;
 use self::router::Router;
@@ -75,23 +74,12 @@ const RESERVED: i64 = -1;
 /// A store backed by Redis 6.2 or later.
 #[derive(Clone, Debug)]
 pub struct RedisStore {
-    router: Router,
+    pub(crate) primaries: Primaries,
     names: KeyNames,
     fence: Arc<OnceLock<Fence>>,
-    wait_replicas: u32,
     bookmark: Arc<Bookmark>,
     settled_time: SettledTime,
     reservations: ReservationQueue,
-}
-
-/// When a command counts as done.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Ack {
-    /// Once the primary has replied. For reads, and for what a failover may lose: counters, and log entries and jobs
-    /// outside of commits.
-    Primary,
-    /// Once `redis.wait_replicas` replicas have it too.
-    Replicas,
 }
 
 impl RedisStore {
@@ -115,76 +103,34 @@ impl RedisStore {
         let router = Box::pin(connect_with_retry(&config, settings.start_wait)).await;
         let router = router.map_err(|error| unusable(format!("{servers} (redis.url): {}", describe(&error))))?;
 
-        let store = Self {
-            router,
-            names: KeyNames::new(&settings.prefix),
+        let primaries =
+            Primaries { router, names: KeyNames::new(&settings.prefix), wait_replicas: settings.wait_replicas };
+        primaries
+            .nodes()
+            .await
+            .unwrap_or_default()
+            .iter()
+            .try_for_each(NodeInfo::check_at_startup)
+            .map_err(unusable)?;
+        Ok(Self::new(primaries, Bookmark::new(random().map_err(unusable)?)))
+    }
+
+    fn new(primaries: Primaries, bookmark: Bookmark) -> Self {
+        Self {
+            names: primaries.names.clone(),
+            primaries,
             fence: Arc::default(),
-            wait_replicas: settings.wait_replicas,
-            bookmark: Arc::new(Bookmark::new(random().map_err(unusable)?)),
+            bookmark: Arc::new(bookmark),
             settled_time: SettledTime::default(),
             reservations: ReservationQueue::default(),
-        };
-        store.nodes().await.unwrap_or_default().iter().try_for_each(NodeInfo::check_at_startup).map_err(unusable)?;
-        Ok(store)
-    }
-
-    /// Sends one command to the primary that has `key`. Commands share the first connection, so that those of
-    /// concurrent requests are pipelined. Only those that wait for replicas, which blocks a connection, use the others.
-    async fn send<T, F>(&self, key: &str, ack: Ack, command: impl Fn(Client) -> F) -> FredResult<T>
-    where
-        F: Future<Output = FredResult<T>>,
-    {
-        let command = &command;
-        let required = if ack == Ack::Replicas { self.wait_replicas } else { 0 };
-        self.router
-            .send(key.as_bytes(), |pool| async move {
-                let client = if required > 0 { pool.for_waiting(key) } else { &pool.clients()[0] };
-                // fred's futures have 7 kB each. Unless they are boxed, every caller copies them again.
-                let reply = Box::pin(command(client.clone())).await?;
-                Reads::record(&pool, key, &self.names, self.wait_replicas);
-                if required > 0 {
-                    Box::pin(await_replicas(client, required)).await?;
-                }
-                Ok(reply)
-            })
-            .await
-    }
-
-    /// Runs a script and converts its reply.
-    async fn eval<R: FromValue>(&self, script: &Script, keys: &[String], args: &[Value], ack: Ack) -> FredResult<R> {
-        self.eval_raw(script, keys, args, ack).await?.convert()
-    }
-
-    /// Runs a script with `EVALSHA`, falling back to `EVAL` if it is not cached. Not generic, so that the binary has it
-    /// once rather than for each type of reply.
-    async fn eval_raw(&self, script: &Script, keys: &[String], args: &[Value], ack: Ack) -> FredResult<Value> {
-        let key = keys.first().map_or("", String::as_str);
-        let by_hash =
-            |client: Client| async move { client.evalsha(script.sha1().clone(), keys.to_vec(), args.to_vec()).await };
-        match self.send(key, ack, by_hash).await {
-            Err(error) if error.details().starts_with("NOSCRIPT") => {}
-            reply => return reply,
         }
-        let by_text = |client: Client| async move {
-            client.eval(script.lua().cloned().unwrap_or_default(), keys.to_vec(), args.to_vec()).await
-        };
-        self.send(key, ack, by_text).await
-    }
-
-    async fn run<R: FromValue>(&self, script: &Script, keys: Vec<String>, args: Vec<Value>) -> Result<R> {
-        self.eval(script, &keys, &args, Ack::Primary).await.map_err(to_store_error)
     }
 
     /// Applies a commit that has no records, without waiting for replicas.
     async fn commit_on_primary(&self, commit: Commit, now: Timestamp) -> Result<()> {
         let (keys, args) = commit::encode(&self.names, &commit, Revision(0), None, self.time_bounds(now));
         let (keys, args) = self.fenced(keys, args).await?;
-        self.run::<i64>(&scripts::COMMIT, keys, args).await.map(drop)
-    }
-
-    async fn get(&self, key: &str) -> Result<Option<Vec<u8>>> {
-        let get = self.send(key, Ack::Primary, |client| async move { client.get(key).await });
-        batched(get).await.map_err(to_store_error)
+        self.primaries.run::<i64>(&scripts::COMMIT, keys, args).await.map(drop)
     }
 
     /// Returns up to `limit` positions of an index that come after `after`.
@@ -196,7 +142,9 @@ impl RedisStore {
         let first = after.map_or_else(|| first.to_owned(), |after| format!("({after}"));
         let limit = i64::try_from(limit).unwrap_or(i64::MAX);
         let keys = vec![self.names.index(&range.slot, &range.index)];
-        self.run(&scripts::POSITIONS, keys, vec![command.into(), first.into(), last.into(), limit.into()]).await
+        self.primaries
+            .run(&scripts::POSITIONS, keys, vec![command.into(), first.into(), last.into(), limit.into()])
+            .await
     }
 
     async fn import_one(&self, StoredValue { key, content }: StoredValue, now: Timestamp) -> Result<()> {
@@ -225,7 +173,7 @@ impl RedisStore {
             let expiration = expires_at.map(|expires_at| Expiration::PX(codec::ttl(expires_at, now)));
             client.set(name, bytes.clone(), expiration, None, false).await
         };
-        self.send(name, Ack::Primary, set).await.map_err(to_store_error)
+        self.primaries.send(name, Ack::Primary, set).await.map_err(to_store_error)
     }
 }
 
@@ -245,15 +193,6 @@ async fn connect_with_retry(config: &Config, wait: Duration) -> FredResult<Route
         }
         tokio::time::sleep(RETRY_INTERVAL).await;
     }
-}
-
-/// Sends a read so that those of other ready requests can share its system call. fred sends every script on its own.
-///
-/// fred writes to the socket whenever its queue is empty, and tokio runs the task that was woken last first (the LIFO
-/// slot). Left alone, the connection's task would run right after each command was queued. Spawning an empty task moves
-/// it to the end of the run queue.
-fn batched<F: Future>(command: F) -> impl Future<Output = F::Output> {
-    join(command, async { drop(tokio::spawn(async {})) }).map(|(reply, ())| reply)
 }
 
 fn unusable(reason: impl std::fmt::Display) -> OpenError {
@@ -277,13 +216,14 @@ impl Store for RedisStore {
     }
 
     async fn load(&self, key: &Key, now: Timestamp) -> Result<Option<LoadedRecord>> {
-        codec::decode_record(self.get(&self.names.name(Kind::Record, key)).await?, now)
+        codec::decode_record(self.primaries.get(&self.names.name(Kind::Record, key)).await?, now)
     }
 
     async fn load_each(&self, keys: &[Key], now: Timestamp) -> Result<Vec<Option<LoadedRecord>>> {
         let names = &keys.iter().map(|key| self.names.name(Kind::Record, key)).collect::<Vec<_>>();
         let Some(first) = names.first() else { return Ok(Vec::new()) };
-        let replies = self.send(first, Ack::Primary, |client| async move { client.mget(names.clone()).await });
+        let replies =
+            self.primaries.send(first, Ack::Primary, |client| async move { client.mget(names.clone()).await });
         let replies: Vec<Option<Vec<u8>>> = batched(replies).await.map_err(to_store_error)?;
         replies.into_iter().map(|reply| codec::decode_record(reply, now)).collect()
     }
@@ -318,7 +258,7 @@ impl Store for RedisStore {
         let (keys, args) = commit::encode(&self.names, &commit, revision, bookmark, self.time_bounds(now));
         let (keys, args) = self.fenced(keys, args).await?;
 
-        let try_commit = || self.eval::<i64>(&scripts::COMMIT, &keys, &args, Ack::Replicas);
+        let try_commit = || self.primaries.eval::<i64>(&scripts::COMMIT, &keys, &args, Ack::Replicas);
         let mut reply = try_commit().await.map_err(to_store_error)?;
         while reply == RESERVED {
             // Nobody else has a reservation during this one.
@@ -334,7 +274,7 @@ impl Store for RedisStore {
     }
 
     async fn reserve(&self, keys: Vec<Key>) -> Result<Reservation> {
-        self.reservations.reserve(self.clone(), keys).await
+        self.reservations.reserve(self.primaries.clone(), keys).await
     }
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<WriteOutcome<()>> {
@@ -345,7 +285,7 @@ impl Store for RedisStore {
             args.push(arg(position));
         }
         let (keys, args) = self.fenced(keys, args).await?;
-        match self.eval::<i64>(&scripts::DELETE, &keys, &args, Ack::Replicas).await.map_err(to_store_error)? {
+        match self.primaries.eval::<i64>(&scripts::DELETE, &keys, &args, Ack::Replicas).await.map_err(to_store_error)? {
             0 => Ok(WriteOutcome::Conflict),
             1 => Ok(WriteOutcome::Done(())),
             _ => Err(unexpected_reply()),
@@ -354,7 +294,7 @@ impl Store for RedisStore {
 
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>> {
         let key = &self.names.name(Kind::Record, key);
-        let removed = self.send(key, Ack::Replicas, |client| async move { client.getdel(key).await }).await;
+        let removed = self.primaries.send(key, Ack::Replicas, |client| async move { client.getdel(key).await }).await;
         let removed: Option<Vec<u8>> = removed.map_err(to_store_error)?;
         Ok(codec::decode_record(removed, now)?.map(|record| record.value))
     }
@@ -383,7 +323,8 @@ impl Store for RedisStore {
         ];
         let keys = vec![self.names.name(Kind::Count, count), self.names.name(Kind::Record, record)];
 
-        let (status, number, record): (String, i64, Option<Vec<u8>>) = self.run(&scripts::ATTEMPT, keys, args).await?;
+        let (status, number, record): (String, i64, Option<Vec<u8>>) =
+            self.primaries.run(&scripts::ATTEMPT, keys, args).await?;
         match (status.as_str(), number) {
             ("go", failures) => Ok((
                 Attempt::Allowed(failures.try_into().map_err(|_| unexpected_reply())?),
@@ -398,19 +339,19 @@ impl Store for RedisStore {
     async fn refund_attempt(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()> {
         let keys = vec![self.names.name(Kind::Count, count)];
         let args = vec![time_arg(now), arg(attempt)];
-        self.run::<i64>(&scripts::REFUND_ATTEMPT, keys, args).await.map(drop)
+        self.primaries.run::<i64>(&scripts::REFUND_ATTEMPT, keys, args).await.map(drop)
     }
 
     async fn tally(&self, tally: &Tally) -> Result<Option<u64>> {
         let keys = vec![self.names.name(Kind::Tally, &tally.key)];
         let args = vec![arg(tally.delta), arg(tally.limit)];
-        let sum: i64 = self.run(&scripts::TALLY, keys, args).await?;
+        let sum: i64 = self.primaries.run(&scripts::TALLY, keys, args).await?;
         Ok(u64::try_from(sum).ok())
     }
 
     async fn throttle_state(&self, count: &Key, now: Timestamp) -> Result<ThrottleState> {
         let earliest = self.time_bounds(now).earliest;
-        match codec::decode(Kind::Count, self.get(&self.names.name(Kind::Count, count)).await?, earliest)? {
+        match codec::decode(Kind::Count, self.primaries.get(&self.names.name(Kind::Count, count)).await?, earliest)? {
             Some(Content::Attempts(state, _)) => Ok(state),
             _ => Ok(ThrottleState::NONE),
         }
@@ -418,13 +359,16 @@ impl Store for RedisStore {
 
     async fn reset_attempts(&self, count: &Key) -> Result<()> {
         let key = &self.names.name(Kind::Count, count);
-        self.send(key, Ack::Primary, |client| async move { client.del(key).await }).await.map_err(to_store_error)
+        self.primaries
+            .send(key, Ack::Primary, |client| async move { client.del(key).await })
+            .await
+            .map_err(to_store_error)
     }
 
     async fn count(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Count> {
         let args = codec::window_args(window, random()?, now);
         let (is_allowed, number): (i64, i64) =
-            self.run(&scripts::COUNT, vec![self.names.name(Kind::Window, key)], args).await?;
+            self.primaries.run(&scripts::COUNT, vec![self.names.name(Kind::Window, key)], args).await?;
         if is_allowed == 1 {
             return Ok(Count::Within(u32::try_from(number).map_err(|_| unexpected_reply())?));
         }
@@ -435,7 +379,8 @@ impl Store for RedisStore {
         let Some(rank) = window.limit.checked_sub(1).map(i64::from) else { return Ok(window.full_until(None, now)) };
         let key = &self.names.name(Kind::Window, key);
         let range = |client: Client| async move { client.zrevrange(key, rank, rank, true).await };
-        let oldest: Vec<(Vec<u8>, f64)> = self.send(key, Ack::Primary, range).await.map_err(to_store_error)?;
+        let oldest: Vec<(Vec<u8>, f64)> =
+            self.primaries.send(key, Ack::Primary, range).await.map_err(to_store_error)?;
         // Scores are whole milliseconds, small enough to be exact in a double.
         #[expect(clippy::cast_possible_truncation, reason = "whole numbers")]
         let oldest = oldest.first().map(|(_, score)| Timestamp::from_millis(*score as i64));
@@ -450,7 +395,7 @@ impl Store for RedisStore {
         let mut args = vec![arg(before.len())];
         args.extend(before.iter().chain(after).map(|entry| codec::bytes(&[entry])));
         let (keys, args) = self.fenced(vec![self.names.name(Kind::Log, log)], args).await?;
-        let replaced: i64 = self.run(&scripts::REPLACE_ENTRIES, keys, args).await?;
+        let replaced: i64 = self.primaries.run(&scripts::REPLACE_ENTRIES, keys, args).await?;
         Ok(WriteOutcome::done_if(replaced == 1))
     }
 
@@ -458,7 +403,7 @@ impl Store for RedisStore {
         let Some(last) = limit.checked_sub(1) else { return Ok(vec![Vec::new(); logs.len()]) };
         let names = logs.iter().map(|log| self.names.name(Kind::Log, log)).collect();
         let replies: Vec<Vec<Vec<u8>>> =
-            self.run(&scripts::RECENT, names, vec![arg(i64::try_from(last).unwrap_or(i64::MAX))]).await?;
+            self.primaries.run(&scripts::RECENT, names, vec![arg(i64::try_from(last).unwrap_or(i64::MAX))]).await?;
         replies.into_iter().map(|entries| Ok(codec::decode_log(entries, now)?.0)).collect()
     }
 
@@ -473,7 +418,7 @@ impl Store for RedisStore {
         let (keys, args) = self.fenced(vec![self.names.schedule(lane)], args).await?;
 
         loop {
-            let reply: Vec<Vec<u8>> = self.run(&scripts::LEASE, keys.clone(), args.clone()).await?;
+            let reply: Vec<Vec<u8>> = self.primaries.run(&scripts::LEASE, keys.clone(), args.clone()).await?;
             match reply.as_slice() {
                 [] => return Ok(None),
                 [status, name] if status == b"corrupt" => report_quarantined_job(String::from_utf8_lossy(name)),
@@ -486,16 +431,16 @@ impl Store for RedisStore {
     async fn finish(&self, job: JobId) -> Result<()> {
         let name = codec::job_name(job.number);
         let keys = vec![self.names.schedule(job.lane), self.names.queue("job:") + &name];
-        self.run::<()>(&scripts::FINISH, keys, vec![arg(name)]).await
+        self.primaries.run::<()>(&scripts::FINISH, keys, vec![arg(name)]).await
     }
 
     async fn postpone(&self, job: JobId, due: Timestamp) -> Result<()> {
         let args = vec![time_arg(due), arg(codec::job_name(job.number))];
-        self.run::<()>(&scripts::POSTPONE, vec![self.names.schedule(job.lane)], args).await
+        self.primaries.run::<()>(&scripts::POSTPONE, vec![self.names.schedule(job.lane)], args).await
     }
 
     async fn scan(&self, scope: Scope, now: Timestamp) -> Result<Box<dyn Scan>> {
-        Ok(Box::new(RedisScan::begin(self.router.clone(), self.names.clone(), scope, now)))
+        Ok(Box::new(RedisScan::begin(self.primaries.router.clone(), self.names.clone(), scope, now)))
     }
 
     async fn import(&self, values: Vec<StoredValue>, now: Timestamp) -> Result<()> {
@@ -506,7 +451,7 @@ impl Store for RedisStore {
     }
 
     async fn ping(&self) -> Result<()> {
-        self.nodes().await?.iter().try_for_each(NodeInfo::check)
+        self.primaries.nodes().await?.iter().try_for_each(NodeInfo::check)
     }
 }
 

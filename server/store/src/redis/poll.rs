@@ -38,7 +38,7 @@ impl RedisStore {
         let mut args = self.bookmark.args();
         args.extend([time_arg(now), time_arg(now + MAX_POSTPONEMENT)]);
 
-        let (reply, reads) = Reads::track(Box::pin(self.run::<Reply>(&scripts::POLL, keys, args))).await;
+        let (reply, reads) = Reads::track(Box::pin(self.primaries.run::<Reply>(&scripts::POLL, keys, args))).await;
         let (count, rolled_back_at, record, entries, due) = reply?;
         if count > self.bookmark.confirmed() {
             // A slow replica must not delay the workers.

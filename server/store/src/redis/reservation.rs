@@ -10,7 +10,8 @@ use postern_core::port::{Key, ReservationId};
 
 use super::codec::arg;
 use super::keys::Kind;
-use super::{RedisStore, scripts};
+use super::primaries::Primaries;
+use super::scripts;
 use crate::error::Result;
 use crate::reservations::{LEASE, ReservationTable};
 
@@ -18,7 +19,7 @@ use crate::reservations::{LEASE, ReservationTable};
 const POLL_INTERVAL: Duration = Duration::from_millis(2);
 
 #[async_trait]
-impl ReservationTable for RedisStore {
+impl ReservationTable for Primaries {
     async fn acquire(&self, id: ReservationId, keys: Vec<Key>) -> Result<()> {
         let names = vec![self.names.reservation_queue(), self.names.reservation()];
         let mut args = vec![arg(id.0), arg(LEASE.as_millis())];
@@ -36,7 +37,7 @@ impl ReservationTable for RedisStore {
     }
 }
 
-impl RedisStore {
+impl Primaries {
     pub(super) async fn try_release(&self, id: ReservationId) -> Result<()> {
         let names = vec![self.names.reservation_queue(), self.names.reservation()];
         self.run::<i64>(&scripts::RELEASE, names, vec![arg(id.0)]).await.map(drop)

@@ -15,7 +15,8 @@ use postern_core::port::{Commit, IDENTITY, Operation};
 use super::client::Client;
 use super::codec::arg;
 use super::errors::to_store_error;
-use super::{Ack, RedisStore, scripts};
+use super::primaries::Ack;
+use super::{RedisStore, scripts};
 use crate::error::Result;
 
 /// The number of bookmarks, which are reused instead of removed. Processes that share one may miss a rollback, but never
@@ -89,7 +90,7 @@ impl RedisStore {
     /// Fails if Redis is unavailable.
     pub async fn rollback(&self) -> Result<Option<Rollback>> {
         let keys = vec![self.names.commit_counter()];
-        let secs: Option<i64> = self.run(&scripts::ROLLBACK, keys, self.bookmark.args()).await?;
+        let secs: Option<i64> = self.primaries.run(&scripts::ROLLBACK, keys, self.bookmark.args()).await?;
         Ok(secs.map(Rollback::from_secs))
     }
 
@@ -97,6 +98,6 @@ impl RedisStore {
     pub async fn forget_rollback(&self) -> Result<()> {
         let counter = &self.names.commit_counter();
         let delete = |client: Client| async move { client.hdel(counter, "rolled-back-at").await };
-        self.send(counter, Ack::Primary, delete).await.map_err(to_store_error)
+        self.primaries.send(counter, Ack::Primary, delete).await.map_err(to_store_error)
     }
 }

@@ -13,7 +13,6 @@ use postern_core::port::{
     Clock as _, Count, Durability, Entropy as _, Expect, IndexRange, Key, Lane, LogEntry, NewJob, Order, PORTAL_SLOT,
     ReservationId, SessionRecords as _, Store as _, StoreError, Tally, Window, Write,
 };
-use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy};
 use postern_platform::{SystemClock, SystemEntropy};
 use strum::IntoEnumIterator as _;
@@ -22,11 +21,12 @@ use super::client::Client;
 use super::codec::arg;
 use super::errors::{is_temporary, to_store_error};
 use super::keys::{KeyNames, Kind};
+use super::primaries::{Ack, Primaries};
 use super::replication::BARRIER_SCRIPT;
 use super::rollback::Bookmark;
-use super::{Ack, RedisSessionRecords, RedisStore, random, scripts};
+use super::{RedisSessionRecords, RedisStore, random, scripts};
 use crate::error::{Result, unavailable};
-use crate::reservations::{ReservationQueue, ReservationTable as _};
+use crate::reservations::ReservationTable as _;
 
 /// How long the keys of an interrupted test remain.
 const TTL: Duration = Duration::from_hours(1);
@@ -50,7 +50,7 @@ impl RedisStore {
     ///
     /// Fails with the reason why a request or a task would fail.
     pub async fn self_test(&self) -> Result<()> {
-        Box::pin(self.try_self_test()).await.map_err(|error| {
+        Box::pin(try_self_test(self)).await.map_err(|error| {
             if is_temporary(&error) {
                 return error;
             }
@@ -60,19 +60,21 @@ impl RedisStore {
             ))
         })
     }
+}
 
-    async fn try_self_test(&self) -> Result<()> {
-        self.probe_commands(Ack::Primary).await?;
-        self.probe_other_commands().await.map_err(to_store_error)?;
+async fn try_self_test(portal: &RedisStore) -> Result<()> {
+    portal.primaries.probe_commands(Ack::Primary).await?;
+    portal.primaries.probe_other_commands().await.map_err(to_store_error)?;
 
-        let test = SelfTest::new(self)?;
-        let result = test.run().await;
-        result.and(test.clean_up().await)?;
+    let test = SelfTest::new(portal)?;
+    let result = test.run().await;
+    result.and(test.clean_up().await)?;
 
-        // Replication comes last, so that a missing replica hides no other fault.
-        self.probe().await
-    }
+    // Replication comes last, so that a missing replica hides no other fault.
+    portal.probe().await
+}
 
+impl Primaries {
     /// Sends every primary the commands that `probe.lua` cannot run.
     async fn probe_other_commands(&self) -> FredResult<()> {
         // While the scripts are cached, nothing else would send `EVAL`.
@@ -111,15 +113,9 @@ struct SelfTest {
 
 impl SelfTest {
     fn new(portal: &RedisStore) -> Result<Self> {
-        let store = RedisStore {
-            router: portal.router.clone(),
-            names: KeyNames::new(&format!("{}self-test:{:016x}:", portal.names.prefix(), random()?)),
-            fence: Arc::default(),
-            wait_replicas: 0,
-            bookmark: Arc::new(Bookmark::new(0)),
-            settled_time: SettledTime::default(),
-            reservations: ReservationQueue::default(),
-        };
+        let names = KeyNames::new(&format!("{}self-test:{:016x}:", portal.names.prefix(), random()?));
+        let primaries = Primaries { router: portal.primaries.router.clone(), names, wait_replicas: 0 };
+        let store = RedisStore::new(primaries, Bookmark::new(0));
         // As in the portal, the fence is in another hash slot than the records.
         store.set_fence(&Key::new(PORTAL_SLOT, "fence"), VALUE.to_vec());
 
@@ -131,7 +127,7 @@ impl SelfTest {
     async fn run(&self) -> Result<()> {
         let Self { store, index, .. } = self;
         let keys = vec![store.names.commit_counter(), store.names.index(&index.slot, &index.index)];
-        store.run::<i64>(&scripts::SELF_TEST, keys, vec![arg(TTL.as_millis())]).await?;
+        store.primaries.run::<i64>(&scripts::SELF_TEST, keys, vec![arg(TTL.as_millis())]).await?;
 
         self.check_records().await?;
         self.check_reservations().await?;
@@ -159,8 +155,8 @@ impl SelfTest {
         let Self { store, key, .. } = self;
         let id = ReservationId(1);
 
-        store.acquire(id, vec![key.clone()]).await?;
-        store.try_release(id).await
+        store.primaries.acquire(id, vec![key.clone()]).await?;
+        store.primaries.try_release(id).await
     }
 
     async fn check_counters(&self) -> Result<()> {
@@ -237,7 +233,7 @@ impl SelfTest {
 
         let keys = &keys;
         let delete = |client: Client| async move { client.del(keys.clone()).await };
-        store.send(&keys[0], Ack::Primary, delete).await.map_err(to_store_error)
+        store.primaries.send(&keys[0], Ack::Primary, delete).await.map_err(to_store_error)
     }
 }
 

@@ -19,7 +19,8 @@ use tower_sessions::session_store::{self, Error};
 use tower_sessions_redis_store::RedisStore as RedisSessionStore;
 
 use super::errors::{parse_error, to_store_error};
-use super::{Ack, RedisStore, batched, span_millis};
+use super::primaries::{Ack, batched};
+use super::{RedisStore, span_millis};
 use crate::error::Result;
 
 /// Extra TTL added to session keys to tolerate clock skew between instances.
@@ -52,7 +53,7 @@ impl RedisSessionRecords {
                 result => Ok(result),
             }
         };
-        let reply = self.store.send(&key, ack, command).await.map_err(to_store_error)?;
+        let reply = self.store.primaries.send(&key, ack, command).await.map_err(to_store_error)?;
         reply.map_err(|error| StoreError::Unusable(error.to_string()))
     }
 
@@ -103,7 +104,7 @@ impl SessionRecords for RedisSessionRecords {
         let key = &id.to_string();
         let millis = span_millis(self.ttl(expires_at));
         let command = |client: super::client::Client| async move { client.pexpire::<(), _>(key, millis, None).await };
-        self.store.send(key, Ack::Primary, command).await.map_err(to_store_error)
+        self.store.primaries.send(key, Ack::Primary, command).await.map_err(to_store_error)
     }
 
     async fn get(&self, id: HashedSessionId) -> Result<Option<Vec<u8>>> {
@@ -116,7 +117,8 @@ impl SessionRecords for RedisSessionRecords {
     /// Sends `DEL` directly, because the library does not report whether the key existed.
     async fn remove(&self, id: HashedSessionId) -> Result<bool> {
         let key = &id.to_string();
-        let deleted = self.store.send(key, Ack::Replicas, |client| async move { client.del::<i64, _>(key).await });
+        let deleted =
+            self.store.primaries.send(key, Ack::Replicas, |client| async move { client.del::<i64, _>(key).await });
         Ok(deleted.await.map_err(to_store_error)? == 1)
     }
 }

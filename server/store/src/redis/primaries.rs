@@ -1,0 +1,101 @@
+//! Sends commands and scripts to the primaries, and waits for their replicas.
+
+use fred::interfaces::{KeysInterface as _, LuaInterface as _};
+use fred::prelude::{FredResult, FromValue, Value};
+use fred::types::scripts::Script;
+use futures::FutureExt as _;
+use futures::future::join;
+
+use super::client::Client;
+use super::errors::to_store_error;
+use super::keys::KeyNames;
+use super::replication::{Reads, await_replicas};
+use super::router::Router;
+use crate::error::Result;
+
+/// The Redis primaries of one store. Clones share the connections.
+#[derive(Clone, Debug)]
+pub(crate) struct Primaries {
+    pub(super) router: Router,
+    pub(super) names: KeyNames,
+    pub(super) wait_replicas: u32,
+}
+
+/// When a command counts as done.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Ack {
+    /// Once the primary has replied. For reads, and for what a failover may lose: counters, and log entries and jobs
+    /// outside of commits.
+    Primary,
+    /// Once `redis.wait_replicas` replicas have it too.
+    Replicas,
+}
+
+impl Primaries {
+    /// Sends one command to the primary that has `key`. Commands share the first connection, so that those of
+    /// concurrent requests are pipelined. Only those that wait for replicas, which blocks a connection, use the others.
+    pub(super) async fn send<T, F>(&self, key: &str, ack: Ack, command: impl Fn(Client) -> F) -> FredResult<T>
+    where
+        F: Future<Output = FredResult<T>>,
+    {
+        let command = &command;
+        let required = if ack == Ack::Replicas { self.wait_replicas } else { 0 };
+        self.router
+            .send(key.as_bytes(), |pool| async move {
+                let client = if required > 0 { pool.for_waiting(key) } else { &pool.clients()[0] };
+                // fred's futures have 7 kB each. Unless they are boxed, every caller copies them again.
+                let reply = Box::pin(command(client.clone())).await?;
+                Reads::record(&pool, key, &self.names, self.wait_replicas);
+                if required > 0 {
+                    Box::pin(await_replicas(client, required)).await?;
+                }
+                Ok(reply)
+            })
+            .await
+    }
+
+    /// Runs a script and converts its reply.
+    pub(super) async fn eval<R: FromValue>(
+        &self,
+        script: &Script,
+        keys: &[String],
+        args: &[Value],
+        ack: Ack,
+    ) -> FredResult<R> {
+        self.eval_raw(script, keys, args, ack).await?.convert()
+    }
+
+    /// Runs a script with `EVALSHA`, falling back to `EVAL` if it is not cached. Not generic, so that the binary has it
+    /// once rather than for each type of reply.
+    async fn eval_raw(&self, script: &Script, keys: &[String], args: &[Value], ack: Ack) -> FredResult<Value> {
+        let key = keys.first().map_or("", String::as_str);
+        let by_hash =
+            |client: Client| async move { client.evalsha(script.sha1().clone(), keys.to_vec(), args.to_vec()).await };
+        match self.send(key, ack, by_hash).await {
+            Err(error) if error.details().starts_with("NOSCRIPT") => {}
+            reply => return reply,
+        }
+        let by_text = |client: Client| async move {
+            client.eval(script.lua().cloned().unwrap_or_default(), keys.to_vec(), args.to_vec()).await
+        };
+        self.send(key, ack, by_text).await
+    }
+
+    pub(super) async fn run<R: FromValue>(&self, script: &Script, keys: Vec<String>, args: Vec<Value>) -> Result<R> {
+        self.eval(script, &keys, &args, Ack::Primary).await.map_err(to_store_error)
+    }
+
+    pub(super) async fn get(&self, key: &str) -> Result<Option<Vec<u8>>> {
+        let get = self.send(key, Ack::Primary, |client| async move { client.get(key).await });
+        batched(get).await.map_err(to_store_error)
+    }
+}
+
+/// Sends a read so that those of other ready requests can share its system call. fred sends every script on its own.
+///
+/// fred writes to the socket whenever its queue is empty, and tokio runs the task that was woken last first (the LIFO
+/// slot). Left alone, the connection's task would run right after each command was queued. Spawning an empty task moves
+/// it to the end of the run queue.
+pub(super) fn batched<F: Future>(command: F) -> impl Future<Output = F::Output> {
+    join(command, async { drop(tokio::spawn(async {})) }).map(|(reply, ())| reply)
+}
