@@ -195,7 +195,7 @@ impl OpenStore {
     pub async fn poll(&self, record: &Key, index: &IndexRange, now: Timestamp) -> Result<Poll, StoreError> {
         match &self.adapter {
             Adapter::Embedded(store) => Ok(Poll {
-                due_lanes: store.due_lanes(now).await?,
+                due_lanes: store.reader.due_lanes(now).await?,
                 revision: store.load(record, now).await?.map(|record| record.revision),
                 has_entries: !store.range(index, now).await?.is_empty(),
                 rollback: None,
@@ -232,7 +232,7 @@ impl OpenStore {
     /// Returns the number of the last commit with journaled changes. `None` for Redis, which has no journal.
     pub fn last_commit(&self) -> Option<u64> {
         match &self.adapter {
-            Adapter::Embedded(store) => store.last_commit(),
+            Adapter::Embedded(store) => store.reader.last_commit(),
             Adapter::Redis(_) => None,
         }
     }

@@ -269,10 +269,10 @@ impl Restore<'_> {
                     "a portal was started during the restore: stop it, and use --replace"
                 );
             } else if !self.args.no_save {
-                outln!(
-                    "the previous store is kept as {}",
-                    EmbeddedStore::preserve(dir, self.now).context(NOT_SAVED)?.display()
-                );
+                let current = EmbeddedStore::path_in(dir);
+                let kept = current.with_added_extension(format!("replaced-{}", self.now.as_millis()));
+                std::fs::hard_link(current, &kept).context(NOT_SAVED)?;
+                outln!("the previous store is kept as {}", kept.display());
             }
             std::fs::rename(EmbeddedStore::path_in(&staging.data_dir), EmbeddedStore::path_in(dir))?;
             File::open(dir)?.sync_all()?;

@@ -4,6 +4,7 @@ mod backend;
 mod file;
 mod operations;
 mod panics;
+mod reader;
 mod reservation;
 mod scan;
 mod tables;
@@ -24,14 +25,14 @@ use postern_core::port::{
 };
 use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
-use redb::ReadTransaction;
 
 use self::file::{DataFile, blocking};
 pub use self::panics::install_panic_hook;
+use self::reader::Reader;
 use self::reservation::CurrentReservation;
 use self::scan::EmbeddedScan;
 pub use self::tables::Change;
-use self::tables::{ENTRIES, LAST_COMMIT, LogRange, ROWS, ReadRows as _, RowValue, Tables, WindowTimes};
+use self::tables::{ENTRIES, LogRange, ROWS, ReadRows as _, Tables, WindowTimes};
 use self::writer::Writer;
 pub use self::writer::{ChangeLog, JoinOnDrop};
 use super::error::{IN_USE, OpenError, Result, report_quarantined_job, unavailable};
@@ -42,9 +43,6 @@ const FILE_NAME: &str = "postern.redb";
 /// Maximum number of expired rows deleted per transaction, to bound the latency of other writes.
 const SWEEP_BATCH: usize = 250;
 
-/// How many rows are read without switching to another thread.
-const MAX_INLINE_READS: usize = 4;
-
 /// The number of free bytes that the disk needs for the store to be healthy. The file grows in large steps.
 const MIN_FREE_BYTES: u64 = 16 << 20;
 
@@ -52,6 +50,7 @@ const MIN_FREE_BYTES: u64 = 16 << 20;
 pub struct EmbeddedStore {
     // Drop order matters: the writer thread must exit before the file is closed.
     writer: Writer,
+    pub(crate) reader: Reader,
     file: Arc<DataFile>,
     /// Whether a request has written since the last call of [`was_idle`](Self::was_idle).
     was_written: AtomicBool,
@@ -86,17 +85,6 @@ impl EmbeddedStore {
         }
     }
 
-    /// Creates a hard link to the file, so that it survives being replaced. Returns the path of the link.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the link cannot be created.
-    pub fn preserve(dir: &Path, now: Timestamp) -> std::io::Result<PathBuf> {
-        let preserved = dir.join(format!("{FILE_NAME}.replaced-{}", now.as_millis()));
-        std::fs::hard_link(Self::path_in(dir), &preserved)?;
-        Ok(preserved)
-    }
-
     /// Opens `postern.redb` in `dir`, creating the file with mode 0600 if necessary.
     ///
     /// # Errors
@@ -111,6 +99,7 @@ impl EmbeddedStore {
         let writer = Writer::start(file.clone()).map_err(|error| open_error(&error))?;
         Ok(Self {
             writer,
+            reader: Reader(file.clone()),
             file,
             was_written: AtomicBool::new(false),
             settled_time: SettledTime::default(),
@@ -122,11 +111,6 @@ impl EmbeddedStore {
     /// Closes a store that may be damaged, without writing to it. Leaks memory, so it is only for commands.
     pub fn abandon(self) {
         self.file.abandon();
-    }
-
-    /// Returns the latest journaled commit number, or `None` if it cannot be read.
-    pub(crate) fn last_commit(&self) -> Option<u64> {
-        self.file.read(|transaction| tables::read_number(transaction, LAST_COMMIT)).ok().flatten()
     }
 
     /// Registers `log` to receive all future changes. Only the first call has an effect.
@@ -159,7 +143,7 @@ impl EmbeddedStore {
     pub async fn flush(&self) -> Result<()> {
         let file = self.file.clone();
         if blocking(move || file.needs_flush()).await? {
-            self.sync().await?;
+            self.writer.sync().await?;
         }
         Ok(())
     }
@@ -170,11 +154,6 @@ impl EmbeddedStore {
         let path = self.file.path.with_extension(format!("probe-{random:x}"));
         let written = blocking(move || Ok(write_scratch_file(&path))).await?;
         written.map_err(|error| StoreError::Full(format!("the disk of the embedded store refuses writes: {error}")))
-    }
-
-    /// Makes an immediate write that has no meaning.
-    async fn sync(&self) -> Result<()> {
-        self.writer.run(|tables| tables.set_number("probe", 1)).await
     }
 
     /// Returns the unrecoverable error, if any, that prevents writes until a restart.
@@ -197,38 +176,6 @@ impl EmbeddedStore {
     /// Returns `true` if there were no writes since the previous call, other than deferred ones.
     pub(crate) fn was_idle(&self) -> bool {
         !self.was_written.swap(false, Ordering::Relaxed)
-    }
-
-    async fn read<T: Send + 'static>(
-        &self,
-        read: impl FnOnce(&ReadTransaction) -> tables::Result<T> + Send + 'static,
-    ) -> Result<T> {
-        let file = self.file.clone();
-        blocking(move || file.read(read)).await
-    }
-
-    /// Reads a few rows on the caller's thread: that touches a few pages, nearly always cached, and takes less time than
-    /// switching threads. It moves to the blocking pool for many, and while the file is being compacted or reopened.
-    async fn get_each<T: RowValue>(&self, keys: &[Key], now: Timestamp) -> Result<Vec<Option<T>>> {
-        let get = move |transaction: &ReadTransaction, keys: &[Key]| {
-            let rows = transaction.open_table(ROWS)?;
-            keys.iter().map(|key| rows.live(key, now)).collect()
-        };
-        if keys.len() <= MAX_INLINE_READS
-            && let Some(rows) = self.file.try_read(|transaction| get(transaction, keys))
-        {
-            return rows.map_err(|error| StoreError::from(&error));
-        }
-        let keys = keys.to_vec();
-        self.read(move |transaction| get(transaction, &keys)).await
-    }
-
-    async fn get<T: RowValue>(&self, key: &Key, now: Timestamp) -> Result<Option<T>> {
-        Ok(self.get_each(std::slice::from_ref(key), now).await?.pop().flatten())
-    }
-
-    pub(crate) async fn due_lanes(&self, now: Timestamp) -> Result<Vec<Lane>> {
-        self.read(move |transaction| tables::due_lanes(transaction, now)).await
     }
 
     /// Runs a write and marks the store as not idle.
@@ -295,16 +242,16 @@ impl Store for EmbeddedStore {
     }
 
     async fn load(&self, key: &Key, now: Timestamp) -> Result<Option<LoadedRecord>> {
-        self.get(key, now).await
+        self.reader.get(key, now).await
     }
 
     async fn load_each(&self, keys: &[Key], now: Timestamp) -> Result<Vec<Option<LoadedRecord>>> {
-        self.get_each(keys, now).await
+        self.reader.get_each(keys, now).await
     }
 
     async fn range(&self, range: &IndexRange, now: Timestamp) -> Result<Vec<(String, LoadedRecord)>> {
         let range = range.clone();
-        self.read(move |transaction| transaction.open_table(ROWS)?.page(&range, now)).await
+        self.reader.run(move |transaction| transaction.open_table(ROWS)?.page(&range, now)).await
     }
 
     async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome> {
@@ -369,7 +316,7 @@ impl Store for EmbeddedStore {
     }
 
     async fn throttle_state(&self, count: &Key, now: Timestamp) -> Result<ThrottleState> {
-        Ok(self.get(count, self.time_bounds(now).earliest).await?.unwrap_or(ThrottleState::NONE))
+        Ok(self.reader.get(count, self.time_bounds(now).earliest).await?.unwrap_or(ThrottleState::NONE))
     }
 
     async fn reset_attempts(&self, count: &Key) -> Result<()> {
@@ -385,7 +332,7 @@ impl Store for EmbeddedStore {
     }
 
     async fn full_until(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Option<Timestamp>> {
-        let times: WindowTimes = self.get(key, now).await?.unwrap_or_default();
+        let times: WindowTimes = self.reader.get(key, now).await?.unwrap_or_default();
         Ok(window.full_until(window.oldest_counted(&times), now))
     }
 
@@ -403,16 +350,17 @@ impl Store for EmbeddedStore {
 
     async fn recent_each(&self, logs: &[Key], limit: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>> {
         let logs = logs.to_vec();
-        self.read(move |transaction| {
-            let rows = transaction.open_table(ROWS)?;
-            let entries = transaction.open_table(ENTRIES)?;
-            let newest = |log| match rows.live::<LogRange>(log, now)? {
-                Some(_) => tables::read_entries(&entries, log, limit),
-                None => Ok(Vec::new()),
-            };
-            logs.iter().map(newest).collect()
-        })
-        .await
+        self.reader
+            .run(move |transaction| {
+                let rows = transaction.open_table(ROWS)?;
+                let entries = transaction.open_table(ENTRIES)?;
+                let newest = |log| match rows.live::<LogRange>(log, now)? {
+                    Some(_) => tables::read_entries(&entries, log, limit),
+                    None => Ok(Vec::new()),
+                };
+                logs.iter().map(newest).collect()
+            })
+            .await
     }
 
     async fn enqueue(&self, job: NewJob, _now: Timestamp) -> Result<()> {
@@ -454,7 +402,7 @@ impl Store for EmbeddedStore {
         }
         let file = self.file.clone();
         if blocking(move || file.recover()).await? {
-            self.sync().await?;
+            self.writer.sync().await?;
         }
         free_space(&self.file.path).and_then(low_space_message).map_or(Ok(()), |reason| Err(StoreError::Full(reason)))
     }
@@ -562,12 +510,12 @@ mod tests {
     async fn deferred_write_takes_no_commit_number() {
         let dir = tempfile::tempdir().expect("a directory");
         let store = EmbeddedStore::open(dir.path()).expect("a store");
-        let before = store.last_commit();
+        let before = store.reader.last_commit();
 
         put_deferred(&store, &Key::new("ada", "user")).await;
         store.flush().await.expect("a store");
 
-        assert_eq!(store.last_commit(), before);
+        assert_eq!(store.reader.last_commit(), before);
     }
 
     #[test]

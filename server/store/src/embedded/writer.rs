@@ -98,6 +98,11 @@ impl Writer {
         result.await.map_err(|_| stopped())?
     }
 
+    /// Makes an immediate write that has no meaning.
+    pub async fn sync(&self) -> Result<()> {
+        self.run(|tables| tables.set_number("probe", 1)).await
+    }
+
     pub fn has_exited(&self) -> bool {
         self.queue.is_closed()
     }
