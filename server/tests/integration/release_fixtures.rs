@@ -335,7 +335,7 @@ enum StoreKind {
 enum Source {
     /// A store that was kept or upgraded.
     Store,
-    /// A store of 0.1.0 that 0.2.0 has converted. Its grants have ended.
+    /// A store that began with 0.1.0. Its first upgrade has ended its grants.
     ConvertedStore,
     /// A backup. What a restore invalidates is in `docs/operate/restore.md`.
     Backup,
@@ -411,8 +411,8 @@ async fn store_of_every_release_signs_in_with_every_factor() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn store_that_0_2_0_has_converted_keeps_the_whole_organisation() {
-    let folder = fixture("0.2.0-converted");
+async fn store_that_0_4_0_has_upgraded_keeps_the_whole_organisation() {
+    let folder = fixture("0.4.0-upgraded");
     verify(Portal::with_store_of(&folder).await, &folder, Source::ConvertedStore).await;
 }
 
