@@ -16,7 +16,7 @@ use super::damage::{is_damaged, placeholders};
 use super::history::{Cause, Checkpoint, History, checkpoints_key, last_commit};
 use super::service::{Maintenance, NotReady};
 use super::tables;
-use super::version::{OpenError, Stamp, State, is_unconverted, version_key, write_version};
+use super::version::{OpenError, Stamp, State, is_too_old, version_key, write_version};
 
 /// Authenticates backups and journals by encrypting their hashes with the master key.
 #[derive(Clone)]
@@ -167,10 +167,10 @@ pub fn is_unique_key(key: &Key) -> bool {
 ///
 /// # Errors
 ///
-/// Fails if the store is from Postern 0.1.0.
+/// Fails if the store is too old to be upgraded.
 pub async fn undo_move(store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
-    if is_unconverted(store, now).await? {
-        return Err(OpenError::Unconverted);
+    if is_too_old(store, now).await? {
+        return Err(OpenError::TooOld);
     }
 
     let Some(found) = store.load(&version_key(), now).await? else { return Ok(()) };

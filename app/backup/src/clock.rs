@@ -3,15 +3,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_core::engine::records;
-use postern_core::model::Timestamp;
-use postern_core::port::{Content, Key, StoreError};
 use postern_core::rules::settling::Settling;
-use postern_core::seal::Sealer;
 use postern_identity::Backend;
-use postern_identity::audit::{self, AuditLog};
+use postern_identity::audit::AuditLog;
 
-use super::scratch::{ValueKind, Values};
 use super::tables;
 
 /// How often the settled time is saved while the clock agrees with it. Short enough for a restart not to be a jump.
@@ -19,9 +14,6 @@ const SAVE_INTERVAL: Duration = Duration::from_mins(10);
 
 /// How long after its start a process first saves it.
 const FIRST_SAVE_DELAY: Duration = Duration::from_mins(1);
-
-/// A clock that is further than this ahead of the data is not believed.
-const MAX_DOWNTIME: Duration = Duration::from_hours(30 * 24);
 
 /// Advances the settled time. Each instance judges its own clock, and reads the stored time only at its start.
 pub struct Timekeeper {
@@ -74,23 +66,4 @@ impl Timekeeper {
             }
         }
     }
-}
-
-/// Returns whether [`plausible_time`] reads this key.
-pub(super) fn tells_time(key: &Key) -> bool {
-    *key == *tables::clock() || *key == audit::initial_key()
-}
-
-/// Returns `now`, or the time that `values` have reached if `now` is before it or implausibly long after it. That time
-/// has the same sources as in [`Timekeeper::load`].
-pub(super) fn plausible_time(values: &Values, sealer: &Sealer, now: Timestamp) -> Result<Timestamp, StoreError> {
-    let key = tables::clock();
-    let settled = match values.get(&key, ValueKind::Record)? {
-        Some(Content::Record(record, _)) => records::open(sealer, &key, &record.value).ok().map(Settling::time),
-        _ => None,
-    };
-    let head = values.get(&audit::initial_key(), ValueKind::Record)?;
-
-    let reached = settled.or_else(|| audit::last_event_in(&head?, sealer));
-    Ok(reached.filter(|reached| !now.is_within(*reached, MAX_DOWNTIME)).unwrap_or(now))
 }

@@ -2,8 +2,7 @@
 //! email codes, and may know the second factors of the sample company.
 //!
 //! A store gets at most one of two markers, and keeps it: the demo's when the sample company is created or the demo is
-//! shared, and the portal's when a real portal or one of its commands first opens it, or when it is converted from
-//! version 0.1.0.
+//! shared, and the portal's when a real portal or one of its commands first opens it.
 
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::Timestamp;

@@ -36,7 +36,9 @@ pub use history::{Cause, Checkpoint, Divergence, History, MAX_COMMIT_DISTANCE, P
 pub use key_hosts::KeyHosts;
 pub use loss::accept_loss;
 pub use master_keys::{OLD_KEY_GRACE_PERIOD, check_key_ids, required_key_ids};
-pub use migrations::{Dataset, MIGRATIONS, Migration, STORE_VERSION, Step, pending_migrations};
+pub use migrations::{
+    Dataset, INTERMEDIATE_RELEASE, MIGRATIONS, Migration, OLDEST_STORE_VERSION, STORE_VERSION, Step, pending_migrations,
+};
 pub use offline_backup::OfflineBackup;
 pub use open::{StoreIdentity, StoreState, check, open_store, seal_canary};
 pub use restore::{RestorePlan, RestoreReport, Restorer, Snapshot};
@@ -45,4 +47,4 @@ pub use scratch::{Scratch, ValueKind, Values};
 pub use service::{EMPTIED_ADVICE, Maintenance, NotReady};
 pub use tables::{AcmeAccount, IssuedCertificate};
 pub use upgrade::Upgrade;
-pub use version::{OpenError, STORE_VERSION_OF_0_1_0, current_stamp, is_outdated, is_unconverted, version_key};
+pub use version::{OpenError, current_stamp, is_outdated, is_too_old, version_key};

@@ -32,7 +32,7 @@ impl OfflineBackup<'_> {
             _ => String::new(),
         };
 
-        // A store of 0.2.0 has no settled time.
+        // A store has no settled time until a portal has served it.
         if let Ok(Some(record)) = store.load(&clock(), now).await
             && let Ok(settling) = records::open::<Settling>(&sealer.sealer, &clock(), &record.value)
         {

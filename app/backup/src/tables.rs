@@ -66,7 +66,7 @@ pub(super) fn demo_marker() -> RecordKey<()> {
     RecordKey::new(Key::identity_slot("demo"), "demo-marker", KIB)
 }
 
-/// Exists if a portal other than the demo has opened the store, or if its contents come from version 0.1.0.
+/// Exists if a portal other than the demo has opened the store.
 pub(super) fn portal_marker() -> RecordKey<()> {
     RecordKey::new(Key::identity_slot("demo"), "portal-marker", KIB)
 }

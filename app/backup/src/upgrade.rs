@@ -112,7 +112,7 @@ impl<'a> Upgrade<'a> {
             let records = scratch.values();
             let originals = scratch.values();
             self.load(migration, &records, &originals).await?;
-            migration.apply(&records, &self.sealer, &*self.entropy, self.now)?;
+            migration.apply(&records, &self.sealer, &*self.entropy)?;
 
             // Derived records have no migrations.
             self.store.put(rebuild_marker(), Vec::new(), None, self.now).await?;

@@ -1,16 +1,10 @@
 //! The store's version stamp, and errors from opening a store.
 
 use postern_core::model::Timestamp;
-use postern_core::port::{IndexRange, Key, Order, Store, StoreError};
+use postern_core::port::{Key, Store, StoreError};
 use postern_identity::portal_key;
 
-use super::migrations::{STORE_VERSION, pending_migrations};
-
-/// The version that Postern 0.2.0 wrote, which left it out of the stamp of a closed store.
-const STORE_VERSION_OF_0_2_0: u32 = 7;
-
-/// The version that Postern 0.1.0 wrote, and that only Postern 0.2.0 converts.
-pub const STORE_VERSION_OF_0_1_0: u32 = 5;
+use super::migrations::{INTERMEDIATE_RELEASE, OLDEST_STORE_VERSION, STORE_VERSION};
 
 /// Error returned when the portal cannot be opened.
 #[derive(Debug, thiserror::Error)]
@@ -35,10 +29,8 @@ pub enum OpenError {
         "the store is from an earlier version of Postern, or its upgrade is unfinished: stop all instances, and run `postern upgrade`"
     )]
     NeedsUpgrade,
-    #[error(
-        "the store is from Postern 0.1.0, and was left unchanged: install Postern 0.2.0, complete `upgrade` with it, and then install this version again"
-    )]
-    Unconverted,
+    #[error("the store is too old, and was left unchanged: complete its upgrade with {INTERMEDIATE_RELEASE}")]
+    TooOld,
     #[error(
         "the store was moved with `backup --move` and is disabled. If that backup will not be restored, run `postern restore --undo-move`"
     )]
@@ -58,7 +50,7 @@ pub enum OpenError {
     )]
     UsedByDemo,
     #[error(
-        "Postern would run as a demo, which lets anybody administer it, but the store is that of a real portal: set smtp.url (check --config) and use `serve`, or run `postern demo --data-dir demo-data --redis-prefix demo:`. Every store from 0.1.0 counts as that of a real portal"
+        "Postern would run as a demo, which lets anybody administer it, but the store is that of a real portal: set smtp.url (check --config) and use `serve`, or run `postern demo --data-dir demo-data --redis-prefix demo:`"
     )]
     UsedByPortal,
 }
@@ -74,7 +66,7 @@ pub(super) enum State {
     Upgrading,
 }
 
-/// The version and the state of a store, which is stored as text: `8`, or `moved 8`.
+/// The version and the state of a store, which is stored as text: `9`, or `moved 9`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Stamp {
     pub version: u32,
@@ -88,8 +80,6 @@ impl Stamp {
             Some(("moved", version)) => (State::Moved, version.parse()),
             Some(("restoring", version)) => (State::Restoring, version.parse()),
             Some(("upgrading", version)) => (State::Upgrading, version.parse()),
-            None if text == "moved" => (State::Moved, Ok(STORE_VERSION_OF_0_2_0)),
-            None if text == "restoring" => (State::Restoring, Ok(STORE_VERSION_OF_0_2_0)),
             _ => (State::Open, text.parse()),
         };
         Some(Self { version: version.ok()?, state })
@@ -126,26 +116,23 @@ pub fn current_stamp() -> Vec<u8> {
     Stamp { version: STORE_VERSION, state: State::Open }.to_bytes()
 }
 
-/// Sentinel version stamps of Postern 0.2.0 while it converts a store.
-const CONVERTING: [&str; 2] = ["upgrading", "upgrading: cleanup"];
-
 /// Checks that the store is empty or has the layout that this binary writes.
 ///
 /// # Errors
 ///
 /// Fails if the store is unavailable, has another version, was moved or is being restored.
 pub(super) async fn check_layout(store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
-    if is_unconverted(store, now).await? {
-        return Err(OpenError::Unconverted);
-    }
-
     let stamp = store.load(&version_key(), now).await?;
     stamp.map_or(Ok(()), |stamp| check_version(&stamp.value))
 }
 
 /// Accepts only the version stamp that this binary writes.
 pub(super) fn check_version(bytes: &[u8]) -> Result<(), OpenError> {
-    let stamp = Stamp::parse(bytes).filter(|stamp| !stamp.is_newer() && pending_migrations(stamp.version).is_some());
+    if is_too_old_stamp(bytes) {
+        return Err(OpenError::TooOld);
+    }
+
+    let stamp = Stamp::parse(bytes).filter(|stamp| !stamp.is_newer());
     let stamp = stamp.ok_or_else(|| OpenError::UnsupportedVersion(String::from_utf8_lossy(bytes).into_owned()))?;
 
     match stamp.state {
@@ -161,24 +148,17 @@ pub async fn is_outdated(store: &dyn Store, now: Timestamp) -> Result<bool, Stor
     Ok(Stamp::load(store, now).await?.is_some_and(|stamp| stamp.version < STORE_VERSION))
 }
 
-/// Returns whether the store has data of Postern 0.1.0 that Postern 0.2.0 has not finished converting.
-pub async fn is_unconverted(store: &dyn Store, now: Timestamp) -> Result<bool, StoreError> {
-    let Some(stamp) = store.load(&version_key(), now).await? else { return Ok(false) };
-
-    match &*String::from_utf8_lossy(&stamp.value) {
-        // These stamps do not tell the version, so look for the accounts or the audit log of 0.1.0.
-        "moved" | "restoring" => {
-            Ok(!store.slots("holder", now).await?.is_empty() || !store.slots("audit-head", now).await?.is_empty())
-        }
-        stamp if stamp.parse() == Ok(STORE_VERSION_OF_0_1_0) || CONVERTING.contains(&stamp) => Ok(true),
-        _ => Ok(!store.range(&unconverted_audit_events(), now).await?.is_empty()),
-    }
+/// Returns whether the store is older than the oldest migration. That includes an unfinished upgrade to 0.4.0.
+pub async fn is_too_old(store: &dyn Store, now: Timestamp) -> Result<bool, StoreError> {
+    Ok(store.load(&version_key(), now).await?.is_some_and(|stamp| is_too_old_stamp(&stamp.value)))
 }
 
-/// The audit events that a conversion has yet to move. It does so last, when the store already has the new version.
-fn unconverted_audit_events() -> IndexRange {
-    let index = "old-audit-events".to_owned();
-    IndexRange { slot: Key::identity_slot("upgrade"), index, order: Order::Ascending, after: None, limit: 1 }
+fn is_too_old_stamp(bytes: &[u8]) -> bool {
+    match Stamp::parse(bytes) {
+        Some(stamp) => stamp.version < OLDEST_STORE_VERSION,
+        // The first releases closed a store without naming its version. Anything else is damage.
+        None => matches!(bytes, b"moved" | b"restoring" | b"upgrading" | b"upgrading: cleanup"),
+    }
 }
 
 pub(super) async fn write_version(store: &dyn Store, state: State, now: Timestamp) -> Result<(), StoreError> {

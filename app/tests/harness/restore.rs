@@ -5,14 +5,12 @@ use std::sync::Arc;
 
 use futures::TryStreamExt as _;
 use postern_app::Services;
-use postern_backup::{BackupSealer, MIGRATIONS, RestoreReport, Restorer, Scratch, Snapshot, Upgrade, version_key};
+use postern_backup::{BackupSealer, RestoreReport, Restorer, Scratch, Snapshot};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Key, Store, StoreError, StoredValue};
 use postern_sign_in::factors;
 use postern_testing::SeededEntropy;
 use postern_vault::VaultRepository;
-
-use super::{TestApp, masters};
 
 /// A backup in memory, which a test can change and restore repeatedly.
 #[derive(Clone, Debug)]
@@ -71,21 +69,5 @@ pub async fn restore_over(store: &dyn Store, backup: &Backup, now: Timestamp) ->
         Some(problem) => Err(StoreError::WrongState(problem.clone())),
         None if plan.report.has_diverged => Err(StoreError::WrongState("the store has diverged".to_owned())),
         None => plan.write(store, |_, _| ()).await,
-    }
-}
-
-impl TestApp {
-    /// Runs all migrations on the store as it is, and what a start does after them.
-    pub async fn upgrade_from_0_2_0(&self) {
-        let now = self.now();
-        self.store.put(version_key(), MIGRATIONS[0].from.to_string().into(), None, now).await.expect("a store");
-
-        let entropy = Arc::new(SeededEntropy::new(9));
-        let found = Upgrade::find(&*self.store, MIGRATIONS, &masters(&[1]), None, entropy, now).await;
-        let mut upgrade = found.expect("a store").expect("an outdated store");
-        upgrade.begin().await.expect("a store");
-        upgrade.finish(&scratch()).await.expect("an upgrade");
-
-        self.portal.maintenance.rebuild_if_needed().await.expect("a store");
     }
 }

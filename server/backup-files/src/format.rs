@@ -12,6 +12,7 @@ use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read as _};
 use std::path::Path;
 
+use postern_backup::OLDEST_STORE_VERSION;
 use postern_core::model::Timestamp;
 use postern_core::port::StoredValue;
 use serde::{Deserialize, Serialize};
@@ -42,18 +43,23 @@ pub struct Header {
     /// Whether the backup was created by `postern backup --move`.
     pub is_move: bool,
     /// Orders the backups of a history, also on Redis and across restores: it is higher than the store's last number,
-    /// and than any at the destination. It is 0 in those of Postern 0.2.0.
+    /// and than any at the destination. A backup that is too old may lack it.
     #[serde(default)]
     pub number: u64,
     /// The store's settled time, if the clock disagreed with it. Then `created_at` may be wrong.
     #[serde(default)]
     pub settled_at: Option<Timestamp>,
-    /// The id of the backup's last checkpoint. Up to Postern 0.3.0, only its values tell that.
+    /// The id of the backup's last checkpoint. In an offline backup, only its values tell that.
     #[serde(default)]
     pub checkpoint: Option<u128>,
 }
 
 impl Header {
+    /// Returns whether the backup is older than the oldest migration. It is then neither restored nor pruned.
+    pub const fn is_too_old(&self) -> bool {
+        self.store_version < OLDEST_STORE_VERSION
+    }
+
     /// Returns the latest time at which the backup may have been made.
     pub fn latest_time(&self) -> Timestamp {
         self.settled_at.map_or(self.created_at, |settled_at| settled_at.max(self.created_at))
@@ -205,7 +211,7 @@ mod tests {
             let created_at = Timestamp::from_secs(days * 86_400);
             Self {
                 version: "1".to_owned(),
-                store_version: 2,
+                store_version: OLDEST_STORE_VERSION,
                 created: created_at.rfc3339(),
                 created_at,
                 identity: "ab".to_owned(),

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use postern_backup_files::{Decoder, Encoder, Header};
 use postern_core::engine::{RecordKey, records};
-use postern_core::model::{EnrolmentWindow, Secret, User};
+use postern_core::model::{Secret, User};
 use postern_core::port::{Content, StoredValue};
 use postern_core::seal::Sealer;
 use postern_identity::accounts::tables;
@@ -50,7 +50,7 @@ fn back_up(source: &Postern) -> (Header, Vec<StoredValue>) {
     (header, values)
 }
 
-/// Makes the account's next sign-in its first of the day, and gives the migration from 0.2.0 something to change.
+/// Makes the account's next sign-in its first of the day.
 fn age_account(StoredValue { key, content }: &mut StoredValue) {
     let Content::Record(record, _) = content else { panic!("an account is a record") };
     let sealer = Sealer::new(&[Secret::new(MASTER)]).expect("a key");
@@ -58,7 +58,6 @@ fn age_account(StoredValue { key, content }: &mut StoredValue) {
 
     let account = user.account.as_mut().expect("an account");
     account.last_sign_in = account.last_sign_in - Duration::from_hours(24);
-    account.enrolment_window = EnrolmentWindow::default();
 
     let key = RecordKey::of(key.clone(), User::MAX_BYTES);
     record.value = records::seal(&sealer, &key, &user, &SystemEntropy).expect("a record");

@@ -24,12 +24,7 @@ pub(crate) fn backup_dir(config: &Config) -> PathBuf {
     config.safety_copy_dir().join("before-upgrade")
 }
 
-const STRICTER_RULES: &str = "Some of what was allowed no longer is: read \"What gets stricter\" in CHANGELOG.md.";
-
-const CLOSED_BY_DEFAULT: &str = "Sign-up is now closed, because sign_up is not set. Existing accounts keep working, \
-    but asking a quorum for a code now needs one. \
-    To open the portal as before, set sign_up = \"open\". That also restores the defaults of features.walkthrough, \
-    features.vault, features.quorum, features.mfa_api, accounts.allow_address_change and accounts.allow_deletion.";
+const ADVICE: &str = "Some of what was allowed no longer is: read \"Upgrading\" in CHANGELOG.md.";
 
 /// A finished upgrade.
 pub struct UpgradeReport {
@@ -63,18 +58,9 @@ pub(crate) async fn run(portal: &dyn Portal, config: &Config, prints_json: bool)
         outln!("The store needs no upgrade.");
     }
     if is_upgraded && !prints_json {
-        outln!("{}", advice(config));
+        outln!("{ADVICE}");
     }
     Ok(())
-}
-
-/// Returns what gets stricter for this portal.
-fn advice(config: &Config) -> String {
-    if config.is_closed_by_default() {
-        format!("{CLOSED_BY_DEFAULT} {STRICTER_RULES}")
-    } else {
-        STRICTER_RULES.to_owned()
-    }
 }
 
 /// The portal would do this when it starts, but commands that run before then need the indexes too.
@@ -114,10 +100,10 @@ pub async fn upgrade_store(config: &Config, store: &dyn Store, now: Timestamp) -
     }
 
     upgrade.begin().await?;
-    // An instance may have started during the backup, and one of 0.2.0 would keep writing.
+    // An instance may have started during the backup.
     postern_store::check_no_instances(store).await.context("the upgrade is unfinished")?;
     upgrade.finish(&scratch).await.context("the upgrade is unfinished")?;
 
-    tracing::warn!(version = STORE_VERSION, advice = advice(config), "the store was upgraded");
+    tracing::warn!(version = STORE_VERSION, advice = ADVICE, "the store was upgraded");
     Ok(Some(UpgradeReport { backup }))
 }

@@ -41,7 +41,6 @@ use postern_platform::files::create_private_dir;
 
 use postern_core::model::Secret;
 use postern_core::port::Entropy;
-use postern_core::rules::SignUp;
 use postern_core::seal::{MasterBytes, PasswordHash};
 pub use postern_identity::settings::{ConfigErrors, Secrecy, Setting};
 use postern_identity::settings::{RawValues, Settings, Source, computed, list, optional, setting};
@@ -320,12 +319,6 @@ impl Config {
 
     pub fn is_demo(&self) -> bool {
         matches!(self.mail, Mail::Demo)
-    }
-
-    /// Returns whether sign-up is closed only because `sign_up` is not set. Up to 0.3.0, that left it open.
-    pub fn is_closed_by_default(&self) -> bool {
-        let is_default = self.raw.get("sign_up").is_none_or(|(_, source)| *source == Source::Default);
-        is_default && self.settings.sign_up == SignUp::Closed
     }
 
     pub fn certificate_files(&self) -> Option<&CertificateFiles> {

@@ -1,4 +1,4 @@
-//! Upgrades: the store and the backup of every release since 0.2.0 must still sign people in with every kind of factor.
+//! Upgrades: the store and the backup of every release since 0.4.0 must still sign people in with every kind of factor.
 //!
 //! `release_fixtures/` has one folder per release, and one more with a whole [`organisation`]. To add that of the
 //! current version, extend [`RELEASES`] and run
@@ -6,7 +6,7 @@
 //! Never change a released folder.
 
 mod organisation;
-mod unconverted;
+mod too_old;
 mod upgrade;
 
 use std::fs::{self, File};
@@ -29,7 +29,7 @@ use testkit::smtp::SmtpServer;
 use self::organisation::Organisation;
 
 /// The releases whose data this version must read.
-const RELEASES: [&str; 3] = ["0.2.0", "0.3.0", "0.4.0"];
+const RELEASES: [&str; 1] = ["0.4.0"];
 
 const ORIGIN: &str = "https://mfa.example.org";
 const REDIRECT_URI: &str = "https://wiki.example.org/callback";
@@ -58,7 +58,7 @@ struct Manifest {
     master_key: String,
     application: Application,
     jwks: Value,
-    /// The shared secret of a RADIUS client on 127.0.0.1. Version 0.1.0 has none.
+    /// The shared secret of a RADIUS client on 127.0.0.1. The upgraded store has none.
     #[serde(default)]
     radius_secret: Option<String>,
     accounts: Vec<Account>,

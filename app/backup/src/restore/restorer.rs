@@ -92,7 +92,7 @@ impl Restorer {
         {
             let mut user = records::open::<User>(&self.sealer, key, &record.value)?;
 
-            // An account from a backup of version 0.1.0 may still have an expiry.
+            // An account that dates from version 0.1.0 may still have an expiry.
             *expires_at = expires_at.filter(|_| user.account.is_none());
             user.sessions.clear();
             if let Some(account) = &mut user.account {

@@ -33,8 +33,8 @@ impl Snapshot {
     /// # Errors
     ///
     /// Fails if a step of a migration fails.
-    pub fn migrate(&self, pending: &[Migration], sealer: &BackupSealer, now: Timestamp) -> Result<(), InternalError> {
-        pending.iter().try_for_each(|migration| migration.apply(&self.values, &sealer.sealer, &*sealer.entropy, now))
+    pub fn migrate(&self, pending: &[Migration], sealer: &BackupSealer) -> Result<(), InternalError> {
+        pending.iter().try_for_each(|migration| migration.apply(&self.values, &sealer.sealer, &*sealer.entropy))
     }
 
     /// Replaces the vaults with those of an earlier snapshot. Vaults grant no access, so no revocation is undone.

@@ -137,19 +137,6 @@ impl<G> Application<G> {
         self.with(convert, connection)
     }
 
-    /// Returns whom the application admits, followed by the lists of those path rules that have their own.
-    pub fn member_lists_mut(&mut self) -> Vec<&mut Vec<Member<G>>> {
-        let mut lists = vec![&mut self.requirement.members];
-        if let Connection::ReverseProxy(proxy) = &mut self.connection {
-            for rule in &mut proxy.paths {
-                if let PathAccess::Restricted { members: Some(members), .. } = &mut rule.access {
-                    lists.push(members);
-                }
-            }
-        }
-        lists
-    }
-
     pub const fn openid(&self) -> Option<&OpenIdConnection> {
         if let Connection::OpenId(openid) = &self.connection { Some(openid) } else { None }
     }
@@ -284,8 +271,8 @@ impl Application {
         names
     }
 
-    /// Returns the groups that the application admits, but that its list omits. Up to 0.3.0, they were sent too.
-    pub fn unsent_groups(&self) -> BTreeSet<GroupName> {
+    /// Returns the groups that the application admits, but that its list omits.
+    pub(super) fn unsent_groups(&self) -> BTreeSet<GroupName> {
         self.admitted_groups().filter(|group| self.sent_groups.omits(group)).cloned().collect()
     }
 

@@ -58,11 +58,6 @@ pub fn application(id: &str) -> RecordKey<Application<GroupId>> {
     RecordKey::ordered(slot(), APPLICATIONS, id, 384 * KIB)
 }
 
-/// Returns whether a key is that of a stored application.
-pub fn is_application(key: &Key) -> bool {
-    key.index_position().is_some_and(|(index, _)| index == APPLICATIONS) && key.slot() == slot()
-}
-
 /// The first page of the stored applications.
 pub(super) fn applications() -> IndexRange {
     first_page(APPLICATIONS)
@@ -77,11 +72,6 @@ pub fn icon(id: &str) -> RecordKey<IconImage> {
 pub fn group(id: GroupId) -> RecordKey<Option<Group>> {
     // Room for a name, and a description of 200 characters.
     RecordKey::ordered(slot(), GROUPS, id, 2 * KIB)
-}
-
-/// Returns whether a key is that of a group.
-pub fn is_group(key: &Key) -> bool {
-    key.index_position().is_some_and(|(index, _)| index == GROUPS) && key.slot() == slot()
 }
 
 /// The first page of the groups.

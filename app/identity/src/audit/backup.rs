@@ -4,7 +4,6 @@
 use std::sync::Arc;
 
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, records};
-use postern_core::model::Timestamp;
 use postern_core::port::{Content, Entropy, Key, LoadedRecord, Order, StoredValue};
 use postern_core::seal::Sealer;
 
@@ -132,11 +131,6 @@ pub fn update_head(content: &mut Content, newer: &[StoredValue], sealer: &Sealer
     {
         record.value = sealed;
     }
-}
-
-/// Like [`AuditLog::last_event_at`](super::AuditLog::last_event_at), for the encrypted head of a log.
-pub fn last_event_in(head: &Content, sealer: &Sealer) -> Option<Timestamp> {
-    open::<Head>(sealer, &tables::head(), head)?.last_event_at()
 }
 
 fn open<T: serde::de::DeserializeOwned>(sealer: &Sealer, key: &Key, content: &Content) -> Option<T> {

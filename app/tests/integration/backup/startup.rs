@@ -99,17 +99,20 @@ async fn new_master_key_encrypts_but_old_key_is_required_until_rotation() {
 }
 
 #[tokio::test]
+async fn store_version_before_the_oldest_migration_fails_startup() {
+    for version in ["1", "4", "8"] {
+        let deployment = Deployment::default();
+        deployment.start_with(&[1]).await.expect("open");
+        deployment.put("version", version.as_bytes()).await;
+        assert!(matches!(deployment.start_with(&[1]).await.err(), Some(OpenError::TooOld)), "{version}");
+    }
+}
+
+#[tokio::test]
 async fn unsupported_store_version_fails_startup() {
-    for version in [
-        "1",
-        "4",
-        &*(STORE_VERSION + 1).to_string(),
-        &*format!("upgrading {STORE_VERSION}"),
-        "moved 99",
-        "two",
-        "",
-        "-1",
-    ] {
+    for version in
+        [&*(STORE_VERSION + 1).to_string(), &*format!("upgrading {STORE_VERSION}"), "moved 99", "two", "", "-1"]
+    {
         let deployment = Deployment::default();
         deployment.start_with(&[1]).await.expect("open");
         deployment.put("version", version.as_bytes()).await;

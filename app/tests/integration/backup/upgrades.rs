@@ -7,19 +7,15 @@ use std::sync::Arc;
 use futures::TryStreamExt as _;
 use postern_backup::{Dataset, MIGRATIONS, Migration, OpenError, STORE_VERSION, Step, Upgrade, version_key};
 use postern_core::engine::{InternalError, KIB, RecordKey, records};
-use postern_core::model::{EnrolmentWindow, LastAccesses, Secret, TimeZone, Timestamp, User};
+use postern_core::model::{Secret, Timestamp, User};
 use postern_core::port::{Key, PORTAL_SLOT, Store as _, StoredValue};
 use postern_core::rules::settling::Settling;
 use postern_core::seal::Sealer;
 use postern_identity::accounts::{address_of, tables};
-use postern_identity::applications;
 use postern_testing::{MemoryStore, SeededEntropy};
-use serde_json::json;
 
-use crate::admin::applications::setup::{fields, named, portal};
-use crate::harness::accounts::{DECADE, HOUR};
 use crate::harness::restore::scratch;
-use crate::harness::{ADA, ResultExt, TestApp, masters};
+use crate::harness::{ADA, TestApp, masters};
 
 /// Rules name an address, and then an account's slot. They also move to another key.
 const EXAMPLE: &[Migration] = &[Migration {
@@ -30,10 +26,6 @@ const EXAMPLE: &[Migration] = &[Migration {
         Step { uses: is_rule, apply: move_old_rule },
     ],
 }];
-
-/// Stores the day of the migration.
-const DATING: &[Migration] =
-    &[Migration { from: STORE_VERSION - 1, release: "0.0.0", steps: &[Step { uses: is_rule, apply: store_day }] }];
 
 const EXPIRES_AT: Timestamp = Timestamp::from_secs(4_000_000_000);
 
@@ -71,11 +63,6 @@ fn move_old_rule(data: &Dataset<'_>) -> Result<(), InternalError> {
     Ok(())
 }
 
-fn store_day(data: &Dataset<'_>) -> Result<(), InternalError> {
-    let day = TimeZone::UTC.iso_day(data.now);
-    data.put(&rule("day"), &day)
-}
-
 /// The rules by slot. A damaged one is `None`.
 type Rules = BTreeMap<String, Option<String>>;
 
@@ -111,62 +98,8 @@ async fn upgrade(store: &MemoryStore, now: Timestamp) -> Result<(), Box<dyn Erro
 }
 
 #[test]
-fn migrations_lead_from_0_2_0_to_this_version_without_a_gap() {
-    assert!(MIGRATIONS.iter().map(|migration| migration.from).eq(7..STORE_VERSION));
-}
-
-/// Stamps the store with an earlier version, and runs the real migrations.
-async fn upgrade_from(app: &TestApp, version: &str) {
-    app.store.put(version_key(), version.into(), None, app.now()).await.expect("a store");
-
-    let entropy = Arc::new(SeededEntropy::new(9));
-    let found = Upgrade::find(&*app.store, MIGRATIONS, &masters(&[1]), None, entropy, app.now()).await;
-    let mut upgrade = found.expect("a store").expect("an outdated store");
-    upgrade.begin().await.expect("a store");
-    upgrade.finish(&scratch()).await.expect("an upgrade");
-}
-
-#[tokio::test]
-async fn upgrade_from_0_3_0_lists_the_groups_that_were_sent_besides_the_list() {
-    let app = portal().await;
-    for group in ["staff", "it", "Admin", "owner", "union"] {
-        app.portal.admin.groups().create(&named(group)).await.done();
-    }
-    let settings = json!({
-        "recipe": { "id": "nextcloud", "url": "https://cloud.example.org" },
-        "who": ["group:staff", "group:it", "group:Admin", "group:owner"],
-        "send_groups": ["it=owner"],
-    });
-    let id = app.portal.admin.applications().register(&fields(settings)).await.done().id;
-
-    // The second run stands for one after a crash.
-    for _ in 0..2 {
-        upgrade_from(&app, "8").await;
-    }
-
-    let stored = app.portal.backend.records.load(&applications::tables::application(&id), app.now()).await;
-    let (application, _) = stored.expect("a store").expect("an application");
-    let names: Vec<_> = application.sent_groups.entries().iter().map(|entry| entry.name.as_str()).collect();
-    assert_eq!(names, ["owner", "staff"]);
-}
-
-#[tokio::test]
-async fn upgrade_from_0_2_0_opens_the_enrolment_window_and_begins_to_record_accesses() {
-    let app = TestApp::open().await;
-    let records = &app.portal.backend.records;
-    let key = tables::user(app.account(ADA).await.context.session.user);
-    let (mut user, _) = records.load(&key, app.now()).await.expect("a store").expect("a user");
-    user.account.as_mut().expect("an account").enrolment_window = EnrolmentWindow::default();
-    user.account.as_mut().expect("an account").last_accesses = LastAccesses::default();
-    records.put(&key, &user, None, app.now()).await.expect("a store");
-    app.advance(HOUR);
-
-    upgrade_from(&app, "7").await;
-
-    let (user, _) = records.load(&key, app.now()).await.expect("a store").expect("a user");
-    let account = user.account.expect("an account");
-    assert_eq!(account.last_accesses.complete_since(), Some(app.now()));
-    assert_eq!(account.enrolment_window, EnrolmentWindow::starting_at(app.now()));
+fn migrations_lead_from_0_4_0_to_this_version_without_a_gap() {
+    assert!(MIGRATIONS.iter().map(|migration| migration.from).eq(9..STORE_VERSION));
 }
 
 #[tokio::test]
@@ -234,11 +167,11 @@ async fn overtaken_upgrade_neither_backs_up_nor_migrates() {
     assert_eq!(rules(&app.store), before);
 }
 
-fn migrate_backup(backup: &[StoredValue], migration: &Migration, now: Timestamp) -> Vec<StoredValue> {
+fn migrate_backup(backup: &[StoredValue], migration: &Migration) -> Vec<StoredValue> {
     let sealer = Sealer::new(&masters(&[1])).expect("a master key");
     let values = scratch().values();
     values.extend(backup).expect("a database");
-    migration.apply(&values, &sealer, &SeededEntropy::new(9), now).expect("a migration");
+    migration.apply(&values, &sealer, &SeededEntropy::new(9)).expect("a migration");
     values.select(|_| true).flatten().collect()
 }
 
@@ -249,7 +182,7 @@ async fn backup_is_migrated_like_a_store() {
     let values = upgrade.backup().await.expect("a store").pages.try_concat().await.expect("a backup");
     let count = values.len();
 
-    let values = migrate_backup(&values, &EXAMPLE[0], app.now());
+    let values = migrate_backup(&values, &EXAMPLE[0]);
 
     assert_eq!(values.len(), count);
     let restored = MemoryStore::default();
@@ -257,52 +190,10 @@ async fn backup_is_migrated_like_a_store() {
     assert_eq!(rules(&restored), expected);
 }
 
-/// Checks the day that a migration stores, in the store and in its backup, if the data has reached the time `reached`.
-async fn assert_migrations_are_dated_from(app: &TestApp, reached: Timestamp) {
-    let snapshot = app.store.snapshot();
-    let keys = masters(&[1]);
-    let soon = reached + HOUR * 48;
-
-    for (clock, expected) in [(Timestamp::from_secs(4), reached), (reached + DECADE, reached), (soon, soon)] {
-        app.store.restore_snapshot(&snapshot);
-        let found = Upgrade::find(&*app.store, DATING, &keys, None, Arc::new(SeededEntropy::new(9)), clock).await;
-        let mut upgrade = found.expect("a store").expect("an outdated store");
-        let values = upgrade.backup().await.expect("a store").pages.try_concat().await.expect("a backup");
-
-        upgrade.begin().await.expect("a store");
-        upgrade.finish(&scratch()).await.expect("an upgrade");
-        assert_eq!(rules(&app.store)["day"], Some(TimeZone::UTC.iso_day(expected)), "upgrade at {clock}");
-
-        let values = migrate_backup(&values, &DATING[0], clock);
-        let target = MemoryStore::default();
-        target.import(values, reached).await.expect("a store");
-        assert_eq!(rules(&target)["day"], Some(TimeZone::UTC.iso_day(expected)), "restore at {clock}");
-    }
-}
-
-#[tokio::test]
-async fn migration_under_a_wrong_clock_is_dated_by_the_settled_time() {
-    let (app, _) = Box::pin(outdated()).await;
-    let settled = app.now() + HOUR * 24;
-    let clock = RecordKey::new(PORTAL_SLOT, "clock", KIB);
-    app.portal.audit.chain_pending().await.expect("a store");
-    app.portal.backend.records.put(&clock, &Settling::at(settled), None, app.now()).await.expect("a store");
-
-    Box::pin(assert_migrations_are_dated_from(&app, settled)).await;
-}
-
-#[tokio::test]
-async fn migration_without_a_settled_time_is_dated_by_the_audit_log() {
-    let (app, _) = Box::pin(outdated()).await;
-    app.portal.audit.chain_pending().await.expect("a store");
-
-    Box::pin(assert_migrations_are_dated_from(&app, app.now())).await;
-}
-
 #[tokio::test]
 async fn undoing_a_move_keeps_the_version_of_the_data() {
     let app = TestApp::open().await;
-    for (moved, reopened) in [("moved", "7"), ("moved 8", "8"), ("moved 99", "99")] {
+    for (moved, reopened) in [("moved 9", "9"), ("moved 99", "99")] {
         app.store.put(version_key(), moved.into(), None, app.now()).await.expect("a store");
 
         postern_backup::undo_move(&*app.store, app.now()).await.expect("a store");

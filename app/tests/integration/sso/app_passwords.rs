@@ -1,27 +1,22 @@
 //! App passwords, which let non-browser clients pass forward auth.
 
-use std::sync::Arc;
 use std::time::Duration;
 
-use postern_backup::{MIGRATIONS, Upgrade, version_key};
 use postern_core::engine::Result;
 use postern_core::factor::totp as app;
 use postern_core::model::{AppPasswordId, FactorLevel, Network, Refusal};
-use postern_core::port::Store as _;
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
 use postern_identity::Settings;
-use postern_identity::accounts::tables;
 use postern_identity::applications::{ApplicationFields, GateSettings};
 use postern_sso::gate::{
     AppPasswordRefusal, AppPasswordRequest, Gate, GateRefusal, GateRequest, Identity, UseCaseError,
 };
-use postern_testing::SeededEntropy;
 use serde_json::json;
 
 use crate::harness::accounts::{HOUR, MINUTE, STEP_UP_WINDOW, email_account, report, ticket, with_key, with_totp};
-use crate::harness::{ADA, ResultExt, TestApp, Visitor, masters};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 pub const WIKI: &str = "https://wiki.example.org/";
 const CODE_HOST_URL: &str = "https://code.example.org/";
@@ -398,29 +393,4 @@ async fn app_password_does_not_open_the_next_application_on_its_host() {
 
     assert_eq!(send(&app, GIT, &password).await, Err(AppPasswordRefusal::Wrong));
     send(&app, WIKI, &password).await.expect("its other application");
-}
-
-#[tokio::test]
-async fn upgrade_binds_an_app_password_of_0_2_0_to_its_application() {
-    let app = TestApp::open().await;
-    let (ada, _) = with_totp(&app).await;
-    add_git(&app).await;
-    let password = ada.create_password(&["git.example.org", "wiki.example.org"]).await;
-
-    let records = &app.portal.backend.records;
-    let key = tables::user(ada.context.session.user);
-    let (mut user, _) = records.load(&key, app.now()).await.expect("a store").expect("a user");
-    user.account.as_mut().expect("an account").app_passwords[0].applications.clear();
-    records.put(&key, &user, None, app.now()).await.expect("a store");
-    app.store.put(version_key(), MIGRATIONS[0].from.to_string().into(), None, app.now()).await.expect("a store");
-
-    let entropy = Arc::new(SeededEntropy::new(9));
-    let found = Upgrade::find(&*app.store, MIGRATIONS, &masters(&[1]), None, entropy, app.now()).await;
-    let mut upgrade = found.expect("a store").expect("an outdated store");
-    upgrade.begin().await.expect("a store");
-    upgrade.finish(&crate::harness::restore::scratch()).await.expect("a store");
-
-    for url in [GIT, WIKI] {
-        send(&app, url, &password).await.expect(url);
-    }
 }

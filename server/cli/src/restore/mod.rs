@@ -10,7 +10,7 @@ use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
 use itertools::Itertools as _;
 use postern_backup::{
-    OfflineBackup, OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_outdated, is_unconverted, undo_move,
+    OfflineBackup, OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_outdated, is_too_old, undo_move,
 };
 use postern_backup_files::{Bucket, is_journal, list_backups, parent_dir, write_offline_backup};
 use postern_config::Config;
@@ -142,9 +142,9 @@ impl Restore<'_> {
         let old_store = existing.filter(|_| !self.args.discard_newer);
         // The revocations in such a store cannot be read, and would be lost. The plan deals with a damaged store.
         if let Some(store) = old_store
-            && matches!(is_unconverted(store, self.now).await, Ok(true))
+            && matches!(is_too_old(store, self.now).await, Ok(true))
         {
-            bail!(OpenError::Unconverted);
+            bail!(OpenError::TooOld);
         }
 
         let spinner = progress::spinner("Verifying");

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use itertools::Itertools as _;
-use postern_backup::{BackupSealer, History, Restorer, STORE_VERSION_OF_0_1_0, Scratch, Snapshot, pending_migrations};
+use postern_backup::{BackupSealer, History, INTERMEDIATE_RELEASE, Restorer, Scratch, Snapshot, pending_migrations};
 use postern_backup_files::{
     Backup, Branch, Catalog, Header, Replay, ReplayError, ReplayOutcome, VerifyHash, is_journal, is_same_lineage,
     parent_dir,
@@ -185,10 +185,7 @@ impl Source {
 
     fn load(&self, backup: &Backup, at: Option<Timestamp>) -> Result<Loaded> {
         let header = &backup.header;
-        ensure!(
-            header.store_version != STORE_VERSION_OF_0_1_0,
-            "it is from Postern 0.1.0: restore it with Postern 0.2.0, and then install this version again"
-        );
+        ensure!(!header.is_too_old(), "it is too old: restore it with {INTERMEDIATE_RELEASE}, and then upgrade");
         let Some(pending) = pending_migrations(header.store_version) else {
             bail!("it needs Postern {}", header.version)
         };
@@ -196,7 +193,7 @@ impl Source {
         let loaded =
             self.loader.load(backup, &self.history, at, &|hash, sealed| self.sealer.is_authentic(hash, sealed))?;
         let _spinner = progress::spinner("Migrating");
-        loaded.snapshot.migrate(pending, &self.sealer, self.loader.now)?;
+        loaded.snapshot.migrate(pending, &self.sealer)?;
         Ok(loaded)
     }
 }

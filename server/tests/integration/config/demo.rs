@@ -70,7 +70,7 @@ fn sign_up_defaults_to_open_only_in_a_demo_or_on_this_machine() {
     ] {
         let settings = [&local[..], &[exposure]].concat();
         let portal = load(&settings).expect("valid settings");
-        assert!(portal.is_closed_by_default() && !portal.settings.allow_deletion, "{exposure:?}");
+        assert!(portal.settings.sign_up == SignUp::Closed && !portal.settings.allow_deletion, "{exposure:?}");
         assert_eq!(portal.settings.features.walkthrough, Availability::Accounts);
         assert_eq!(portal.front, FrontPage::SignIn);
 

@@ -5,16 +5,39 @@ use std::path::{Path, PathBuf};
 
 use postern_backup::version_key;
 use postern_backup_files::Backup;
-use postern_core::port::Key;
+use postern_core::model::Timestamp;
+use postern_core::port::{Key, Scope, StoredValue};
 
-use super::unconverted::{NOW, RESTORE_OVER_STORE, contents, put};
-use super::{BACKUP_FILE, CREATED_AT, Portal, RELEASES, Source, StoreKind, fixture, verify};
+use super::{BACKUP_FILE, CREATED_AT, Portal, RELEASES, Source, StoreKind, UPGRADED_AT, fixture, verify};
+
+const NOW: Timestamp = Timestamp::from_secs(UPGRADED_AT.cast_signed());
+
+pub(super) const RESTORE_OVER_STORE: &[&str] = &["restore", "--replace", BACKUP_FILE];
+
+/// Returns all values in the portal's store, ordered by key.
+async fn contents(portal: &Portal) -> Vec<StoredValue> {
+    let store = portal.process.store().await;
+    let mut scan = store.scan(Scope::Everything, NOW).await.expect("a store");
+    let mut values = Vec::new();
+    while let Some(page) = scan.next().await.expect("a store") {
+        values.extend(page);
+    }
+
+    values.sort_by(|a, b| a.key.cmp(&b.key));
+    values.dedup();
+    values
+}
+
+pub(super) async fn put(portal: &Portal, key: Key, value: &str) {
+    let store = portal.process.store().await;
+    store.put(key, value.into(), None, NOW).await.expect("a store");
+}
 
 fn backup_dir(portal: &Portal) -> PathBuf {
     portal.process.data_dir().join("before-upgrade")
 }
 
-async fn assert_refused_unchanged(portal: &Portal, args: &[&str], reason: &str) {
+pub(super) async fn assert_refused_unchanged(portal: &Portal, args: &[&str], reason: &str) {
     let before = contents(portal).await;
 
     let output = portal.process.command(args).output().expect("the binary is built");
@@ -26,26 +49,26 @@ async fn assert_refused_unchanged(portal: &Portal, args: &[&str], reason: &str) 
 
 #[tokio::test(flavor = "multi_thread")]
 async fn serve_makes_one_backup_in_the_old_version_even_if_it_is_interrupted() {
-    let mut portal = Portal::with_store_of(&fixture("0.2.0")).await;
+    let mut portal = Portal::with_store_of(&fixture("0.4.0")).await;
     fs::create_dir(backup_dir(&portal)).expect("a writable directory");
     fs::write(backup_dir(&portal).join("postern-killed.backup.part"), "").expect("a writable directory");
 
     portal.process.start_again();
     portal.process.kill();
-    put(&portal, version_key(), "upgrading 7").await;
+    put(&portal, version_key(), "upgrading 9").await;
     portal.process.start_again();
     portal.process.kill();
 
     let files = fs::read_dir(backup_dir(&portal)).expect("a directory");
     let headers = files.map(|file| Backup::open(&file.expect("an entry").path()).expect("a backup").header);
-    assert_eq!(headers.map(|header| header.store_version).collect::<Vec<_>>(), [7]);
+    assert_eq!(headers.map(|header| header.store_version).collect::<Vec<_>>(), [9]);
     assert!(String::from_utf8_lossy(&portal.run(&["restore", "--check", "before-upgrade"])).contains("Accounts: 8."));
     assert_eq!(portal.run_json(&["upgrade"])["upgraded"], false);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn access_review_is_complete_after_an_upgrade_that_did_not_rebuild_the_indexes() {
-    let portal = Portal::with_store_of(&fixture("0.2.0")).await;
+    let portal = Portal::with_store_of(&fixture("0.4.0")).await;
     let store = portal.process.store().await;
     let upgraded = postern_cli::upgrade_store(&portal.process.config(), &*store, NOW).await;
     assert!(upgraded.expect("an upgrade").is_some());
@@ -74,7 +97,7 @@ async fn backup_before_an_upgrade_is_readable_with_the_short_lived_records_of_ev
 
 #[tokio::test(flavor = "multi_thread")]
 async fn store_is_not_upgraded_without_a_backup_or_with_the_wrong_key() {
-    let mut portal = Portal::with_store_of(&fixture("0.2.0")).await;
+    let mut portal = Portal::with_store_of(&fixture("0.4.0")).await;
 
     fs::write(backup_dir(&portal), "not a directory").expect("a writable directory");
     assert_refused_unchanged(&portal, &["serve"], "cannot be backed up").await;
@@ -85,7 +108,7 @@ async fn store_is_not_upgraded_without_a_backup_or_with_the_wrong_key() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn check_config_accepts_an_embedded_store_that_the_start_upgrades() {
-    let portal = Portal::with_store_of(&fixture("0.3.0")).await;
+    let portal = Portal::with_store_of(&fixture("0.4.0")).await;
     let before = contents(&portal).await;
 
     let output = portal.process.command(&["check-config", "--connect"]).output().expect("the binary is built");
@@ -96,7 +119,7 @@ async fn check_config_accepts_an_embedded_store_that_the_start_upgrades() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn check_config_fails_if_the_upgrade_cannot_write_its_files() {
-    let mut portal = Portal::with_store_of(&fixture("0.3.0")).await;
+    let mut portal = Portal::with_store_of(&fixture("0.4.0")).await;
     let check = |portal: &Portal| {
         let output = portal.process.command(&["check-config", "--connect"]).output().expect("the binary is built");
         assert!(!output.status.success(), "{output:?}");
@@ -112,37 +135,22 @@ async fn check_config_fails_if_the_upgrade_cannot_write_its_files() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn restore_merges_with_a_store_only_after_its_upgrade() {
-    let portal = Portal::with_store_of(&fixture("0.2.0")).await;
-    portal.unpack(&fixture("0.2.0"), BACKUP_FILE);
+    let portal = Portal::with_store_of(&fixture("0.4.0")).await;
+    portal.unpack(&fixture("0.4.0"), BACKUP_FILE);
     assert_refused_unchanged(&portal, RESTORE_OVER_STORE, " upgrade`").await;
 
-    assert!(String::from_utf8_lossy(&portal.run(&["upgrade"])).contains("What gets stricter"));
+    assert!(String::from_utf8_lossy(&portal.run(&["upgrade"])).contains("CHANGELOG.md"));
 
     assert!(String::from_utf8_lossy(&portal.run(RESTORE_OVER_STORE)).contains("in the newer store: 8"));
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn access_review_works_between_the_upgrade_and_the_first_start() {
-    let portal = Portal::with_store_of(&fixture("0.2.0")).await;
+    let portal = Portal::with_store_of(&fixture("0.4.0")).await;
 
     portal.run(&["upgrade"]);
 
     assert!(String::from_utf8_lossy(&portal.run(&["apps", "access"])).contains("@example."));
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn upgrade_names_the_setting_that_opens_a_portal_which_relied_on_open_sign_up() {
-    for (sign_up, is_named) in [("", true), ("closed", false)] {
-        let mut portal = Portal::with_store_of(&fixture("0.3.0")).await;
-        portal.process.set("POSTERN_TRUSTED_PROXIES", "127.0.0.1");
-        portal.process.set("POSTERN_SIGN_UP", sign_up);
-
-        let output = portal.process.command(&["upgrade"]).output().expect("the binary is built");
-
-        let message = String::from_utf8_lossy(&output.stdout);
-        assert!(message.starts_with("Upgraded."), "{output:?}");
-        assert_eq!(message.contains("set sign_up = \"open\""), is_named, "{message}");
-    }
 }
 
 mod slow {
@@ -166,7 +174,7 @@ mod slow {
 
     #[tokio::test(flavor = "multi_thread")]
     async fn redis_is_upgraded_only_by_the_command_and_without_instances() {
-        let portal = redis_with_store_of(&fixture("0.2.0")).await;
+        let portal = redis_with_store_of(&fixture("0.4.0")).await;
         let store = portal.process.store().await;
         assert_refused_unchanged(&portal, &["serve"], " upgrade`").await;
 

@@ -1,8 +1,6 @@
 //! A stored rule admits a person, and not whoever has their address.
 
 use postern_admin::ApplicationRefusal;
-use postern_core::model::GroupId;
-use postern_identity::applications::{Source, tables};
 use serde_json::json;
 
 use super::setup::{ADMITTED, CAROL, NOT_LISTED, WIKI, add, change_wiki, fields, member, open, portal};
@@ -30,25 +28,6 @@ async fn address_without_an_account_is_refused() {
     let refusal = add(&portal().await, json!({ "who": [CAROL] })).await.refusal();
 
     assert_eq!(refusal, ApplicationRefusal::UnknownAddress(CAROL.to_owned()));
-}
-
-#[tokio::test]
-async fn upgrade_replaces_addresses_with_their_accounts_and_drops_the_others() {
-    let app = portal().await;
-    let carol = format!("account:{}", member(&app, CAROL, &[]).await.context.session.user);
-    let wiki = |who: &[&str]| {
-        let paths = json!([{ "path": "/admin", "who": who }]);
-        let settings = fields(json!({ "name": "Wiki", "hosts": ["wiki.example.org"], "who": who, "paths": paths }));
-        settings.create("wiki".to_owned(), Source::Store, None).expect("settings").map_groups(&|_| None::<GroupId>)
-    };
-    let key = tables::application("wiki");
-    let records = &app.portal.backend.records;
-    records.put(&key, &wiki(&[CAROL, BOB, "@example.com"]), None, app.now()).await.expect("a store");
-
-    app.upgrade_from_0_2_0().await;
-
-    let (stored, _) = records.load(&key, app.now()).await.expect("a store").expect("the application");
-    assert_eq!(stored, wiki(&[&carol, "@example.com"]));
 }
 
 #[tokio::test]

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use postern_admin::DirectoryRequest;
 use postern_directory::{Entry, EntryProblemKind};
-use postern_identity::accounts::tables;
 use postern_testing::MemoryStore;
 
 use super::setup::{Client, Outcome, STEP};
@@ -212,20 +211,4 @@ async fn restore_keeps_login_names() {
     for name in ["ajones", "jones@corp.example.org"] {
         assert!(passes(&ssh.via(&restored), name, &anna).await, "{name}");
     }
-}
-
-#[tokio::test]
-async fn upgrade_keeps_the_logins_of_linked_accounts_without_a_confirmation() {
-    let (ssh, _, anna) = company().await;
-    let app = &ssh.app;
-    let records = &app.portal.backend.records;
-    let key = tables::user(app.portal.admin.inspection().account(&ANNA).await.done().id.parse().expect("an id"));
-    let (mut user, _) = records.load(&key, app.now()).await.expect("a store").expect("Anna");
-    user.account.as_mut().and_then(|account| account.directory.as_mut()).expect("a link").login_name = None;
-    records.put(&key, &user, None, app.now()).await.expect("a store");
-
-    app.upgrade_from_0_2_0().await;
-
-    assert!(passes(&ssh, "asmith", &anna).await);
-    assert_eq!(app.sync_directory().await.digest, None);
 }
