@@ -37,7 +37,7 @@ impl Backup {
         self.header.identity == identity && self.end.is_none_or(|end| history.contains(end))
     }
 
-    /// Returns the unverified history and the date of a backup. Up to Postern 0.3.0, that takes reading most of it.
+    /// Returns the unverified history and the date of a backup. For an offline one, that takes reading most of it.
     pub(crate) fn read_history(path: &Path) -> Option<(History, Timestamp)> {
         let (mut decoder, header) = Decoder::open(path).ok()?;
         let key = checkpoints_key();

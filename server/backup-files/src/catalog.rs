@@ -6,8 +6,6 @@ use std::path::{Path, PathBuf};
 
 use postern_backup::{BackupSealer, History, Point};
 use postern_core::model::Timestamp;
-use postern_core::port::Clock as _;
-use postern_platform::SystemClock;
 
 use super::backup::Backup;
 use super::files::{is_journal, is_same_lineage, list_backups};
@@ -54,15 +52,14 @@ impl Catalog {
         Ok(catalog)
     }
 
-    /// Also lists the journal, and searches backups of `min_store_version` or later for a checkpoint that their header
-    /// lacks, which is slow.
+    /// Also lists the journal, and searches offline backups for the checkpoint that their header lacks, which is slow.
     ///
     /// # Errors
     ///
     /// Fails if the directory cannot be read.
-    pub fn read(dir: &Path, sealer: &BackupSealer, min_store_version: u32) -> io::Result<Self> {
+    pub fn read(dir: &Path, sealer: &BackupSealer) -> io::Result<Self> {
         let mut catalog = Self { journals: list_journals(dir, sealer)?, ..Self::of_backups(dir)? };
-        for backup in catalog.backups.iter_mut().filter(|backup| backup.header.store_version >= min_store_version) {
+        for backup in catalog.backups.iter_mut().filter(|backup| !backup.header.is_too_old()) {
             backup.end = backup.end.or_else(|| Backup::read_history(&backup.path)?.0.end());
         }
         Ok(catalog)
@@ -74,13 +71,10 @@ impl Catalog {
     }
 
     /// Leaves only the ancestors of the store with this identity and history. Returns the other files, sorted by name.
+    /// Backups that are too old count as neither, because their history is not read.
     pub fn retain_ancestors(&mut self, identity: &str, history: History) -> Vec<PathBuf> {
         let history = self.complete(history);
-        // Backups of Postern 0.2.0 have no number, and their dates may be wrong.
-        self.backups.sort_by_cached_key(|backup| {
-            let later_checkpoints = backup.end.and_then(|end| distance(&history, end));
-            (Reverse(backup.header.number), later_checkpoints.unwrap_or(usize::MAX))
-        });
+        self.backups.retain(|backup| !backup.header.is_too_old());
 
         let backups = self.backups.extract_if(.., |backup| !backup.fits(identity, &history)).map(|file| file.path);
         let journals = self.journals.extract_if(.., |journal| !journal.fits(&history)).map(|file| file.path);
@@ -210,10 +204,8 @@ pub fn highest_number(dir: &Path) -> u64 {
     Catalog::of_backups(dir).unwrap_or_default().backups.first().map_or(0, |backup| backup.header.number)
 }
 
-/// Sorts by number. Backups of Postern 0.2.0 have none, which leaves their dates. Those in the future count least.
 fn sort_newest_first(backups: &mut [Backup]) {
-    let now = SystemClock.now();
-    backups.sort_by_key(|backup| Reverse((backup.header.number, backup.age(now).is_some(), backup.header.created_at)));
+    backups.sort_by_key(|backup| Reverse((backup.header.number, backup.header.created_at)));
 }
 
 #[cfg(test)]

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use postern_backup::Divergence::{Ahead, Parted, Unrelated};
-use postern_backup::{BackupSealer, EMPTIED_ADVICE, History, Maintenance, STORE_VERSION, is_outdated};
+use postern_backup::{BackupSealer, EMPTIED_ADVICE, History, Maintenance};
 use postern_core::port::{Clock as _, Store};
 use postern_platform::SystemClock;
 use tokio::task::spawn_blocking;
@@ -40,11 +40,8 @@ const MAX_DOWNLOADS: usize = 30;
 /// Looks for files in `dir` that continue a store with changes. Writes nothing, and works on every store version. An
 /// unreadable directory counts as empty, and the schedule reports it.
 pub async fn find_later_changes(dir: &Path, store: &dyn Store, sealer: BackupSealer) -> io::Result<Option<DataLoss>> {
-    let now = SystemClock.now();
-    // A backup of an earlier version cannot be ahead of a store that has been upgraded.
-    let min_store_version = if is_outdated(store, now).await.map_err(io::Error::other)? { 0 } else { STORE_VERSION };
-    let catalog = read_catalog(dir, sealer.clone(), min_store_version).await.unwrap_or_default();
-    let history = History::load(store, now).await.map_err(io::Error::other)?;
+    let catalog = read_catalog(dir, sealer.clone()).await.unwrap_or_default();
+    let history = History::load(store, SystemClock.now()).await.map_err(io::Error::other)?;
 
     let files = catalog.files_outside(&history);
     LossDetector { store, identity: None, history, sealer, divergences: &[Ahead], unchanged: Vec::new() }
@@ -175,7 +172,7 @@ impl BackupDirectory {
 
     /// An unreadable directory counts as empty, and the schedule reports it.
     async fn catalog(&self) -> Catalog {
-        read_catalog(&self.path, self.maintenance.backup_sealer(), STORE_VERSION).await.unwrap_or_default()
+        read_catalog(&self.path, self.maintenance.backup_sealer()).await.unwrap_or_default()
     }
 
     /// Returns the ancestors of the store, and the files of other histories and portals.
@@ -184,7 +181,7 @@ impl BackupDirectory {
     ///
     /// Fails if the directory cannot be read.
     pub async fn partition_files(&self) -> io::Result<(Catalog, Vec<PathBuf>)> {
-        let mut catalog = read_catalog(&self.path, self.maintenance.backup_sealer(), 0).await?;
+        let mut catalog = read_catalog(&self.path, self.maintenance.backup_sealer()).await?;
         let history = self.history().await?;
 
         let identity = self.maintenance.store_identity().to_owned();
@@ -254,10 +251,7 @@ fn is_locked(path: &Path) -> bool {
     File::open(path).is_ok_and(|file| matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock)))
 }
 
-async fn read_catalog(dir: &Path, sealer: BackupSealer, min_store_version: u32) -> io::Result<Catalog> {
+async fn read_catalog(dir: &Path, sealer: BackupSealer) -> io::Result<Catalog> {
     let dir = dir.to_owned();
-    spawn_blocking(
-        move || if dir.exists() { Catalog::read(&dir, &sealer, min_store_version) } else { Ok(Catalog::default()) },
-    )
-    .await?
+    spawn_blocking(move || if dir.exists() { Catalog::read(&dir, &sealer) } else { Ok(Catalog::default()) }).await?
 }

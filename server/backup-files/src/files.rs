@@ -161,16 +161,16 @@ pub(super) fn first_commit_in_name(name: &str) -> Option<u64> {
     u64::from_str_radix(name.strip_suffix(JOURNAL_SUFFIX)?.rsplit_once('-')?.1, 16).ok()
 }
 
-/// Returns the backup number in the name of a backup or a journal file. Those of Postern 0.2.0 have none.
+/// Returns the number in the name of a backup.
 pub(super) fn number_in_name(name: &str) -> Option<u64> {
     name.strip_prefix(PREFIX)?.split(['-', '.']).find_map(|part| part.strip_prefix('n')?.parse().ok())
 }
 
-/// Returns whether a backup still has the name that the schedule gave it. Postern 0.2.0 left out the number.
+/// Returns whether a backup still has the name that the schedule gave it.
 pub(super) fn is_scheduled(path: &Path) -> bool {
     let stem = path.file_stem().unwrap_or_default().to_string_lossy();
     let Some((time, rest)) = stem.trim_start_matches(PREFIX).split_once("Z-") else { return false };
-    let (tag, number) = rest.split_once("-n").unwrap_or((rest, "0"));
+    let Some((tag, number)) = rest.split_once("-n") else { return false };
 
     let is_time = time.len() == "2027-01-15T080000.000".len();
     is_time && tag.len() == 8 && u32::from_str_radix(tag, 16).is_ok() && number.parse::<u64>().is_ok()

@@ -179,14 +179,15 @@ mod tests {
         Timestamp::from_secs(number * 86_400)
     }
 
-    /// Writes a journal file of Postern 0.3.0 with a commit on each of `days`.
-    fn write_journal(dir: &Path, backup: u64, first: u64, days: &[i64]) {
-        let mut bytes = [&b"postern journal 2\n"[..], &[0; 8]].concat();
+    /// Writes a journal file without checkpoints, with a commit on each of `days`.
+    fn write_journal(dir: &Path, first: u64, days: &[i64]) {
+        let mut bytes =
+            [&b"postern journal 3\n"[..], &[0; 8], &frame(&encode(&History::default().checkpoints))].concat();
         for (number, at) in (first..).zip(days) {
             bytes.extend(frame(&encode(&Entry { at: day(*at), number, changes: Vec::new() })));
             bytes.extend(frame(&[0; 77]));
         }
-        std::fs::write(dir.join(format!("postern-n{backup}-{first:x}.journal")), bytes).expect("a file");
+        std::fs::write(dir.join(format!("postern-{first:x}.journal")), bytes).expect("a file");
     }
 
     fn values() -> Values {
@@ -195,7 +196,7 @@ mod tests {
 
     /// Replays on day 100, and returns the last commit and the time.
     fn replay(dir: &Path, backup: &Header, until: Option<i64>) -> Result<(u64, Timestamp), ReplayError> {
-        let catalog = &Catalog::read(dir, &sealer(), 0).expect("a directory");
+        let catalog = &Catalog::read(dir, &sealer()).expect("a directory");
         let replay = Replay { catalog, history: &History::default(), backup, verify_hash: &|_, _| true };
         let outcome = replay.apply(&values(), until.map(day), day(100))?;
         outcome.error.map_or(Ok((outcome.position.expect("a journal"), outcome.as_of)), Err)
@@ -204,7 +205,7 @@ mod tests {
     #[test]
     fn wrong_clocks_neither_skip_commits_nor_move_a_point_in_time() {
         let dir = tempfile::tempdir().expect("a directory");
-        write_journal(dir.path(), 1, 11, &[51, 9_999, 52, 60, 0, 9_999]);
+        write_journal(dir.path(), 11, &[51, 9_999, 52, 60, 0, 9_999]);
 
         for made_on in [0, 50, 9_999] {
             assert_eq!(replay(dir.path(), &Header::sample(1, Some(10), made_on), None).ok(), Some((16, day(60))));
@@ -215,11 +216,10 @@ mod tests {
     #[test]
     fn histories_from_before_and_after_a_rollback_are_never_mixed() {
         let dir = tempfile::tempdir().expect("a directory");
-        write_journal(dir.path(), 1, 11, &[51, 52, 53]);
-        write_journal(dir.path(), 1, 14, &[54]);
-        write_journal(dir.path(), 2, 12, &[0, 0]);
+        write_journal(dir.path(), 11, &[51, 52, 53]);
+        write_journal(dir.path(), 14, &[54]);
+        write_journal(dir.path(), 12, &[0, 0]);
 
-        assert_eq!(replay(dir.path(), &Header::sample(2, Some(12), 0), None).ok(), Some((13, day(0))));
         assert!(matches!(replay(dir.path(), &Header::sample(1, Some(10), 50), None), Err(ReplayError::Fork(_))));
     }
 

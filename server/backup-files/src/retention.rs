@@ -204,7 +204,7 @@ mod tests {
     /// the numbers of the backups that pruning leaves.
     fn remaining_after_gaps(gaps: &[u64]) -> Vec<u64> {
         let dir = tempfile::tempdir().expect("a directory");
-        let catalog = || Catalog::read(dir.path(), &sealer(), 0).expect("a directory");
+        let catalog = || Catalog::read(dir.path(), &sealer()).expect("a directory");
         let interval = std::time::Duration::from_hours(24);
         let retention = Retention { newest: 1, weeks: 0, months: 0 };
         let settings = BackupSettings { dir: dir.path().to_owned(), interval, retention, bucket: None };

@@ -1,5 +1,6 @@
 use postern_backup::{Cause, Checkpoint, Scratch, ValueKind};
-use postern_core::port::{Content, Key};
+use postern_core::port::{Clock as _, Content, Key};
+use postern_platform::SystemClock;
 use redb::backends::InMemoryBackend;
 use tempfile::TempDir;
 
@@ -15,7 +16,7 @@ fn backed_up_store() -> (FakeStore, Backup, TempDir) {
 }
 
 fn catalog(store: &FakeStore) -> Catalog {
-    Catalog::read(&store.dir, &sealer(), 0).expect("a directory")
+    Catalog::read(&store.dir, &sealer()).expect("a directory")
 }
 
 /// Returns the commits that each history replays over its oldest backup.
@@ -100,21 +101,15 @@ fn history_is_followed_beyond_the_checkpoints_of_one_file() {
 }
 
 #[test]
-fn ancestors_without_a_number_are_ordered_by_checkpoint_and_not_by_date() {
-    let (mut store, oldest, _dir) = backed_up_store();
-    let middle = store.back_up();
+fn backup_that_is_too_old_is_neither_an_ancestor_nor_of_another_history() {
+    let (mut store, _, _dir) = backed_up_store();
     let newest = store.back_up();
-
     let mut catalog = catalog(&store);
-    for (backup, date) in catalog.backups.iter_mut().zip([1, 3, 2]) {
-        backup.header.number = 0;
-        backup.header.created_at = Timestamp::from_secs(date);
-    }
-    sort_newest_first(&mut catalog.backups);
+    catalog.backups[1].header.store_version = 8;
 
     assert!(catalog.retain_ancestors("ab", store.history).is_empty());
     let paths: Vec<_> = catalog.backups.into_iter().map(|backup| backup.path).collect();
-    assert_eq!(paths, [newest, middle, oldest.path]);
+    assert_eq!(paths, [newest]);
 }
 
 #[test]

@@ -8,9 +8,9 @@ use std::path::{Path, PathBuf};
 use postern_backup::{BackupSealer, History, Point};
 use postern_platform::files::{create_private_file, remove_if_exists};
 
-use super::entry::{MARK_LEN, parse_sync_mark, sync_mark};
+use super::entry::{MAGIC, MARK_LEN, parse_sync_mark, sync_mark};
 use super::reader::JournalReader;
-use crate::files::{JOURNAL_SUFFIX, first_commit_in_name, is_same_lineage, list_files, number_in_name};
+use crate::files::{JOURNAL_SUFFIX, first_commit_in_name, is_same_lineage, list_files};
 use crate::format::Header;
 
 /// What is known of a journal file before it is verified.
@@ -19,28 +19,35 @@ pub(crate) struct JournalFile {
     pub path: PathBuf,
     /// The number of its first commit.
     pub first: u64,
-    /// The state after its last commit. `None` if the file is unreadable, or of version 2.
+    /// The state after its last commit. `None` if the file is unreadable.
     pub end: Option<Point>,
-    /// Only in the names that Postern 0.3.0 gave: the number of the latest backup at the time of its commits.
-    backup: Option<u64>,
 }
 
 impl JournalFile {
     fn open(path: PathBuf, sealer: &BackupSealer) -> Option<Self> {
-        let name = path.file_name()?.to_str()?;
-        let first = first_commit_in_name(name)?;
-        let backup = number_in_name(name);
+        let first = first_commit_in_name(path.file_name()?.to_str()?)?;
+        let mark = last_sync_mark(&path);
+        // The old format has no marks, so a file with one is only damaged.
+        if mark.is_none() && has_old_format(&path) {
+            return None;
+        }
 
         // A torn entry may still decode, so only its hash shows where an unsynced file ends.
         let verify_hash = |hash: &[u8; 32], sealed: &[u8]| sealer.is_authentic(hash, sealed);
-        let end = last_sync_mark(&path).or_else(|| JournalReader::read_history(&path, None, verify_hash)?.0.end());
-        Some(Self { path, first, end, backup })
+        let end = mark.or_else(|| JournalReader::read_history(&path, None, verify_hash)?.0.end());
+        Some(Self { path, first, end })
     }
 
     /// Returns whether none of its commits is known to lie outside of `history`.
     pub fn fits(&self, history: &History) -> bool {
         self.end.is_none_or(|end| history.contains(end))
     }
+}
+
+/// Returns whether a file is from before Postern 0.4.0. It continues no backup that can be restored.
+fn has_old_format(path: &Path) -> bool {
+    let mut line = [0; MAGIC.len()];
+    File::open(path).and_then(|file| file.read_exact_at(&mut line, 0)).is_ok() && line == *b"postern journal 2\n"
 }
 
 fn last_sync_mark(path: &Path) -> Option<Point> {
@@ -82,7 +89,7 @@ fn shared_part(path: &Path, history: &History) -> Option<(u64, Vec<u8>)> {
     shared
 }
 
-/// Returns the journal files, sorted by their first commits.
+/// Returns the journal files except those of the old format, sorted by their first commits.
 pub(crate) fn list_journals(dir: &Path, sealer: &BackupSealer) -> io::Result<Vec<JournalFile>> {
     let mut journals: Vec<_> =
         list_files(dir, JOURNAL_SUFFIX)?.into_iter().filter_map(|path| JournalFile::open(path, sealer)).collect();
@@ -103,8 +110,6 @@ pub(crate) fn journals_after<'a>(journals: &'a [JournalFile], backup: &Header) -
     let Some(position) = backup.position else { return Vec::new() };
 
     let mut files: Vec<_> = journals.iter().filter(|file| is_same_lineage(file.first, position)).collect();
-    // Only backups without a checkpoint in their header are old enough to be followed by numbered files.
-    files.retain(|file| file.backup.is_none_or(|number| backup.checkpoint.is_none() && number >= backup.number));
 
     // The last file that began before the backup may still be growing.
     let start = files.iter().map(|file| file.first).rfind(|first| *first <= position).unwrap_or(0);

@@ -10,8 +10,6 @@
 //!
 //! After each sync comes a [mark](entry::sync_mark), which is not hashed. Damage before a mark is corruption. Damage
 //! after the last one is a write that a power cut has torn.
-//!
-//! Postern 0.3.0 wrote version 2, which has neither checkpoints nor marks.
 
 mod entry;
 mod file;

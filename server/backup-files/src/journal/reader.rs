@@ -12,17 +12,11 @@ use sha2::{Digest as _, Sha256};
 use super::entry::{Entry, MAGIC, MARK_LEN, MARK_PREFIX};
 use crate::format::{FormatError, encode, frame, read_frame};
 
-const MAGIC_OF_VERSION_2: &[u8] = b"postern journal 2\n";
-
-/// Length of an encrypted hash: 32 bytes, plus 45 bytes of encryption overhead.
-const ENCRYPTED_HASH_LEN: u32 = 77;
-
 pub(crate) struct JournalReader {
     /// Ends where the file ended when it was opened, since a portal may still be writing to it.
     input: Take<BufReader<File>>,
     length: u64,
     hash: Sha256,
-    has_marks: bool,
     pub(super) since: u64,
     /// The recent history of the store, up to the entry that was read last.
     pub history: History,
@@ -38,7 +32,6 @@ impl JournalReader {
             input: BufReader::new(file).take(length),
             length,
             hash: Sha256::new(),
-            has_marks: true,
             since: 0,
             history: History::default(),
             torn_bytes: 0,
@@ -49,13 +42,13 @@ impl JournalReader {
     }
 
     /// Returns the history up to the commit `last` or the last readable one, and the time of that. Returns `None` if
-    /// there is no such commit, or the file is of version 2.
+    /// there is no such commit.
     pub fn read_history(
         path: &Path,
         last: Option<u64>,
         verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool,
     ) -> Option<(History, Timestamp)> {
-        let mut reader = Self::open(path).ok().filter(|reader| reader.has_marks)?;
+        let mut reader = Self::open(path).ok()?;
         let mut time = None;
         while let Ok(Some(entry)) = reader.next(&verify_hash) {
             time = Some(entry.at);
@@ -69,7 +62,7 @@ impl JournalReader {
     /// Returns the next entry, or `None` at the end or at a torn write. `verify_hash` receives the computed hash and
     /// the encrypted hash.
     pub fn next(&mut self, verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool) -> Result<Option<Entry>, FormatError> {
-        if self.has_marks && self.input.fill_buf()?.starts_with(&MARK_PREFIX[..1]) {
+        if self.input.fill_buf()?.starts_with(&MARK_PREFIX[..1]) {
             self.unless_torn(Self::skip_mark)?;
         }
         if self.torn_bytes > 0 || self.input.fill_buf()?.is_empty() {
@@ -91,21 +84,16 @@ impl JournalReader {
         self.hash.update([&line[..], &since].concat());
         self.since = u64::from_be_bytes(since);
 
-        match &line[..] {
-            MAGIC => {
-                let bytes = read_frame(&mut self.input)?;
-                self.hash.update(frame(&bytes));
-                self.history.checkpoints = rmp_serde::from_slice(&bytes).map_err(|_| FormatError::Corrupt)?;
-                // A corrupt length could take in the sync marks.
-                if encode(&self.history.checkpoints) != bytes {
-                    return Err(FormatError::Corrupt);
-                }
-            }
-            MAGIC_OF_VERSION_2 => self.has_marks = false,
-            [.., 0] => return Err(FormatError::Corrupt),
-            _ => return Err(FormatError::Unknown),
+        if line != MAGIC {
+            // A power cut can leave zeros in place of the header.
+            return Err(if line.ends_with(&[0]) { FormatError::Corrupt } else { FormatError::Unknown });
         }
-        Ok(())
+
+        let bytes = read_frame(&mut self.input)?;
+        self.hash.update(frame(&bytes));
+        self.history.checkpoints = rmp_serde::from_slice(&bytes).map_err(|_| FormatError::Corrupt)?;
+        // A corrupt length could take in the sync marks.
+        if encode(&self.history.checkpoints) == bytes { Ok(()) } else { Err(FormatError::Corrupt) }
     }
 
     fn skip_mark(&mut self) -> Result<(), FormatError> {
@@ -148,19 +136,11 @@ impl JournalReader {
 
     /// Returns whether a sync mark follows the part that begins at `offset`.
     fn was_synced(&self, offset: u64) -> io::Result<bool> {
-        // In version 2, a complete hash has to stand in for the mark.
-        let hash_prefix = ENCRYPTED_HASH_LEN.to_be_bytes();
-        let (pattern, end) = if self.has_marks {
-            (&MARK_PREFIX[..], self.length)
-        } else {
-            (&hash_prefix[..], self.length.saturating_sub(ENCRYPTED_HASH_LEN.into()))
-        };
-
         let mut block = [0; 8_192];
-        for start in (offset + 1..end).step_by(block.len() - pattern.len()) {
-            let length = block.len().min(usize::try_from(end - start).unwrap_or(usize::MAX));
+        for start in (offset + 1..self.length).step_by(block.len() - MARK_PREFIX.len()) {
+            let length = block.len().min(usize::try_from(self.length - start).unwrap_or(usize::MAX));
             self.input.get_ref().get_ref().read_exact_at(&mut block[..length], start)?;
-            if block[..length].windows(pattern.len()).any(|window| window == pattern) {
+            if block[..length].windows(MARK_PREFIX.len()).any(|window| window == MARK_PREFIX) {
                 return Ok(true);
             }
         }

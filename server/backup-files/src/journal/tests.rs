@@ -10,7 +10,7 @@ use postern_platform::SystemEntropy;
 use postern_store::{Change, ChangeLog as _};
 use sha2::{Digest as _, Sha256};
 
-use super::entry::{MARK_LEN, sync_mark};
+use super::entry::{MAGIC, MARK_LEN, sync_mark};
 use super::*;
 use crate::files::BackupFile;
 use crate::format::{Encoder, FormatError, Header, encode, frame};
@@ -73,16 +73,14 @@ fn seal(hash: &[u8]) -> Vec<u8> {
     [hash, &[1; 45]].concat()
 }
 
-/// Returns a journal of two commits, and the offsets at which they end. From version 3, the first one is synced.
-fn journal(version: u8) -> (Vec<u8>, [usize; 2]) {
-    let mut bytes = [format!("postern journal {version}\n").as_bytes(), &[0; 8]].concat();
-    if version > 2 {
-        bytes.extend(frame(&encode(&[Checkpoint { id: 7, position: Some(0), cause: Cause::Routine }])));
-    }
+/// Returns a journal of two commits, and the offsets at which they end. The first one is synced.
+fn journal() -> (Vec<u8>, [usize; 2]) {
+    let mut bytes = [MAGIC, &[0; 8]].concat();
+    bytes.extend(frame(&encode(&[Checkpoint { id: 7, position: Some(0), cause: Cause::Routine }])));
 
     let mut hash = Sha256::new_with_prefix(&bytes);
     let end_offsets = [1, 2].map(|number| {
-        if version > 2 && number == 2 {
+        if number == 2 {
             bytes.extend(sync_mark(7, 1));
         }
         let change = Change::Written { key: Key::new("ada", "user"), value: vec![7; 20].into(), expires_at: None };
@@ -110,31 +108,26 @@ fn read(bytes: &[u8]) -> Result<(usize, bool), FormatError> {
 
 #[test]
 fn flipped_bit_in_a_synced_entry_is_corruption() {
-    for version in [2, 3] {
-        let (bytes, [synced, _]) = journal(version);
-        // A flip in the version is left out, since it can give the other one.
-        for bit in (0..synced * 8).filter(|bit| bit / 8 != 16) {
-            let mut changed = bytes.clone();
-            changed[bit / 8] ^= 1 << (bit % 8);
-            assert!(read(&changed).is_err(), "version {version}, bit {bit}");
-        }
+    let (bytes, [synced, _]) = journal();
+    for bit in 0..synced * 8 {
+        let mut changed = bytes.clone();
+        changed[bit / 8] ^= 1 << (bit % 8);
+        assert!(read(&changed).is_err(), "bit {bit}");
     }
 }
 
 #[test]
 fn truncated_journal_yields_its_complete_entries() {
-    for version in [2, 3] {
-        let (bytes, end_offsets) = journal(version);
-        for length in 0..=bytes.len() {
-            let complete = end_offsets.iter().filter(|end| **end <= length).count();
-            assert_eq!(read(&bytes[..length]).expect("a journal").0, complete, "version {version}, {length} bytes");
-        }
+    let (bytes, end_offsets) = journal();
+    for length in 0..=bytes.len() {
+        let complete = end_offsets.iter().filter(|end| **end <= length).count();
+        assert_eq!(read(&bytes[..length]).expect("a journal").0, complete, "{length} bytes");
     }
 }
 
 #[test]
 fn zeros_or_garbage_after_the_last_sync_are_a_torn_write() {
-    let (bytes, [synced, end]) = journal(3);
+    let (bytes, [synced, end]) = journal();
     for (offset, filler) in (synced + MARK_LEN as usize..end).flat_map(|offset| [(offset, 0), (offset, 0xff)]) {
         let mut torn = bytes.clone();
         torn[offset..end.min(offset + 40)].fill(filler);
@@ -144,4 +137,16 @@ fn zeros_or_garbage_after_the_last_sync_are_a_torn_write() {
         assert!(read(&torn).is_err(), "{filler} at {offset}, synced");
     }
     assert_eq!(read(&[0; 500]).ok(), Some((0, true)));
+}
+
+#[test]
+fn file_of_the_old_format_is_not_listed_but_one_with_a_damaged_version_is() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let old = [&b"postern journal 2\n"[..], &[0; 100]].concat();
+    std::fs::write(dir.path().join("postern-n1-1.journal"), &old).expect("a file");
+    std::fs::write(dir.path().join("postern-2.journal"), [old, sync_mark(7, 2)].concat()).expect("a file");
+
+    let files = list_journals(dir.path(), &sealer()).expect("a directory");
+
+    assert_eq!(files.iter().map(|file| file.first).collect::<Vec<_>>(), [2]);
 }

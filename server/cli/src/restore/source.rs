@@ -43,7 +43,7 @@ impl Source {
     pub fn open(path: &Path, restorer: &Restorer, scratch: Scratch, is_partial: bool, now: Timestamp) -> Result<Self> {
         let sealer = restorer.backup_sealer();
         let dir = if path.is_dir() { path } else { parent_dir(path) };
-        let catalog = Catalog::read(dir, &sealer, 0).with_context(|| format!("{} cannot be read", dir.display()))?;
+        let catalog = Catalog::read(dir, &sealer).with_context(|| format!("{} cannot be read", dir.display()))?;
         let mut branches = find_branches(&catalog, path, is_partial)?;
         let loader = Loader { catalog, scratch, now };
 

@@ -4,9 +4,10 @@ use std::fs;
 use std::path::PathBuf;
 
 use postern_backup::version_key;
+use postern_backup_files::{Backup, parent_dir};
 
 use super::upgrade::{RESTORE_OVER_STORE, assert_refused_unchanged, put};
-use super::{BACKUP_FILE, Portal, StoreKind, fixture};
+use super::{BACKUP_FILE, Portal, StoreKind, UPGRADED_AT, fixture};
 
 const COMMIT: &str = "commit cd0d22e5";
 
@@ -66,4 +67,29 @@ async fn old_backup_is_refused_and_nothing_is_written() {
 
     assert_eq!(fs::read(&path).expect("a backup"), backup);
     assert_eq!(fs::read_dir(portal.process.data_dir()).expect("a directory").count(), 1);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn old_files_in_the_backup_folder_stay_and_hinder_neither_backups_nor_restores() {
+    let folder = fixture("0.4.0-upgraded");
+    let mut portal = Portal::with_store_of(&folder).await;
+    portal.unpack(&folder, OLD_BACKUP);
+    let backup = move_to_folder(&portal);
+    let position = Backup::open(&backup).expect("a backup").header.position.expect("a commit number");
+    let journal = backup.with_file_name(format!("postern-2027-01-16T080000.000Z-{position:016x}.journal"));
+    fs::write(&journal, b"postern journal 2\n\0\0\0\0\0\0\0\0").expect("a writable directory");
+    portal.process.set("POSTERN_BACKUP_DIR", parent_dir(&backup).to_str().expect("a path"));
+
+    // The old journal file is the last one that began before this backup.
+    portal.run(&["upgrade"]);
+    portal.run(&["backup", "backups"]);
+    portal.run(&["restore", "--check", "backups"]);
+
+    portal.process.set_clock(UPGRADED_AT + 2 * 24 * 60 * 60);
+    portal.process.start_again();
+    portal.process.wait_for_line("backup made");
+    portal.process.stop();
+
+    portal.run(&["restore", "--check", "backups"]);
+    assert!(backup.exists() && journal.exists());
 }
