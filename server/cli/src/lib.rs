@@ -37,7 +37,7 @@ use std::process::ExitCode;
 use anyhow::{Result, anyhow};
 use clap::{Arg, Args, CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 use clap_complete::Shell;
-use postern_config::{Config, ConfigSources, DEFAULT_FILE, FILE_VARIABLE, FORMER_SETTINGS, SETTINGS, Secrecy, Setting};
+use postern_config::{Config, ConfigSources, DEFAULT_FILE, FILE_VARIABLE, SETTINGS, Secrecy, Setting};
 use postern_core::model::{EmailAddress, Language, UserId};
 use postern_core::port::Clock as _;
 use postern_identity::settings::parse::from_str;
@@ -151,7 +151,7 @@ enum Command {
     #[command(after_help = examples(&["directory sync --dry-run"]))]
     Directory(CommandArgs<DirectoryCommand>),
     /// Imports and assigns hardware tokens
-    #[command(alias = "tokens", after_help = examples(&["hardware-tokens import delivery.pskc"]))]
+    #[command(after_help = examples(&["hardware-tokens import delivery.pskc"]))]
     HardwareTokens(CommandArgs<HardwareTokensCommand>),
     /// Manages applications and who may open them
     #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback"]))]
@@ -163,7 +163,7 @@ enum Command {
     #[command(after_help = examples(&["gate check ada https://wiki.example.org/"]))]
     Gate(CommandArgs<GateCommand>),
     /// Manages MFA API keys, and imports or exports their users
-    #[command(alias = "clients", after_help = examples(&["api-keys create ops@shop.example"]))]
+    #[command(after_help = examples(&["api-keys create ops@shop.example"]))]
     ApiKeys(CommandArgs<ApiKeysSubcommand>),
     /// Shares a TOTP secret among several custodians
     #[command(after_help = examples(&["quorum deal --shares 5 --threshold 3"]))]
@@ -360,9 +360,7 @@ async fn run_with_config(
 pub fn parse(args: impl IntoIterator<Item = impl Into<OsString>>) -> Result<Invocation, clap::Error> {
     let args: Vec<OsString> = args.into_iter().map(Into::into).collect();
     let needs_hyphen_values = args.iter().filter_map(|arg| arg.to_str()).any(is_id_with_leading_hyphen);
-    // The former flags are not part of `definition`, because completions offer hidden flags too.
-    let definition = definition().args(FORMER_SETTINGS.iter().filter_map(flag).map(|flag| flag.hide(true)));
-    let definition = if needs_hyphen_values { definition } else { forbid_hyphen_values(definition) };
+    let definition = if needs_hyphen_values { definition() } else { forbid_hyphen_values(definition()) };
 
     let matches = definition.try_get_matches_from(args)?;
     let CommandLine { config, port, command } = CommandLine::from_arg_matches(&matches)?;
@@ -372,8 +370,7 @@ pub fn parse(args: impl IntoIterator<Item = impl Into<OsString>>) -> Result<Invo
         _ => port,
     };
 
-    let settings = SETTINGS.iter().chain(FORMER_SETTINGS.iter());
-    let names = settings.filter(|setting| setting.flag().is_some()).map(|setting| setting.name.as_str());
+    let names = SETTINGS.iter().filter(|setting| setting.flag().is_some()).map(|setting| setting.name.as_str());
     let flags = names.filter_map(|name| Some((name, matches.get_one::<String>(name)?.clone()))).collect();
     Ok(Invocation { command, sources: ConfigSources { port, ..ConfigSources::from_process(config, flags) } })
 }
@@ -476,14 +473,12 @@ mod tests {
     }
 
     #[test]
-    fn renamed_command_works_under_its_former_name_which_the_help_omits() {
+    fn people_is_an_alias_of_accounts_which_the_help_omits() {
         let command = |name| format!("{:?}", parse(["postern", name, "list"]).expect("a command").command);
         let help = definition().render_help().to_string();
 
-        for (former, current) in [("tokens", "hardware-tokens"), ("clients", "api-keys"), ("people", "accounts")] {
-            assert_eq!(command(former), command(current));
-            assert!(!help.contains(&format!("  {former} ")), "{help}");
-        }
+        assert_eq!(command("people"), command("accounts"));
+        assert!(!help.contains("  people "), "{help}");
     }
 
     #[test]

@@ -2,7 +2,7 @@
 //!
 //! To add a setting, add a field to [`Config`] or to one of its sections, or to [`Settings`] if a use case or a page reads
 //! it. The environment variable, the flag, `--help` and the table in `docs/reference/configuration.md` are derived
-//! from that declaration. To rename one, also add its former name to `renamed.rs`.
+//! from that declaration.
 //!
 //! May use the crates whose settings it fills in: `postern-identity`, `postern-directory`, `postern-store` and
 //! `postern-platform`.
@@ -19,7 +19,6 @@ mod master_keys;
 mod origin;
 mod parse;
 mod redis;
-mod renamed;
 mod sources;
 mod table;
 mod tls;
@@ -56,7 +55,6 @@ pub use master_keys::{MasterKeyError, MasterKeys, new_master_key, parse as parse
 pub use origin::PublicOrigin;
 pub use parse::log_filter;
 use parse::{NEVER, days_or_never, duration, integer, one_of};
-pub use renamed::FORMER_SETTINGS;
 pub use sources::{ConfigSources, DEFAULT_FILE, FILE_VARIABLE};
 pub use tls::{AcmeSettings, CertificateFiles, CertificateSource, TlsSettings};
 
@@ -307,7 +305,7 @@ impl Config {
         sources::merge(sources).0.values
     }
 
-    /// Returns a warning for each setting that the sources give under a former name.
+    /// Returns a warning for each value in the sources that has no effect.
     pub fn warnings(sources: &ConfigSources) -> Vec<String> {
         sources::merge(sources).0.warnings
     }

@@ -10,7 +10,6 @@ use toml::de::{DeTable, DeValue};
 
 use super::files::{TomlFile, decimal, read_secret};
 use super::parse::NEVER;
-use super::renamed::{self, FORMER_SETTINGS};
 use super::{SETTINGS, apps, demo, origin};
 
 /// Default configuration file, relative to the working directory.
@@ -94,11 +93,10 @@ pub(super) fn merge(sources: &ConfigSources) -> (Reader, Option<TomlFile>) {
         merger.add_variable(name, value);
     }
     for (name, value) in &sources.flags {
-        if let Some(setting) = find_setting(|setting| setting.name == *name) {
+        if let Some(setting) = SETTINGS.iter().find(|setting| setting.name == *name) {
             merger.set(setting, value, Source::Flag(setting.flag().unwrap_or_default()));
         }
     }
-    renamed::move_to_current_names(&mut merger.reader);
     if let Some((mut address, port)) = origin::listen_address(&merger.reader).zip(sources.port) {
         address.set_port(port);
         merger.reader.values.insert("address", (address.to_string().into(), Source::Flag("port".into())));
@@ -163,7 +161,7 @@ impl Merger {
 
     fn add_variable(&mut self, name: &str, value: &str) {
         let source = Source::Variable(name.to_owned());
-        match find_setting(|setting| setting.variable() == name) {
+        match SETTINGS.iter().find(|setting| setting.variable() == name) {
             Some(setting) => self.set(setting, value, source),
             None if name == FILE_VARIABLE => {}
             None if is_service_link(name, value) => self.reader.ignored_variables.push(name.to_owned()),
@@ -179,9 +177,9 @@ impl Merger {
             let name = format!("{prefix}{}", key.get_ref());
             let source = file.source(key.span().start);
             let section = format!("{name}.");
-            let is_section = find_setting(|setting| setting.name.starts_with(&section)).is_some();
+            let is_section = SETTINGS.iter().any(|setting| setting.name.starts_with(&section));
 
-            match (find_setting(|setting| setting.name == name), value.get_ref()) {
+            match (SETTINGS.iter().find(|setting| setting.name == name), value.get_ref()) {
                 (Some(setting), value) => match toml_to_text(setting, value) {
                     Ok(text) => self.set(setting, &text, source),
                     Err(message) => self.reader.errors.add(&name, &source, message),
@@ -218,11 +216,6 @@ impl Merger {
             }
         }
     }
-}
-
-/// Finds a setting under its current or its former name.
-fn find_setting(matches: impl Fn(&Setting) -> bool) -> Option<&'static Setting> {
-    SETTINGS.iter().chain(FORMER_SETTINGS.iter()).find(|&setting| matches(setting))
 }
 
 /// Formats the error for a setting that was written below the header of another section, where TOML makes it part

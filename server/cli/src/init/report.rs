@@ -3,7 +3,7 @@
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
 
-use postern_config::{Config, ConfigSources, FORMER_SETTINGS, SETTINGS, Secrecy, Setting};
+use postern_config::{Config, ConfigSources, SETTINGS, Secrecy, Setting};
 use postern_core::rules::Availability;
 use postern_listener::bind;
 use postern_platform::shell;
@@ -101,8 +101,7 @@ pub(super) async fn warnings(config: &Config, layout: &Layout, sources: &ConfigS
         let dir = backup.dir.display();
         warnings.push(format!("give {dir} to the user postern, and add ReadWritePaths={dir} to the service"));
     }
-    let settings = SETTINGS.iter().chain(FORMER_SETTINGS.iter());
-    for variable in settings.filter(|setting| setting.secrecy != Secrecy::Public).map(Setting::variable) {
+    for variable in SETTINGS.iter().filter(|setting| setting.secrecy != Secrecy::Public).map(Setting::variable) {
         if sources.variables.iter().any(|(name, value)| *name == variable && !value.trim().is_empty()) {
             warnings.push(format!("{variable} is now in a file; unset it, because Postern refuses to have both"));
         }
