@@ -5,7 +5,7 @@ use std::sync::Arc;
 use postern_account::{Accounts, Reports};
 use postern_admin::upkeep::Upkeep;
 use postern_admin::{Administration, Dependencies};
-use postern_backup::{Certificates, Maintenance, OpenError, StoreIdentity, open_store};
+use postern_backup::{Maintenance, OpenError, StoreIdentity, open_store};
 use postern_core::factor::{Factor, Factors};
 use postern_core::model::FactorLevel;
 use postern_core::port::StoreError;
@@ -56,7 +56,6 @@ pub struct Services {
     pub setup: Setup,
     pub upkeep: Upkeep,
     pub maintenance: Maintenance,
-    pub certificates: Certificates,
     pub mfa_api: MfaApi,
     /// Has only stored applications until the server [declares](Registry::declare) those of its configuration.
     pub applications: Registry,
@@ -154,7 +153,6 @@ impl Services {
             accounts: Accounts::new(&identity, deletion, oidc.clone(), registry.clone()),
             reports: Reports::new(&identity, api_keys),
             demo: DemoDevices::new(backend.clone(), identity.repository.clone()),
-            certificates: Certificates::new(backend.clone()),
             repository: identity.repository.clone(),
             directory,
             admin,

@@ -30,7 +30,7 @@ use postern_identity::{Adapters, Settings};
 use postern_ldap::{LdapReader, ReadLimits};
 use postern_listener::acme::{self, AcmeClient};
 use postern_listener::{
-    CertificateResolver, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind, bind_error, radius,
+    CertificateResolver, Certificates, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind, bind_error, radius,
 };
 use postern_mail::{DueLanes, Outbox, Queue, QueueOptions, QueuedEmails, ReloadableTransport, Smtp};
 use postern_platform::telemetry::{Logger, metrics};
@@ -376,7 +376,7 @@ async fn set_up_tls(
     tasks: &mut Tasks,
 ) -> Result<Option<TlsAcceptor>> {
     let Some(tls) = &config.tls else { return Ok(None) };
-    let store = services.certificates.clone();
+    let store = Certificates::new(Arc::clone(&services.backend));
     if let Some(address) = tls.redirect {
         let add_headers = map_response(async |response: Response| (headers::common(), response));
         let router = acme::http_router(config.public_origin.clone(), store.clone()).layer(add_headers);

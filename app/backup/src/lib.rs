@@ -5,7 +5,6 @@
 //! May use `postern-core` and `postern-identity`.
 
 mod backup;
-mod certificates;
 mod changes;
 mod clock;
 mod damage;
@@ -27,7 +26,6 @@ mod upgrade;
 mod version;
 
 pub use backup::{BackupSealer, is_unique_key, undo_move};
-pub use certificates::Certificates;
 pub use changes::{Comparison, is_change};
 pub use clock::Timekeeper;
 pub use damage::{DamagedRecord, REPAIR_ADVICE};
@@ -45,6 +43,5 @@ pub use restore::{RestorePlan, RestoreReport, Restorer, Snapshot};
 pub use rotation::RotationCounts;
 pub use scratch::{Scratch, ValueKind, Values};
 pub use service::{EMPTIED_ADVICE, Maintenance, NotReady};
-pub use tables::{AcmeAccount, IssuedCertificate};
 pub use upgrade::Upgrade;
 pub use version::{OpenError, current_stamp, is_outdated, is_too_old, version_key};

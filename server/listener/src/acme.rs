@@ -18,7 +18,6 @@ use instant_acme::{
     Account, AuthorizationStatus, BodyWrapper, BytesResponse, CertificateIdentifier, ChallengeType, HttpClient,
     Identifier, NewAccount, NewOrder, Order, OrderStatus, RetryPolicy, SuggestedWindow,
 };
-use postern_backup::{AcmeAccount, Certificates, IssuedCertificate};
 use postern_config::{AcmeSettings, PublicOrigin};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Clock as _, Entropy as _};
@@ -34,6 +33,7 @@ use rustls::sign::{CertifiedKey, SingleCertAndKey};
 use sha2::{Digest as _, Sha256};
 use tokio::time::timeout;
 
+use super::certificates::{AcmeAccount, Certificates, IssuedCertificate};
 use super::tls::{ALPN_ACME, Certificate, CertificateResolver, ChallengeResponder, server_config};
 
 /// How often the store is checked for a certificate from another instance.

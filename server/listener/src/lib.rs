@@ -1,11 +1,12 @@
 //! Accepts connections, terminates TLS, and enforces connection limits and timeouts. [`radius`] has the UDP socket.
 //!
-//! May use the configuration, the stored certificates of `postern-backup`, and the protocols of `postern-sso`. It is given
+//! May use the configuration, the `Backend` of `postern-identity`, and the protocols of `postern-sso`. It is given
 //! a router, and knows no page.
 
 mod accept;
 pub mod acme;
 mod activity;
+mod certificates;
 mod connection;
 mod limits;
 mod proxies;
@@ -14,6 +15,7 @@ mod stream;
 mod tls;
 
 pub use accept::{Listener, bind, bind_error};
+pub use certificates::Certificates;
 pub use connection::InFlight;
 pub use limits::{ConnectionCaps, IPV6_48_MULTIPLIER};
 pub use proxies::{Client, FORWARD_AUTH_PATHS, FORWARDED_FOR, TrustedProxies, parse_hop};

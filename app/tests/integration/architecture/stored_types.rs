@@ -12,7 +12,7 @@ use postern_backup::STORE_VERSION;
 use super::{code, is_identifier_char, product_code, read, repository};
 
 /// The code that can define a stored type.
-const FOLDERS: [&str; 3] = ["app/", "server/backup-files/", "server/store/"];
+const FOLDERS: [&str; 4] = ["app/", "server/backup-files/", "server/listener/", "server/store/"];
 
 /// Marks an alias that cannot be stored, even if a stored type has a word that equals its name.
 const NOT_DATA: [&str; 3] = ["Result<", "Error<", "dyn "];

@@ -1,6 +1,8 @@
 //! Storage for the TLS certificate obtained by ACME (RFC 8555). All instances share it through the store, and any of
 //! them can respond to a challenge.
 
+mod tables;
+
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -9,7 +11,7 @@ use postern_core::rules::limits::CLOCK_SKEW;
 use postern_identity::Backend;
 use serde::de::DeserializeOwned;
 
-use super::tables::{self, AcmeAccount, IssuedCertificate};
+pub(crate) use self::tables::{AcmeAccount, IssuedCertificate};
 
 /// How long the response to an HTTP-01 challenge is stored.
 const CHALLENGE_TTL: Duration = Duration::from_mins(15);
@@ -29,12 +31,12 @@ impl Certificates {
     }
 
     /// Returns the most recently issued certificate.
-    pub async fn load(&self) -> Result<Option<IssuedCertificate>, InternalError> {
+    pub(crate) async fn load(&self) -> Result<Option<IssuedCertificate>, InternalError> {
         self.load_record(&tables::certificate()).await
     }
 
     /// Saves a new certificate. The next one may be ordered after `cooldown`.
-    pub async fn save(&self, certificate: &IssuedCertificate, cooldown: Duration) -> Result<(), InternalError> {
+    pub(crate) async fn save(&self, certificate: &IssuedCertificate, cooldown: Duration) -> Result<(), InternalError> {
         let mut tx = self.backend.begin();
         let now = tx.now;
         tx.put(&tables::certificate(), certificate, None)?;
@@ -43,18 +45,18 @@ impl Certificates {
     }
 
     /// Returns the account at a certificate authority, if there is one.
-    pub async fn authority_account(&self) -> Result<Option<AcmeAccount>, InternalError> {
+    pub(crate) async fn authority_account(&self) -> Result<Option<AcmeAccount>, InternalError> {
         self.load_record(&tables::authority_account()).await
     }
 
     /// Saves the account at a certificate authority.
-    pub async fn save_authority_account(&self, account: &AcmeAccount) -> Result<(), InternalError> {
+    pub(crate) async fn save_authority_account(&self, account: &AcmeAccount) -> Result<(), InternalError> {
         self.backend.put(&tables::authority_account(), account, None).await
     }
 
     /// Tries to take the lease for ordering a certificate. It is held for `ttl` even if the order fails, because
     /// certificate authorities rate limit orders.
-    pub async fn begin_order(&self, ttl: Duration) -> Result<bool, InternalError> {
+    pub(crate) async fn begin_order(&self, ttl: Duration) -> Result<bool, InternalError> {
         let now = self.backend.now();
         let key = tables::order_lease();
         let mut lease = self.backend.records.update(&key, now);
@@ -67,12 +69,12 @@ impl Certificates {
     }
 
     /// Saves the key authorization for an HTTP-01 token (RFC 8555 §8.3).
-    pub async fn save_challenge(&self, token: &str, key_authorization: &str) -> Result<(), InternalError> {
+    pub(crate) async fn save_challenge(&self, token: &str, key_authorization: &str) -> Result<(), InternalError> {
         self.backend.put(&tables::challenge(token), &key_authorization.to_owned(), Some(CHALLENGE_TTL)).await
     }
 
     /// Returns the key authorization for an HTTP-01 token. `token` is untrusted input.
-    pub async fn challenge(&self, token: &str) -> Result<Option<String>, InternalError> {
+    pub(crate) async fn challenge(&self, token: &str) -> Result<Option<String>, InternalError> {
         let is_token = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
         if token.len() > MAX_TOKEN_LEN || !token.bytes().all(is_token) {
             return Ok(None);
