@@ -65,6 +65,11 @@ impl Catalog {
         Ok(catalog)
     }
 
+    /// Returns the highest number of a backup, or 0 if there is none.
+    pub(crate) fn highest_number(&self) -> u64 {
+        self.backups.first().map_or(0, |backup| backup.header.number)
+    }
+
     /// Returns the newest backup of the store with this identity and history.
     pub fn newest_of(&self, identity: &str, history: &History) -> Option<&Backup> {
         self.backups.iter().find(|backup| backup.fits(identity, history))
@@ -201,7 +206,7 @@ fn distance(history: &History, point: Point) -> Option<usize> {
 
 /// Returns the highest number of a backup in `dir`, or 0 if none can be read.
 pub fn highest_number(dir: &Path) -> u64 {
-    Catalog::of_backups(dir).unwrap_or_default().backups.first().map_or(0, |backup| backup.header.number)
+    Catalog::of_backups(dir).unwrap_or_default().highest_number()
 }
 
 fn sort_newest_first(backups: &mut [Backup]) {

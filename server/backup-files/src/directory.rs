@@ -58,13 +58,12 @@ pub struct BackupDirectory {
 
 impl BackupDirectory {
     /// Marks the store if the files have changes that it lacks. Returns whether it is marked for any loss.
-    pub async fn mark_loss(&self) -> io::Result<bool> {
+    pub async fn mark_loss(&self, catalog: &Catalog) -> io::Result<bool> {
         let reported = self.maintenance.reported_loss().await.map_err(io::Error::other)?;
         if reported.as_ref().is_some_and(|text| text != EMPTIED_ADVICE) {
             return Ok(true);
         }
 
-        let catalog = self.catalog().await;
         let history = self.history().await?;
         let files = catalog.files_outside(&history);
         let has_own_backup = catalog.newest_of(self.maintenance.store_identity(), &history).is_some();
@@ -78,10 +77,9 @@ impl BackupDirectory {
 
     /// Like [`Self::mark_loss`], for the files in a bucket that are not yet in `compared`. A loss replaces an earlier
     /// verdict, because the bucket has the files of all instances. Returns its highest backup number, or 0.
-    pub async fn mark_loss_in(&self, url: &Url, compared: &mut Listing) -> Result<u64, BucketError> {
+    pub async fn mark_loss_in(&self, url: &Url, catalog: &Catalog, compared: &mut Listing) -> Result<u64, BucketError> {
         let bucket = Bucket::open(url)?;
         let remote = timeout(LIST_TIMEOUT, bucket.list()).await.map_err(io::Error::from)??;
-        let catalog = self.catalog().await;
         let history = self.history().await?;
 
         // The names tell which backups are ancestors, so that usually nothing is downloaded.
@@ -96,7 +94,7 @@ impl BackupDirectory {
         backups.sort_by_key(|name| Reverse(number_in_name(name)));
         let has_own_backup = backups.iter().copied().any(is_own);
 
-        let mut names = self.missing_journals(&remote, &catalog, &history, has_own_backup);
+        let mut names = self.missing_journals(&remote, catalog, &history, has_own_backup);
         names.retain(|name| is_new(name));
         names.extend(backups.into_iter().take(MAX_DOWNLOADS).take_while(|name| is_new(name) && !is_own(name)));
 
@@ -170,9 +168,13 @@ impl BackupDirectory {
         self.maintenance.history().await.map_err(io::Error::other)
     }
 
-    /// An unreadable directory counts as empty, and the schedule reports it.
-    async fn catalog(&self) -> Catalog {
-        read_catalog(&self.path, self.maintenance.backup_sealer()).await.unwrap_or_default()
+    /// Lists the files. A missing directory counts as empty.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the directory cannot be read, which the schedule reports.
+    pub async fn catalog(&self) -> io::Result<Catalog> {
+        read_catalog(&self.path, self.maintenance.backup_sealer()).await
     }
 
     /// Returns the ancestors of the store, and the files of other histories and portals.
@@ -181,7 +183,7 @@ impl BackupDirectory {
     ///
     /// Fails if the directory cannot be read.
     pub async fn partition_files(&self) -> io::Result<(Catalog, Vec<PathBuf>)> {
-        let mut catalog = read_catalog(&self.path, self.maintenance.backup_sealer()).await?;
+        let mut catalog = self.catalog().await?;
         let history = self.history().await?;
 
         let identity = self.maintenance.store_identity().to_owned();
@@ -198,7 +200,7 @@ impl BackupDirectory {
         let coverage = health.and_then(|health| health.coverage.get());
         let written = coverage.map(JournalCoverage::last);
         let sealer = self.maintenance.backup_sealer();
-        let catalog = self.catalog().await;
+        let catalog = self.catalog().await.ok()?;
         let history = self.history().await.ok()?;
 
         let backup = catalog.newest_of(self.maintenance.store_identity(), &history)?.header.clone();

@@ -62,7 +62,8 @@ impl Export {
     pub async fn begin(source: &BackupSource, after: u64, is_move: bool) -> Result<Self> {
         // The checkpoint of this backup would hide lost changes to vaults.
         if let Some(directory) = &source.directory {
-            best_effort("comparison with backups", directory.mark_loss().await);
+            let catalog = directory.catalog().await.unwrap_or_default();
+            best_effort("comparison with backups", directory.mark_loss(&catalog).await);
         }
 
         let now = SystemClock.now();

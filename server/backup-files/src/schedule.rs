@@ -20,7 +20,7 @@ use url::Url;
 
 use super::backup::Backup;
 use super::bucket::{Bucket, BucketError, Listing};
-use super::catalog::{Catalog, highest_number};
+use super::catalog::Catalog;
 use super::directory::BackupDirectory;
 use super::export::{BackupSource, write_file};
 use super::files::{BackupFile, remove_old_partial_files};
@@ -71,17 +71,24 @@ impl BackupSchedule {
             let mut verified = None;
             let mut compared = Listing::new();
             loop {
+                let listed = directory.catalog().await;
                 let highest_uploaded = match &settings.bucket {
-                    Some(url) => directory.mark_loss_in(url, &mut compared).await,
+                    Some(url) => {
+                        directory.mark_loss_in(url, listed.as_ref().unwrap_or(&Catalog::default()), &mut compared).await
+                    }
                     None => Ok(0),
                 };
                 let max_wait = if highest_uploaded.is_ok() { POLL_INTERVAL } else { RETRY_INTERVAL };
 
-                let outcome = match highest_uploaded {
-                    Ok(after) => self.back_up_if_due(settings, directory, after, &mut verified).await,
+                let outcome = match listed {
                     // Only the bucket can tell an instance without files of a loss, which a new backup could hide.
-                    Err(_) if highest_number(&settings.dir) == 0 => Ok(RETRY_INTERVAL),
-                    Err(_) => self.back_up_if_due(settings, directory, 0, &mut verified).await,
+                    Ok(catalog) if highest_uploaded.is_err() && catalog.highest_number() == 0 => Ok(RETRY_INTERVAL),
+                    Ok(catalog) => {
+                        // Whoever downloads a single file from the bucket goes by its number.
+                        let after = catalog.highest_number().max(*highest_uploaded.as_ref().unwrap_or(&0));
+                        self.back_up_if_due(settings, directory, &catalog, after, &mut verified).await
+                    }
+                    Err(error) => Err(error),
                 };
                 self.health.failures.lock().backup = outcome.as_ref().err().map(ToString::to_string);
                 let wait = outcome.unwrap_or_else(|error| {
@@ -99,22 +106,25 @@ impl BackupSchedule {
         })
     }
 
-    /// Returns the time until the next backup. `after` is the highest number in the bucket.
+    /// Returns the time until the next backup. `after` is the highest number in the directory and the bucket.
     async fn back_up_if_due(
         &self,
         settings: &BackupSettings,
         directory: &BackupDirectory,
+        catalog: &Catalog,
         after: u64,
         verified: &mut Option<PathBuf>,
     ) -> io::Result<Duration> {
         create_private_dir(&settings.dir)?;
-        if directory.mark_loss().await? && self.source.maintenance.is_emptied().await.map_err(io::Error::other)? {
+        if directory.mark_loss(catalog).await?
+            && self.source.maintenance.is_emptied().await.map_err(io::Error::other)?
+        {
             // This is no failed backup, which would stay red after the loss is accepted.
             tracing::error!("an emptied store is not backed up: run `postern doctor`");
             return Ok(RETRY_INTERVAL);
         }
 
-        let wait = self.time_until_due(settings, verified).await?;
+        let wait = self.time_until_due(settings, catalog, verified).await?;
         if !wait.is_zero() {
             return Ok(wait);
         }
@@ -145,12 +155,15 @@ impl BackupSchedule {
 
     /// Returns the time until the next backup is due, and updates the last-backup metric. `verified` is the last backup
     /// that this process has read back.
-    async fn time_until_due(&self, settings: &BackupSettings, verified: &mut Option<PathBuf>) -> io::Result<Duration> {
+    async fn time_until_due(
+        &self,
+        settings: &BackupSettings,
+        catalog: &Catalog,
+        verified: &mut Option<PathBuf>,
+    ) -> io::Result<Duration> {
         let maintenance = &self.source.maintenance;
         let history = maintenance.history().await.map_err(io::Error::other)?;
-        let Some(newest) =
-            Catalog::of_backups(&settings.dir)?.newest_of(maintenance.store_identity(), &history).cloned()
-        else {
+        let Some(newest) = catalog.newest_of(maintenance.store_identity(), &history).cloned() else {
             return Ok(Duration::ZERO);
         };
         let Some(age) = newest.age(SystemClock.now()) else { return Ok(Duration::ZERO) };
@@ -175,8 +188,6 @@ impl BackupSchedule {
     }
 
     async fn back_up(&self, settings: &BackupSettings, directory: &BackupDirectory, after: u64) -> io::Result<PathBuf> {
-        // Whoever downloads a single file from the bucket goes by its number.
-        let after = highest_number(&settings.dir).max(after);
         let mut file = BackupFile::create_scheduled(&settings.dir, SystemClock.now())?;
         let contents = write_file(&self.source, &mut file, after, false).await?;
         let path = spawn_blocking(|| file.finish()).await??;

@@ -281,11 +281,12 @@ impl Sources {
         let directory = BackupDirectory { path: settings.dir.clone(), maintenance: maintenance.clone() };
 
         // Other checks report a loss, an outage and an unreadable directory or bucket.
+        let catalog = directory.catalog().await.unwrap_or_default();
         if let Some(bucket) = &settings.bucket {
-            _ = Box::pin(directory.mark_loss_in(bucket, &mut Listing::new())).await;
+            _ = Box::pin(directory.mark_loss_in(bucket, &catalog, &mut Listing::new())).await;
         }
         let mut findings = Vec::new();
-        if matches!(directory.mark_loss().await, Ok(false))
+        if matches!(directory.mark_loss(&catalog).await, Ok(false))
             && let Ok((_, others)) = directory.partition_files().await
         {
             findings.extend(backups::judge_other_histories(&others));
