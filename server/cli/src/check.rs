@@ -89,10 +89,8 @@ async fn check_running_portal(config: &Config) -> Result<Option<String>> {
     let Some(connection) = Connection::open(&config.data_dir).await? else { return Ok(None) };
     let output = connection.send(&Request::CheckConfig { canary }, |_| Ok(())).await.context("the running portal")?;
 
-    // A portal of an earlier version reports none.
-    if let Ok(conditions) = serde_json::from_value::<StartConditions>(output.json) {
-        conditions.check(&master_keys, config.is_demo())?;
-    }
+    let conditions: StartConditions = serde_json::from_value(output.json).context("the running portal")?;
+    conditions.check(&master_keys, config.is_demo())?;
     Ok(Some(format!("the portal running in {} responds and has the same master key", config.data_dir.display())))
 }
 
