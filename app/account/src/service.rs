@@ -125,7 +125,7 @@ impl Accounts {
 
         // A corrupt list of grants must not keep the owner from ending them.
         let devices = self.provider.devices(state.session.user, state.user()).await;
-        let devices = InternalError::skip_unreadable(devices.map(Some))?.unwrap_or_default();
+        let devices = InternalError::skip_unreadable(devices)?;
         let has_other_devices = devices.iter().any(|device| Some(device.handle) != state.device());
         let has_grants = devices.iter().any(|device| !device.applications.is_empty());
 

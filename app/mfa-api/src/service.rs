@@ -383,7 +383,7 @@ impl MfaApi {
     pub async fn list(&self) -> Result<Vec<ApiKeySummary>, InternalError> {
         let mut api_keys: Vec<ApiKeyRecord> = Vec::new();
         for entry in self.backend.records.range_all(&tables::api_keys(None), self.backend.now()).await? {
-            api_keys.extend(InternalError::skip_unreadable::<ApiKeyRecord>(entry.record.map(Some))?);
+            api_keys.extend(InternalError::skip_unreadable::<Option<ApiKeyRecord>>(entry.record.map(Some))?);
         }
         api_keys.sort_by_key(|api_key| api_key.requested_at);
 

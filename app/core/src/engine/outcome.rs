@@ -86,15 +86,16 @@ impl InternalError {
         matches!(self, Self::Unreadable { .. } | Self::Factor(_))
     }
 
-    /// Logs an unreadable record and maps it to `None`, so that one corrupt record does not fail a listing.
+    /// Logs an unreadable record and maps it to the default, such as `None`, so that one corrupt record does not fail a
+    /// listing.
     ///
     /// # Errors
     /// Propagates all other errors.
-    pub fn skip_unreadable<T>(result: Result<Option<T>, Self>) -> Result<Option<T>, Self> {
+    pub fn skip_unreadable<T: Default>(result: Result<T, Self>) -> Result<T, Self> {
         match result {
             Err(error) if error.is_corruption() => {
                 tracing::error!(%error, "skipped an unreadable record in a list");
-                Ok(None)
+                Ok(T::default())
             }
             result => result,
         }

@@ -45,8 +45,7 @@ impl SessionService {
             return Ok(true);
         }
 
-        let has_grants = self.repository.has_grants_on(id, user, device).await;
-        Ok(InternalError::skip_unreadable(has_grants.map(Some))? == Some(true))
+        InternalError::skip_unreadable(self.repository.has_grants_on(id, user, device).await)
     }
 
     /// Returns where the browser is still signed in, apart from its current session. Corrupt accounts are skipped.
@@ -77,7 +76,7 @@ impl SessionService {
                 continue;
             }
             let is_signed_in = self.repository.is_signed_in_on(id, device).await;
-            if InternalError::skip_unreadable(is_signed_in.map(Some))? == Some(true) {
+            if InternalError::skip_unreadable(is_signed_in)? {
                 found.push((id, device));
             }
         }

@@ -230,8 +230,8 @@ impl InspectionService {
         found: &FoundAccount,
     ) -> Result<(Vec<Event>, Vec<Device>), InternalError> {
         let activity = self.activity.list(found.id, self.backend.now()).await?;
-        let devices = InternalError::skip_unreadable(self.provider.devices(found.id, &found.user).await.map(Some))?;
-        Ok((activity, devices.unwrap_or_default()))
+        let devices = InternalError::skip_unreadable(self.provider.devices(found.id, &found.user).await)?;
+        Ok((activity, devices))
     }
 
     /// Returns the details of an account that is loaded already. The caller checks the admin's permission.

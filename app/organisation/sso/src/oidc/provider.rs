@@ -112,7 +112,7 @@ impl Provider {
         id: UserId,
         new_proofs: &[(SessionHandle, FactorId)],
     ) -> Result<(), InternalError> {
-        InternalError::skip_unreadable(self.grants.end_invalid(id, new_proofs).await.map(Some)).map(drop)
+        InternalError::skip_unreadable(self.grants.end_invalid(id, new_proofs).await)
     }
 
     /// Tells every application that an account has ever signed in to that all its sessions have ended.
@@ -120,7 +120,7 @@ impl Provider {
     /// # Errors
     /// An unreadable record is logged and skipped.
     pub async fn log_out_everywhere(&self, id: UserId) -> Result<(), InternalError> {
-        InternalError::skip_unreadable(self.grants.log_out_everywhere(id).await.map(Some)).map(drop)
+        InternalError::skip_unreadable(self.grants.log_out_everywhere(id).await)
     }
 
     /// Returns the sorted names of the applications that an account has signed in to, and that take no back-channel
@@ -133,8 +133,7 @@ impl Provider {
             return Ok(Vec::new());
         }
 
-        let index =
-            InternalError::skip_unreadable(self.repository.grant_index(id).await.map(Some))?.unwrap_or_default();
+        let index = InternalError::skip_unreadable(self.repository.grant_index(id).await)?;
         let catalog = self.registry.current().await?;
 
         let used = index.client_ids.iter().filter_map(|client_id| known_client(&catalog, client_id));

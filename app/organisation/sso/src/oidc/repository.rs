@@ -288,8 +288,8 @@ impl GrantRepository {
         let mut result = Ok(());
         for slot in self.backend.slots(accounts::tables::GRANT_INDEX).await? {
             if let Some(id) = accounts::tables::owner_of_slot(&slot) {
-                let ended = InternalError::skip_unreadable(self.end_invalid(id, &[]).await.map(Some));
-                result = result.and(ended.map(drop));
+                let ended = InternalError::skip_unreadable(self.end_invalid(id, &[]).await);
+                result = result.and(ended);
             }
         }
         result

@@ -185,7 +185,7 @@ fn only_unreadable_records_are_skipped_and_only_outages_are_retryable() {
         (InternalError::MissingSession, false, false),
     ] {
         assert_eq!(error.is_outage(), is_outage, "{error}");
-        assert_eq!(InternalError::skip_unreadable::<u8>(Err(error)).ok(), is_skipped.then_some(None));
+        assert_eq!(InternalError::skip_unreadable::<Option<u8>>(Err(error)).ok(), is_skipped.then_some(None));
     }
     assert_eq!(InternalError::skip_unreadable(Ok(Some(7))).ok(), Some(Some(7)));
 }
