@@ -9,6 +9,7 @@ mod store;
 mod work;
 
 use async_trait::async_trait;
+use data_encoding::BASE64URL_NOPAD;
 
 use crate::model::{Email, Timestamp};
 
@@ -42,6 +43,11 @@ impl dyn Entropy {
         let mut bytes = [0; 16];
         self.fill(&mut bytes);
         bytes.into()
+    }
+
+    /// Returns 128 random bits as 22 characters of base64url (RFC 4648 §5).
+    pub fn token(&self) -> String {
+        BASE64URL_NOPAD.encode(&self.id::<[u8; 16]>())
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use data_encoding::{BASE32, BASE64URL_NOPAD};
+use data_encoding::BASE32;
 use postern_core::model::{DrillId, Network};
 
 use super::{Limit, Quorum, TEN_MINUTES};
@@ -37,7 +37,7 @@ impl Quorum {
         let custodians = custodians.iter().enumerate().map(parse).collect::<Result<Vec<_>, _>>()?;
         let id: DrillId = self.backend.entropy.id();
         let now = self.now();
-        let drill = Drill { prefix, threshold, custodians, challenge: self.new_challenge(), started_at: now };
+        let drill = Drill { prefix, threshold, custodians, challenge: self.backend.entropy.token(), started_at: now };
         let key = tables::drill(&id);
         let expires_at = Some(self.backend.time_bounds().latest + DRILL_RETENTION);
         self.backend.records.create(&key, &drill, expires_at, now).await?;
@@ -50,7 +50,7 @@ impl Quorum {
 
     /// Issues a new challenge and resets every custodian's response status.
     pub(crate) async fn restart_drill(&self, id: &DrillId, network: Network) -> Result<Drill> {
-        let challenge = self.new_challenge();
+        let challenge = self.backend.entropy.token();
         let now = self.now();
         let restart = |drill: &mut Drill| {
             drill.challenge.clone_from(&challenge);
@@ -100,11 +100,6 @@ impl Quorum {
                 return Ok(drill);
             }
         }
-    }
-
-    fn new_challenge(&self) -> String {
-        let random: [u8; 16] = self.backend.entropy.id();
-        BASE64URL_NOPAD.encode(&random)
     }
 }
 

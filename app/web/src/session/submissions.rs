@@ -119,8 +119,7 @@ impl Submissions {
     /// Generates an idempotency token for a page's forms.
     pub fn new_token(&self) -> SubmissionToken {
         let now = self.backend.now();
-        let random: [u8; 16] = self.backend.entropy.id();
-        let text = format!("{}-{}", now.unix_secs(), BASE64URL_NOPAD.encode(&random));
+        let text = format!("{}-{}", now.unix_secs(), self.backend.entropy.token());
         SubmissionToken { created_at: now, text }
     }
 

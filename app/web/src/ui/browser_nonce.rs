@@ -22,13 +22,6 @@ impl NonceCookie {
     /// For a flash message. Without this cookie, a page does not look for one.
     pub const FLASH: Self = Self(HostCookie { https_name: "__Host-postern-message", max_age: NOTE_LIFETIME });
 
-    /// Returns a new nonce, which the response gives to the browser.
-    pub fn issue(self, control: &SessionControl, random: [u8; 16], https: bool) -> String {
-        let nonce = BASE64URL_NOPAD.encode(&random);
-        self.set(control, nonce.clone(), https);
-        nonce
-    }
-
     pub fn set(self, control: &SessionControl, nonce: String, https: bool) {
         control.set_cookie(self.0.build(nonce, https));
     }

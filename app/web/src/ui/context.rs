@@ -153,7 +153,9 @@ impl RequestContext {
 
     /// Returns a random value that only this browser gets.
     pub(super) fn issue_nonce(&self, cookie: NonceCookie) -> String {
-        cookie.issue(&self.control, self.app.backend.entropy.id(), self.app.is_https())
+        let nonce = self.app.backend.entropy.token();
+        cookie.set(&self.control, nonce.clone(), self.app.is_https());
+        nonce
     }
 
     /// Clears the flash message, if this browser may have one. Its cookie stays, because the response to a form can be

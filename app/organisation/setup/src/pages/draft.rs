@@ -1,6 +1,5 @@
 //! What the first step passes to the second, in a session note.
 
-use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::InternalError;
 use postern_core::model::SessionContext;
 use serde::{Deserialize, Serialize};
@@ -26,7 +25,7 @@ impl Draft {
         context: &SessionContext,
         details: AdministratorDetails,
     ) -> Result<(), InternalError> {
-        let id = BASE64URL_NOPAD.encode(&setup.backend.entropy.id::<[u8; 16]>());
+        let id = setup.backend.entropy.token();
         setup.notes.put_with_ttl(context, paths::SETUP, &Self { id, details }, LINK_LIFETIME).await
     }
 }

@@ -95,7 +95,9 @@ impl Tokens {
     /// Returns the nonce from the request's cookie, or generates a new one.
     pub fn nonce(&self, headers: &HeaderMap) -> String {
         let is_valid = |value: &&str| BASE64URL_NOPAD.decode(value.as_bytes()).is_ok_and(|bytes| bytes.len() == 16);
-        cookies::values(headers, NONCE_COOKIE).find(is_valid).map_or_else(|| self.random(), str::to_owned)
+        cookies::values(headers, NONCE_COOKIE)
+            .find(is_valid)
+            .map_or_else(|| self.backend.entropy.token(), str::to_owned)
     }
 
     /// Issues a one-time code for the gate cookie and returns its redemption URL. The URL is always HTTPS, since an
@@ -114,7 +116,7 @@ impl Tokens {
             return Ok(None);
         }
 
-        let code = self.random();
+        let code = self.backend.entropy.token();
         let key = tables::code(&self.backend.lookup, &code);
         // If a crash loses the code, the browser fetches another.
         self.backend.records.put_deferred(&key, grant, now + CODE_TTL, now).await?;
@@ -124,9 +126,5 @@ impl Tokens {
     /// Consumes a code. Only a browser that passes [`Grant::is_for`] may receive the cookie.
     pub(crate) async fn redeem_code(&self, code: &str) -> Result<Option<Grant>, InternalError> {
         self.backend.records.take(&tables::code(&self.backend.lookup, code), self.backend.now()).await
-    }
-
-    fn random(&self) -> String {
-        BASE64URL_NOPAD.encode(&self.backend.entropy.id::<[u8; 16]>())
     }
 }

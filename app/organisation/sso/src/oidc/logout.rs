@@ -3,7 +3,6 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::Network;
 use postern_core::port::{JobId, Lane, LeasedJob, NewJob};
@@ -128,7 +127,7 @@ impl LogoutQueue {
             "sub": account,
             "iat": now.unix_secs(),
             "exp": (now + TOKEN_LIFETIME).unix_secs(),
-            "jti": BASE64URL_NOPAD.encode(&self.backend.entropy.id::<[u8; 16]>()),
+            "jti": self.backend.entropy.token(),
             "events": { EVENT: {} },
         });
 
