@@ -145,6 +145,10 @@ impl Session {
         }
     }
 
+    pub(super) fn has_new_shares(&self) -> bool {
+        self.redeal.as_ref().is_some_and(|redeal| redeal.new_shares.is_some())
+    }
+
     /// Returns how many custodians have approved: the number of different indexes among the shares.
     pub(super) fn provided(&self) -> usize {
         self.shares.iter().unique_by(|stored| stored.index).count()

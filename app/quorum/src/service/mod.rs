@@ -438,7 +438,7 @@ impl Quorum {
         let key = tables::session(id);
         let mut tx = self.backend.begin();
         while let Some(current) = tx.get(&key).await? {
-            if current.redeal.is_some_and(|redeal| redeal.new_shares.is_some()) {
+            if current.has_new_shares() {
                 return Err(QuorumRefusal::SessionEnded.into());
             }
             tx.delete(&key);
@@ -492,8 +492,7 @@ impl Quorum {
     /// Fails with `SessionEnded` if the account that the custodians were shown no longer stands behind the request.
     async fn check_requester(&self, session: &Session, now: Timestamp) -> Result<()> {
         // New shares must stay available, because the old ones no longer work.
-        let has_new_shares = session.redeal.as_ref().is_some_and(|redeal| redeal.new_shares.is_some());
-        let Some(requester) = session.requester.as_ref().filter(|_| !has_new_shares) else { return Ok(()) };
+        let Some(requester) = session.requester.as_ref().filter(|_| !session.has_new_shares()) else { return Ok(()) };
 
         if requester.is_revoked(&self.backend, now).await? { Err(QuorumRefusal::SessionEnded.into()) } else { Ok(()) }
     }

@@ -58,7 +58,7 @@ impl Quorum {
     pub(crate) async fn check_redeal(&self, id: &QuorumId, network: Network, private_key: &str) -> Result<()> {
         let session = self.find(id).await?;
         self.authenticate(id, &session, network, private_key).await?;
-        if session.redeal.is_some_and(|redeal| redeal.new_shares.is_some()) {
+        if session.has_new_shares() {
             return self.check_not_retired(&session.group).await;
         }
         self.recover_secret(id, network, private_key, true).await.map(drop)
