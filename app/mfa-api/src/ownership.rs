@@ -7,10 +7,10 @@ use async_trait::async_trait;
 use postern_core::engine::{InternalError, Paged, Transaction, none_if_refused};
 use postern_core::model::{
     Account, ApiKey, ApiKeyId, ApiKeyRecord, ApiKeyState, EmailAddress, Issuer, Network, Refusal, SessionContext,
-    SuspensionCause, Usage, User, UserId,
+    SuspensionCause, Timestamp, Usage, User, UserId,
 };
 use postern_core::rules::limits::MAX_API_KEYS;
-use postern_identity::accounts::{AccountEditor, UserRepository, address_of};
+use postern_identity::accounts::{AccountEditor, UserEdit, UserRepository, address_of};
 use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog};
 use postern_identity::email::{self, AccountChange, EmailQueue};
 use postern_identity::{ApiKeys, Backend, HandOver, IdentityServices, Suspension, i18n};
@@ -232,9 +232,7 @@ impl Ownership {
         if edit.user.is_disabled_or_ended(tx.now) {
             return Err(Refusal::AccountDisabled.into());
         }
-        let now = tx.now;
-        let change = edit.user.account.as_mut().map(|account| account.changes.advance(now));
-        api_key.issuer = change.map(|change| Issuer { account: id, change, token: None });
+        api_key.issuer = next_issuer(&mut edit, tx.now);
         // An invited account has no power over the keys of its address.
         api_key.owner_ends_at = edit.user.ends_at().filter(|_| !edit.user.is_invited());
 
@@ -330,4 +328,10 @@ pub(super) fn key_event(
     api_key: &ApiKeyRecord,
 ) -> AuditEvent {
     audit.event(action, actor.clone(), network).address(&api_key.address).detail(api_key.key.prefix())
+}
+
+/// Counts a change to the account, and returns the stamp for a key that it issues. `None` for a visitor.
+pub(super) fn next_issuer(edit: &mut UserEdit<'_>, now: Timestamp) -> Option<Issuer> {
+    let change = edit.user.account.as_mut()?.changes.advance(now);
+    Some(Issuer { account: edit.id, change, token: None })
 }

@@ -18,8 +18,8 @@ use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction};
 use postern_core::factor::security_key::usable_credentials;
 use postern_core::model::{
-    ApiKeyId, ApiKeyOptions, ApiKeyRecord, IncomingRotation, Issuer, Network, OutgoingRotation, RotationTarget,
-    SessionContext, SubjectId, Timestamp, TransferState, User, UserId,
+    ApiKeyId, ApiKeyOptions, ApiKeyRecord, IncomingRotation, Network, OutgoingRotation, RotationTarget, SessionContext,
+    SubjectId, Timestamp, TransferState, User, UserId,
 };
 use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::limits;
@@ -29,7 +29,7 @@ use postern_identity::audit::{Action, Actor, ActorKind};
 use strum::IntoEnumIterator as _;
 
 use super::error::{MfaApiRefusal, Result, UseCaseError};
-use super::ownership::key_event;
+use super::ownership::{key_event, next_issuer};
 use super::records::{ApiKeySlot, Caller, delete_all, ensure_not_target, is_stopped};
 use super::service::{ApiCredentials, MfaApi};
 use super::tables::{self, UserKind, credential_index};
@@ -261,8 +261,7 @@ async fn authorize(
             mfa_api.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
 
             let actor = Actor::account(ActorKind::Session, edit.id, &edit.user);
-            let change = edit.user.account.as_mut().map(|account| account.changes.advance(tx.now));
-            target.issuer = change.map(|change| Issuer { account: edit.id, change, token: None });
+            target.issuer = next_issuer(&mut edit, tx.now);
             mfa_api.editor.save(tx, edit).await?;
             Ok(actor)
         }

@@ -8,7 +8,7 @@ use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::{Factors, email_code};
 use postern_core::model::{
     ApiKey, ApiKeyId, ApiKeyOptions, ApiKeyRecord, ApiKeyState, ApiSecret, DisplayAddress, EmailAddress,
-    EmailPermission, Issuer, Network, Refusal, Secret, SessionContext, Timestamp, Usage,
+    EmailPermission, Network, Refusal, Secret, SessionContext, Timestamp, Usage,
 };
 use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::step_up;
@@ -22,7 +22,7 @@ use strum::IntoEnumIterator as _;
 use subtle::ConstantTimeEq as _;
 
 use super::error::{MfaApiRefusal, Result, UseCaseError};
-use super::ownership::{Ownership, key_event};
+use super::ownership::{Ownership, key_event, next_issuer};
 use super::records::{ApiKeySlot, Caller, delete_all, ensure_not_target, is_stopped};
 use super::secrets::{DerivedKeys, verifier};
 use super::tables::{self, UserKind, credential_index};
@@ -277,8 +277,7 @@ impl MfaApi {
             self.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
 
             let actor = Actor::account(ActorKind::Session, account_id, &edit.user);
-            let account = edit.user.account.as_mut().ok_or(Refusal::NoSession)?;
-            api_key.issuer = Some(Issuer { account: account_id, change: account.changes.advance(tx.now), token: None });
+            api_key.issuer = Some(next_issuer(&mut edit, tx.now).ok_or(Refusal::NoSession)?);
             api_key.suspended_by = None;
 
             self.editor.save(&mut tx, edit).await?;
