@@ -18,7 +18,9 @@ pub const INVITATION: &str = "/invitation";
 /// A person to invite.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Invitee {
+    /// Receives the invitation, and becomes the account's address.
     pub address: EmailAddress,
+    /// The person's full name, if it is known.
     pub display_name: Option<String>,
     /// `None` lets the portal choose one.
     pub user_name: Option<UserName>,
@@ -35,6 +37,7 @@ pub struct Invitee {
 }
 
 impl Invitee {
+    /// Creates an invitee without names, groups or an end date.
     pub const fn new(address: EmailAddress, language: Language) -> Self {
         Self {
             address,

@@ -23,6 +23,7 @@ pub enum Suspension {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[must_use]
 pub enum HandOver {
+    /// The key changes its owner when the transaction is committed.
     Staged,
     /// The key is part of an unfinished rotation, so another key has access to its users.
     Rotating,

@@ -39,11 +39,15 @@ pub const CODE_REPLAY_WINDOW: Duration = Duration::from_mins(3);
 /// Dependencies injected by the server at startup.
 #[derive(Clone)]
 pub struct Adapters {
+    /// The database: redb or Redis.
     pub store: Arc<dyn Store>,
     /// `None` keeps sessions in `store`.
     pub session_records: Option<Arc<dyn SessionRecords>>,
+    /// The only source of the current time.
     pub clock: Arc<dyn Clock>,
+    /// The source of cryptographically secure random bytes.
     pub entropy: Arc<dyn Entropy>,
+    /// Runs CPU-heavy work, such as Argon2id, outside the async runtime.
     pub blocking_pool: Arc<dyn BlockingPool>,
     /// Called after an email was queued, so that the worker does not wait for its next poll.
     pub on_email_queued: Arc<dyn Fn(Lane) + Send + Sync>,
@@ -51,13 +55,21 @@ pub struct Adapters {
 
 /// Infrastructure shared by all services.
 pub struct Backend {
+    /// The settings as they were at startup.
     pub settings: Settings,
+    /// The store of raw bytes. Use cases go through `records` instead.
     pub store: Arc<dyn Store>,
+    /// The only source of the current time.
     pub clock: Arc<dyn Clock>,
+    /// The source of cryptographically secure random bytes.
     pub entropy: Arc<dyn Entropy>,
+    /// Runs CPU-heavy work, such as Argon2id, outside the async runtime.
     pub blocking_pool: Arc<dyn BlockingPool>,
+    /// Reads and writes typed records, and encrypts them.
     pub records: Records,
+    /// Where the records of browser sessions are kept.
     pub session_records: Arc<dyn SessionRecords>,
+    /// Computes keyed hashes, so that store keys reveal neither addresses nor tokens.
     pub lookup: LookupKey,
     /// Set if the store was restored from a backup shortly before startup.
     pub restored_at: Option<Timestamp>,
@@ -332,6 +344,7 @@ impl Backend {
         self.records.open_text(purpose, ticket).ok()
     }
 
+    /// Returns the time of the injected clock, which tests can move.
     pub fn now(&self) -> Timestamp {
         self.clock.now()
     }
@@ -346,6 +359,7 @@ impl Backend {
         self.store.time_bounds(now)
     }
 
+    /// Returns the portal's name, as pages and emails show it.
     pub fn name(&self) -> &str {
         &self.settings.name
     }
@@ -366,6 +380,7 @@ impl Backend {
     }
 }
 
+/// Returns the store key of a record that belongs to the whole portal. All such keys share one slot.
 pub fn portal_key(name: &str) -> Key {
     Key::new(PORTAL_SLOT, name)
 }

@@ -26,11 +26,14 @@ const MAX_LOGO_BYTES: usize = 256 << 10;
 /// The ratio of width to height from which a logo is taken to spell the organisation's name.
 const WORDMARK_ASPECT_RATIO: f64 = 2.0;
 
+/// The look of a portal. Whatever is `None` keeps Postern's own.
 #[derive(Clone, Debug, Default)]
 pub struct Branding {
+    /// Replaces Postern's mark.
     pub logo: Option<Logo>,
     /// Replaces `logo` on pages in the dark theme.
     pub logo_dark: Option<Logo>,
+    /// Replaces the colour of links and primary buttons.
     pub accent: Option<Accent>,
 }
 
@@ -46,7 +49,9 @@ impl Branding {
 pub struct Logo {
     /// The URL path, with a fingerprint of the content.
     pub path: String,
+    /// The `Content-Type` with which the image is served.
     pub media_type: &'static str,
+    /// The bytes of the file.
     pub content: Arc<[u8]>,
     is_wordmark: bool,
 }
@@ -152,7 +157,9 @@ impl fmt::Display for Color {
 /// The colour of links and primary buttons, for the light and the dark theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Accent {
+    /// The colour on a light background.
     pub light: Color,
+    /// The colour on a dark background.
     pub dark: Color,
 }
 
@@ -197,9 +204,13 @@ fn fingerprint(content: &[u8]) -> String {
 /// The background of an application's monogram.
 #[derive(Clone, Copy, Debug)]
 pub enum MonogramFill {
+    /// The portal's accent colour.
     Accent,
+    /// Almost black in the light theme.
     Ink,
+    /// Pale green in the light theme.
     Wash,
+    /// Beige in the light theme.
     Sand,
 }
 

@@ -23,6 +23,7 @@ pub struct CodeSlot<'a> {
 }
 
 impl<'a> CodeSlot<'a> {
+    /// Returns a session's slot for `purpose`. Each purpose has its own code and its own attempt counter.
     pub fn of_session(backend: &'a Backend, session: SessionHandle, purpose: Purpose) -> Self {
         let record = tables::email_code(session, purpose);
         let attempts = backend.records.attempts(tables::email_code_attempts(session, purpose));

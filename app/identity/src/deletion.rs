@@ -14,7 +14,10 @@ use crate::sessions::SessionService;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum DeletionReason {
     /// Its owner or an admin has asked for it. The address stays reserved as usual, unless the owner releases it.
-    Requested { releases_address: bool },
+    Requested {
+        /// Whether another account can have the address at once.
+        releases_address: bool,
+    },
     /// Nobody has used it for `accounts.delete_unused_after`. The services that have its API keys may well be in use.
     Unused,
 }
@@ -22,8 +25,11 @@ pub enum DeletionReason {
 /// Deletes accounts.
 #[derive(Clone)]
 pub struct AccountDeletion {
+    /// Deletes the record and its unique keys.
     pub editor: Arc<AccountEditor>,
+    /// Ends the account's sessions.
     pub sessions: Arc<SessionService>,
+    /// Suspends the MFA API keys that the account owns.
     pub api_keys: Arc<dyn ApiKeys>,
 }
 

@@ -38,11 +38,14 @@ pub trait FactorMethod: Factor {
 /// A challenge response, such as a one-time code or WebAuthn assertion.
 #[derive(Debug)]
 pub struct FactorAnswer {
+    /// Selects the method that parses `text`.
     pub kind: FactorKind,
+    /// The answer as it was submitted.
     pub text: Secret<String>,
 }
 
 impl FactorAnswer {
+    /// Wraps a submitted text as a secret, without validating it.
     pub fn new(kind: FactorKind, text: impl Into<String>) -> Self {
         Self { kind, text: Secret::new(text.into()) }
     }
@@ -51,6 +54,7 @@ impl FactorAnswer {
 /// A factor offered at sign-in or step-up.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
+    /// The kind, which stands for all of the user's factors of that kind.
     pub kind: FactorKind,
     /// The user-assigned name, if the account has exactly one factor of this kind.
     pub name: Option<String>,
@@ -58,6 +62,7 @@ pub struct Choice {
     pub digits: Option<u8>,
     /// Present if the kind has a [`ChallengeSender`].
     pub delivery: Option<Delivery>,
+    /// Whether wrong answers delay or prevent the next attempt.
     pub next_attempt: NextAttempt,
 }
 
@@ -79,7 +84,9 @@ pub trait ChallengeSender: Send + Sync {
 pub struct Recipient<'a> {
     /// The requesting session, which is still anonymous during sign-in.
     pub context: &'a SessionContext,
+    /// The factor, whose state has the destination.
     pub factor: &'a FactorRecord,
+    /// The account that has the factor.
     pub account: UserId,
 }
 
@@ -107,16 +114,26 @@ impl Recipient<'_> {
 /// Whether a code was sent. The destination is formatted for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Delivery {
-    NotSent { to: String },
+    /// No code waits for an answer.
+    NotSent {
+        /// Where a code would be sent.
+        to: String,
+    },
+    /// A code was sent, and has not been accepted yet.
     Sent(SentCode<String>),
 }
 
 /// A code that was sent and not accepted yet. It may have expired.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SentCode<To> {
+    /// Where the code was sent.
     pub to: To,
+    /// The length of the code.
     pub digits: u8,
+    /// When the code stops being accepted.
     pub expires_at: Timestamp,
+    /// The earliest time at which another code can be requested.
     pub resend_at: Timestamp,
+    /// Whether wrong answers delay or prevent the next attempt.
     pub next_attempt: NextAttempt,
 }

@@ -26,6 +26,7 @@ pub struct FileProblem {
 }
 
 impl FileProblem {
+    /// Creates a problem. `place` may be text from the file, so it is [`quoted`].
     pub fn new(place: &str, reason: String) -> Self {
         Self { place: quoted(place), reason }
     }

@@ -29,6 +29,8 @@
 //! | [`ApiKeys`] | how changes to an account affect its keys for the MFA API |
 //! | [`AccountDeletion`] | deleting an account with all that depends on it |
 
+#![warn(missing_docs)]
+
 // First, so that all other modules can use its macros.
 #[macro_use]
 pub mod i18n;

@@ -16,22 +16,34 @@ use crate::verification::Verifier;
 
 /// What the services of features are built from. It has no use cases: a constructor keeps the parts that it uses.
 pub struct IdentityServices {
+    /// The store, clock, randomness and settings.
     pub backend: Arc<Backend>,
+    /// Records events for admins.
     pub audit: AuditLog,
+    /// Queues outgoing emails.
     pub emails: EmailQueue,
     /// The kinds of second factor that the portal offers.
     pub factors: Factors,
+    /// Reads visitors and accounts.
     pub repository: UserRepository,
+    /// Lists, searches and counts accounts.
     pub people: People,
+    /// Records events for an account's owner.
     pub activity: ActivityLog,
+    /// Decides what an owner may change.
     pub policy: Arc<AccountPolicy>,
+    /// Commits a change to a user with all its effects.
     pub editor: Arc<AccountEditor>,
+    /// Adds, changes and removes factors.
     pub factor_editor: Arc<FactorEditor>,
+    /// Begins, validates and ends sessions.
     pub sessions: Arc<SessionService>,
+    /// Runs answers through the verification engine.
     pub verifier: Arc<Verifier>,
 }
 
 impl IdentityServices {
+    /// Connects the services, without using the store. Only the kinds in `factors` can be verified.
     pub fn new(
         backend: Arc<Backend>,
         audit: AuditLog,

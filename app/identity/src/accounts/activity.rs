@@ -20,6 +20,7 @@ pub struct ActivityLog {
 }
 
 impl ActivityLog {
+    /// Creates the log over the backend's store.
     pub fn new(backend: Arc<Backend>) -> Self {
         Self { backend }
     }
@@ -112,19 +113,33 @@ impl ActivityLog {
 /// An event in the authentication log. Rejections are logged separately.
 #[derive(Clone, Copy)]
 pub enum AuthEvent {
+    /// An answer was accepted.
     Verified,
+    /// A code was requested. It may not have been sent.
     CodeRequested,
+    /// A factor was added.
     Enrolled,
+    /// A factor was removed.
     Removed,
+    /// Wrong answers have delayed the next attempt.
     Throttled,
+    /// Wrong answers have locked the factor.
     Locked,
+    /// New recovery codes were shown, and replace the old ones only once they are saved.
     CodesGenerated,
+    /// New recovery codes became valid.
     CodesRenewed,
+    /// The user ended the session.
     SignedOut,
+    /// A visitor's factors were saved to an account.
     SavedToAccount,
+    /// The account has a new address.
     AddressChanged,
+    /// The owner deleted the account.
     AccountDeleted,
+    /// The owner created an app password.
     AppPasswordCreated,
+    /// A passkey's assertion had something unusual in it.
     KeyNotice(Notice),
 }
 

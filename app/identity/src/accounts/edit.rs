@@ -18,8 +18,11 @@ use crate::people::{LifecycleState, PersonRow};
 
 /// A copy of a user record to change, and to pass to [`AccountEditor::save`](super::AccountEditor::save).
 pub struct UserEdit<'a> {
+    /// The id under which the record is saved.
     pub id: UserId,
+    /// The record, with the changes so far.
     pub user: User,
+    /// What is committed together with the record.
     pub effects: Effects<'a>,
     /// The session that changes its own user, and when a visitor's record expires with it.
     pub(super) session: Option<(SessionHandle, Timestamp)>,

@@ -80,6 +80,7 @@ impl AccountEditor {
         UserEdit { id, user, effects: self.effects(id, now), session: None, before, restored_since: None }
     }
 
+    /// Begins an empty collection of effects for the user `id`.
     pub fn effects(&self, id: UserId, now: Timestamp) -> Effects<'_> {
         Effects::new(&self.recorders, id, now)
     }

@@ -28,7 +28,9 @@ pub(crate) struct Recorders {
 
 /// Collects the effects of a change to one user. They are committed with it.
 pub struct Effects<'a> {
+    /// The time of the change.
     pub now: Timestamp,
+    /// The audit events collected so far.
     pub audit: Vec<AuditEvent>,
     notifications: Vec<NotificationDraft>,
     /// The attempt counters to reset.

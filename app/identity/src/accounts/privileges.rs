@@ -35,6 +35,7 @@ pub(crate) fn is_superseded(context: &SessionContext, user: &User) -> bool {
 /// The privileges of a session. An increase rotates the session id, which prevents session fixation.
 #[derive(Clone, Copy)]
 pub struct Privileges {
+    /// The level that the session has reached, however long ago.
     pub level: Level,
     fresh_level: Option<FactorLevel>,
     /// Every proof of an account counts, because roles and access rules ask for the age of particular ones.
@@ -42,6 +43,7 @@ pub struct Privileges {
 }
 
 impl Privileges {
+    /// Reads the privileges from the user's record. A visitor has only a level.
     pub fn for_session(user: &User, session: SessionHandle, now: Timestamp) -> Self {
         let is_account = user.account.is_some();
         Self {
@@ -51,6 +53,7 @@ impl Privileges {
         }
     }
 
+    /// Returns whether any privilege is higher or more recent than `before`.
     pub fn exceed(self, before: Self) -> bool {
         self.level > before.level || self.fresh_level > before.fresh_level || self.last_proof_at > before.last_proof_at
     }

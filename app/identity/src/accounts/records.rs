@@ -14,6 +14,7 @@ use crate::audit::Actor;
 /// The account that has an address, can restore it, or reserves it.
 #[derive(Serialize, Deserialize)]
 pub struct AddressEntry {
+    /// The id of that account.
     pub user: UserId,
     /// Whether the account has given the address up, and it stays taken until the owner or an admin releases it.
     pub is_reserved: bool,
@@ -22,6 +23,7 @@ pub struct AddressEntry {
 /// The account that has or had a security key.
 #[derive(Serialize, Deserialize)]
 pub struct CredentialEntry {
+    /// The id of that account.
     pub user: UserId,
     /// Whether the key was removed. Such a tombstone tells a removed passkey from one that the store has never seen.
     pub is_removed: bool,
@@ -30,11 +32,15 @@ pub struct CredentialEntry {
 /// An email to an account, without its content, and what became of it.
 #[derive(Serialize, Deserialize)]
 pub struct EmailRecord {
+    /// The recipient, which need not be the account's current address.
     pub to: EmailAddress,
+    /// What the email was for.
     pub kind: EmailKind,
+    /// When the email was created, not when it was delivered.
     pub created_at: Timestamp,
     /// When the email is dropped if it is still waiting.
     pub expires_at: Timestamp,
+    /// The result of the delivery so far.
     pub outcome: EmailOutcome,
     /// When it first had this outcome.
     pub at: Timestamp,
@@ -46,15 +52,18 @@ pub struct EmailRecord {
 /// The texts are the mail server's reply, or why there was none.
 #[derive(PartialEq, Eq, Serialize, Deserialize)]
 pub enum EmailOutcome {
+    /// The mail server accepted the email.
     Sent,
     /// Has no text before the first attempt.
     Waiting(Option<String>),
+    /// The mail server refused the email permanently.
     Rejected(String),
 }
 
 /// A job for what a change to an account means for the records of other features.
 #[derive(Serialize, Deserialize)]
 pub struct FollowUp {
+    /// The account that has changed.
     pub account: UserId,
     /// Whether OpenID Connect grants may have ended.
     pub ends_grants: bool,
@@ -100,7 +109,7 @@ pub struct GrantIndex {
 }
 
 impl GrantIndex {
-    pub fn has_device(&self, device: DeviceHandle) -> bool {
+    pub(crate) fn has_device(&self, device: DeviceHandle) -> bool {
         self.devices.contains_key(&device)
     }
 
@@ -112,6 +121,7 @@ impl GrantIndex {
         selected.flat_map(|(_, grants)| grants).copied().collect()
     }
 
+    /// Records that an OpenID client has received `grant` on `device`.
     pub fn insert(&mut self, device: DeviceHandle, client_id: &str, grant: GrantId) {
         self.devices.entry(device).or_default().entry(client_id.to_owned()).or_default().push(grant);
         self.client_ids.insert(client_id.to_owned());
@@ -132,7 +142,9 @@ impl GrantIndex {
 /// The contents of the link in an invitation.
 #[derive(Serialize, Deserialize)]
 pub struct InvitationTicket {
+    /// The invited account.
     pub user: UserId,
+    /// Must match the account's invitation, so that a new invitation invalidates older links.
     pub nonce: [u8; 16],
 }
 
@@ -141,14 +153,18 @@ pub struct InvitationTicket {
 pub struct SetupLink {
     /// The keyed hash of the random ticket in the link.
     pub hash: String,
+    /// The start of the link's lifetime.
     pub issued_at: Timestamp,
+    /// Who asked for the link, for the audit log.
     pub issuer: Actor,
 }
 
 /// The contents of a recovery link.
 #[derive(Serialize, Deserialize)]
 pub struct RecoveryTicket {
+    /// The account to recover.
     pub user: UserId,
+    /// Must match the link in the account's record.
     pub link: RecoveryLink,
 }
 

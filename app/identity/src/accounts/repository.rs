@@ -24,7 +24,9 @@ const ADDRESS_BATCH: usize = 500;
 
 /// An account and its id.
 pub struct FoundAccount {
+    /// The id, which the record itself does not contain.
     pub id: UserId,
+    /// The record as it was when it was read.
     pub user: User,
 }
 
@@ -48,6 +50,7 @@ pub struct UserRepository {
 }
 
 impl UserRepository {
+    /// Creates a repository with an empty cache, which its clones share.
     pub fn new(backend: Arc<Backend>) -> Self {
         // Visitors are not cached, because anonymous requests could otherwise evict accounts.
         Self { backend, cache: Arc::new(RecordCache::keeping(|user: &User| user.account.is_some())) }

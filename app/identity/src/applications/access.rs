@@ -21,6 +21,7 @@ use crate::people::{LifecycleState, PersonRow};
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Principal {
     id: UserId,
+    /// The current address, which rules match in full or by its domain.
     pub address: EmailAddress,
     /// Sorted.
     pub groups: Vec<GroupName>,
@@ -189,15 +190,26 @@ pub enum AccessVerdict {
     /// Anybody can.
     Public,
     /// The account can, in a session of this level.
-    Allowed { level: u8 },
+    Allowed {
+        /// The level that the rule requires, from 1 to 3.
+        level: u8,
+    },
     /// No rule covers the URL.
     NoRule,
     /// The account is disabled, or its end date has passed.
     Disabled,
     /// The rule does not list the account. It would with one of these groups.
-    NotListed { groups: Vec<String> },
+    NotListed {
+        /// The names of the groups that the rule admits.
+        groups: Vec<String>,
+    },
     /// The rule needs a level that the account's factors do not reach.
-    LevelTooLow { level: u8, reachable: u8 },
+    LevelTooLow {
+        /// The level that the rule requires.
+        level: u8,
+        /// The highest level that the account can reach.
+        reachable: u8,
+    },
     /// The account has not proved its address, or the rule lists its email domain and no email code was verified for 90
     /// days. The gate asks for one.
     MailboxNotVerified,
@@ -208,6 +220,7 @@ pub enum AccessVerdict {
 }
 
 impl AccessVerdict {
+    /// Returns whether the URL is public or admits the account.
     pub const fn is_allowed(&self) -> bool {
         matches!(self, Self::Public | Self::Allowed { .. })
     }
@@ -242,6 +255,7 @@ pub struct ApplicationVerdict {
     pub id: String,
     /// The name to show, such as `Wiki` or `wiki.example.org`.
     pub name: String,
+    /// What the application is for, in an administrator's words.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
     /// The URL at which it starts. Only an application that uses RADIUS can lack one.
@@ -258,10 +272,13 @@ pub struct ApplicationVerdict {
 /// Why an account can or cannot open an application.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ApplicationAccess {
+    /// The id of the application.
     pub id: String,
+    /// The name of the application, as people see it.
     pub name: String,
     /// The level that the application requires where the account would begin.
     pub level: u8,
+    /// The decision, with its reason.
     pub verdict: AccessVerdict,
     /// The first entry of the rule that lists the account.
     pub admitted_as: Option<Member>,

@@ -20,8 +20,11 @@ use crate::audit::AuditedApplication;
 pub struct Application<G = GroupName, C = Connection<G>> {
     /// Never changes. For OpenID Connect, this is the client id.
     pub id: String,
+    /// Where the application is declared, and therefore where it can be changed.
     pub source: Source,
+    /// The name of the application, as people see it.
     pub name: String,
+    /// What the application is for, in an administrator's words.
     pub description: Option<String>,
     /// Identifies the uploaded icon in its URL. It is random, and new for each upload.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -30,12 +33,15 @@ pub struct Application<G = GroupName, C = Connection<G>> {
     pub url: Option<String>,
     /// Who is admitted, at which level and with how fresh a proof. Path rules can differ.
     pub requirement: Requirement<G>,
+    /// A scheduled increase of the required level.
     pub upcoming_level: Option<UpcomingLevel>,
     /// Oldest first. Only stored applications that use OpenID Connect have any.
     #[serde(default = "Vec::new", skip_serializing_if = "Vec::is_empty")]
     pub restrictions: Vec<Restriction<G>>,
+    /// Which of a person's groups the application learns.
     #[serde(default = "SentGroups::default", skip_serializing_if = "SentGroups::is_all")]
     pub sent_groups: SentGroups<G>,
+    /// The protocol and its settings.
     pub connection: C,
 }
 
@@ -45,8 +51,11 @@ pub type OpenIdApplication = Application<GroupName, OpenIdConnection>;
 /// How an application asks Postern about a person.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Connection<G = GroupName> {
+    /// As a relying party of OpenID Connect.
     OpenId(OpenIdConnection),
+    /// Through the forward auth of its reverse proxy.
     ReverseProxy(ProxyConnection<G>),
+    /// As a RADIUS client (RFC 2865).
     Radius(RadiusConnection),
 }
 
@@ -77,7 +86,9 @@ pub enum Source {
 /// A stricter level that replaces an application's level at a certain time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UpcomingLevel {
+    /// The new level, 2 or 3.
     pub level: u8,
+    /// When the new level begins to apply.
     pub from: Timestamp,
 }
 
@@ -137,10 +148,12 @@ impl<G> Application<G> {
         self.with(convert, connection)
     }
 
+    /// Returns the connection if it is OpenID Connect.
     pub const fn openid(&self) -> Option<&OpenIdConnection> {
         if let Connection::OpenId(openid) = &self.connection { Some(openid) } else { None }
     }
 
+    /// Returns the connection if it is forward auth.
     pub const fn proxy(&self) -> Option<&ProxyConnection<G>> {
         if let Connection::ReverseProxy(proxy) = &self.connection { Some(proxy) } else { None }
     }
@@ -151,6 +164,7 @@ impl<G> Application<G> {
             || self.radius().is_some_and(|it| it.previous_secret.is_some())
     }
 
+    /// Returns the connection if it is RADIUS.
     pub const fn radius(&self) -> Option<&RadiusConnection> {
         if let Connection::Radius(radius) = &self.connection { Some(radius) } else { None }
     }

@@ -66,6 +66,7 @@ struct StoredHost {
 pub enum HostProblem {
     /// If the portal were behind its own gate, nobody could sign in.
     OfPortal,
+    /// `gate.rules_file` has rules for the host.
     InRulesFile,
     /// The stored application of this name has it.
     Taken(String),
@@ -126,14 +127,17 @@ impl Catalog {
         }
     }
 
+    /// Returns what the configuration files declared when the catalog was built.
     pub fn declarations(&self) -> &Declarations {
         &self.declarations
     }
 
+    /// Returns the declared settings of forward auth.
     pub fn gate(&self) -> &GateSettings {
         &self.declarations.gate
     }
 
+    /// Returns all stored groups.
     pub fn groups(&self) -> &Arc<Groups> {
         &self.stored.groups
     }

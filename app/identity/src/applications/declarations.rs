@@ -9,13 +9,16 @@ use super::application::{Application, Connection, Source};
 use super::proxy::{PathAccess, PathRule, ProxyConnection};
 use super::sent_groups::SentGroups;
 
+/// The applications and rules that come from files instead of the store.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Declarations {
+    /// The `[gate]` section and its rules file.
     pub gate: GateSettings,
     /// The `[[apps]]` of the configuration file.
     pub applications: Vec<Application>,
 }
 
+/// The settings of forward auth that all applications share.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct GateSettings {
     /// The rules of `gate.rules_file`.
@@ -24,6 +27,7 @@ pub struct GateSettings {
     pub sent_groups: Vec<(HostPattern, SentGroups)>,
     /// Lower-case domains whose hosts share a gate cookie below level 3.
     pub cookie_domains: Vec<String>,
+    /// What identifies a person in the `Remote-User` header.
     pub remote_user: RemoteUser,
 }
 

@@ -25,8 +25,10 @@ use crate::accounts::checked_name;
 use crate::audit::AuditValue;
 use crate::import::{non_blank, quoted};
 
+/// The level of an application that names none: a second factor.
 pub const DEFAULT_LEVEL: u8 = 2;
 const MAX_DESCRIPTION_CHARS: usize = 200;
+/// The maximum number of entries in one `who` list.
 pub const MAX_MEMBERS: usize = 50;
 /// The maximum number of hosts, of URIs of each kind, and of the methods of a path rule.
 pub const MAX_ENTRIES: usize = 10;

@@ -6,6 +6,7 @@ use itertools::Itertools as _;
 use postern_core::engine::InternalError;
 use postern_core::model::{Group, GroupId, GroupName};
 
+/// An index of the groups in memory.
 #[derive(Clone, Debug, Default)]
 pub struct Groups {
     by_id: HashMap<GroupId, Group>,
@@ -15,6 +16,7 @@ pub struct Groups {
 }
 
 impl Groups {
+    /// Adds a group. It does not remove a former name of the same group.
     pub fn insert(&mut self, group: Group) {
         self.by_name.insert(group.name.clone(), group.id);
         self.by_id.insert(group.id, group);
@@ -33,6 +35,7 @@ impl Groups {
         }
     }
 
+    /// Returns whether the group no longer exists. One whose record is corrupt still does.
     pub fn is_deleted(&self, id: GroupId) -> bool {
         !self.by_id.contains_key(&id) && !self.unreadable.contains(&id)
     }
@@ -57,6 +60,7 @@ impl Groups {
         self.by_name.values().filter_map(|id| self.by_id.get(id))
     }
 
+    /// Returns the number of readable groups.
     pub fn count(&self) -> usize {
         self.by_id.len()
     }

@@ -21,8 +21,11 @@ enum IconFormat {
 /// Why a file cannot be an icon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum InvalidIcon {
+    /// It is neither PNG nor WebP.
     Format,
+    /// It has too many bytes.
     FileSize,
+    /// Its width or height is out of range.
     Dimensions,
 }
 
@@ -58,6 +61,7 @@ impl IconImage {
         Ok(Self { format, content })
     }
 
+    /// Returns `image/png` or `image/webp`, according to the file's header.
     pub const fn media_type(&self) -> &'static str {
         match self.format {
             IconFormat::Png => "image/png",
@@ -65,6 +69,7 @@ impl IconImage {
         }
     }
 
+    /// Returns the bytes of the file.
     pub fn into_content(self) -> Vec<u8> {
         self.content
     }

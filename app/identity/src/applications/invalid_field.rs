@@ -7,15 +7,25 @@ use super::sent_groups::{SentGroup, SentGroups};
 /// A setting of an application that is missing or invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum InvalidField {
+    /// The name that people see.
     Name,
+    /// The text that says what the application is for.
     Description,
+    /// The URL at which people open the application.
     Url,
+    /// The list of those who are admitted.
     Who,
+    /// The required level.
     Level,
+    /// The date from which a stricter level applies.
     LevelFrom,
+    /// The maximum age of the proof.
     Fresh,
+    /// The groups that the application learns.
     SendGroups,
+    /// The hosts behind the reverse proxy.
     Hosts,
+    /// The list of path rules as a whole.
     Paths,
     /// The rule for this path is invalid.
     PathRule(String),
@@ -23,18 +33,29 @@ pub enum InvalidField {
     ShadowedPath(String),
     /// A rule for `/` leaves the settings of the application itself without effect.
     RuleForAllPaths,
+    /// Whether the OAuth client is public (RFC 6749 §2.1).
     Public,
+    /// The redirect URIs (RFC 6749 §3.1.2).
     RedirectUris,
+    /// The URIs to which a sign-out may return.
     PostLogoutRedirectUris,
+    /// The URI that receives logout tokens.
     BackchannelLogoutUri,
     /// Only the command line and files may name a loopback or link-local target.
     LocalBackchannelLogoutUri,
+    /// The signature algorithm of tokens.
     Algorithm,
+    /// The scopes that the client may request.
     Scopes,
+    /// The lifetime of refresh tokens.
     RefreshLifetime,
+    /// The id of the recipe.
     Recipe,
+    /// The URL from which the recipe derives its settings.
     RecipeUrl,
+    /// The networks from which RADIUS requests may come.
     RadiusClients,
+    /// How groups are sent in RADIUS responses.
     RadiusGroups,
     /// RADIUS has one level.
     RadiusLevel,

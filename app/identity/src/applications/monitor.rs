@@ -45,10 +45,12 @@ struct State {
 }
 
 impl Monitor {
+    /// Creates a monitor. Its clones share what it keeps in memory.
     pub fn new(backend: Arc<Backend>) -> Self {
         Self { backend, state: Arc::default() }
     }
 
+    /// Returns the time of the injected clock, which tests can move.
     pub fn now(&self) -> Timestamp {
         self.backend.now()
     }

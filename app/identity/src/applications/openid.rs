@@ -34,8 +34,11 @@ pub struct OpenIdConnection {
     pub secret: Option<SecretHash>,
     /// The secret that `secret` has replaced. It works until it is removed.
     pub previous_secret: Option<SecretHash>,
+    /// Where authorization responses may be sent (RFC 6749 §3.1.2).
     pub redirect_uris: Vec<String>,
+    /// Where the browser may return after a sign-out (RP-Initiated Logout 1.0 §3.1).
     pub post_logout_redirect_uris: Vec<String>,
+    /// Receives a logout token when a session ends (Back-Channel Logout 1.0 §2.2).
     pub backchannel_logout_uri: Option<String>,
     /// Signs ID tokens and logout tokens.
     pub algorithm: Algorithm,
@@ -45,6 +48,7 @@ pub struct OpenIdConnection {
     pub refresh_lifetime: Duration,
     /// Whether redirect URIs may use http on a private network.
     pub allows_http: bool,
+    /// The recipe with which the application was added, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub recipe: Option<RecipeChoice>,
 }
@@ -54,12 +58,14 @@ pub struct OpenIdConnection {
 pub struct SecretHash(#[serde(with = "serde_bytes")] [u8; 32]);
 
 impl SecretHash {
+    /// Hashes a client secret with SHA-256, without salt or stretching.
     pub fn of(secret: &str) -> Self {
         Self(Sha256::digest(secret).into())
     }
 }
 
 impl OpenIdConnection {
+    /// Returns whether the client has no secret (RFC 6749 §2.1).
     pub const fn is_public(&self) -> bool {
         self.secret.is_none()
     }

@@ -19,11 +19,14 @@ pub struct ProxyConnection<G = GroupName> {
     pub paths: Vec<PathRule<G>>,
 }
 
+/// An exception to an application's requirement, for some of its paths.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PathRule<G = GroupName> {
+    /// The rule covers this path and those below it.
     pub path: PathPrefix,
     /// Empty matches every method.
     pub methods: Vec<Method>,
+    /// Who may make the requests that match.
     pub access: PathAccess<G>,
 }
 
@@ -33,7 +36,14 @@ pub enum PathAccess<G = GroupName> {
     /// Anybody, without signing in.
     Public,
     /// What is `None` follows the application, also when that changes.
-    Restricted { members: Option<Vec<Member<G>>>, level: Option<u8>, max_age: Option<Duration> },
+    Restricted {
+        /// Who is admitted.
+        members: Option<Vec<Member<G>>>,
+        /// The required level, from 1 to 3.
+        level: Option<u8>,
+        /// The maximum age of the proof.
+        max_age: Option<Duration>,
+    },
 }
 
 impl<G> ProxyConnection<G> {

@@ -18,6 +18,7 @@ pub struct RecipeChoice {
 }
 
 impl RecipeChoice {
+    /// Chooses the recipe `id` for the application at `url`, without a role for its administrators.
     pub const fn new(id: String, url: Option<String>) -> Self {
         Self { id, url, admin_role: None }
     }

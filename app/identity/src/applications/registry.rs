@@ -55,7 +55,9 @@ struct State {
 #[derive(Debug, thiserror::Error)]
 #[error("the application {application} is stored with a host that these files rule out. {problem}")]
 pub struct ReloadError {
+    /// The stored application that conflicts with the files.
     pub application: String,
+    /// A sentence that explains the conflict.
     pub problem: String,
 }
 

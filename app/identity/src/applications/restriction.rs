@@ -15,7 +15,9 @@ const MAX_RESTRICTIONS: usize = 16;
 pub struct Restriction<G = GroupName> {
     /// The epoch that it began. An application starts at 0.
     pub epoch: u64,
+    /// Who was admitted, at which level and with how fresh a proof.
     pub requirement: Requirement<G>,
+    /// How long refresh tokens could last.
     pub refresh_lifetime: Duration,
     /// The redirect URIs that the change removed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

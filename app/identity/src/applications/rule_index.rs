@@ -18,6 +18,7 @@ pub(super) struct RuleIndex {
 }
 
 impl RuleIndex {
+    /// Indexes every requirement of `applications`.
     pub fn new(applications: &[Arc<Application>]) -> Self {
         let mut index = Self::default();
         for requirement in applications.iter().flat_map(|application| application.requirements()) {

@@ -5,20 +5,28 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 
+/// A set of claims or a capability that a client can request (RFC 6749 §3.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr, EnumIter)]
 #[strum(serialize_all = "snake_case")]
 pub enum Scope {
+    /// Marks a request as OpenID Connect (Core §3.1.2.1).
     #[strum(serialize = "openid")]
     OpenId,
+    /// The person's names (Core §5.4).
     Profile,
+    /// The claims `email` and `email_verified` (Core §5.4).
     Email,
+    /// The claim `groups`, which is common but not part of Core.
     Groups,
+    /// Asks for a refresh token (Core §11).
     OfflineAccess,
 }
 
+/// A set of scopes, in the order in which [`Scope`] declares them.
 pub type Scopes = BTreeSet<Scope>;
 
 impl Scope {
+    /// Returns the name in the `scope` parameter, such as `offline_access`.
     pub fn name(self) -> &'static str {
         self.into()
     }

@@ -17,6 +17,7 @@ const GROUPS: &str = "group";
 /// A refused request or a failed back-channel logout, as admins see it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RefusedRequest {
+    /// When the request was refused or the logout failed.
     pub at: Timestamp,
     /// The user name of the account that was refused. `None` if the request itself was at fault.
     #[serde(default)]

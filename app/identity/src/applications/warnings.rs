@@ -10,30 +10,38 @@ use super::catalog::{Catalog, HostProblem};
 use super::proxy::PathAccess;
 use crate::backend::Settings;
 
+/// A likely mistake in an application's settings. It does not prevent saving them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "warning", rename_all = "kebab-case")]
 pub enum Warning {
     /// Anybody can create an account that it admits.
     AdmitsStrangers,
+    /// No rule lists anybody, and no path is public.
     AdmitsNobody,
     /// Self-service sign-up makes its level 3 no stronger than a mailbox.
     Level3WithoutGroups,
+    /// Its redirect URIs may use http on a private network.
     AllowsHttp,
     /// A file names a group that does not exist.
     UnknownGroup {
+        /// The name in the file.
         group: GroupName,
     },
     /// A file admits a group that its `send_groups` omits. Up to 0.3.0, the group was sent all the same.
     UnsentGroup {
+        /// The name in the file.
         group: GroupName,
     },
     /// An earlier, wider rule admits somebody whom the rule for this path refuses.
     OpenedPath {
+        /// The path of the stricter rule.
         path: String,
     },
     /// A stored host admits nobody.
     Host {
+        /// The host as the application has it.
         host: String,
+        /// Why the application cannot have it.
         problem: HostProblem,
     },
     /// The secret that was replaced still works.
@@ -44,7 +52,9 @@ pub enum Warning {
     MessageAuthenticatorNotRequired,
     /// The application of this name has the same range of RADIUS clients, which therefore get no answer.
     RadiusClientTaken {
+        /// The range of addresses that both have.
         client: String,
+        /// The name of the other application.
         name: String,
     },
     /// It is behind a proxy, and `trusted_proxies` is empty. That is no mistake in a demo, which only shows it.

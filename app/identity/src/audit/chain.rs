@@ -100,6 +100,7 @@ impl Class {
         }
     }
 
+    /// Returns the stable name of the class.
     pub fn name(self) -> &'static str {
         self.into()
     }
@@ -181,6 +182,7 @@ impl Segment {
         end.bytes - self.start.bytes <= MAX_SEGMENT_BYTES && first_id_at(at - MAX_SEGMENT_SPAN) < self.first_id
     }
 
+    /// Appends an event. `end` is the position of the chain after it.
     pub fn push(&mut self, event: PackedEvent, end: Position) {
         self.events.push(event);
         self.end = end;
@@ -227,6 +229,7 @@ impl Chain {
         segments.push(segment);
     }
 
+    /// Returns whether the chain has no events, or retention has removed them all.
     pub const fn is_empty(&self) -> bool {
         self.start.sequence >= self.end.sequence
     }
@@ -244,7 +247,9 @@ impl Chain {
 /// The sign-ins and failed attempts of one day.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DailyCounts {
+    /// The number of completed sign-ins.
     pub sign_ins: u64,
+    /// The number of failed attempts.
     pub failures: u64,
 }
 
@@ -284,11 +289,12 @@ impl Head {
         ends.filter(|at| is_counted(epoch_day(*at))).max()
     }
 
+    /// Finds a chain by its name.
     pub fn chain(&self, name: &str) -> Option<&Chain> {
         self.chains.iter().find(|chain| chain.name == name)
     }
 
-    pub fn chains_of(&self, class: Class) -> impl Iterator<Item = &Chain> {
+    pub(crate) fn chains_of(&self, class: Class) -> impl Iterator<Item = &Chain> {
         self.chains.iter().filter(move |chain| chain.class == class)
     }
 

@@ -21,6 +21,7 @@ pub fn parse_new_level(detail: &str) -> Option<u8> {
     detail.strip_prefix(LEVEL_PREFIX)?.parse().ok()
 }
 
+/// Formats the detail of an event that renames a group.
 pub fn renaming(old: &GroupName, new: &GroupName) -> String {
     format!("{old}{RENAMING_SEPARATOR}{new}")
 }

@@ -35,12 +35,14 @@ macro_rules! actions {
         /// What happened. The names are stored and exported, so they never change.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
         pub enum Action {
-            $(#[serde(rename = $name)] $variant,)*
+            $(#[serde(rename = $name)] #[doc = concat!("`", $name, "`")] $variant,)*
         }
 
         impl Action {
+            /// Every action, in the order of declaration.
             pub const ALL: &[Self] = &[$(Self::$variant),*];
 
+            /// Returns the stored name: a category, a dot and what happened.
             pub const fn name(self) -> &'static str {
                 match self {
                     $(Self::$variant => $name,)*
@@ -201,7 +203,9 @@ impl From<EventKind> for Action {
 /// The account that an event is about. Its user name is never reused, so it stays meaningful after a deletion.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Subject {
+    /// The id of the account, which may no longer exist.
     pub id: UserId,
+    /// The user name at the time of the event.
     pub user_name: String,
 }
 
@@ -227,11 +231,15 @@ pub struct AuditedApplication {
 pub enum ActorKind {
     /// Not as an account. The request may still have had a link, an API secret or a share.
     Anonymous,
+    /// By the session cookie of a browser.
     Session,
+    /// By an app password.
     AppPassword,
+    /// By a bearer token of the admin API.
     AdminToken,
     /// The password of the status routes.
     AdminPassword,
+    /// By being able to run `postern` commands on the server.
     CommandLine,
     /// The demo's administrator.
     Demo,
@@ -244,6 +252,7 @@ pub enum ActorKind {
 }
 
 impl ActorKind {
+    /// Returns the exported name, such as `admin_token`.
     pub fn name(self) -> &'static str {
         self.into()
     }
@@ -252,7 +261,9 @@ impl ActorKind {
 /// Who caused an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Actor {
+    /// How the actor was authenticated.
     pub kind: ActorKind,
+    /// The actor's account, if it has one.
     pub id: Option<UserId>,
     /// The user name of the account, or the Unix user of a command.
     pub name: Option<String>,
@@ -264,14 +275,19 @@ pub struct Actor {
 /// Identifies an admin token. Its name alone need not be unique.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ActorToken {
+    /// The public part of the token.
     pub id: AppPasswordId,
+    /// The name that its owner gave it.
     pub name: String,
 }
 
 impl Actor {
+    /// Somebody who has not signed in.
     pub const ANONYMOUS: Self = Self { kind: ActorKind::Anonymous, id: None, name: None, token: None };
+    /// Postern itself, as in a scheduled job.
     pub const SYSTEM: Self = Self { kind: ActorKind::System, id: None, name: None, token: None };
 
+    /// Returns an account as an actor, under its current user name.
     pub fn account(kind: ActorKind, id: UserId, user: &User) -> Self {
         let name = user.account.as_ref().map(|account| account.user_name.to_string());
         Self { kind, id: Some(id), name, token: None }
@@ -283,19 +299,26 @@ impl Actor {
 pub struct AuditEvent {
     /// Unique, and ordered by time: hexadecimal digits, of which the first 12 are `at` in milliseconds.
     pub id: String,
+    /// When the event happened.
     pub at: Timestamp,
+    /// What happened.
     pub action: Action,
+    /// Who caused the event.
     pub actor: Actor,
+    /// The account that the event is about, which can differ from the actor's.
     pub subject: Option<Subject>,
     /// The lower-case name of an application, or its host if it is in the rules file.
     pub application: Option<String>,
     /// Events of version 0.1.0 have only the name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub application_id: Option<String>,
+    /// The kind of factor that was used or changed.
     pub factor: Option<FactorKind>,
     /// The level of the actor's session.
     pub level: Option<u8>,
+    /// The client network from which the request came.
     pub network: Option<String>,
+    /// Finds the lines of the same request in the process log.
     pub request_id: Option<String>,
     /// An address that the event concerns. The process log shows it masked.
     pub address: Option<EmailAddress>,
@@ -314,21 +337,25 @@ impl AuditEvent {
         new_event(Action::AccountRenamed).change("name", old, new)
     }
 
+    /// Sets the subject, or clears it if `user` is a visitor.
     #[must_use]
     pub fn about(self, id: UserId, user: &User) -> Self {
         Self { subject: Subject::new(id, user), ..self }
     }
 
+    /// Sets the name and the id of the application.
     #[must_use]
     pub fn application(self, application: AuditedApplication) -> Self {
         Self { application: Some(application.name), application_id: application.id, ..self }
     }
 
+    /// Sets the detail, which must contain neither a secret nor a whole address.
     #[must_use]
     pub fn detail(self, detail: impl std::fmt::Display) -> Self {
         Self { detail: Some(detail.to_string()), ..self }
     }
 
+    /// Sets the address that the event concerns.
     #[must_use]
     pub fn address(self, address: &EmailAddress) -> Self {
         Self { address: Some(address.clone()), ..self }
@@ -343,6 +370,7 @@ impl AuditEvent {
         self
     }
 
+    /// Returns the id of the account that the event is about.
     pub fn subject_id(&self) -> Option<UserId> {
         self.subject.as_ref().map(|subject| subject.id)
     }

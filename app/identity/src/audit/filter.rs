@@ -13,9 +13,11 @@ use crate::search::fold;
 pub struct AuditFilter {
     /// The actor or the subject.
     pub account: Option<UserId>,
+    /// Only the events about this application.
     pub application: Option<ApplicationFilter>,
     /// Any of these.
     pub actions: Option<Vec<Action>>,
+    /// Only the events that match this search.
     pub search: Option<TextSearch>,
     /// The earliest time, inclusive.
     pub since: Option<Timestamp>,
@@ -57,6 +59,7 @@ impl ApplicationFilter {
 pub struct TextSearch {
     /// The result of [`fold`].
     pub text: String,
+    /// The accounts that match the text.
     pub accounts: HashSet<UserId>,
     /// Both the ids and the lower-case names, because old events have no id.
     pub applications: HashSet<String>,

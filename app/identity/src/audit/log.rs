@@ -57,6 +57,7 @@ pub(super) struct StoredSegment {
 }
 
 impl AuditLog {
+    /// Creates the log. Clone it instead of creating another, because clones share their state in memory.
     pub fn new(backend: Arc<Backend>) -> Self {
         Self { backend, shared: Arc::default() }
     }

@@ -134,6 +134,7 @@ impl PackedEvent {
         })
     }
 
+    /// Returns the MessagePack encoding.
     pub fn as_bytes(&self) -> &[u8] {
         &self.0
     }

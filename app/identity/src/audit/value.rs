@@ -33,6 +33,7 @@ impl AuditValue {
         Self::change(name, None, Some(value))
     }
 
+    /// Records that the value `name` went from `old` to `new`. `None` means unset, and long texts are shortened.
     pub fn change(name: &str, old: Option<&str>, new: Option<&str>) -> Self {
         Self { name: name.to_owned(), old: old.map(shorten), new: new.map(shorten) }
     }

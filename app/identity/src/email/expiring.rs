@@ -26,7 +26,7 @@ pub(crate) struct ExpiringCredential {
 }
 
 impl ExpiringCredential {
-    pub fn all_of(user: &User) -> impl Iterator<Item = Self> {
+    pub(crate) fn all_of(user: &User) -> impl Iterator<Item = Self> {
         let passwords = user.account.iter().flat_map(|account| &account.app_passwords);
         let passwords = passwords.filter(|password| !password.is_expiry_announced);
 
@@ -62,7 +62,7 @@ impl ExpiringCredential {
         })
     }
 
-    pub fn needs_notice(&self, now: Timestamp) -> bool {
+    pub(crate) fn needs_notice(&self, now: Timestamp) -> bool {
         self.notice_period.contains(&now) && self.last_used_at.is_none_or(|at| now < at + IN_USE_PERIOD)
     }
 }

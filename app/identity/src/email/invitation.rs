@@ -11,11 +11,13 @@ const MAX_APPLICATIONS: usize = 4;
 
 /// What an invitation says.
 pub struct InvitationEmail<'a> {
+    /// The person who is invited.
     pub to: Person,
     /// `None` for the command line.
     pub inviter: Option<Person>,
     /// Whoever sends the invitation again. A note is then theirs, and not the inviter's.
     pub resent_by: Option<Person>,
+    /// A personal message from whoever invites them.
     pub note: Option<&'a str>,
     /// The names of the applications that admit the person.
     pub applications: Vec<String>,

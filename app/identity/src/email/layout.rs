@@ -12,10 +12,15 @@ use crate::i18n::{self, time};
 /// The portal's name, origin, branding, time zone and support contact, for every email.
 #[derive(Clone, Copy, Debug)]
 pub struct Sender<'a> {
+    /// The portal's name, with which most subjects begin.
     pub portal: &'a str,
+    /// `scheme://host[:port]`, for links.
     pub origin: &'a str,
+    /// The logo and colour of the HTML part.
     pub branding: &'a Branding,
+    /// The zone in which times are written.
     pub time_zone: &'a TimeZone,
+    /// How to reach the help desk, if that is configured.
     pub support: Option<&'a str>,
 }
 
@@ -61,9 +66,13 @@ impl Sender<'_> {
 /// Delivery metadata for an email.
 #[derive(Clone, Debug)]
 pub struct Envelope {
+    /// The only recipient.
     pub to: EmailAddress,
+    /// The start of `ttl`.
     pub created_at: Timestamp,
+    /// How long the email is worth delivering.
     pub ttl: Duration,
+    /// The session that asked for the email. A demo shows it in that session's outbox.
     pub requested_by: Option<SessionHandle>,
 }
 
@@ -156,6 +165,7 @@ pub(super) struct Advice {
 }
 
 impl Advice {
+    /// Creates advice for a reader who did not expect the email, without a report link.
     pub fn new(text: String) -> Self {
         Self { question: t!("mail-unexpected"), report_link: None, text }
     }
@@ -228,6 +238,7 @@ impl Content {
         has_report_link || self.code.is_some() || self.kind == EmailKind::Invitation
     }
 
+    /// Renders the plain text and the HTML part in the current language.
     pub fn render(&self, from: Sender<'_>, envelope: Envelope) -> Email {
         let Sender { portal, origin, branding, .. } = from;
         let Envelope { to, created_at, ttl, requested_by } = envelope;

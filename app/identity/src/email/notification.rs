@@ -29,7 +29,9 @@ const MAX_SOURCES: usize = 5;
 
 /// An account event that triggers a notification. Strings hold the name of a credential, or a masked address.
 pub enum AccountChange {
+    /// An enrolment was completed.
     FactorAdded {
+        /// The new factor.
         factor: FactorSummary,
         /// The provider that a passkey claims.
         provider: Option<&'static str>,
@@ -40,40 +42,66 @@ pub enum AccountChange {
     },
     /// A suspended factor is usable again.
     FactorKept(FactorSummary),
+    /// A factor has a new name.
     FactorRenamed(FactorSummary),
+    /// A factor was removed.
     FactorRemoved(FactorSummary),
+    /// A passkey's signature counter did not increase, so it may have been cloned (WebAuthn Level 3 §6.1.1).
     KeyCloned(FactorSummary),
+    /// A passkey now reports that it is backed up (WebAuthn Level 3 §6.1.3).
     KeySynced(FactorSummary),
+    /// The account was created.
     Created,
+    /// Somebody signed in to the account.
     SignedIn,
+    /// New recovery codes have replaced the previous ones.
     CodesRenewed,
     /// Holds the number of remaining recovery codes.
     RecoveryCodeUsed(usize),
+    /// Holds the new address.
     AddressChanged(String),
     /// Like `AddressChanged`, but sent to the old email address.
     AddressReplaced(String),
+    /// A change of address was undone.
     AddressRestored(String),
+    /// Wrong answers have delayed the next attempt with these factors.
     FactorThrottled(Vec<FactorSummary>),
+    /// Wrong answers have locked these factors.
     FactorLocked(Vec<FactorSummary>),
+    /// Sessions of the account were ended.
     SessionsEnded,
+    /// The account's data was downloaded.
     Exported,
+    /// The account was deleted.
     Deleted,
+    /// Somebody used a "This wasn't me" link.
     Reported {
+        /// What the report has undone.
         effects: ReportEffects,
+        /// The factors that it suspended.
         suspended: Vec<FactorSummary>,
+        /// The passkeys that no longer open the console.
         unconfirmed_keys: Vec<FactorSummary>,
     },
+    /// A passkey no longer waits for approval.
     KeyApproved(FactorSummary),
     /// An admin confirmed a key that was approved already, so there is nothing to report.
     KeyConfirmed(FactorSummary),
     /// The owner confirmed a key for the role.
     ConsolePasskeyConfirmed(FactorSummary),
+    /// An admin issued a recovery link.
     RecoveryLinkIssued(Box<Recovery>),
+    /// Somebody used the recovery link.
     RecoveryLinkRedeemed(Box<Recovery>),
+    /// The account no longer reserves this former address.
     AddressReleased(String),
+    /// An admin reset the account's factors.
     FactorsReset,
+    /// An admin lifted a lockout.
     Unblocked,
+    /// Holds the name of the new app password.
     AppPasswordCreated(String),
+    /// Holds the name that the app password had.
     AppPasswordRemoved(String),
     /// Holds the new role, or `None` if it was revoked.
     RoleChanged(Option<Role>),
@@ -83,6 +111,7 @@ pub enum AccountChange {
     ApiKeyReceived(String),
     /// Holds the first characters of the key.
     ApiKeyCreated(String),
+    /// Holds the name of the new admin token.
     AdminTokenCreated(String),
     /// Holds the name of the application.
     ApplicationLocked(String),
@@ -114,6 +143,7 @@ impl AccountChange {
         Self::Reported { effects, suspended, unconfirmed_keys }
     }
 
+    /// Returns the kind under which the activity log and digests list the change. Several changes can share one.
     pub const fn kind(&self) -> EventKind {
         match self {
             Self::FactorAdded { .. } | Self::FactorKept(_) => EventKind::Enrolled,
@@ -349,14 +379,18 @@ impl ReportEffects {
 /// Who made a change, and when.
 #[derive(Clone)]
 pub struct ChangeOrigin {
+    /// Where the change came from.
     pub source: EventSource,
+    /// The browser and operating system, as far as they are known.
     pub browser: BrowserName,
     /// The session whose demo outbox receives the email.
     pub session: Option<SessionHandle>,
+    /// When the change was made.
     pub at: Timestamp,
 }
 
 impl ChangeOrigin {
+    /// Returns the origin of an admin's change, which names neither a browser nor a session.
     pub fn admin(at: Timestamp) -> Self {
         Self { source: EventSource::Admin, browser: BrowserName::default(), session: None, at }
     }
@@ -372,17 +406,24 @@ impl ChangeOrigin {
 /// A notification email, with the data that is needed to merge it into a digest.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Notification {
+    /// What happened.
     pub kind: EventKind,
+    /// Where the change came from.
     pub source: EventSource,
+    /// The "This wasn't me" URL, if the change can be reported.
     pub report_link: Option<String>,
+    /// The language in which `email` was rendered.
     pub language: Language,
+    /// What is sent unless the notification is merged.
     pub email: Email,
 }
 
 /// A notification that is not rendered yet, so that it can still be copied to another address.
 #[derive(Clone)]
 pub struct NotificationDraft {
+    /// What happened.
     pub kind: EventKind,
+    /// The recipient of this copy.
     pub to: EmailAddress,
     /// Such a notification is never put into a digest, which would name only one of its changes.
     pub(super) has_several_changes: bool,
@@ -414,7 +455,7 @@ impl NotificationDraft {
         Self { kind, to: to.address, has_several_changes, origin, report_link, language: i18n::current(), content }
     }
 
-    pub fn addressed_to(self, to: EmailAddress) -> Self {
+    pub(crate) fn addressed_to(self, to: EmailAddress) -> Self {
         Self { to, ..self }
     }
 
@@ -540,6 +581,7 @@ pub(super) struct Digest {
 }
 
 impl Digest {
+    /// Creates an empty digest whose period begins at `now`.
     pub const fn new(to: EmailAddress, now: Timestamp) -> Self {
         Self {
             to,
@@ -554,6 +596,7 @@ impl Digest {
         }
     }
 
+    /// Counts a notification, and extends the period to include `now`.
     pub fn add(&mut self, notification: &Notification, now: Timestamp) {
         self.since = self.since.min(now);
         self.until = self.until.max(now);

@@ -20,6 +20,7 @@ pub struct DemoOutbox {
 }
 
 impl DemoOutbox {
+    /// Creates a handle to the outboxes, which are kept in the store.
     pub const fn new(backend: Arc<Backend>) -> Self {
         Self { backend }
     }

@@ -8,6 +8,7 @@ use super::layout::Highlight;
 /// The owner of an account, as an email shows them.
 #[derive(Clone, Debug)]
 pub struct Person {
+    /// The address of their account.
     pub address: EmailAddress,
     pub(super) name: Option<String>,
     pub(super) role: Option<Role>,

@@ -82,6 +82,7 @@ pub struct EmailQueue {
 }
 
 impl EmailQueue {
+    /// Creates the queue. `on_email_queued` wakes this instance's worker for a lane.
     pub fn new(backend: Arc<Backend>, on_email_queued: Arc<dyn Fn(Lane) + Send + Sync>) -> Self {
         Self {
             backend,
@@ -135,6 +136,7 @@ impl EmailQueue {
         self.has_outage.load(Ordering::Relaxed)
     }
 
+    /// Records, for this instance only, whether deliveries are failing.
     pub fn set_outage(&self, has_outage: bool) {
         self.has_outage.store(has_outage, Ordering::Relaxed);
     }
@@ -304,6 +306,7 @@ impl EmailQueue {
         }
     }
 
+    /// Returns the settings that every email needs for rendering.
     pub fn sender(&self) -> Sender<'_> {
         let settings = &self.backend.settings;
         Sender {

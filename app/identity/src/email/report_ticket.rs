@@ -15,10 +15,15 @@ pub struct ReportTicket {
     /// Keeps the name that it has in the links that version 0.1.0 has sent.
     #[serde(rename = "holder")]
     pub user: UserId,
+    /// What the notification was about.
     pub kind: EventKind,
+    /// When the event happened.
     pub at: Timestamp,
+    /// Where the change came from.
     pub source: EventSource,
+    /// Which changes a report can undo.
     pub scope: ReportScope,
+    /// When the link stops working.
     pub expires_at: Timestamp,
 }
 
@@ -31,6 +36,7 @@ impl ReportTicket {
             .former_address(self.scope.address, now)
     }
 
+    /// Returns the number of the earliest change that this link can still undo.
     pub fn first_reportable_change(&self, user: &User) -> ChangeNumber {
         user.account.as_ref().map_or(self.scope.since, |account| account.changes.first_reportable(self.scope))
     }

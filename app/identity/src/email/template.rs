@@ -15,11 +15,17 @@ use crate::i18n::Message;
 /// A form that requests an email code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter)]
 pub enum CodeForm {
+    /// Proves an address in an existing session.
     ConfirmAddress,
+    /// Begins a sign-in or a sign-up.
     SignIn,
+    /// Renews the proof of a signed-in session.
     StepUp,
+    /// Proves an account's new address.
     ChangeAddress,
+    /// Proves the address that owns MFA API keys.
     ApiKeys,
+    /// Confirms that an MFA API key is to be disabled.
     DisableApiKey,
 }
 
@@ -144,7 +150,9 @@ pub fn reminder(
 /// The kinds of credentials whose expiry is announced.
 #[derive(Clone, Copy)]
 pub enum ExpiringKind {
+    /// A password for a program that cannot sign in with a browser.
     AppPassword,
+    /// A bearer token of the admin API.
     AdminToken,
 }
 

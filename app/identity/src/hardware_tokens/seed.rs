@@ -18,11 +18,14 @@ const COUNTER_WINDOW: u64 = 2_000;
 /// The seed of a token, with its counter or its drift.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum TokenState {
+    /// A time-based token (RFC 6238).
     Totp(totp::State),
+    /// A counter-based token (RFC 4226).
     Hotp(hotp::State),
 }
 
 impl TokenState {
+    /// Returns the kind of factor that verifies the token's codes.
     pub const fn kind(&self) -> FactorKind {
         match self {
             Self::Totp(_) => totp::KIND,
@@ -30,6 +33,7 @@ impl TokenState {
         }
     }
 
+    /// Returns the shared secret with its parameters.
     pub const fn key(&self) -> &OathKey {
         match self {
             Self::Totp(state) => &state.key,
@@ -95,14 +99,18 @@ impl TokenState {
 /// A token as its vendor describes it.
 #[derive(Clone, Debug)]
 pub struct TokenSeed {
+    /// The serial number that is printed on the token.
     pub serial: String,
+    /// The seed and the initial settings.
     pub state: TokenState,
 }
 
 /// How a seed is written. A text can be valid in both, so the encoding is never guessed.
 #[derive(Clone, Copy, Debug)]
 pub enum SeedEncoding {
+    /// Base 16 (RFC 4648 §8).
     Hex,
+    /// Base 32 (RFC 4648 §6).
     Base32,
 }
 
@@ -122,13 +130,19 @@ impl SeedEncoding {
 
 /// The unvalidated description of a token. Missing values default to TOTP with SHA-1, 6 digits and 30 seconds.
 pub struct SeedFields<'a> {
+    /// The serial number that is printed on the token.
     pub serial: &'a str,
+    /// The shared secret, already decoded.
     pub seed: Secret<Vec<u8>>,
     /// `totp` or `hotp`.
     pub kind: Option<&'a str>,
+    /// The name of the HMAC's hash function.
     pub algorithm: Option<&'a str>,
+    /// The length of a code.
     pub digits: Option<&'a str>,
+    /// The time step of TOTP, in seconds (RFC 6238 §4.1).
     pub period: Option<&'a str>,
+    /// The initial counter of HOTP (RFC 4226 §5.1).
     pub counter: Option<&'a str>,
 }
 
@@ -192,6 +206,7 @@ fn number<T: std::str::FromStr>(text: Option<&str>, field: &str) -> Result<Optio
 /// The contents of a key file.
 #[derive(Debug, Default)]
 pub struct SeedFile {
+    /// The tokens that could be read.
     pub tokens: Vec<TokenSeed>,
     /// Keys that are no TOTP or HOTP tokens, or have expired.
     pub skipped: Vec<FileProblem>,

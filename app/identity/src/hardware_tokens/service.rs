@@ -31,6 +31,7 @@ pub struct HardwareTokens {
 }
 
 impl HardwareTokens {
+    /// Creates the service. It keeps no state outside the store.
     pub fn new(identity: &IdentityServices) -> Self {
         Self {
             backend: identity.backend.clone(),

@@ -18,6 +18,7 @@ pub const RETIRED_SEED: &str = "";
 /// A token in the inventory.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct InventoryRecord {
+    /// The serial number that is printed on the token.
     pub serial: String,
     /// The state when the token was imported or last taken back.
     pub state: TokenState,

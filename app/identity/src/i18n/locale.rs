@@ -14,7 +14,9 @@ thread_local! {
 /// A request's language, time zone and page URL.
 #[derive(Clone, Debug, Default)]
 pub struct Locale {
+    /// The language in which `t!` returns texts.
     pub language: Language,
+    /// The zone in which dates and times are formatted.
     pub time_zone: TimeZone,
     /// Path and query of the page, if it can be opened again in another language.
     pub page: Option<String>,

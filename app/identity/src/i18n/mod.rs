@@ -79,6 +79,7 @@ pub struct Translations {
 }
 
 impl Translations {
+    /// Declares the Fluent files named after `domain`. Each language is parsed when it is first used.
     pub const fn new(domain: &'static str, files: &'static (dyn I18nAssets + Sync)) -> Self {
         Self { domain, files, loaders: [const { OnceLock::new() }; _] }
     }
@@ -163,11 +164,14 @@ pub fn event_source(source: &EventSource) -> String {
 /// Title and body of a user-facing message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
+    /// What happened.
     pub title: String,
+    /// What to do next.
     pub text: String,
 }
 
 impl Message {
+    /// Creates a message from texts that are already translated.
     pub fn new(title: impl Into<String>, text: impl Into<String>) -> Self {
         Self { title: title.into(), text: text.into() }
     }
@@ -181,15 +185,21 @@ impl Message {
 /// A user-facing message with a live countdown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CountdownMessage {
+    /// What happened.
     pub title: String,
+    /// What to do next, around the timer.
     pub text: CountdownText,
+    /// The seconds that remain when the page is rendered.
     pub secs: u64,
 }
 
 /// The text before and after a countdown timer, and its replacement once the timer expires.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CountdownText {
+    /// The part of the sentence before the timer.
     pub before: String,
+    /// The part of the sentence after the timer.
     pub after: String,
+    /// Replaces the whole sentence at zero.
     pub elapsed: String,
 }

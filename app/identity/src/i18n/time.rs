@@ -9,7 +9,9 @@ use super::locale::time_zone;
 /// Whether the units of a duration are written out or abbreviated.
 #[derive(Clone, Copy)]
 pub enum Units {
+    /// As in "5 minutes".
     Long,
+    /// As in "5 min".
     Short,
 }
 

@@ -19,6 +19,7 @@ use crate::backend::Backend;
 
 /// A page of a list of accounts.
 pub struct PeoplePage {
+    /// The accounts on this page, in the requested order.
     pub ids: Vec<UserId>,
     /// The cursor of the next page, or `None` at the end of the list.
     pub next: Option<String>,
@@ -26,11 +27,13 @@ pub struct PeoplePage {
     pub total: usize,
     /// How many of them are on earlier pages.
     pub offset: usize,
+    /// The counts over all pages.
     pub counts: StatusCounts,
 }
 
 /// The accounts that have a status. `T` is what is known of each.
 pub struct StatusMatches<T = UserId> {
+    /// How many accounts have the status, including those that are not listed.
     pub total: usize,
     /// The first of them by name.
     pub first: Vec<T>,
@@ -43,9 +46,11 @@ pub struct Coverage {
     pub with_key: usize,
     /// Other enabled accounts with a second factor.
     pub with_code: usize,
+    /// Active accounts without a second factor.
     pub not_enrolled: usize,
     /// Enabled accounts whose invitation has neither been accepted, nor expired, nor been revoked.
     pub invited: usize,
+    /// Disabled accounts, whatever factors they have.
     pub disabled: usize,
 }
 
@@ -64,6 +69,7 @@ pub struct People {
 }
 
 impl People {
+    /// Creates the list. Its rows are loaded on first use, and clones share them.
     pub fn new(backend: Arc<Backend>) -> Self {
         Self { repository: Arc::new(PeopleRepository::new(Arc::clone(&backend))), backend }
     }

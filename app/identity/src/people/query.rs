@@ -19,10 +19,12 @@ const END_DATE_NOTICE: Duration = Duration::from_hours(14 * 24);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum StatusFilter {
+    /// The accounts in this state.
     #[strum(transparent)]
     State(AccountStatus),
     /// Active, and without a usable second factor.
     NotEnrolled,
+    /// Administrators and everybody else with a role.
     HasRole,
     /// Invited, and the mail server has rejected the invitation.
     Rejected,
@@ -33,12 +35,18 @@ pub enum StatusFilter {
 }
 
 impl StatusFilter {
+    /// The accounts whose invitation is open or not sent yet.
     pub const INVITED: Self = Self::State(AccountStatus::Invited);
+    /// The accounts whose invitation was not accepted in time.
     pub const INVITATION_EXPIRED: Self = Self::State(AccountStatus::InvitationExpired);
+    /// The accounts whose invitation was withdrawn.
     pub const INVITATION_REVOKED: Self = Self::State(AccountStatus::InvitationRevoked);
+    /// The enabled accounts without a pending invitation.
     pub const ACTIVE: Self = Self::State(AccountStatus::Active);
+    /// The accounts that are disabled or past their end date.
     pub const DISABLED: Self = Self::State(AccountStatus::Disabled);
 
+    /// Every filter. An account can match several.
     pub const ALL: [Self; 10] = [
         Self::INVITED,
         Self::ACTIVE,
@@ -52,6 +60,7 @@ impl StatusFilter {
         Self::EndingSoon,
     ];
 
+    /// Returns the value of the `status` parameter, such as `has-role`.
     pub fn name(self) -> &'static str {
         self.into()
     }
@@ -72,12 +81,14 @@ impl StatusFilter {
 /// How many accounts a filter would select with each status, or without one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct StatusCounts {
+    /// The count without a status. It is not the sum of the others, which overlap.
     pub all: usize,
     /// In the order of [`StatusFilter::ALL`].
     pub by_status: [usize; StatusFilter::ALL.len()],
 }
 
 impl StatusCounts {
+    /// Returns the count with `status`.
     pub fn of(&self, status: StatusFilter) -> usize {
         let mut counts = StatusFilter::ALL.into_iter().zip(self.by_status);
         counts.find(|(other, _)| *other == status).map_or(0, |(_, count)| count)
@@ -96,7 +107,9 @@ impl StatusCounts {
 pub struct AccountFilter {
     /// An id, or words that are each a part of the name, the user name, or a current or former address.
     pub search: Option<String>,
+    /// Only the members of this group.
     pub group: Option<GroupId>,
+    /// Only the accounts with this status.
     pub status: Option<StatusFilter>,
     /// Selects the active accounts whose best factor gives this level.
     pub level: Option<u8>,
@@ -129,10 +142,12 @@ impl Search {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, IntoStaticStr, EnumIter, EnumString)]
 #[strum(serialize_all = "kebab-case")]
 pub enum AccountOrder {
+    /// By the time of creation, latest first.
     #[default]
     Newest,
     /// By the person's name, or else the user name.
     Name,
+    /// Alphabetically by email address.
     Address,
     /// By the day of the last sign-in, the latest first.
     LastSignIn,
@@ -143,6 +158,7 @@ pub enum AccountOrder {
 }
 
 impl AccountOrder {
+    /// Returns the name of the order in a query string.
     pub fn name(self) -> &'static str {
         self.into()
     }
@@ -166,7 +182,9 @@ impl AccountOrder {
 /// An order, or its reverse.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct AccountSort {
+    /// What the accounts are compared by.
     pub order: AccountOrder,
+    /// Whether the list begins at the other end.
     pub is_reversed: bool,
 }
 

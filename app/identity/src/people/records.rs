@@ -20,16 +20,22 @@ const MILLIS_PER_DAY: i64 = 24 * 60 * 60 * 1_000;
 #[derive(PartialEq, Eq, Serialize, Deserialize)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts to filter by")]
 pub struct PersonRow {
+    /// The person's full name, if the account has one.
     pub display_name: Option<String>,
+    /// The name by which applications know the account.
     pub user_name: String,
+    /// The current email address.
     pub address: String,
     /// The current and former addresses, normalised.
     pub addresses: Vec<String>,
+    /// The groups of which the account is a member.
     pub groups: Vec<GroupId>,
+    /// The state, and the level of the best factor.
     pub standing: Standing,
     /// The end date. `standing` follows it only once the upkeep has disabled the account.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ends_at: Option<Timestamp>,
+    /// Whether the account has a role in the console.
     pub has_role: bool,
     /// Whether a security key is waiting for approval.
     #[serde(default, rename = "has_unapproved_key")]
@@ -48,6 +54,7 @@ pub struct PersonRow {
     /// The periods in which the expiry of an app password or an admin token may need to be announced.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notice_periods: Vec<Range<Timestamp>>,
+    /// When the account was created or invited.
     pub created_at: Timestamp,
     /// The start of the day (UTC) of the last sign-in, so that further sign-ins leave the row as it is.
     pub last_sign_in: Timestamp,
@@ -156,7 +163,10 @@ pub fn strongest_factor(user: &User) -> FactorLevel {
 /// A position in a sorted list of people: the sort key of the last row of a page.
 #[derive(Serialize, Deserialize)]
 pub struct PeopleCursor {
+    /// The numeric part of the key, such as a time.
     pub number: i64,
+    /// The textual part of the key. It is empty if the order has none.
     pub text: String,
+    /// Breaks ties between equal keys.
     pub id: UserId,
 }

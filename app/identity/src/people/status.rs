@@ -20,6 +20,7 @@ pub enum LifecycleState {
 }
 
 impl LifecycleState {
+    /// Returns the stored state, which ignores end dates and the expiry of an invitation.
     pub fn of(user: &User) -> Self {
         if user.is_disabled() {
             Self::Disabled
@@ -49,6 +50,7 @@ pub enum AccountStatus {
 }
 
 impl AccountStatus {
+    /// Returns the status at `now`. An account past its end date counts as disabled.
     pub fn of(user: &User, now: Timestamp) -> Self {
         match user.invitation() {
             _ if user.is_disabled_or_ended(now) => Self::Disabled,
@@ -59,6 +61,7 @@ impl AccountStatus {
         }
     }
 
+    /// Returns the name of the status in the admin API.
     pub fn name(self) -> &'static str {
         self.into()
     }
@@ -67,6 +70,7 @@ impl AccountStatus {
 /// The state of an account and the level of its best factor, which the list of people stores as one word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Standing {
+    /// Whether the account is invited, active or disabled.
     pub state: LifecycleState,
     /// That of an email code, unless the account is active.
     pub strongest: FactorLevel,

@@ -24,6 +24,7 @@ const RENEWAL_INTERVAL: Duration = Duration::from_mins(1);
 pub struct Fingerprint([u8; 32]);
 
 impl Fingerprint {
+    /// Hashes a job's `settings` together with the portal's origin and the ids of its encryption keys.
     pub fn new(backend: &Backend, settings: &str) -> Self {
         let text = format!("{} {:?} {settings}", backend.settings.origin, backend.records.sealer.ids());
         Self(Sha256::digest(text).into())
@@ -47,6 +48,7 @@ pub struct Schedule {
 }
 
 impl Schedule {
+    /// Creates the schedule of a job. Instances that use the same `name` share it.
     pub const fn new(backend: Arc<Backend>, name: &'static str) -> Self {
         Self { backend, name, known: None }
     }

@@ -11,9 +11,13 @@ use crate::audit::{Action, Actor, ActorKind, AuditEvent, AuditedApplication};
 /// An access to an application, for the audit log.
 #[derive(Clone, Copy)]
 pub struct ApplicationAccess<'a> {
+    /// The application that was opened.
     pub application: &'a AuditedApplication,
+    /// How the account was authenticated.
     pub by: ActorKind,
+    /// The level at which it was admitted.
     pub level: Level,
+    /// The client network from which the request came.
     pub network: Network,
 }
 

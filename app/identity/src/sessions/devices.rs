@@ -17,6 +17,7 @@ const MAX_SIGN_INS: usize = 8;
 pub struct SignInDevice {
     /// The new id for the device cookie.
     pub id: DeviceId,
+    /// Identifies the browser within this account.
     pub handle: DeviceHandle,
 }
 

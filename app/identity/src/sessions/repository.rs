@@ -10,7 +10,9 @@ use super::tables;
 
 /// Session records in the application's store.
 pub struct StoreSessionRecords {
+    /// Holds the records, beside all others.
     pub store: Arc<dyn Store>,
+    /// Decides whether a record has expired.
     pub clock: Arc<dyn Clock>,
 }
 

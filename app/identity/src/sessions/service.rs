@@ -169,6 +169,7 @@ impl SessionService {
         Ok(is_recent && is_superseded(context, &user))
     }
 
+    /// Returns the browsers whose trust has not expired. There are none for a visitor, or if the setting is off.
     pub fn trusted_browsers<'h>(&self, user: &'h User, now: Timestamp) -> Vec<&'h TrustedBrowser> {
         let Some((account, ttl)) = user.account.as_ref().zip(self.backend.settings.trust_browser_for) else {
             return Vec::new();

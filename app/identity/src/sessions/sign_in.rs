@@ -20,9 +20,11 @@ pub const RECOVER: &str = "/recover";
 
 /// Parameters for creating a signed-in session.
 pub struct NewAccountSession {
+    /// What the account's record will say about the session.
     pub entry: SessionEntry,
     /// The account's `sign_in_epoch` when the email code was verified. If it has changed, the session is not opened.
     pub epoch: u64,
+    /// The browser that signs in.
     pub device: SignInDevice,
     /// Whether this is a passkey-only sign-in.
     pub by_passkey: bool,

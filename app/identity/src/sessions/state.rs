@@ -14,13 +14,17 @@ use postern_core::rules::level::Level;
 /// Snapshot of the current session and its user record.
 #[derive(Debug)]
 pub struct SessionState {
+    /// What the session's own record says.
     pub session: Session,
     /// When the snapshot was taken.
     pub now: Timestamp,
+    /// The level that the session has reached.
     pub level: Level,
     /// Whether the user must enrol a second factor first, due to portal policy or account recovery.
     pub must_enrol: bool,
+    /// The configured idle timeout and maximum lifetime.
     pub timeouts: SessionTimeouts,
+    /// The visitor or account, as it was when the snapshot was taken.
     pub user: User,
 }
 
@@ -74,6 +78,7 @@ impl SessionState {
         Ok(self.account().and(self.address()?).ok_or(Refusal::NoSession)?)
     }
 
+    /// Returns the record in the snapshot, without reading the store.
     pub const fn user(&self) -> &User {
         &self.user
     }

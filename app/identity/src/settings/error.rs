@@ -6,9 +6,18 @@ use std::path::PathBuf;
 /// Where a value came from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {
+    /// The setting was not given.
     Default,
-    File { path: PathBuf, line: usize },
+    /// A configuration file.
+    File {
+        /// The path of the file.
+        path: PathBuf,
+        /// The line of the setting, counted from 1.
+        line: usize,
+    },
+    /// The environment variable of this name.
     Variable(String),
+    /// The command-line flag of this name.
     Flag(String),
 }
 
@@ -29,6 +38,7 @@ impl Display for Source {
 pub struct ConfigErrors(pub Vec<String>);
 
 impl ConfigErrors {
+    /// Adds the line `key (source): message`. It is printed, so `message` must not contain a secret.
     pub fn add(&mut self, key: &str, source: &Source, message: impl Display) {
         self.0.push(format!("{key} ({source}): {message}"));
     }

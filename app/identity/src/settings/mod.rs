@@ -40,6 +40,7 @@ crate::settings! {
         pub is_store_shared: bool = computed(|_| false),
         /// The expected store ID. If set, opening a different or empty store fails.
         pub expected_store: Option<String> = computed(|_| None::<String>),
+        /// The operator's logo and accent colour.
         pub branding: Branding = computed(|_| Branding::default()),
         /// Name shown on pages, in emails and in authenticator apps.
         pub name: String = setting("portal.name", "Postern", parse::name(64)),
@@ -51,6 +52,7 @@ crate::settings! {
         /// Who can create an account: `open`, `closed`, or a list of email addresses and domains. Others need
         /// `postern accounts invite`. A demo, or a portal that only this machine can reach, defaults to `open`.
         pub sign_up: SignUp = setting("sign_up", "closed", parse::sign_up).allow_array(),
+        /// Who can use each optional feature.
         pub features: Features = features::section(),
         /// Your organisation's email domains, besides those in `sign_up`. People there get a user name from their
         /// address. Others get a random one, unless an administrator chooses it.
@@ -61,6 +63,7 @@ crate::settings! {
         pub allow_deletion: bool = features::self_service("accounts.allow_deletion"),
         /// Whether an account must add a second factor before it can do anything else.
         pub require_second_factor: bool = setting("require_second_factor", "false", parse::from_str("true or false")),
+        /// When signed-in sessions end.
         pub session_timeouts: SessionTimeouts = session::section(),
         /// How long a trusted browser can sign in with only an email code: 1d to 90d. `never` trusts no browser.
         pub trust_browser_for: Option<Duration> = setting("session.trust_browser_for", "30d", days_or_never(90)),

@@ -20,6 +20,7 @@ pub fn from_str<T: FromStr>(description: &'static str) -> impl Fn(&str) -> Parse
     move |text| text.parse().map_err(|_| expected(description, text))
 }
 
+/// Returns a parser of decimal integers in `range`. Its error names both bounds.
 pub fn integer<T: FromStr + PartialOrd + Display>(range: RangeInclusive<T>) -> impl Fn(&str) -> ParseResult<T> {
     move |text| {
         let number = text.trim().parse().ok().filter(|number| range.contains(number));
@@ -27,6 +28,7 @@ pub fn integer<T: FromStr + PartialOrd + Display>(range: RangeInclusive<T>) -> i
     }
 }
 
+/// Returns a parser that maps each name to its value. It is case-sensitive, and its error lists the names.
 pub fn one_of<T: Copy, const N: usize>(choices: [(&'static str, T); N]) -> impl Fn(&str) -> ParseResult<T> {
     move |text| {
         let choice = choices.iter().find(|(name, _)| *name == text);

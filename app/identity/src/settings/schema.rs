@@ -45,6 +45,7 @@ macro_rules! settings {
 /// `x_file`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Secrecy {
+    /// The value may be printed.
     #[default]
     Public,
     /// May contain a password.
@@ -58,9 +59,11 @@ pub enum Secrecy {
 pub struct Setting {
     /// The dotted path in the configuration file.
     pub name: String,
+    /// The doc comment of the field, which `--help` and the reference show.
     pub help: String,
     /// The default value, as unparsed text.
     pub default: Option<&'static str>,
+    /// Whether the value may be printed.
     pub secrecy: Secrecy,
     /// For `x_file`, the name of the confidential setting `x`.
     pub file_for: Option<String>,
@@ -89,6 +92,7 @@ type ReadFn<T> = Box<dyn Fn(&mut Reader) -> Option<T>>;
 /// A configuration struct field: the settings it reads, and their parser.
 #[must_use]
 pub struct Field<T> {
+    /// One setting for a plain field, several for a section, and none for a computed field.
     pub settings: Vec<Setting>,
     read: ReadFn<T>,
 }
@@ -126,6 +130,7 @@ pub fn computed<T: 'static>(value: fn(&Reader) -> T) -> Field<T> {
 }
 
 impl<T: 'static> Field<T> {
+    /// Creates a field. If `read` returns `None`, it must have reported an error to the reader.
     pub fn new(settings: Vec<Setting>, read: impl Fn(&mut Reader) -> Option<T> + 'static) -> Self {
         Self { settings, read: Box::new(read) }
     }
@@ -135,11 +140,13 @@ impl<T: 'static> Field<T> {
         self
     }
 
+    /// Lets the configuration file give the value as a TOML array.
     pub fn allow_array(mut self) -> Self {
         self.settings[0].is_list = true;
         self
     }
 
+    /// Lets the configuration file give the value as a TOML table.
     pub fn allow_table(mut self) -> Self {
         self.settings[0].is_table = true;
         self
@@ -173,6 +180,7 @@ impl<T: 'static> Field<T> {
         self
     }
 
+    /// Parses the field. After `None`, the errors are in `reader`.
     pub fn read(&self, reader: &mut Reader) -> Option<T> {
         (self.read)(reader)
     }
@@ -189,7 +197,9 @@ pub type RawValues = BTreeMap<&'static str, (Secret<String>, Source)>;
 /// Parses raw values and collects the errors.
 #[derive(Default)]
 pub struct Reader {
+    /// The unparsed text and the source of each setting that was given.
     pub values: RawValues,
+    /// The errors so far, which are reported together.
     pub errors: ConfigErrors,
     /// What works, but should be written differently.
     pub warnings: Vec<String>,
@@ -200,6 +210,7 @@ pub struct Reader {
 }
 
 impl Reader {
+    /// Returns the trimmed text of a setting, if it was given. It may be a secret.
     pub fn text(&self, name: &str) -> Option<&str> {
         self.values.get(name).map(|(text, _)| text.expose().trim())
     }
@@ -214,6 +225,7 @@ impl Reader {
         parse(self.text(name)?).map_err(|message| self.error(name, message)).ok()
     }
 
+    /// Reports an error in the setting `name`, with the source of its value.
     pub fn error(&mut self, name: &str, message: impl Display) {
         self.errors.add(name, self.values.get(name).map_or(&Source::Default, |(_, source)| source), message);
     }

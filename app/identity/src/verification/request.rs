@@ -12,6 +12,7 @@ use crate::sessions::NewAccountSession;
 pub struct VerificationRequest<'a> {
     /// The current session or, during sign-in, the prospective signed-in session.
     pub context: &'a SessionContext,
+    /// Is added to the account in the commit that consumes the answer.
     pub new_session: Option<&'a NewAccountSession>,
 }
 
@@ -45,9 +46,11 @@ impl<'a> VerificationRequest<'a> {
 /// The result of a successful verification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Passed {
+    /// The factor that accepted the answer.
     pub factor: FactorId,
     /// Whether this verification completed a pending enrolment.
     pub confirmed_now: bool,
+    /// The level that was reached.
     pub level: Level,
     /// Whether the session gained privileges, which requires rotating its ID.
     pub elevated: bool,

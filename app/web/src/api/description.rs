@@ -48,6 +48,7 @@ pub struct Description {
 }
 
 impl Description {
+    /// Begins a document with the shared problem types and no routes. `origin` is the URL of its server.
     pub fn new(origin: &str) -> Self {
         Self {
             origin: origin.to_owned(),

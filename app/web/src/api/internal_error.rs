@@ -41,6 +41,7 @@ impl InternalErrorKind {
         }
     }
 
+    /// Returns 503 for an outage or overload, 429 if the client has used its share, and otherwise 500.
     pub const fn status(self) -> StatusCode {
         match self {
             Self::Unavailable | Self::Overloaded => StatusCode::SERVICE_UNAVAILABLE,
@@ -53,7 +54,9 @@ impl InternalErrorKind {
 /// An internal error as the client sees it, without its cause.
 #[derive(Clone, Debug)]
 pub struct InternalErrorReport {
+    /// Decides the status, and whether a retry can help.
     pub kind: InternalErrorKind,
+    /// The correlation ID under which the cause was logged.
     pub reference: String,
 }
 

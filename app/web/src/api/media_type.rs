@@ -2,8 +2,11 @@
 
 use http::{HeaderMap, HeaderValue, header};
 
+/// JSON (RFC 8259 §11).
 pub const JSON: &str = "application/json";
+/// Plain text (RFC 2046 §4.1.3).
 pub const TEXT: &str = "text/plain";
+/// An HTML form without files (URL Standard §5).
 pub const FORM: &str = "application/x-www-form-urlencoded";
 
 /// Whether the body of a request has this media type. Ignores case and parameters.

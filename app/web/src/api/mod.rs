@@ -38,5 +38,6 @@ pub mod prelude {
     pub use crate::routes;
     pub use crate::session::{ActiveSession, Creator};
 
+    /// The result of a JSON handler. `?` converts every error that implements [`ToProblem`].
     pub type ApiResult<T> = Result<T, Problem>;
 }

@@ -15,11 +15,13 @@ use super::internal_error::{InternalErrorKind, InternalErrorReport};
 use super::problem_kind::{self as kind, Kind};
 use super::schemas::FactorKind;
 
+/// An error response of the JSON API (RFC 9457 §3).
 #[derive(Debug)]
 pub struct Problem {
     kind: &'static Kind,
     /// Defaults to `kind.status`.
     status: StatusCode,
+    /// Explains this occurrence to a developer, in English (RFC 9457 §3.1.4).
     pub detail: String,
     retry_after: Option<u64>,
     retry_at: Option<RetryAt>,
@@ -58,6 +60,7 @@ pub struct Body<'a> {
 
 /// Conversion to a [`Problem`], which lets handlers use `?`.
 pub trait ToProblem {
+    /// Returns what the client is told, which must not include the cause of an internal error.
     fn to_problem(&self) -> Problem;
 }
 
@@ -141,6 +144,7 @@ impl IntoResponse for Problem {
 }
 
 impl Problem {
+    /// Creates a problem with the status and title of `kind`.
     pub fn new(kind: &'static Kind, detail: impl Into<String>) -> Self {
         Self {
             kind,
@@ -161,6 +165,7 @@ impl Problem {
         Self::new(kind, detail)
     }
 
+    /// Sets the `Retry-After` header, in seconds (RFC 9110 §10.2.3).
     #[must_use]
     pub fn retry_after(self, secs: u64) -> Self {
         Self { retry_after: Some(secs), ..self }
@@ -178,14 +183,17 @@ impl Problem {
         Self { kind, status: kind.status, ..self }
     }
 
+    /// Returns the problem type without its `urn:postern:` prefix.
     pub const fn code(&self) -> &'static str {
         self.kind.code
     }
 
+    /// Returns the status of the response, which can differ from that of the problem type.
     pub const fn status(&self) -> StatusCode {
         self.status
     }
 
+    /// Returns the 401 for a missing or ended session, which says how to start one.
     pub fn no_session() -> Self {
         let detail = "There is no session, or it has ended. To start one, send GET /api/v1/session without a cookie.";
         Self::new(kind::NO_SESSION, detail)
@@ -232,6 +240,7 @@ impl Problem {
         Self::new(kind::MALFORMED, detail)
     }
 
+    /// Returns the 400 for a body that is not UTF-8 (RFC 8259 §8.1).
     pub fn invalid_utf8() -> Self {
         Self::new(kind::MALFORMED, "The body is not UTF-8.")
     }

@@ -8,8 +8,11 @@ use http::StatusCode;
 /// A problem type (RFC 9457 §3.1.1). Its `type` is `urn:postern:` followed by `code`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Kind {
+    /// A name in kebab case. Clients match on it, so it never changes.
     pub code: &'static str,
+    /// The default status of the response (RFC 9457 §3.1.2).
     pub status: StatusCode,
+    /// A summary that is the same for every occurrence (RFC 9457 §3.1.3).
     pub title: &'static str,
     /// The description in the OpenAPI document. Responses describe the individual case in `detail`.
     pub meaning: &'static str,
@@ -18,6 +21,7 @@ pub struct Kind {
 }
 
 impl Kind {
+    /// Returns the `type` member, such as `urn:postern:malformed`.
     pub fn urn(self) -> String {
         format!("urn:postern:{}", self.code)
     }
@@ -28,7 +32,8 @@ impl Kind {
 #[macro_export]
 macro_rules! problem_kinds {
     ($($name:ident: $status:ident $code:literal $title:literal $meaning:literal $($retryable:ident)?;)*) => {
-        $(pub const $name: &$crate::api::problem_kind::Kind = &$crate::api::problem_kind::Kind {
+        $(#[doc = $meaning]
+        pub const $name: &$crate::api::problem_kind::Kind = &$crate::api::problem_kind::Kind {
             code: $code,
             status: $crate::api::prelude::StatusCode::$status,
             title: $title,
@@ -36,6 +41,7 @@ macro_rules! problem_kinds {
             retryable: $crate::problem_kinds!(@ $($retryable)?),
         };)*
 
+        /// The problem types of this module, for the OpenAPI document.
         pub const ALL: &[$crate::api::problem_kind::Kind] = &[$(*$name),*];
     };
     (@) => { false };

@@ -27,9 +27,11 @@ const PROBLEM_TYPES: &str = "x-problem-types";
 
 /// A set of problem types.
 pub trait Refusals {
+    /// Returns the members of the set. A tuple of sets has the members of each.
     fn kinds() -> Vec<Kind>;
 }
 
+/// Describes the problem types in `T` and [`AnyRoute`] as OpenAPI responses, one for each status.
 pub struct ErrorResponses<T>(PhantomData<T>);
 
 /// Declares [`Refusals`] sets with the syntax `Name: KIND, KIND;`.
@@ -56,23 +58,37 @@ refusal_sets! {
     SessionRoute: HOST, STORE_UNAVAILABLE, NO_SESSION;
     /// State-changing routes, which are subject to the CSRF check.
     StateChange: ORIGIN;
+    /// Routes that take a JSON body.
     JsonBody: MEDIA_TYPE;
     /// Routes that take a one-time code.
     CodeInput: NOT_A_CODE;
     /// Routes with a range-checked field or header.
     BoundedInput: BAD_SETTING;
+    /// Routes that add a factor.
     FactorCreation: ACCOUNT_REQUIRED, STEP_UP, SUSPENDED;
+    /// Routes that change or remove a factor, which can need a step-up.
     FactorChange: STEP_UP, APPROVED_KEY_NEEDED, SECOND_FACTOR_NEEDED, TOO_MANY_REQUESTS;
+    /// Routes that rename a factor.
     FactorRename: FIXED_NAME;
+    /// Routes that need an existing factor.
     EnrolledFactor: NOT_ENROLLED;
+    /// Routes that count an attempt.
     FactorAttempt: THROTTLED, BLOCKED, TOO_MANY_REQUESTS;
+    /// Routes that refuse to enrol a factor twice.
     UniqueFactor: ALREADY_ENROLLED;
+    /// Routes that can start a session.
     SessionStart: TOO_MANY_SESSIONS;
+    /// Routes that send an email code.
     EmailRequest: ACCOUNT_REQUIRED, NOT_AN_ADDRESS, ADDRESS_OF_ACCOUNT, TOO_MANY_SENDS;
+    /// Routes that verify an email code.
     EmailCodeAttempt: NO_CODE, CODE_VOID, ADDRESS_OF_ACCOUNT;
+    /// Routes that issue a WebAuthn challenge.
     ChallengeRequest: TOO_MANY_CHALLENGES;
+    /// Routes that register a passkey (WebAuthn Level 3 §7.1).
     KeyRegistration: INVALID_REGISTRATION, ALREADY_ENROLLED, TOO_MANY_KEYS;
+    /// Routes that verify an assertion (WebAuthn Level 3 §7.2).
     KeyAssertion: INVALID_ASSERTION, KEY_CLONED;
+    /// Routes that need room for another passkey.
     KeyCapacity: TOO_MANY_KEYS;
     /// Routes with a raised body size limit.
     LargeBody: BUSY;

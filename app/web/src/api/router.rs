@@ -46,6 +46,7 @@ impl<S: Clone + Send + Sync + 'static> Default for ApiRouter<S> {
 }
 
 impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
+    /// Creates a router without routes.
     pub fn new() -> Self {
         Self {
             router: Router::new(),
@@ -134,6 +135,7 @@ impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
         Self { router: Router::new().nest(prefix, self.router), parts: vec![Box::new(nest)], ..self }
     }
 
+    /// Supplies the handlers' state, as [`Router::with_state`] does, and keeps their description.
     pub fn with_state<T>(self, state: S) -> ApiRouter<T> {
         self.map(|router| router.with_state(state))
     }

@@ -29,7 +29,9 @@ impl ToSchema for FactorKind {
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum ServiceStatus {
+    /// It works.
     Up,
+    /// It is failing or unreachable.
     Down,
 }
 

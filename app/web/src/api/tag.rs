@@ -7,6 +7,7 @@ pub struct Tag {
     pub name: &'static str,
     /// The introduction, in Markdown.
     pub description: &'static str,
+    /// The heading under which the sidebar lists the area.
     pub group: TagGroup,
     /// The areas of a group are shown in ascending order of this number, and then by name.
     pub position: u16,
@@ -15,14 +16,20 @@ pub struct Tag {
 /// The headings in the sidebar of the reference, in their order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TagGroup {
+    /// The routes for services with an MFA API key.
     MfaApi,
+    /// The routes that use a session cookie.
     Sessions,
+    /// The routes for admins.
     AdminApi,
+    /// The routes of tools such as the vault.
     Tools,
+    /// The routes about the portal itself.
     Portal,
 }
 
 impl TagGroup {
+    /// Returns the heading, which is always in English.
     pub const fn name(self) -> &'static str {
         match self {
             Self::MfaApi => "MFA API",

@@ -16,6 +16,7 @@ pub const fn session_name(https: bool) -> &'static str {
 pub struct HostCookie {
     /// The name under HTTPS, which begins with `__Host-`.
     pub https_name: &'static str,
+    /// How long the browser keeps the cookie (RFC 6265 §4.1.2.2).
     pub max_age: Duration,
 }
 
@@ -25,6 +26,7 @@ impl HostCookie {
         if https { self.https_name } else { self.https_name.trim_start_matches("__Host-") }
     }
 
+    /// Returns the cookie to set. With `https`, it is `Secure` and its name has the `__Host-` prefix.
     pub fn build(self, value: String, https: bool) -> Cookie<'static> {
         build(self.name(https), value, self.max_age, https)
     }
@@ -34,6 +36,7 @@ impl HostCookie {
         build(self.name(https), String::new(), Duration::ZERO, https)
     }
 
+    /// Returns every value that the request has for the cookie. There can be several (RFC 6265 §4.2.2).
     pub fn values(self, headers: &HeaderMap, https: bool) -> impl Iterator<Item = &str> {
         values(headers, self.name(https))
     }

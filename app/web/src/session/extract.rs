@@ -28,6 +28,7 @@ struct Inner {
 }
 
 impl LazySession {
+    /// Prepares the session of one request from `network`, without reading the store.
     pub fn new(sessions: Arc<SessionLoader>, network: Network) -> Self {
         Self(Arc::new(Inner { sessions, network, loaded: Mutex::default() }))
     }
@@ -75,9 +76,11 @@ impl SessionControl {
 /// When a request without a valid session starts a new one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StartSession {
+    /// The request goes without a session.
     Never,
     /// Only if it has no session cookie, so that a client learns that its session has ended.
     WithoutCookie,
+    /// Whether the session is missing or has ended.
     Always,
     /// Always, and a transient one if the network is over its limit.
     OrTransient,

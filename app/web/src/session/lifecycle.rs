@@ -42,6 +42,7 @@ const MAX_IDS: usize = 4;
 
 /// Loads sessions from request cookies and rotates their IDs.
 pub struct SessionLoader {
+    /// Keeps forms from running twice.
     pub submissions: Submissions,
     repository: Arc<EncryptedSessionStore>,
     service: Arc<SessionService>,
@@ -50,6 +51,7 @@ pub struct SessionLoader {
 }
 
 impl SessionLoader {
+    /// Creates the loader that all requests share. The key of the accounts cookie is derived from the backend's.
     pub fn new(backend: Arc<Backend>, service: Arc<SessionService>) -> Self {
         let accounts_cookie = AccountsCookie::new(&backend.lookup);
         Self {

@@ -27,6 +27,7 @@ pub struct Notes {
 }
 
 impl Notes {
+    /// Creates a handle to the notes, which are kept in the store.
     pub fn new(backend: Arc<Backend>) -> Self {
         Self { backend }
     }

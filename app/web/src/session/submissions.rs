@@ -62,6 +62,7 @@ impl SubmissionToken {
         Self::parse(&serde_html_form::from_bytes::<Form>(body).ok()?.submission)
     }
 
+    /// Returns the token as the form has submitted it.
     pub fn as_str(&self) -> &str {
         &self.text
     }
@@ -75,6 +76,7 @@ impl SubmissionToken {
 /// The client that submitted a form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Submitter {
+    /// A browser with this session.
     Session(SessionHandle),
     /// A sessionless client, identified by its network.
     Network(Network),
@@ -112,6 +114,7 @@ pub struct Submissions {
 }
 
 impl Submissions {
+    /// Creates a handle to the submissions. They are kept in the store, so a retry may reach another instance.
     pub fn new(backend: Arc<Backend>) -> Self {
         Self { backend }
     }

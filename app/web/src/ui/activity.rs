@@ -114,6 +114,7 @@ pub fn method_used(at: Option<Timestamp>, browser: Option<&BrowserName>, now: Ti
     }
 }
 
+/// Returns a phone for iPhone, iPad and Android, and a laptop for every other system.
 pub fn browser_icon(name: &BrowserName) -> IconName {
     if matches!(name.system.as_deref(), Some("iPhone" | "iPad" | "Android")) {
         IconName::Smartphone

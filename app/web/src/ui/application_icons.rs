@@ -11,6 +11,7 @@ use super::error_page::error_reply;
 use super::routes::Routes;
 use super::site::{Assets, Site};
 
+/// Returns the route of the icons. It needs no session, because their ids are random.
 pub fn routes() -> Routes {
     Routes::new().route(&Assets::application_icon("{id}"), get(serve))
 }

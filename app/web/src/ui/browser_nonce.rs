@@ -22,10 +22,12 @@ impl NonceCookie {
     /// For a flash message. Without this cookie, a page does not look for one.
     pub const FLASH: Self = Self(HostCookie { https_name: "__Host-postern-message", max_age: NOTE_LIFETIME });
 
+    /// Sends `nonce` to the browser with the response, replacing its previous one.
     pub fn set(self, control: &SessionControl, nonce: String, https: bool) {
         control.set_cookie(self.0.build(nonce, https));
     }
 
+    /// Makes the response delete the cookie.
     pub fn remove(self, control: &SessionControl, https: bool) {
         control.set_cookie(self.0.removal(https));
     }

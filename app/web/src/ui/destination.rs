@@ -5,8 +5,10 @@ use serde::{Deserialize, Serialize};
 
 use super::path::{Page, parameter};
 
+/// Where a browser tab continues after a sign-in, step-up or enrolment.
 #[derive(Clone, Serialize, Deserialize)]
 pub enum Destination {
+    /// A page of the portal, without a query string.
     Page(Page),
     /// An application behind the gate, reached through [`Page::GATE`].
     Application(ApplicationRequest),
@@ -37,11 +39,13 @@ impl Destination {
 /// An authorization request that waits for a sign-in, step-up or enrolment.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct PendingAuthorization {
+    /// Keeps the request from being completed twice.
     pub id: PendingId,
     /// The name of the application.
     pub application: String,
     /// The request's parameters, URL-encoded.
     pub query: String,
+    /// When the application's request arrived.
     pub requested_at: Timestamp,
     /// Whether `prompt=select_account` is answered, on the page that asks or by a sign-in.
     #[serde(default)]

@@ -15,13 +15,16 @@ use super::return_address::{ReturnAddress, return_application};
 use super::site::Site;
 use crate::api::{InternalErrorKind, InternalErrorReport};
 
+/// A failure that gets a whole page instead of a flash message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ErrorPage {
+    /// No page has this URL.
     NotFound,
     /// A cross-origin form submission.
     Forbidden,
     /// A form that cannot be parsed.
     BadRequest,
+    /// The request exceeds a size limit.
     TooLarge,
     /// A duplicate submission whose cached response has expired.
     AlreadySubmitted,
@@ -33,23 +36,29 @@ pub enum ErrorPage {
     SignedOut,
     /// The user ended the session.
     Ended,
+    /// The client has sent too many requests (RFC 6585 §4).
     RateLimited {
+        /// The seconds until the limit allows another.
         wait_secs: u64,
     },
     /// The network may start no more sessions.
     TooManySessions {
+        /// The seconds until the limit allows another.
         wait_secs: u64,
     },
     /// An internal error, with the correlation ID under which it was logged.
     InternalError {
+        /// The id that the user can quote to the help desk.
         reference: String,
     },
     /// The store is unavailable.
     Unavailable {
+        /// The seconds after which to retry.
         wait_secs: u64,
     },
     /// The blocking pool's queue is full.
     Overloaded {
+        /// The seconds after which to retry.
         wait_secs: u64,
     },
 }

@@ -30,8 +30,10 @@ pub struct FactorLabel {
 
 /// A factor kind with its texts, challenge form and routes.
 pub trait FactorModule: FactorMethod {
+    /// Returns the texts that name this kind, in the current language.
     fn label(&self) -> FactorLabel;
 
+    /// Returns the icon beside the label, by default a lock.
     fn icon(&self) -> IconName {
         IconName::Lock
     }
@@ -60,9 +62,11 @@ pub trait FactorModule: FactorMethod {
 
 /// The input for rendering a factor's challenge form.
 pub struct ChallengeRequest<'a> {
+    /// The factor to ask for, and whether it can be tried now.
     pub choice: &'a Choice,
     /// The flash message from the previous submission. Empty unless it concerns this factor.
     pub flash: &'a FlashMessage,
+    /// The time from which countdowns are computed.
     pub now: Timestamp,
     /// The form action. It accepts user input in the `code` field, or a script-generated response in `answer`.
     /// Only a form with a submission token resumes an action after a step-up.
@@ -93,6 +97,7 @@ impl ChallengeRequest<'_> {
     }
 }
 
+/// What a factor kind contributes to the sign-in or step-up page.
 pub struct ChallengeForm {
     /// Status or error banner shown above the form.
     pub note: AnyView,
@@ -110,6 +115,7 @@ pub fn catalog() -> FactorCatalog {
 }
 
 impl FactorCatalog {
+    /// Creates the catalog. Each kind must appear only once.
     pub fn new(kinds: Vec<Arc<dyn FactorModule>>) -> Self {
         Self(kinds.into())
     }
@@ -131,6 +137,7 @@ impl FactorCatalog {
         routes.restrict_for_enrolment(walkthrough, Page::ACCOUNT)
     }
 
+    /// Returns the modules in the order in which they were registered.
     pub fn iter(&self) -> impl Iterator<Item = &dyn FactorModule> {
         self.0.iter().map(AsRef::as_ref)
     }
@@ -142,6 +149,7 @@ impl FactorCatalog {
         factors.into_iter()
     }
 
+    /// Returns the module of `kind`, or `None` if none is registered.
     pub fn get(&self, kind: &FactorKind) -> Option<&dyn FactorModule> {
         self.iter().find(|factor| factor.kind() == *kind)
     }

@@ -13,21 +13,29 @@ use super::refusals::{Wording, describe};
 /// The result of a successful form submission, shown as a flash message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Outcome {
+    /// Another code was sent.
     CodeResent,
     /// The network is over its limit, so the code was sent only if the address has an account or is invited.
     CodeSentIfKnown,
+    /// The user wants to enter a different address, so the page shows that field again.
     AnotherAddress,
+    /// An email code was accepted.
     AddressVerified,
     /// A pending enrolment was completed.
     FactorConfirmed,
+    /// The code of an enrolled factor was accepted.
     FactorVerified,
     /// The code matched an existing authenticator app rather than the one being enrolled.
     OtherAppVerified,
     /// An HOTP token was resynchronised.
     FactorResynced,
+    /// A passkey was registered.
     KeyAdded,
+    /// A passkey's assertion was accepted.
     KeyVerified,
+    /// A factor has a new name.
     Renamed,
+    /// A factor was removed.
     Removed,
     /// Step-up succeeded, and no form waits for it.
     SteppedUp,
@@ -35,15 +43,19 @@ pub enum Outcome {
     SubmitAgain,
     /// Step-up succeeded, but the interrupted form has expired or was cancelled.
     FormExpired,
+    /// The user signed out.
     SignedOut,
     /// The user tried to sign in while already signed in.
     AlreadySignedIn,
+    /// The user has a new account.
     AccountCreated,
+    /// The owner deleted the account.
     AccountDeleted,
     /// A recovery code was used to sign in.
     RecoveryUsed,
     /// A factor was added. The flash message carries its name.
     FactorAdded,
+    /// A change of address was undone.
     AddressRestored,
     /// New recovery codes were saved and have replaced the previous ones.
     CodesRenewed,
@@ -56,8 +68,10 @@ impl Outcome {
     }
 }
 
+/// What a form leaves for the page to which it redirects.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct FlashMessage {
+    /// The success or refusal to show.
     pub content: FlashContent,
     echoed: EchoedFields,
     /// The path of the form that was rejected.
@@ -71,6 +85,7 @@ pub struct FlashMessage {
 pub type EchoedFields = Vec<(Cow<'static, str>, String)>;
 
 impl FlashMessage {
+    /// Creates a message. Values in `echoed` that are too long are truncated.
     pub fn new(content: FlashContent, echoed: EchoedFields) -> Self {
         Self { content, echoed: truncate_fields(echoed), form: None, nonce: None }
     }
@@ -132,6 +147,7 @@ impl FlashMessage {
         self.echoed.iter().filter(move |(name, _)| name == field).map(|(_, text)| text.as_str())
     }
 
+    /// Returns the success, unless it is specific to a feature.
     pub fn outcome(&self) -> Option<Outcome> {
         if let FlashContent::Done(outcome) = self.content { Some(outcome) } else { None }
     }
@@ -213,21 +229,26 @@ fn total_bytes(echoed: &EchoedFields) -> usize {
     echoed.iter().map(|(_, text)| text.len()).sum()
 }
 
+/// The result of a form. It is stored as data, and put into words by the page that shows it.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub enum FlashContent {
+    /// There is nothing to report.
     #[default]
     Empty,
+    /// A success that several features share.
     Done(Outcome),
     /// A feature-specific success, as JSON.
     Custom(String),
     /// A feature-specific error that is not a [`FlashRefusal`], as JSON.
     CustomError(String),
+    /// The form was rejected.
     Refused(FormRefusal),
 }
 
 /// The reason a form submission was rejected.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum FormRefusal {
+    /// A refusal that several features share.
     Shared(Refusal),
     /// A feature-specific error, as JSON.
     Feature(String),

@@ -13,22 +13,30 @@ use super::site::Site;
 /// A standalone page with a message and one link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Notice {
+    /// What happened.
     pub heading: String,
+    /// The explanation below the heading.
     pub text: String,
+    /// The translated text of the link.
     pub link: String,
     /// The absolute URL of the link.
     pub href: String,
+    /// Whether the user or the page follows the link.
     pub follow: Follow,
+    /// The account to name, so that the user notices if it is the wrong one.
     pub account: Option<SignedInAs>,
 }
 
 /// How the link of a [`Notice`] is followed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Follow {
+    /// The user opens the link in place of this page.
     SameTab,
+    /// The user opens the link in a new tab, and this page stays.
     NewTab,
     /// The page has no link, because the next step is outside the browser. It may show a command instead.
     Never {
+        /// A shell command to copy.
         command: Option<String>,
     },
     /// The page redirects to the link. Only for pages on the portal's host, because it loads a script.
@@ -36,7 +44,9 @@ pub enum Follow {
     /// The page loads `images`, which set cookies. It redirects to `target` if the first one loads, and otherwise or
     /// without scripts to the link. Only for the portal's host too.
     AfterPrefetch {
+        /// The URLs to load.
         images: Vec<String>,
+        /// The URL that needs the cookies.
         target: String,
     },
     /// The page posts these fields to the link, or without scripts offers a button. Only for the portal's host too.
@@ -46,6 +56,7 @@ pub enum Follow {
 /// The account that a [`Notice`] is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SignedInAs {
+    /// The account's email address.
     pub address: String,
     /// The absolute URL of the sign-out page.
     pub sign_out: String,

@@ -35,6 +35,7 @@ impl Page {
         Self(path)
     }
 
+    /// Returns the path, which begins with `/` and has no query string.
     pub const fn path(self) -> &'static str {
         self.0
     }

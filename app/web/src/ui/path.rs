@@ -33,15 +33,19 @@ crate::pages! {
     OVERVIEW = "/";
     /// A guided tour of all factor kinds.
     WALKTHROUGH = "/try";
+    /// Every step of a sign-in or sign-up.
     SIGN_IN = "/sign-in";
     /// A sign-out button that applications can link to.
     SIGN_OUT = "/sign-out";
+    /// Registers the first administrator's passkey.
     SETUP_PASSKEY = "/setup/passkey";
+    /// Asks a session for a stronger or more recent proof.
     STEP_UP = "/step-up";
     /// The applications of an account.
     ACCOUNT = "/account";
     /// Sign-in methods, recovery codes and devices.
     SECURITY = "/account/security";
+    /// The recent events of an account.
     ACTIVITY = "/account/activity";
     /// Name, address, export and deletion.
     PROFILE = "/account/profile";
@@ -55,7 +59,9 @@ crate::pages! {
     ADD_DEVICE = "/account/add/device";
     /// Confirms a further key for the account's role.
     CONSOLE_PASSKEY = "/account/role-key";
+    /// Enrols an authenticator app.
     ADD_APP = "/account/add/app";
+    /// Resynchronises a hardware token (RFC 4226 §7.4).
     RESYNC_TOKEN = "/account/resync";
     /// Asks for the factor that an application will soon require.
     UPCOMING_LEVEL = "/account/add/soon";
@@ -63,27 +69,43 @@ crate::pages! {
     SAVE_SESSION = "/account/keep";
     /// Offers a passkey after a sign-in by code.
     PASSKEY_OFFER = "/account/passkey";
+    /// Asks before a factor is removed.
     REMOVE_FACTOR = "/account/remove";
+    /// Asks for a new address, and then for its code.
     CHANGE_ADDRESS = "/account/address";
+    /// Creates an app password.
     NEW_APP_PASSWORD = "/account/app-password";
+    /// The console's overview. All its other pages are below this path.
     ADMIN = "/admin";
+    /// The tokens for the admin API.
     ADMIN_TOKENS = "/admin/api-tokens";
     /// Redirects to an application protected by forward auth.
     GATE = "/gate";
+    /// Issues the one-time code with which a host's gate cookie is prefetched.
     GATE_CODE = "/gate/code";
     /// Continues an authorization request of OpenID Connect.
     AUTHORIZATION = "/oidc/continue";
     /// The demo's sample company.
     SAMPLE_COMPANY = "/sample-company";
+    /// Asks before the sample company is reset.
     SAMPLE_RESET = "/sample-company/reset";
+    /// The walkthrough's step for email codes.
     EMAIL_CODE = "/email-code";
+    /// The walkthrough's step for authenticator apps.
     TOTP = "/totp";
+    /// The walkthrough's step for counter-based codes.
     HOTP = "/hotp";
+    /// The walkthrough's step for passkeys.
     SECURITY_KEYS = "/security-keys";
+    /// Requests and lists MFA API keys.
     API_KEYS = "/clients";
+    /// Keeps a person's own authenticator keys.
     VAULT = "/vault";
+    /// Splits an authenticator key among a team.
     QUORUM = "/quorum";
+    /// The demo's mailbox.
     OUTBOX = "/outbox";
+    /// The demo's authenticator app.
     PHONE = "/phone";
     /// How to install Postern, in a demo only.
     INSTALL = "/install";
@@ -101,16 +123,22 @@ impl Page {
     }
 }
 
-/// Paths of the offline vault page, its service worker and its web app manifest.
+/// The page that the vault's service worker shows without a network.
 pub const VAULT_OFFLINE: &str = "/vault/offline";
+/// The vault's service worker. It is at the root, because a worker's path limits its scope.
 pub const VAULT_WORKER: &str = "/vault-worker.js";
+/// The web app manifest with which the vault can be installed.
 pub const VAULT_MANIFEST: &str = "/vault.webmanifest";
 
-// Form actions referenced by shared markup. The handlers live in the feature modules.
+/// The form action that signs out of an account.
 pub const SIGN_OUT: &str = "/forms/sign-out";
+/// The form action that ends a visitor's session.
 pub const END_SESSION: &str = "/forms/session/end";
+/// The form action that starts a visitor's session.
 pub const BEGIN_SESSION: &str = "/forms/session/begin";
+/// The form action that makes a session the demo's administrator.
 pub const OPEN_DEMO_CONSOLE: &str = "/forms/sample-company/console";
+/// The form action that generates new recovery codes.
 pub const NEW_RECOVERY_CODES: &str = "/forms/account/recovery-codes";
 
 /// Returns the URL at which its owner confirms `key` for their role.

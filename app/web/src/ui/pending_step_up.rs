@@ -65,6 +65,7 @@ pub struct StepUpFactor(pub FactorId);
 /// A form submission interrupted by a step-up.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct PendingStepUp {
+    /// The form to resume after the step-up.
     pub form: RefusedForm,
     /// Factor kinds that satisfy the step-up.
     pub accepted_kinds: Vec<FactorKind>,

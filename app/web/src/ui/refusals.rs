@@ -97,6 +97,7 @@ pub trait Wording {
     }
 }
 
+/// The [`Wording`] that overrides no message.
 pub struct DefaultWording;
 
 impl Wording for DefaultWording {}

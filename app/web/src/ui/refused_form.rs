@@ -12,13 +12,16 @@ use super::path::Page;
 /// A rejected form submission, with the fields that are safe to echo.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct RefusedForm {
+    /// The path to which the form was posted.
     pub path: String,
     /// Whether `echoed` holds every submitted field in full, so that the form can be resumed.
     pub has_all_fields: bool,
+    /// The page that shows the form.
     pub page: Page,
     /// The query string with which `page` shows what the form is about. Empty if it needs none.
     #[serde(default)]
     pub query: String,
+    /// The submitted values with which the form is filled in again.
     pub echoed: EchoedFields,
     /// What the form does. Without it, a step-up returns to `page` instead of resuming the form.
     pub summary: Option<ActionSummary>,
@@ -98,10 +101,12 @@ pub struct ActionSummary {
     pub label: String,
     /// The names and values of what the form acts on.
     pub details: Vec<(String, String)>,
+    /// Whether the action is shown as dangerous.
     pub is_destructive: bool,
 }
 
 impl ActionSummary {
+    /// Creates a summary without details. `label` is already translated.
     pub const fn new(label: String) -> Self {
         Self { label, details: Vec::new(), is_destructive: false }
     }
@@ -125,6 +130,7 @@ impl ActionSummary {
         self
     }
 
+    /// Marks the action as dangerous.
     pub fn destructive(self) -> Self {
         Self { is_destructive: true, ..self }
     }

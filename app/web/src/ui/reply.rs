@@ -128,6 +128,7 @@ impl Reply {
         self.header(header::LOCATION, with_return_address(&page.with_query(query)))
     }
 
+    /// Replaces the HTTP status of the response.
     pub fn status(mut self, status: StatusCode) -> Self {
         *self.response.status_mut() = status;
         self
@@ -188,6 +189,7 @@ pub enum UiError {
     /// The service rejected the request. For forms, the reason is shown as a flash message.
     #[serde(skip)]
     Refused(FormRefusal),
+    /// A failure whose cause is logged. The user sees only an error page.
     #[serde(skip)]
     Internal(InternalError),
 }

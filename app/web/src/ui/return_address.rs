@@ -18,6 +18,7 @@ pub(super) const FRAGMENT_SCRIPT: &str = "return-address.js";
 /// A destination and its encrypted form.
 #[derive(Clone)]
 pub struct ReturnAddress {
+    /// Where the tab continues.
     pub destination: Destination,
     token: String,
 }

@@ -21,11 +21,15 @@ pub fn at() -> Timestamp {
 
 /// One state of a page.
 pub struct Sample {
+    /// Identifies the state in snapshots.
     pub name: String,
+    /// The path at which the page is served.
     pub path: String,
+    /// The rendered markup.
     pub html: String,
 }
 
+/// Collects the samples that features add.
 #[derive(Default)]
 pub struct Samples(pub Vec<Sample>);
 
@@ -61,6 +65,7 @@ impl Samples {
     }
 }
 
+/// Adds the samples of [`ErrorPage`].
 pub fn error_pages(samples: &mut Samples) {
     for (name, page) in [
         ("not-found", ErrorPage::NotFound),

@@ -25,6 +25,7 @@ pub struct SiteData {
     pub(super) notes: Notes,
     pub(super) submissions: Submissions,
     pub(super) is_mail_up: Box<dyn Fn() -> bool + Send + Sync>,
+    /// The URLs of stylesheets, scripts and images.
     pub assets: Assets,
     /// The support contact that the operator configured.
     pub support: Option<String>,
@@ -35,6 +36,7 @@ pub struct SiteData {
 }
 
 impl SiteData {
+    /// Creates the shared state. Pages call `is_mail_up` to warn of delayed emails, so it must not block.
     pub fn new(
         backend: Arc<Backend>,
         sessions: Arc<SessionService>,
@@ -57,26 +59,32 @@ impl SiteData {
         })
     }
 
+    /// Returns the portal's name, as pages and emails show it.
     pub fn name(&self) -> &str {
         self.backend.name()
     }
 
+    /// Returns the time of the injected clock, which tests can move.
     pub fn now(&self) -> Timestamp {
         self.backend.now()
     }
 
+    /// Returns the portal's configured time zone.
     pub fn time_zone(&self) -> &TimeZone {
         &self.backend.settings.time_zone
     }
 
+    /// Returns the access to encrypted records.
     pub fn records(&self) -> &Records {
         &self.backend.records
     }
 
+    /// Returns who can use each optional feature.
     pub fn features(&self) -> Features {
         self.backend.settings.features
     }
 
+    /// Returns the idle timeout and the maximum lifetime of signed-in sessions.
     pub fn session_timeouts(&self) -> SessionTimeouts {
         self.backend.settings.session_timeouts
     }
@@ -115,9 +123,13 @@ impl SiteData {
 /// Fingerprinted URLs of static assets.
 #[derive(Debug, Default)]
 pub struct Assets {
+    /// The stylesheet of pages that are a single card, such as sign-in.
     pub card_stylesheet: String,
+    /// The stylesheet of visitors' pages, such as the walkthrough.
     pub site_stylesheet: String,
+    /// The stylesheet of an account's own pages.
     pub employee_stylesheet: String,
+    /// The stylesheet of the admin console.
     pub console_stylesheet: String,
     /// What the API reference adds to the stylesheet of its frame.
     pub reference_stylesheet: String,
@@ -129,11 +141,13 @@ pub struct Assets {
     pub logo_dark: Option<String>,
     /// Whether the logo spells the portal's name.
     pub has_wordmark: bool,
+    /// The icon in the browser's tab.
     pub icon: String,
     /// The icon on home screens.
     pub touch_icon: String,
     /// The Open Graph preview image.
     pub social_card: String,
+    /// Every module that a page can load.
     pub scripts: Vec<Script>,
 }
 
@@ -142,6 +156,7 @@ pub struct Assets {
 pub struct Script {
     /// The path below `public/`.
     pub name: &'static str,
+    /// The URL path, which changes with the content.
     pub path: String,
     /// The paths of the modules that this one imports, for preloading.
     pub needs: Vec<String>,

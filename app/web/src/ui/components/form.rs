@@ -29,6 +29,7 @@ pub enum Kind {
     /// The primary action.
     #[default]
     Filled,
+    /// A secondary action.
     Outlined,
     /// Looks like a link.
     Quiet,
@@ -37,6 +38,7 @@ pub enum Kind {
 }
 
 impl Kind {
+    /// Returns the CSS classes, which also make a link look like such a button.
     pub const fn class(self) -> &'static str {
         match self {
             Self::Filled => "button filled",
@@ -86,6 +88,7 @@ fn with_icon(icon: Option<IconName>, label: String) -> AnyView {
 /// Who is the first to validate a form.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ValidatedBy {
+    /// The browser submits whatever was entered.
     #[default]
     Server,
     /// The browser moves to an empty required field instead of submitting. A form for two codes needs this, because a
@@ -93,6 +96,7 @@ pub enum ValidatedBy {
     Browser,
 }
 
+/// A form that posts to `action`, which is usually the path of a `#[server]` function.
 #[component]
 pub fn PostForm(
     #[prop(into)] action: String,
@@ -218,8 +222,10 @@ pub fn CodeField(
 /// Whether a field must be filled in.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Presence {
+    /// The form needs a value.
     #[default]
     Required,
+    /// The field may stay empty.
     Optional,
 }
 

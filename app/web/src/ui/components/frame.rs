@@ -40,13 +40,18 @@ pub struct Sidebar {
     pub role: String,
 }
 
+/// An entry in the console's navigation.
 #[derive(Clone, Debug)]
 pub struct SidebarLink {
+    /// The translated text of the link.
     pub label: String,
+    /// The path of the page that it opens.
     pub path: &'static str,
+    /// Stands before the label.
     pub icon: IconName,
     /// How many items the page lists.
     pub count: Option<String>,
+    /// Whether the page being shown belongs to this entry.
     pub is_current: bool,
 }
 

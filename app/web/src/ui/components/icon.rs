@@ -9,9 +9,10 @@ use leptos::tachys::html::InertElement;
 /// Declares each icon with the name of its file.
 macro_rules! icons {
     ($($name:ident = $file:literal;)+) => {
+        /// An icon that is compiled into the binary.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum IconName {
-            $($name,)+
+            $(#[doc = concat!("Lucide's `", $file, "`.")] $name,)+
         }
 
         impl IconName {
@@ -79,6 +80,7 @@ fn inline(file: &str) -> String {
     format!(r#"<svg class="icon" viewBox="0 0 24 24" aria-hidden="true">{shapes}</svg>"#)
 }
 
+/// An inline SVG icon. It is decorative, so it needs a text beside it.
 #[component]
 pub fn Icon(name: IconName) -> impl IntoView {
     InertElement::new(name.markup()).into_any()
@@ -93,10 +95,14 @@ pub fn Emblem(icon: IconName) -> impl IntoView {
 /// What a colour means. It always comes with a word.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tone {
+    /// A plain fact.
     #[default]
     Neutral,
+    /// Something works or is complete.
     Positive,
+    /// Something needs attention.
     Warning,
+    /// Something has failed or is blocked.
     Negative,
 }
 

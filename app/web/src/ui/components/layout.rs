@@ -31,6 +31,7 @@ pub fn SingleColumn(#[prop(optional, into)] class: String, children: Children) -
     }
 }
 
+/// A box around related content. `class` is added to its CSS classes.
 #[component]
 pub fn Card(#[prop(optional, into)] class: String, children: Children) -> impl IntoView {
     view! { <div class=format!("card {class}").trim_end().to_owned()>{children()}</div> }
@@ -47,11 +48,13 @@ pub fn Disclosure(#[prop(into)] summary: String, #[prop(optional)] open: bool, c
     }
 }
 
+/// A description list, whose children are [`Fact`]s.
 #[component]
 pub fn Facts(children: Children) -> impl IntoView {
     view! { <dl class="facts">{children()}</dl> }
 }
 
+/// A name and its value, inside [`Facts`].
 #[component]
 pub fn Fact(#[prop(into)] name: String, children: Children) -> impl IntoView {
     view! {
@@ -87,8 +90,11 @@ pub fn Mark() -> impl IntoView {
     InertElement::new(include_str!("../../../templates/mark.svg")).into_any()
 }
 
+/// A link to a page of the portal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
+    /// The translated text of the link.
     pub label: String,
+    /// The path of the page that it opens.
     pub path: &'static str,
 }

@@ -11,19 +11,25 @@ use postern_identity::i18n::{CountdownMessage, Message};
 use super::time::Countdown;
 use crate::ui::Site;
 
+/// What a banner means, which decides its colour and icon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoteKind {
+    /// Something to know, which is neither success nor failure.
     Info,
     /// The user has to wait or retry.
     Wait,
+    /// The action was not carried out.
     Refused,
+    /// The action has succeeded.
     Done,
 }
 
 /// Banner text, either static or with a countdown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoteText {
+    /// A text that does not change.
     Message(Message),
+    /// A text with a timer, which a script counts down.
     CountdownMessage(CountdownMessage),
 }
 
@@ -42,27 +48,34 @@ impl From<CountdownMessage> for NoteText {
 /// View model for a status or error banner. A page shows at most one, besides [`EmailDelayNote`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoteView {
+    /// Decides the colour and the icon.
     pub kind: NoteKind,
+    /// The translated title and body.
     pub text: NoteText,
 }
 
 impl NoteView {
+    /// Creates a banner from a [`Message`] or a [`CountdownMessage`].
     pub fn new(kind: NoteKind, text: impl Into<NoteText>) -> Self {
         Self { kind, text: text.into() }
     }
 
+    /// Creates a banner that confirms a success.
     pub fn done(message: Message) -> Self {
         Self::new(NoteKind::Done, message)
     }
 
+    /// Creates a banner that only informs.
     pub fn info(message: Message) -> Self {
         Self::new(NoteKind::Info, message)
     }
 
+    /// Creates a banner that says why an action was refused.
     pub fn refused(text: impl Into<NoteText>) -> Self {
         Self::new(NoteKind::Refused, text)
     }
 
+    /// Creates a banner that asks the user to wait or retry.
     pub fn wait(text: impl Into<NoteText>) -> Self {
         Self::new(NoteKind::Wait, text)
     }
