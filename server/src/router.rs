@@ -28,7 +28,7 @@ use serde_json::json;
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
 
-/// Lets search engines index only the front page, and the sign-in page to which it can lead (RFC 9309).
+/// Lets search engines index only the front page, and the sign-in page to which it can lead (RFC 9309 §2.2).
 const ROBOTS: &str = "User-agent: *\nAllow: /$\nAllow: /sign-in$\nAllow: /assets/\nDisallow: /\n";
 
 /// The dependencies of the router.

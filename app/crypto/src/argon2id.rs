@@ -1,11 +1,11 @@
-//! Argon2id (RFC 9106), with working memory that each thread reuses and wipes.
+//! Argon2id (RFC 9106 §3), with working memory that each thread reuses and wipes.
 
 use std::cell::RefCell;
 
 use argon2::{Algorithm, Argon2, Block, Error, Params, Version};
 use zeroize::Zeroize as _;
 
-/// Fills `out` with the Argon2id tag, using this thread's memory. `key` is the optional secret value of RFC 9106.
+/// Fills `out` with the Argon2id tag, using this thread's memory. `key` is the optional secret value of RFC 9106 §3.1.
 ///
 /// # Errors
 /// Fails if an input is too long or too short, or there is not enough memory.

@@ -33,7 +33,7 @@ pub fn decrypt(key: &[u8; 32], nonce: &[u8; NONCE_LEN], associated_data: &[u8], 
     XChaCha20Poly1305::new(key.into()).decrypt(nonce.into(), payload).ok()
 }
 
-/// HKDF-SHA-256 (RFC 5869).
+/// HKDF-SHA-256 (RFC 5869 §2).
 pub struct KeyDerivation(Hkdf<Sha256>);
 
 impl KeyDerivation {
@@ -52,7 +52,7 @@ impl KeyDerivation {
     }
 }
 
-/// HMAC-SHA-256 (RFC 2104).
+/// HMAC-SHA-256 (RFC 2104 §2).
 pub struct HmacSha256(Hmac<Sha256>);
 
 impl HmacSha256 {

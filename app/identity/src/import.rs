@@ -69,7 +69,7 @@ pub fn column_key(name: &str) -> String {
     name.to_lowercase().replace([' ', '_', '-'], "")
 }
 
-/// The rows of a CSV file (RFC 4180) that are not blank, each with the number of its line.
+/// The rows of a CSV file (RFC 4180 §2) that are not blank, each with the number of its line.
 pub struct Csv(Vec<(usize, StringRecord)>);
 
 impl Csv {

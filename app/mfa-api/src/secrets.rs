@@ -24,7 +24,7 @@ pub(super) fn verifier(secret: &ApiSecret) -> [u8; 32] {
     *derive(secret, b"verifier").expose()
 }
 
-/// HKDF-SHA-256 (RFC 5869). The secret has 256 random bits, so it needs no slow hash.
+/// HKDF-SHA-256 (RFC 5869 §2). The secret has 256 random bits, so it needs no slow hash.
 fn derive(secret: &ApiSecret, info: &[u8]) -> Secret<[u8; 32]> {
     let mut key = zeroize::Zeroizing::new([0; 32]);
     Hkdf::<Sha256>::new(Some(b"postern client v1"), secret.expose())

@@ -36,7 +36,7 @@ pub struct DrillCustodian {
     pub answered_at: Option<Timestamp>,
 }
 
-/// An Ed25519 signing key (RFC 8032) derived from a custodian's share.
+/// An Ed25519 signing key (RFC 8032 §5.1.5) derived from a custodian's share.
 pub struct DrillKey(Ed25519KeyPair);
 
 impl DrillKey {

@@ -1,4 +1,4 @@
-//! The distinguished names of LDAP (RFC 4514), of which one has many spellings.
+//! The distinguished names of LDAP (RFC 4514 §3), of which one has many spellings.
 
 use std::borrow::Borrow;
 

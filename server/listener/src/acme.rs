@@ -127,7 +127,7 @@ impl AcmeClient {
         Ok(POLL_INTERVAL_WITHOUT_CERTIFICATE)
     }
 
-    /// Plans the renewal as the CA suggests (ARI, RFC 9773), or else after two thirds of the lifetime.
+    /// Plans the renewal as the CA suggests (ARI, RFC 9773 §4.2), or else after two thirds of the lifetime.
     async fn plan_renewal(&self, certificate: &Certificate) -> RenewalPlan {
         let Certificate { not_before, not_after, .. } = *certificate;
         let suggestion = timeout(RENEWAL_INFO_TIMEOUT, self.fetch_renewal_info(certificate)).await;

@@ -170,7 +170,7 @@ pub(super) fn server_config(resolver: Arc<dyn ResolvesServerCert>, alpn: &[&[u8]
     Ok(Arc::new(config))
 }
 
-/// Responds to TLS-ALPN-01 challenges (RFC 8737).
+/// Responds to TLS-ALPN-01 challenges (RFC 8737 §3).
 #[async_trait]
 pub trait ChallengeResponder: Send + Sync {
     /// Returns a configuration with the validation certificate, or `None` if no challenge is pending.

@@ -1,4 +1,4 @@
-//! SMTP authentication (RFC 4954) with PLAIN or LOGIN.
+//! SMTP authentication (RFC 4954 §4) with PLAIN or LOGIN.
 
 use data_encoding::BASE64;
 use lettre::transport::smtp::Error;

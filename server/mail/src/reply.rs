@@ -46,12 +46,12 @@ impl Failure {
         self.reply().is_some()
     }
 
-    /// Returns whether the server has replied, and keeps the connection open (RFC 5321 §3.8, RFC 7504).
+    /// Returns whether the server has replied, and keeps the connection open (RFC 5321 §3.8, RFC 7504 §3).
     pub fn is_refusal(&self) -> bool {
         self.reply().is_some_and(|(code, _)| !matches!(code, 421 | 521))
     }
 
-    /// Returns whether the status code says that the recipient does not exist (RFC 3463 §3.2, RFC 7505).
+    /// Returns whether the status code says that the recipient does not exist (RFC 3463 §3.2, RFC 7505 §4.1).
     pub fn is_bad_address(&self) -> bool {
         matches!(self.status(), Some((1, 1 | 2 | 3 | 6 | 10)))
     }
@@ -125,7 +125,7 @@ fn detail_of(error: &Error) -> Option<String> {
     error.source().map(|source| tls_error::describe(source, "smtp").unwrap_or_else(|| source.to_string()))
 }
 
-/// Returns subject and detail of the enhanced status code (RFC 3463) at the beginning of a reply.
+/// Returns subject and detail of the enhanced status code (RFC 3463 §2) at the beginning of a reply.
 fn enhanced_status(reply: &str) -> Option<(u16, u16)> {
     let mut parts = reply.split_whitespace().next()?.splitn(3, '.');
     parts.next()?.parse::<u16>().ok()?;
@@ -133,7 +133,7 @@ fn enhanced_status(reply: &str) -> Option<(u16, u16)> {
 }
 
 /// Returns the part of a reply that may be logged and shown. Replies quote addresses and may quote more, so only plain words and
-/// an enhanced status code (RFC 3463) are kept.
+/// an enhanced status code (RFC 3463 §2) are kept.
 fn redact(reply: &str) -> String {
     let is_safe_to_log = |word: &&str| {
         let letters = word.trim_matches(['.', ',', ':', ';', '(', ')', '\'', '"']);

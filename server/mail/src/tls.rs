@@ -1,4 +1,5 @@
-//! Encrypts connections to the SMTP server, and decides which of its certificates are trusted.
+//! Encrypts connections to the SMTP server (RFC 3207 §4, RFC 8314 §3.3), and decides which of its
+//! certificates are trusted.
 
 use std::io;
 use std::net::SocketAddr;

@@ -1,4 +1,4 @@
-//! Connects to a name with several addresses, so that a silent one does not hold up the next (RFC 8305).
+//! Connects to a name with several addresses, so that a silent one does not hold up the next (RFC 8305 §5).
 //!
 //! Tokio, lettre, ldap3 and fred try one address after the other. So does hyper, within each address family.
 

@@ -1,4 +1,4 @@
-//! HOTP, counter-based one-time codes (RFC 4226).
+//! HOTP, counter-based one-time codes (RFC 4226 §5).
 
 use std::iter;
 use std::ops::RangeInclusive;

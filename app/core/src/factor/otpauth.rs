@@ -76,7 +76,7 @@ pub fn checked_label_name(field: &str, text: &str) -> Result<String, Refusal> {
     label_name(text).ok_or_else(|| Refusal::BadSetting(field.to_owned()))
 }
 
-/// Percent-encodes everything except `@` and the unreserved characters of RFC 3986, so that a space becomes `%20`.
+/// Percent-encodes everything except `@` and the unreserved characters of RFC 3986 §2.3, so that a space becomes `%20`.
 /// Removes colons, because some apps split the label even at an encoded one.
 fn label_part(text: &str) -> String {
     const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'@');

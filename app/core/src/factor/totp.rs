@@ -1,4 +1,4 @@
-//! TOTP, time-based one-time codes (RFC 6238).
+//! TOTP, time-based one-time codes (RFC 6238 §4).
 
 use std::ops::RangeInclusive;
 use std::time::Duration;

@@ -24,7 +24,7 @@ pub enum AddressError {
     /// The input is not `local@domain`, or the domain is not a host name with at least two labels.
     #[error("expected an email address such as name@example.org")]
     Malformed,
-    /// The local part needs SMTPUTF8 (RFC 6531), which many mail servers do not support.
+    /// The local part needs SMTPUTF8 (RFC 6531 §3.3), which many mail servers do not support.
     #[error("the part before the @ contains non-ASCII characters, which many mail servers reject")]
     NonAsciiLocalPart,
     /// The address exceeds 254 characters, or its local part exceeds 64 (RFC 5321 §4.5.3.1).

@@ -17,7 +17,7 @@ macro_rules! languages {
             /// All languages, in menu order.
             pub const ALL: [Self; [$($tag),+].len()] = [$(Self::$variant),+];
 
-            /// Returns the language tag (RFC 5646).
+            /// Returns the language tag (RFC 5646 §2.1).
             pub const fn tag(self) -> &'static str {
                 match self { $(Self::$variant => $tag),+ }
             }

@@ -38,7 +38,7 @@ impl Timestamp {
         self.0
     }
 
-    /// Returns the whole seconds since the epoch, 0 for earlier times: the Unix time of RFC 6238.
+    /// Returns the whole seconds since the epoch, 0 for earlier times: the Unix time of RFC 6238 §4.2.
     pub fn unix_secs(self) -> u64 {
         u64::try_from(self.0.div_euclid(1000)).unwrap_or(0)
     }
@@ -96,8 +96,8 @@ impl Timestamp {
         (MIN_RFC3339_SECS..=MAX_RFC3339_SECS).contains(&self.0.div_euclid(1000))
     }
 
-    /// Returns the time in the form `2027-01-15T08:00:00Z` (RFC 3339), in whole seconds. Times outside of the years 0
-    /// to 9999, which that form cannot express, become the nearest one that it can.
+    /// Returns the time in the form `2027-01-15T08:00:00Z` (RFC 3339 §5.6), in whole seconds. Times outside of the
+    /// years 0 to 9999, which that form cannot express, become the nearest one that it can.
     pub fn rfc3339(self) -> String {
         let secs = self.0.div_euclid(1000).clamp(MIN_RFC3339_SECS, MAX_RFC3339_SECS);
         let at = OffsetDateTime::UNIX_EPOCH + time::Duration::seconds(secs);

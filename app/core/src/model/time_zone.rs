@@ -58,7 +58,7 @@ impl TimeZone {
         self.start_of(EPOCH.checked_add(days).ok()?)
     }
 
-    /// Parses the start of a period: a time (RFC 3339), or its first day, such as `2027-03-22`.
+    /// Parses the start of a period: a time (RFC 3339 §5.6), or its first day, such as `2027-03-22`.
     ///
     /// # Errors
     /// Fails if the text is neither, or the day starts beyond the calendar.
@@ -67,7 +67,7 @@ impl TimeZone {
         self.start_of(day).ok_or(InvalidTime)
     }
 
-    /// Parses the end of a period: a time (RFC 3339), or its last day. Returns the first moment after the period.
+    /// Parses the end of a period: a time (RFC 3339 §5.6), or its last day. Returns the first moment after the period.
     ///
     /// # Errors
     /// Fails if the text is neither, or the day ends beyond the calendar.

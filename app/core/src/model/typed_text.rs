@@ -128,7 +128,7 @@ pub fn contains_link(text: &str) -> bool {
     let mut numbers = text.split(|c: char| !c.is_ascii_digit() && c != '.');
     let has_ip_address = numbers.any(|number| number.trim_matches('.').parse::<Ipv4Addr>().is_ok());
 
-    // In a subject, an encoded word can stand for any of these (RFC 2047).
+    // In a subject, an encoded word can stand for any of these (RFC 2047 §2).
     let has_encoded_word = text.contains("=?");
 
     has_domain || has_ip_address || has_encoded_word || text.contains("://") || text.contains(r"\\")

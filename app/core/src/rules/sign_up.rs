@@ -25,7 +25,7 @@ pub enum AllowListEntry {
     /// A normalised email address.
     Address(String),
     /// All addresses of one domain, without its subdomains and without subaddresses such as `ada+x@example.org`
-    /// (RFC 5233). Whoever reads Ada's mailbox could otherwise have a second account there, without her factors.
+    /// (RFC 5233 §1). Whoever reads Ada's mailbox could otherwise have a second account there, without her factors.
     Domain(String),
 }
 

@@ -1,4 +1,4 @@
-//! Argon2id (RFC 9106) hashing of passwords and recovery codes. It
+//! Argon2id (RFC 9106 §3) hashing of passwords and recovery codes. It
 //! takes tens of milliseconds, so run it in a [`BlockingPool`](crate::port::BlockingPool).
 
 use argon2::Params;

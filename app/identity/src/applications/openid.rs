@@ -174,7 +174,7 @@ fn is_loopback(host: &Host<&str>) -> bool {
 }
 
 fn is_private(host: &Host<&str>) -> bool {
-    // Tailscale and other overlay networks use the shared address space, 100.64.0.0/10 (RFC 6598).
+    // Tailscale and other overlay networks use the shared address space, 100.64.0.0/10 (RFC 6598 §7).
     let is_shared = |address: &Ipv4Addr| matches!(address.octets(), [100, 64..128, ..]);
     match host {
         // A name without a dot is completed with the search domain of the local network.

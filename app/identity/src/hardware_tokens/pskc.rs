@@ -256,7 +256,7 @@ fn decrypt_cbc<C: BlockCipherDecrypt + KeyInit>(key: &[u8], data: &[u8]) -> Opti
     cbc::Decryptor::<C>::new_from_slices(key, iv).ok()?.decrypt_padded_vec::<Pkcs7>(ciphertext).ok()
 }
 
-/// Unwraps by RFC 3394, or else by RFC 5649, which is used for lengths that are no multiple of 8.
+/// Unwraps by RFC 3394 §2.2.2, or else by RFC 5649 §4.2, which is used for lengths that are no multiple of 8.
 fn unwrap_key<C: BlockCipherDecrypt<BlockSize = U16> + KeyInit>(key: &[u8], data: &[u8]) -> Option<Vec<u8>> {
     let mut buffer = vec![0; data.len().checked_sub(8).filter(|length| *length > 0)?];
     if let Ok(unwrapped) = aes_kw::AesKw::<C>::new_from_slice(key).ok()?.unwrap_key(data, &mut buffer) {

@@ -86,7 +86,7 @@ async fn send(
     Ok(Json(ClientEmailCode { uuid: id.to_string(), digits: pending.digits, expires_at: pending.expires_at.rfc3339() }))
 }
 
-/// Refuses an encoded word (RFC 2047), which mail programs would show as any text, such as a link.
+/// Refuses an encoded word (RFC 2047 §2), which mail programs would show as any text, such as a link.
 fn parse_address(text: &str) -> ApiResult<EmailAddress> {
     let address = if text.contains("=?") { Err(AddressError::Malformed) } else { text.parse() };
     address.map_err(|error| Problem::new(NOT_AN_ADDRESS, format!("email must be valid: {error}")))

@@ -11,7 +11,7 @@ use postern_identity::{ApiKeys, Suspension};
 use crate::admin::Admin;
 use crate::error::RequestRefusal;
 
-/// Parses the last day of access in `zone`, or a time (RFC 3339). Returns the first instant without access.
+/// Parses the last day of access in `zone`, or a time (RFC 3339 §5.6). Returns the first instant without access.
 ///
 /// # Errors
 ///

@@ -1,6 +1,6 @@
 //! Makes exported text safe to open in a spreadsheet.
 
-/// Writes rows as CSV (RFC 4180), with their formulas escaped.
+/// Writes rows as CSV (RFC 4180 §2), with their formulas escaped.
 pub(crate) fn csv_lines<T: AsRef<str>, const N: usize>(rows: impl IntoIterator<Item = [T; N]>) -> String {
     let mut writer = csv::Writer::from_writer(Vec::new());
     for cells in rows {

@@ -14,8 +14,8 @@ pub fn text<'h>(headers: &'h HeaderMap, name: &str) -> &'h str {
     }
 }
 
-/// Returns the user name and password of HTTP Basic authentication (RFC 7617), or `None` if the `Authorization` header
-/// is missing, repeated or malformed.
+/// Returns the user name and password of HTTP Basic authentication (RFC 7617 §2), or `None` if the `Authorization`
+/// header is missing, repeated or malformed.
 pub fn basic_credentials(headers: &HeaderMap) -> Option<(Secret<String>, Secret<String>)> {
     let (scheme, encoded) = text(headers, "authorization").split_once(' ')?;
     if !scheme.eq_ignore_ascii_case("basic") {

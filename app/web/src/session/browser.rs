@@ -18,7 +18,7 @@ pub fn language_cookie(language: Language, https: bool) -> Cookie<'static> {
     LANGUAGE_COOKIE.build(language.tag().to_owned(), https)
 }
 
-/// Picks the language from the cookie, then `Accept-Language`, defaulting to English.
+/// Picks the language from the cookie, then `Accept-Language` (RFC 9110 §12.5.4), defaulting to English.
 pub fn language(headers: &HeaderMap, https: bool) -> Language {
     let accepted =
         || headers.get(header::ACCEPT_LANGUAGE).and_then(|header| Language::negotiate(header.to_str().ok()?));

@@ -1,4 +1,4 @@
-//! Forms that upload a file (RFC 7578). They are converted to URL-encoded forms, in which the file is a field.
+//! Forms that upload a file (RFC 7578 §4). They are converted to URL-encoded forms, in which the file is a field.
 
 use std::convert::Infallible;
 

@@ -22,7 +22,7 @@ pub(super) struct PortalClient {
     runtime: Runtime,
 }
 
-/// An error response (RFC 9457).
+/// An error response (RFC 9457 §3).
 #[derive(Debug, Deserialize, thiserror::Error)]
 #[error("{detail}")]
 pub(super) struct Problem {

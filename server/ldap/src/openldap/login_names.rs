@@ -1,4 +1,4 @@
-//! Who is meant by a name in the `memberUid` of a `posixGroup`.
+//! Who is meant by a name in the `memberUid` of a `posixGroup` (RFC 2307 §4).
 
 use std::cmp::Ordering;
 use std::collections::HashMap;

@@ -126,6 +126,7 @@ impl Authorizer {
     }
 }
 
+/// Authenticates by a bearer token (RFC 6750 §2.1), and challenges for one after a refusal (§3).
 impl FromRequestParts<Authorizer> for Administration {
     type Rejection = Response;
 

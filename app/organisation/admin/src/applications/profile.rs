@@ -73,7 +73,7 @@ pub struct RadiusServer {
 }
 
 impl RadiusServer {
-    /// The port of RFC 2865, which is shown while the listener is off.
+    /// The port of RFC 2865 §3, which is shown while the listener is off.
     const DEFAULT_PORT: u16 = 1812;
 
     /// The host is that of the public origin, unless the listener is bound to one address.

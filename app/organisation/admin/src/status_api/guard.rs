@@ -17,6 +17,7 @@ use super::log_filter::LogFilters;
 use super::process::Process;
 use crate::problems;
 
+/// Asks for Basic credentials in UTF-8 (RFC 7617 §2.1).
 const BASIC_CHALLENGE: &str = "Basic realm=\"Postern operators\", charset=\"UTF-8\"";
 
 pub struct AdminState {

@@ -6,7 +6,7 @@ use postern_identity::applications::{ApplicationFields, PathRuleFields};
 use super::client::{page_path, start_path};
 use super::company::DOMAIN;
 
-/// An address that is reserved for documentation (RFC 5737).
+/// An address that is reserved for documentation (RFC 5737 §3).
 const RADIUS_CLIENT: &str = "203.0.113.20";
 
 pub(super) fn openid(origin: &str, slug: &str) -> ApplicationFields {

@@ -29,7 +29,7 @@ const DEVICES: [(&str, &str, u128); 4] = [
     ("Firefox", "Linux", 0xd548_826e_79b4_db40_a3d8_1111_6f7e_8349),
 ];
 
-/// The office's IP address. Like those of people's homes, it is reserved for documentation (RFC 5737).
+/// The office's IP address. Like those of people's homes, it is reserved for documentation (RFC 5737 §3).
 const OFFICE: Ipv4Addr = Ipv4Addr::new(203, 0, 113, 10);
 
 /// How long a person takes for one step.

@@ -400,8 +400,8 @@ fn allow(identity: &Identity, headers: &HeaderMap) -> Result<Response, StatusCod
     Ok(response)
 }
 
-/// Extracts an app password from HTTP Basic credentials (RFC 7617) or a bearer token (RFC 6750). It is also recognized
-/// as the user name (`https://postern_…@host`), so that it is stripped before the application can log it.
+/// Extracts an app password from HTTP Basic credentials (RFC 7617 §2) or a bearer token (RFC 6750 §2.1). It is also
+/// recognized as the user name (`https://postern_…@host`), so that it is stripped before the application can log it.
 fn app_password(headers: &HeaderMap) -> Option<Secret<String>> {
     let credential = |(user, password): (_, Secret<String>)| if password.expose().is_empty() { user } else { password };
     let password = basic_credentials(headers).map(credential).or_else(|| bearer_token(headers))?;

@@ -1,4 +1,4 @@
-//! The OpenID provider (OpenID Connect Core 1.0, following RFC 9700). It is off until an application is registered.
+//! The OpenID provider (OpenID Connect Core 1.0, following RFC 9700 §2). It is off until an application is registered.
 //!
 //! | file | contents |
 //! |---|---|

@@ -247,7 +247,7 @@ impl Flow<'_> {
         page.resolve(self.request, &state, refusal).await
     }
 
-    /// Sends the browser back with a code or an error (RFC 6749 §4.1.2, RFC 9207).
+    /// Sends the browser back with a code or an error (RFC 6749 §4.1.2, RFC 9207 §2).
     fn respond(&self, result: Result<Secret<String>, OAuthError>) -> Reply {
         let Callback { redirect_uri, state, is_form_post } = &self.callback;
         let mut fields = match &result {

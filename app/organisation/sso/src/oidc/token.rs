@@ -1,5 +1,5 @@
-//! Authorization codes, access tokens and refresh tokens. They are opaque to applications, and only their hashes are
-//! stored.
+//! Authorization codes, access tokens and refresh tokens (RFC 6749 §1.3.1, §1.4, §1.5). They are opaque to
+//! applications, and only their hashes are stored.
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::model::{GrantId, Secret, UserId};

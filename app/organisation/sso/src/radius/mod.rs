@@ -1,4 +1,5 @@
-//! A RADIUS server that verifies one-time codes for SSH servers, VPNs and the like. The socket is the server crate's.
+//! A RADIUS server (RFC 2865 §2) that verifies one-time codes for SSH servers, VPNs and the like. The socket is
+//! the server crate's.
 //!
 //! | file | contents |
 //! |---|---|

@@ -15,8 +15,8 @@ impl<'a> QualifiedName<'a> {
         (is_domain && !name.contains(['\\', '@'])).then_some(Self { name, domain })
     }
 
-    /// Returns whether this is the domain of the entry `dn` (RFC 2247), or its first label, which is the default name of
-    /// a Windows domain.
+    /// Returns whether this is the domain of the entry `dn` (RFC 2247 §3), or its first label, which is the default
+    /// name of a Windows domain.
     pub fn is_in_domain_of(&self, dn: &str) -> bool {
         // People may be able to name their own entry, so neither its own name nor an escaped comma makes a component.
         let dn = dn.to_ascii_lowercase().replace(r"\\", "_").replace(r"\,", "_");
