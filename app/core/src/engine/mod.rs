@@ -1,5 +1,30 @@
 //! The verification engine: counts the attempt, loads the user, verifies the code or assertion, and marks it as used
 //! with a compare-and-set. Callers customise it through [`VerificationContext`].
+//!
+//! # Example
+//!
+//! The context says whose record to load, and what else to commit if the code is right. Of two requests with the same
+//! code, only one is accepted, even on different instances.
+//!
+//! ```
+//! use postern_core::engine::{self, InternalError, UseCaseError, VerificationContext};
+//! use postern_core::factor::{Submission, totp};
+//! use postern_core::model::{Code, Refusal, Timestamp};
+//!
+//! async fn check_code(
+//!     context: &impl VerificationContext<Refusal = Refusal>,
+//!     code: &Code,
+//!     now: Timestamp,
+//! ) -> Result<&'static str, InternalError> {
+//!     match engine::count_and_verify(context, &totp::KIND, &Submission::Code(code), now).await {
+//!         Ok(_) => Ok("accepted, and now used"),
+//!         Err(UseCaseError::Refused(Refusal::Replayed { .. })) => Ok("right, but used before"),
+//!         Err(UseCaseError::Refused(Refusal::Throttled { .. } | Refusal::Blocked)) => Ok("not compared"),
+//!         Err(UseCaseError::Refused(_)) => Ok("refused"),
+//!         Err(UseCaseError::InternalError(error)) => Err(error),
+//!     }
+//! }
+//! ```
 
 mod attempts;
 pub mod ceremony;

@@ -25,15 +25,17 @@ type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
 /// A transaction on identity data that keeps conflicting [reserves](crate::port::Store::reserve) what it has read for
 /// its next attempt. Otherwise a session could hold off its own revocation by writing faster.
 ///
-/// ```text
-/// let mut tx = Transaction::new(records, now);
-/// loop {
-///     let mut token = tx.get(&key).await?.ok_or(HardwareTokenRefusal::NotFound)?;
-///     token.user = None;
-///     tx.put(&key, &token, None)?;
-///     audit.stage(&mut tx, event.clone())?;
-///     if tx.commit().await?.is_done() {
-///         return Ok(());
+/// ```
+/// # use postern_core::engine::{InternalError, RecordKey, Records, Transaction};
+/// # use postern_core::model::Timestamp;
+/// async fn increment(records: &Records, key: &RecordKey<u32>, now: Timestamp) -> Result<u32, InternalError> {
+///     let mut tx = Transaction::new(records, now);
+///     loop {
+///         let count = tx.get(key).await?.unwrap_or(0) + 1;
+///         tx.put(key, &count, None)?;
+///         if tx.commit().await?.is_done() {
+///             return Ok(count);
+///         }
 ///     }
 /// }
 /// ```
