@@ -4,6 +4,8 @@
 //!
 //! The crates in `app/` do no I/O and read no clock themselves: they use the traits in [`postern_core::port`]. See
 //! `docs/explore/architecture.md` for their graph.
+//!
+//! Tests are in `app/tests`.
 
 mod services;
 

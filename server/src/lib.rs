@@ -17,6 +17,8 @@
 //! | [`postern_assets`] | The embedded stylesheets, icons and scripts |
 //! | [`postern_tasks`] | Background tasks |
 //! | [`postern_cli`] | The commands |
+//!
+//! Tests are in `server/tests` and `end2end`.
 
 pub mod app;
 mod portal;

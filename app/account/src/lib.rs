@@ -3,6 +3,8 @@
 //! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
 //!
 //! May use `postern-core`, `postern-identity`, `postern-web`, `postern-sign-in`, `postern-sso` and `postern-directory`.
+//!
+//! Tests are in `app/tests/integration/account`, `server/tests/http/account` and `end2end/tests/account`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]

@@ -3,6 +3,8 @@
 //! Whatever uses the store or the scratch database fails if that fails, which the `# Errors` sections do not repeat.
 //!
 //! May use `postern-core` and `postern-identity`.
+//!
+//! Tests are in `app/tests/integration/backup` and `server/tests/integration/cli`.
 
 mod backup;
 mod changes;

@@ -20,6 +20,8 @@
 //!
 //! Where to start: [`model::User`] is the user record, [`port::Store`] is the database interface, and verification
 //! goes through [`engine::count_attempt`] and [`engine::verify`].
+//!
+//! Tests are beside the code, and in `app/testkit/tests/domain`.
 
 #![deny(missing_docs)]
 

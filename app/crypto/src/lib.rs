@@ -3,6 +3,8 @@
 //!
 //! The libraries are generic, so they are compiled with the crate that calls them. This crate is small enough to be
 //! optimised in every build, as long as none of its own functions is generic. Uses no other crate of Postern.
+//!
+//! Tests are beside the code, and in `app/testkit/tests/domain/sealing.rs`.
 
 mod argon2id;
 

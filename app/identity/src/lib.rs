@@ -28,6 +28,8 @@
 //! | [`hardware_tokens`] | the inventory of hardware tokens, their key files and their confirmation |
 //! | [`ApiKeys`] | how changes to an account affect its keys for the MFA API |
 //! | [`AccountDeletion`] | deleting an account with all that depends on it |
+//!
+//! Tests are beside the code, and in `app/tests/integration/identity` and `app/tests/integration/state_machine`.
 
 #![warn(missing_docs)]
 

@@ -7,6 +7,8 @@
 //! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
 //!
 //! May use `postern-core`, `postern-identity`, `postern-web` and `postern-sign-in`.
+//!
+//! Tests are in `app/tests/mfa/mfa_api`, `server/tests/http/mfa_api` and `end2end/tests/mfa-api`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]

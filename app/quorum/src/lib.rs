@@ -14,6 +14,8 @@
 //! | `tables` | the keys of all records and rate limits |
 //! | `service` | use cases and their rate limits |
 //! | `pages`, `api` | HTML and JSON routes |
+//!
+//! Tests are beside the code, and in `app/tests/mfa/quorum`, `server/tests/http/quorum` and `end2end/tests/quorum`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]

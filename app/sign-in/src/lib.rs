@@ -14,6 +14,8 @@
 //! | `session` | the sign-out page, and the forms that begin and end sessions |
 //! | `api` | passkeys and security key options as JSON |
 //! | [`hooks`] | where the walkthrough and the demo add to these pages |
+//!
+//! Tests are in `app/tests/mfa/sign_in`, `server/tests/http/sign_in` and `end2end/tests/sign-in`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]

@@ -1,6 +1,8 @@
 //! Test doubles for everything outside the domain, and the conformance suite for stores.
 //!
 //! The crate uses only `postern-core`. Only tests and benchmarks may depend on it.
+//!
+//! Tests are in `app/testkit/tests/domain`.
 
 mod authenticator;
 mod clock;

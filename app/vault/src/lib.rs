@@ -12,6 +12,8 @@
 //! | `repository` | loading and storing, the storage quota of all vaults, backups |
 //! | `service` | use cases, rate limits and the daily sweep |
 //! | `api`, `page`, `offline` | JSON routes, the page, its service worker |
+//!
+//! Tests are beside the code, and in `app/tests/mfa/vault`, `server/tests/http/vault` and `end2end/tests/vault`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]

@@ -16,6 +16,8 @@
 //! Whatever uses the store fails if it is unavailable or a record is unreadable. `# Errors` sections omit both.
 //!
 //! May use `postern-core`, `postern-identity`, `postern-web` and `postern-sign-in`.
+//!
+//! Tests are in `app/tests/mfa/walkthrough`, `server/tests/http/walkthrough` and `end2end/tests/walkthrough`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]

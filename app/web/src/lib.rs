@@ -10,6 +10,9 @@
 //! | [`api`] | problem documents, extractors, the OpenAPI document |
 //! | [`ui`] | routes of pages and forms, flash messages, components |
 //! | [`mod@reference`] | the API reference page |
+//!
+//! Tests are beside the code, and in `app/tests/integration/web`, `app/tests/integration/pages`,
+//! `server/tests/http/web` and `end2end/tests/web`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]

@@ -3,6 +3,8 @@
 //!
 //! May use only `postern-web` and `postern-identity`. Only `postern` uses this crate, so a change to a stylesheet
 //! rebuilds nothing else.
+//!
+//! Tests are beside the code, and in `server/tests/http/web`.
 
 use std::io::Read as _;
 use std::sync::{LazyLock, OnceLock};

@@ -6,6 +6,8 @@
 //!
 //! May use the configuration, the stores, and `postern-backup`, which decides what a backup contains. It reads vaults
 //! through a [`VaultReader`].
+//!
+//! Tests are beside the code, and in `server/tests/integration/cli`.
 
 mod backup;
 mod bucket;

@@ -2,6 +2,8 @@
 //! them.
 //!
 //! May use the adapters in `server/`, and the services of `postern-admin`, `postern-backup` and the crates below them.
+//!
+//! Tests are beside the code, and in `server/tests/integration/cli/doctor.rs`.
 
 pub mod applications;
 pub mod backups;

@@ -6,6 +6,8 @@
 //! May use the adapters in `server/`, and the services of `postern-admin`, `postern-backup`, `postern-mfa-api`,
 //! `postern-quorum`, `postern-setup` and the crates below them. It reaches the assembled portal through [`Portal`], so
 //! that it does not depend on the console, the vault or the demo.
+//!
+//! Tests are beside the code, and in `server/tests/integration/cli`.
 
 mod check;
 mod check_config;

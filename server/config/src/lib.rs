@@ -6,6 +6,8 @@
 //!
 //! May use the crates whose settings it fills in: `postern-identity`, `postern-directory`, `postern-store` and
 //! `postern-platform`.
+//!
+//! Tests are beside the code, and in `server/tests/integration/config`.
 
 mod apps;
 mod backup;

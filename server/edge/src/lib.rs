@@ -17,6 +17,8 @@
 //!
 //! May use `postern-identity`, `postern-web`, `postern-sso`, the store, the configuration and the listener. The
 //! [`health`] probes also ask `postern-backup` and the mail worker.
+//!
+//! Tests are beside the code, and in `server/tests/http/web`.
 
 mod admission;
 mod body;

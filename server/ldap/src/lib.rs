@@ -11,6 +11,8 @@
 //! overflow its stack and abort the process, so StartTLS is not offered: it parses answers before any certificate.
 //!
 //! May use the configuration, and `postern-directory`, whose port it implements. It never sees an account or a store.
+//!
+//! Tests are beside the code, and in `server/tests/integration/ldap.rs` and `server/tests/system/directory`.
 
 mod active_directory;
 mod attributes;

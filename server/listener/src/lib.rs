@@ -2,6 +2,8 @@
 //!
 //! May use the configuration, the `Backend` of `postern-identity`, and the protocols of `postern-sso`. It is given
 //! a router, and knows no page.
+//!
+//! Tests are beside the code, and in `server/tests/integration/listener`.
 
 mod accept;
 pub mod acme;

@@ -4,6 +4,8 @@
 //! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
 //!
 //! May use the configuration, and the queued emails of `postern-identity`. It knows no particular store.
+//!
+//! Tests are beside the code, and in `server/tests/integration/mail`.
 
 mod auth;
 mod concurrency;

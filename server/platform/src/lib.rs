@@ -3,6 +3,8 @@
 //!
 //! May use only `postern-core`. Every crate in `server/` may use this one. Calls that only Linux has belong here, so
 //! that the other crates also compile for macOS.
+//!
+//! Tests are beside the code, and in `server/tests/http/telemetry` and `server/tests/integration/happy_eyeballs.rs`.
 
 pub mod files;
 pub mod happy_eyeballs;

@@ -1,6 +1,8 @@
 //! Storage backends: embedded (redb) and Redis. [`StoreConfig`] selects one at startup and adds the decorators.
 //!
 //! May use only `postern-core` and `postern-platform`. A store holds bytes, and knows no feature.
+//!
+//! Tests are beside the code, and in `server/tests/integration/store` and `server/tests/system`.
 
 mod embedded;
 mod error;

@@ -1,6 +1,8 @@
 //! The background tasks of a serving process. This crate decides when they run, and the features what they do.
 //!
 //! May use the stores, and the services of `postern-admin`, `postern-backup` and the crates below them.
+//!
+//! It has no tests of its own. Those in `server/tests` run it as part of the server.
 
 pub mod applications;
 pub mod audit;

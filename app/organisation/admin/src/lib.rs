@@ -32,6 +32,8 @@
 //!
 //! The areas share `admin`, which checks permissions, `targets`, which finds and saves accounts, and `error`.
 //! [`checks`] lists what can be wrong with an installation.
+//!
+//! Tests are beside the code, and in `app/tests/integration/admin` and `server/tests/http/admin`.
 
 #[macro_use]
 extern crate postern_identity;

@@ -4,6 +4,8 @@
 //! several names them `load_*` and `*_view`. The nearest `samples.rs` renders each view with fixture data.
 //!
 //! May use `postern-core`, `postern-identity`, `postern-web`, `postern-admin`, `postern-sso` and `postern-directory`.
+//!
+//! Tests are beside the code, and in `server/tests/http/console` and `end2end/tests/console`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]

@@ -15,6 +15,9 @@
 //! | `active_run` | a run in progress, and the lease that admits one at a time |
 //! | `records`, `tables` | what is stored, and under which keys |
 //! | `text` | makes text from a directory safe to print |
+//!
+//! Tests are beside the code, and in `app/tests/integration/directory`, `server/tests/system/directory` and
+//! `end2end/tests/directory`.
 
 #[macro_use]
 extern crate postern_identity;

@@ -10,6 +10,8 @@
 //! | `link` | issuing and checking the link |
 //! | `service` | the steps, and the commit that creates the account |
 //! | `pages` | one page for each step |
+//!
+//! Tests are in `app/tests/integration/admin/setup_link.rs` and `server/tests/http/console/setup.rs`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]

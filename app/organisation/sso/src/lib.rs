@@ -9,6 +9,8 @@
 //! | [`gate`] | forward auth for other applications, app passwords |
 //! | [`oidc`] | the OpenID provider |
 //! | [`radius`] | codes over RADIUS, for SSH servers and VPNs |
+//!
+//! Tests are beside the code, and in `app/tests/integration/sso`, `server/tests/http/sso` and `end2end/tests/sso`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]
