@@ -122,6 +122,12 @@ impl InvitationService {
         let mut taken: Vec<UserName> = invitees.iter().filter_map(|invitee| invitee.user_name.clone()).collect();
         for invitee in invitees.iter().filter(|invitee| invitee.user_name.is_none()) {
             self.require_for(invitee)?;
+            let gets_derived_name = user_names::is_at_own_domain(&self.backend, &invitee.address)
+                && self.repository.find_by_address(&invitee.address, self.backend.now()).await?.is_none();
+            if gets_derived_name {
+                continue;
+            }
+
             let trial = self.stage_invitation(&mut self.backend.begin(), invitee, EarlierGroups::KeepUnlessGiven).await;
             let invitation = match trial {
                 Ok(planned) if UserName::is_random(&planned.invitation.user_name) => planned.invitation,
