@@ -60,7 +60,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
 
     let unless_off = |availability, routes| if availability == Availability::Off { Routes::new() } else { routes };
     let routes = Routes::from_iter([
-        Routes::new().merge_guarded(factors.routes(&services.identity, features.walkthrough)),
+        factors.routes(&services.identity),
         postern_sign_in::routes(services.sign_in.clone(), services.security_keys.clone(), factors),
         postern_account::routes(
             &services.accounts,
@@ -93,7 +93,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
     ]);
 
     let routes = if services.backend.settings.is_demo { with_demo(routes, services) } else { routes };
-    routes.provide(factors.clone()).provide(postern_walkthrough::HOOKS)
+    routes.provide_context(factors.clone()).provide_context(postern_walkthrough::HOOKS)
 }
 
 fn walkthrough_is_home(config: &Config) -> bool {
@@ -134,7 +134,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let routes: ApiRouter<Site> = vault_api
         .unwrap_or_default()
         .merge(gate::api::routes().with_state(forward_auth))
-        .merge(routes.into_router())
+        .merge(routes.into_router(features))
         .merge(operators.map(postern_admin::status_api::routes).unwrap_or_default())
         .merge(health::routes(health));
     let large_body_paths = routes.large_body_paths().to_vec();

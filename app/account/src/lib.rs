@@ -43,28 +43,27 @@ translations!();
 
 /// Returns the account pages and `/api/v1/session`. The security page asks `gate` whether to offer app passwords.
 pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, radius: Radius) -> Routes {
-    let security = Routes::new()
-        .merge_guarded(pages::security::routes())
-        .merge_guarded(pages::activity::routes())
-        .merge_guarded(pages::profile::routes())
-        .merge_guarded(pages::release_address::routes())
-        .merge_guarded(pages::lost_device::routes())
-        .merge(pages::rename_factor::routes())
-        .merge(pages::console_passkey::routes())
+    let pages = Routes::from_iter([
+        pages::security::routes(),
+        pages::activity::routes(),
+        pages::profile::routes(),
+        pages::release_address::routes(),
+        pages::lost_device::routes(),
+        pages::rename_factor::routes(),
+        pages::console_passkey::routes(),
+        pages::remove_factor::routes(),
+        pages::end_sessions::routes(),
+        pages::change_address::routes(),
+        pages::delete::routes(),
+        pages::language::routes(),
+        pages::home::routes(),
+        pages::add_factor::routes(),
+        pages::connect::routes(radius),
+        pages::report::routes(reports, notes),
+    ]);
+    pages
+        .provide(accounts.clone())
+        .provide(accounts.security_keys.clone())
         .provide(gate)
-        .provide(accounts.security_keys.clone());
-    let account = Routes::new()
-        .merge(security)
-        .merge(pages::remove_factor::routes())
-        .merge(pages::end_sessions::routes())
-        .merge(pages::change_address::routes())
-        .merge(pages::delete::routes())
-        .merge(pages::language::routes())
-        .merge_guarded(pages::home::routes())
-        .merge_guarded(pages::connect::routes(radius))
-        .merge(pages::add_factor::routes())
-        .provide(accounts.clone());
-
-    Routes::from_iter([account, pages::report::routes(reports, notes)])
         .api(api::routes().with_state(accounts.sessions.clone()))
 }

@@ -52,6 +52,6 @@ use postern_web::ui::Routes;
 translations!();
 
 pub fn routes(mfa_api: MfaApi, email_codes: EmailCodes) -> Routes {
-    let pages = pages::routes(mfa_api.backend.settings.features.mfa_api).provide(mfa_api.clone()).provide(email_codes);
+    let pages = pages::routes().provide(mfa_api.clone()).provide(email_codes);
     pages.api(api::routes().with_state(mfa_api))
 }

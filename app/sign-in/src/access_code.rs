@@ -10,11 +10,7 @@ use super::service::{PendingSignInState, SignIn};
 
 pub fn routes() -> Routes {
     // Unlike other codes, a refused one stays in its field, so that it can be read back instead of dictated again.
-    Routes::new().form_with::<VerifyAccessCode>(
-        SessionPolicy::Start,
-        Page::SIGN_IN,
-        &[field!(VerifyAccessCode.access_code)],
-    )
+    Routes::new().form(Page::SIGN_IN, Guard::START, form!(VerifyAccessCode, echo = [access_code]))
 }
 
 /// Returns whether to show this step. While there is an access code it comes first, so that nobody types it into the
@@ -28,8 +24,8 @@ pub fn is_selected(pending: &PendingSignInState, challenge: &Challenge<'_>) -> b
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/access-code", protocol = HtmlForm)]
-async fn verify_access_code(access_code: Input) -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
+async fn verify_access_code(sign_in: Service<SignIn>, access_code: Input) -> UiResult {
+    let request = request()?;
     let code = AccessCode::from_pasted(access_code.required()?)?;
 
     let signed_in = sign_in.verify_access_code(&request.context, &code).await?;

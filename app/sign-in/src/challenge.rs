@@ -239,19 +239,19 @@ fn unsupported(contact: &str) -> AnyView {
 }
 
 /// Mounts a verification route for each factor kind at or above `min_level`, plus a send route for kinds that deliver
-/// codes. Both receive the [`FactorKind`] as context.
+/// codes. Both are provided with the [`FactorKind`].
 pub fn verification_routes<F: postern_web::ui::ServerForm>(
     factors: &FactorCatalog,
     min_level: FactorLevel,
-    policy: SessionPolicy,
+    guard: Guard,
     page: Page,
 ) -> Routes {
     let routes = factors.iter().filter(|factor| factor.level() >= min_level).map(|factor| {
-        let mut routes = Routes::new().form_at_with::<F>(policy, factor.kind(), page);
+        let mut routes = Routes::new().form(page, guard, form!(F).at(factor.kind()));
         if factor.sender().is_some() {
             let scope = action::<F>(factor.kind());
             routes =
-                routes.form_at_with::<SendChallenge>(policy, scope.trim_start_matches("/forms/"), page).provide(page);
+                routes.form(page, guard, form!(SendChallenge).at(scope.trim_start_matches("/forms/"))).provide(page);
         }
         routes.provide(factor.kind())
     });
@@ -259,25 +259,21 @@ pub fn verification_routes<F: postern_web::ui::ServerForm>(
 }
 
 #[server(prefix = "/forms", endpoint = "{challenge}/send", protocol = HtmlForm)]
-async fn send_challenge() -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
-    let page = expect_context::<Page>();
-    let kind = expect_context::<FactorKind>();
-    let reply = match sign_in.send_challenge(&request.context, &kind).await {
-        Ok(true) => Reply::done(Outcome::CodeResent, page),
-        Ok(false) => Reply::redirect(page),
-        Err(UseCaseError::Refused(refusal)) => Reply::flash(refusal, page),
+async fn send_challenge(sign_in: Service<SignIn>, page: Service<Page>, kind: Service<FactorKind>) -> UiResult {
+    let reply = match sign_in.send_challenge(&request()?.context, &kind).await {
+        Ok(true) => Reply::done(Outcome::CodeResent, *page),
+        Ok(false) => Reply::redirect(*page),
+        Err(UseCaseError::Refused(refusal)) => Reply::flash(refusal, *page),
         Err(error) => return Err(error.into()),
     };
     Ok(reply.with(FACTOR_PARAM, kind.as_str()))
 }
 
 /// Reads the challenge response from `answer` (set by a script or the demo authenticator), or else the typed `code`.
-/// The route must provide the [`FactorKind`].
 ///
 /// # Errors
 /// [`Refusal::Missing`] if both are empty.
-pub fn read_challenge_response(code: &Input, answer: &Input) -> Result<FactorAnswer, Refusal> {
+pub fn read_challenge_response(kind: &FactorKind, code: &Input, answer: &Input) -> Result<FactorAnswer, Refusal> {
     let text = answer.or(code).optional().ok_or(Refusal::Missing)?;
-    Ok(FactorAnswer::new(expect_context(), text))
+    Ok(FactorAnswer::new(kind.clone(), text))
 }

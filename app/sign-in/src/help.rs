@@ -6,7 +6,7 @@ use postern_web::ui::prelude::*;
 use crate::paths;
 
 pub fn routes() -> Routes {
-    Routes::new().sign_in_step(SessionPolicy::Anonymous, paths::HELP, load_page)
+    Routes::new().page(PageRoute::from(paths::HELP).sign_in_step(), Guard::ANONYMOUS, load_page)
 }
 
 async fn load_page() -> UiResult {

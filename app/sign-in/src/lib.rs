@@ -57,10 +57,13 @@ pub use step_up::{STEP_UP_OPTIONS, answer_step_up};
 translations!();
 
 pub fn routes(sign_in: SignIn, keys: SecurityKeys, factors: &FactorCatalog) -> Routes {
-    let with_keys = page::routes(factors).provide(keys.clone());
-    let with_service =
-        Routes::from_iter([with_keys, access_code::routes(), step_up::routes(factors), recovery_link::routes()])
-            .provide(sign_in);
-
-    Routes::from_iter([with_service, session::routes(), help::routes(), api::routes(keys)])
+    let pages = Routes::from_iter([
+        page::routes(factors),
+        access_code::routes(),
+        step_up::routes(factors),
+        recovery_link::routes(),
+        session::routes(),
+        help::routes(),
+    ]);
+    pages.provide(sign_in).provide(keys.clone()).merge(api::routes(keys))
 }

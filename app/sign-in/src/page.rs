@@ -6,7 +6,7 @@ use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::factor::{is_second_factor, recovery_codes};
-use postern_core::model::{FactorLevel, KeyResponseError, Refusal, SessionContext, Timestamp};
+use postern_core::model::{FactorKind, FactorLevel, KeyResponseError, Refusal, SessionContext, Timestamp};
 use postern_core::rules::Availability;
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::FactorAnswer;
@@ -34,17 +34,17 @@ pub(super) const REMOVED_PASSKEY: &str = "removed-passkey";
 pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: KEY_OPTIONS };
 
 pub fn routes(factors: &FactorCatalog) -> Routes {
-    verification_routes::<VerifyFactor>(factors, FactorLevel::Code, SessionPolicy::Start, PAGE)
-        .sign_in_step(SessionPolicy::StartOrTransient, PAGE, load_page)
-        .form_with::<SendCode>(SessionPolicy::Start, PAGE, &[field!(SendCode.address)])
-        .form_with::<VerifyCode>(SessionPolicy::Start, PAGE, &[])
-        .form_with::<ResendCode>(SessionPolicy::Start, PAGE, &[])
-        .form_with::<Cancel>(SessionPolicy::Start, PAGE, &[])
-        .form_with::<VerifyPasskey>(SessionPolicy::StartOrTransient, PAGE, &[])
+    verification_routes::<VerifyFactor>(factors, FactorLevel::Code, Guard::START, PAGE)
+        .page(PageRoute::from(PAGE).sign_in_step(), Guard::START_OR_TRANSIENT, load_page)
+        .form(PAGE, Guard::START, form!(SendCode, echo = [address]))
+        .form(PAGE, Guard::START, form!(VerifyCode))
+        .form(PAGE, Guard::START, form!(ResendCode))
+        .form(PAGE, Guard::START, form!(Cancel))
+        .form(PAGE, Guard::START_OR_TRANSIENT, form!(VerifyPasskey))
 }
 
-async fn load_page() -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
+async fn load_page(sign_in: SignIn) -> UiResult {
+    let request = request()?;
     if request.context.is_signed_in() {
         return Ok(Reply::redirect(next_page()));
     }
@@ -135,8 +135,8 @@ async fn remembered_address(request: &RequestContext, sign_in: &SignIn) -> Resul
 
 /// Sends a sign-in code. If posted from a stale tab, the session may already be signed in or have a pending sign-in.
 #[server(prefix = "/forms", endpoint = "sign-in/send", protocol = HtmlForm)]
-async fn send_code(address: Input) -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
+async fn send_code(sign_in: Service<SignIn>, address: Input) -> UiResult {
+    let request = request()?;
     if request.context.is_signed_in() {
         return Ok(already_signed_in());
     }
@@ -162,8 +162,8 @@ pub fn code_requested(receipt: &SendReceipt) -> Reply {
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/resend", protocol = HtmlForm)]
-async fn resend_code() -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
+async fn resend_code(sign_in: Service<SignIn>) -> UiResult {
+    let request = request()?;
     let receipt = request_code(&request, &sign_in, &request.context, None).await?;
     Ok(Reply::done(
         if receipt.is_for_known_addresses_only { Outcome::CodeSentIfKnown } else { Outcome::CodeResent },
@@ -189,15 +189,15 @@ async fn request_code(
 
 /// Returns to an empty address field.
 #[server(prefix = "/forms", endpoint = "sign-in/another", protocol = HtmlForm)]
-async fn cancel() -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
+async fn cancel(sign_in: Service<SignIn>) -> UiResult {
+    let request = request()?;
     request.control.update(&sign_in.cancel(&request.context).await?).await?;
     Ok(Reply::redirect(PAGE).forget_address())
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/check", protocol = HtmlForm)]
-async fn verify_code(code: Input) -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
+async fn verify_code(sign_in: Service<SignIn>, code: Input) -> UiResult {
+    let request = request()?;
     let code = code.code()?;
     match sign_in.verify_email_code(&request.context, &code).await? {
         SignInOutcome::SecondFactorRequired(session) => {
@@ -211,23 +211,29 @@ async fn verify_code(code: Input) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/{kind}", protocol = HtmlForm)]
-async fn verify_factor(code: Input, answer: Input, trust: Input) -> UiResult {
-    answer_sign_in(&read_challenge_response(&code, &answer)?, trust.is_checked()).await
+async fn verify_factor(
+    kind: Service<FactorKind>,
+    sign_in: Service<SignIn>,
+    code: Input,
+    answer: Input,
+    trust: Input,
+) -> UiResult {
+    answer_sign_in(&sign_in, &read_challenge_response(&kind, &code, &answer)?, trust.is_checked()).await
 }
 
 /// Answers a form with the second factor of a pending sign-in. Its route must provide [`SignIn`].
 ///
 /// # Errors
 /// As [`SignIn::verify_second_factor`].
-pub async fn answer_sign_in(answer: &FactorAnswer, trusts_browser: bool) -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
+pub async fn answer_sign_in(sign_in: &SignIn, answer: &FactorAnswer, trusts_browser: bool) -> UiResult {
+    let request = request()?;
     let signed_in = sign_in.verify_second_factor(&request.context, answer, trusts_browser).await?;
     complete_sign_in(&request, (answer.kind == recovery_codes::KIND).then_some(Outcome::RecoveryUsed), signed_in).await
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/passkey", protocol = HtmlForm)]
-async fn verify_passkey(answer: Input) -> UiResult {
-    let (request, keys) = context::<SecurityKeys>()?;
+async fn verify_passkey(keys: Service<SecurityKeys>, sign_in: Service<SignIn>, answer: Input) -> UiResult {
+    let request = request()?;
     if request.context.is_signed_in() {
         return Ok(already_signed_in());
     }
@@ -240,7 +246,7 @@ async fn verify_passkey(answer: Input) -> UiResult {
         Err(UseCaseError::Refused(refusal))
             if request.control.is_transient() && !matches!(refusal, Refusal::TooManySessions { .. }) =>
         {
-            load_first_step(&request, &expect_context::<SignIn>(), refusal.into()).await
+            load_first_step(&request, &sign_in, refusal.into()).await
         }
         Err(UseCaseError::Refused(refusal @ Refusal::BadAssertion(KeyResponseError::RemovedKey))) => {
             Ok(Reply::flash(refusal, PAGE).with(REMOVED_PASSKEY, BASE64URL_NOPAD.encode(answer.credential_id())))

@@ -10,14 +10,15 @@ use crate::factors::email::cards::AddressForm;
 use crate::paths;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .page(paths::RECOVER, load_page)
-        .form_with::<Recover>(SessionPolicy::Start, paths::RECOVER, &[])
-        .form_with::<RecoverByCode>(SessionPolicy::Start, paths::RECOVER, &[field!(RecoverByCode.address)])
+    Routes::new().page(paths::RECOVER, Guard::START, load_page).form(paths::RECOVER, Guard::START, form!(Recover)).form(
+        paths::RECOVER,
+        Guard::START,
+        form!(RecoverByCode, echo = [address]),
+    )
 }
 
-async fn load_page() -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
+async fn load_page(sign_in: SignIn) -> UiResult {
+    let request = request()?;
     let flash = request.flash(paths::RECOVER).await?;
 
     let content = match query("ticket") {
@@ -34,8 +35,8 @@ async fn load_page() -> UiResult {
 
 /// Sends the email code in a new session, and continues on the sign-in page.
 #[server(prefix = "/forms", endpoint = "recover", protocol = HtmlForm)]
-async fn recover(ticket: Input) -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
+async fn recover(sign_in: Service<SignIn>, ticket: Input) -> UiResult {
+    let request = request()?;
     sign_in.read_recovery_link(ticket.text()).await?;
     let request = request.start_over().await?;
     match sign_in.begin_recovery(&request.context, ticket.text()).await {
@@ -47,8 +48,8 @@ async fn recover(ticket: Input) -> UiResult {
 
 /// Like [`recover`], for somebody who has an access code instead of the link.
 #[server(prefix = "/forms", endpoint = "recover/address", protocol = HtmlForm)]
-async fn recover_by_code(address: Input) -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
+async fn recover_by_code(sign_in: Service<SignIn>, address: Input) -> UiResult {
+    let request = request()?;
     let address = address.required()?.parse::<EmailAddress>().map_err(Refusal::NotAnAddress)?;
 
     let request = request.start_over().await?;

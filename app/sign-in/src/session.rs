@@ -8,11 +8,13 @@ use crate::paths;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .sign_in_step(SessionPolicy::StartOrTransient, Page::SIGN_OUT, load_sign_out_page)
-        .public_page(paths::SESSION_ENDED, || async { Ok(ErrorPage::Ended.reply(StatusCode::OK, &site(), "/")) })
-        .form_with::<SignOut>(SessionPolicy::StartOrTransient, Page::SIGN_IN, &[])
-        .form_with::<BeginSession>(SessionPolicy::Optional, None, &[])
-        .form::<EndSession>(paths::SESSION_ENDED, &[])
+        .page(PageRoute::from(Page::SIGN_OUT).sign_in_step(), Guard::START_OR_TRANSIENT, load_sign_out_page)
+        .page(paths::SESSION_ENDED, Guard::ANONYMOUS, || async {
+            Ok(ErrorPage::Ended.reply(StatusCode::OK, &site(), "/"))
+        })
+        .form(Page::SIGN_IN, Guard::START_OR_TRANSIENT, form!(SignOut))
+        .form(None, Guard::OPTIONAL_SESSION, form!(BeginSession))
+        .form(paths::SESSION_ENDED, Guard::SESSION, form!(EndSession))
 }
 
 /// Asks for confirmation, because any site can link here.

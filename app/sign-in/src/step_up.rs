@@ -25,15 +25,15 @@ pub const STEP_UP_OPTIONS: &str = "/api/v1/security-keys/authentication";
 pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: STEP_UP_OPTIONS };
 
 pub fn routes(factors: &FactorCatalog) -> Routes {
-    let forms = verification_routes::<VerifyFactor>(factors, FactorLevel::Mail, SessionPolicy::Required, PAGE);
+    let forms = verification_routes::<VerifyFactor>(factors, FactorLevel::Mail, Guard::SESSION, PAGE);
     forms
-        .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
-        .form::<SwitchFactor>(PAGE, &[])
-        .form::<Cancel>(PAGE, &[])
+        .page(PageRoute::from(PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE, load_page)
+        .form(PAGE, Guard::SESSION, form!(SwitchFactor))
+        .form(PAGE, Guard::SESSION, form!(Cancel))
 }
 
-async fn load_page() -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
+async fn load_page(sign_in: SignIn) -> UiResult {
+    let request = request()?;
     let pending = PendingStepUp::load(&request).await?;
     let state = request.account_state().await?;
 
@@ -89,9 +89,9 @@ async fn load_challenge(
 }
 
 #[server(prefix = "/forms", endpoint = "step-up/{kind}", protocol = HtmlForm)]
-async fn verify_factor(code: Input, answer: Input) -> UiResult {
-    let answer = read_challenge_response(&code, &answer).map_err(UiError::from);
-    answer_step_up(&expect_context(), answer).await
+async fn verify_factor(kind: Service<FactorKind>, sign_in: Service<SignIn>, code: Input, answer: Input) -> UiResult {
+    let answer = read_challenge_response(&kind, &code, &answer).map_err(UiError::from);
+    answer_step_up(&sign_in, &kind, answer).await
 }
 
 /// Answers a form that steps up with a factor of this `kind`. Its route must provide [`SignIn`].
@@ -99,8 +99,8 @@ async fn verify_factor(code: Input, answer: Input) -> UiResult {
 /// # Errors
 /// Returns an internal error. A refusal is shown on the step-up page instead, because the default handler could
 /// overwrite the saved, interrupted form.
-pub async fn answer_step_up(kind: &FactorKind, answer: UiResult<FactorAnswer>) -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
+pub async fn answer_step_up(sign_in: &SignIn, kind: &FactorKind, answer: UiResult<FactorAnswer>) -> UiResult {
+    let request = request()?;
     let result = match answer {
         Ok(answer) => sign_in.step_up(&request.context, &answer).await.map_err(UiError::from),
         Err(error) => Err(error),

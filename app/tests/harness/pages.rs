@@ -77,7 +77,7 @@ impl Pages {
         let catalog = factors::built_in(1);
         let routes = postern_sign_in::routes(portal.sign_in.clone(), portal.security_keys.clone(), &catalog)
             .merge(postern_console::routes(&portal.admin, Arc::new(HealthyProcess)))
-            .provide(catalog);
+            .provide_context(catalog);
         let site = SiteData::new(
             Arc::clone(&portal.backend),
             portal.identity.sessions.clone(),
@@ -87,7 +87,7 @@ impl Pages {
             || true,
         );
         Self {
-            router: Description::new(ORIGIN).register(routes.into_router()).with_state(site),
+            router: Description::new(ORIGIN).register(routes.into_router(site.features())).with_state(site),
             sessions: Arc::new(SessionLoader::new(portal.backend.clone(), portal.identity.sessions.clone())),
         }
     }

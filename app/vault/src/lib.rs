@@ -33,8 +33,8 @@ mod repository;
 mod service;
 mod tables;
 
-use postern_web::ui::Routes;
 use postern_web::ui::path::Page;
+use postern_web::ui::{Guard, PageRoute, Routes};
 
 pub use entry::{EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, Replacement, UserHash};
 pub use error::{Result, UseCaseError, VaultRefusal};
@@ -48,6 +48,8 @@ translations!();
 /// Returns the pages. `worker_script` is `public/vault-worker.js`. The server mounts [`api::routes`] separately.
 pub fn routes(vaults: Vaults, worker_script: &'static str) -> Routes {
     // Anybody may open the page, because a vault that exists works without an account. The API restricts new ones.
-    let page = Routes::new().compressed_page(Page::VAULT, page::load_page).provide(vaults.clone());
+    let page = Routes::new()
+        .page(PageRoute::from(Page::VAULT).compressed(), Guard::START, page::load_page)
+        .provide(vaults.clone());
     offline::routes(vaults, worker_script).merge(page)
 }

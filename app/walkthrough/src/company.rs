@@ -1,6 +1,5 @@
 //! The ways from the walkthrough to the demo's sample company, which builds on this crate.
 
-use futures::future::BoxFuture;
 use postern_web::ui::prelude::*;
 
 /// Context with the sample company's parts of the overview and the results. Present only in the demo.
@@ -10,8 +9,10 @@ pub struct CompanyViews {
     pub offer: fn() -> AnyView,
     /// Renders the same links for the end of the results.
     pub banner: fn() -> AnyView,
-    /// Returns whether the request is signed in as the company's employee, whose account all visitors share.
-    pub is_employee: fn() -> BoxFuture<'static, UiResult<bool>>,
-    /// Renders the button with which she signs out and starts the walkthrough.
+    /// Renders the button with which the employee signs out and starts the walkthrough.
     pub leave_action: fn() -> AnyView,
 }
+
+/// Context that is present if the request is signed in as the company's employee, whose account all visitors share.
+#[derive(Clone, Copy)]
+pub struct IsEmployee;

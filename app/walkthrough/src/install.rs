@@ -4,7 +4,7 @@ use postern_identity::i18n::SLOT;
 use postern_web::ui::prelude::*;
 
 pub fn routes() -> Routes {
-    Routes::new().page(Page::INSTALL, load_page)
+    Routes::new().page(Page::INSTALL, Guard::START, load_page)
 }
 
 async fn load_page() -> UiResult {

@@ -42,9 +42,8 @@ mod steps;
 use postern_core::rules::Availability;
 use postern_identity::IdentityServices;
 use postern_web::ui::Routes;
-use postern_web::ui::path::Page;
 
-pub use company::CompanyViews;
+pub use company::{CompanyViews, IsEmployee};
 pub use hooks::HOOKS;
 pub use overview::primary_action;
 pub use session_card::StoreKind;
@@ -64,20 +63,15 @@ pub struct Options {
 /// Returns the routes of the front page and the walkthrough. Accounts can use its steps even if it is turned off.
 pub fn routes(identity: &IdentityServices, options: Options) -> Routes {
     let settings = &identity.backend.settings;
-    let availability = settings.features.walkthrough;
-
-    let front = overview::front_routes(options.is_home).provide(identity.sessions.clone());
-    let steps = steps::routes(identity, options.totp_skew).restrict_for_enrolment(availability, Page::ACCOUNT);
-    let mut routes = Routes::new().merge(front).merge_guarded(steps);
-
-    if availability != Availability::Off {
-        let results = results::routes(identity).provide(options.store);
-        routes = routes.merge_guarded(overview::routes().merge(results).restrict(availability, Page::WALKTHROUGH));
+    let mut routes = overview::front_routes(options.is_home).merge(steps::routes(identity, options.totp_skew));
+    if settings.features.walkthrough != Availability::Off {
+        routes = routes.merge(overview::routes()).merge(results::routes());
     }
     if settings.is_demo {
         routes = routes.merge(install::routes());
     }
-    routes
+
+    routes.provide(identity.sessions.clone()).provide(attacks::AttackServices::new(identity)).provide(options.store)
 }
 
 #[cfg(debug_assertions)]

@@ -6,7 +6,7 @@ use postern_identity::i18n::SLOT;
 use postern_identity::sessions::SessionService;
 use postern_web::ui::prelude::*;
 
-use crate::company::CompanyViews;
+use crate::company::{CompanyViews, IsEmployee};
 use crate::comparison::Comparison;
 use crate::progress::{Door, NextStep, NextStepButton, SessionFooter, SessionSummary, Step, StepState};
 use crate::steps::StartDemo;
@@ -14,17 +14,18 @@ use crate::steps::StartDemo;
 const SCRIPTS: &[&str] = &["countdown.js"];
 
 pub fn front_routes(walkthrough_is_home: bool) -> Routes {
-    let routes = Routes::new().form::<StartOver>(Page::OVERVIEW, &[]);
+    let routes = Routes::new().form(Page::OVERVIEW, Guard::SESSION, form!(StartOver));
     if walkthrough_is_home {
-        routes.page(Page::OVERVIEW, || load_walkthrough(t!("home-title")))
+        routes.page(Page::OVERVIEW, Guard::START, || load_walkthrough(t!("home-title")))
     } else {
         // That page sends somebody who is signed in on to their applications.
-        routes.public_page(Page::OVERVIEW, || async { Ok(Reply::redirect(Page::SIGN_IN)) })
+        routes.page(Page::OVERVIEW, Guard::ANONYMOUS, || async { Ok(Reply::redirect(Page::SIGN_IN)) })
     }
 }
 
 pub fn routes() -> Routes {
-    Routes::new().page(Page::WALKTHROUGH, || load_walkthrough(t!("walkthrough-title")))
+    let guard = Guard::START.restrict(|features| features.walkthrough, Page::WALKTHROUGH);
+    Routes::new().page(Page::WALKTHROUGH, guard, || load_walkthrough(t!("walkthrough-title")))
 }
 
 async fn load_walkthrough(title: String) -> UiResult {
@@ -32,7 +33,7 @@ async fn load_walkthrough(title: String) -> UiResult {
     let state = request.state().await?;
     let company = use_context::<CompanyViews>();
     if let Some(company) = company
-        && (company.is_employee)().await?
+        && use_context::<IsEmployee>().is_some()
     {
         return Ok(Reply::page(title, &[], employee_view(company)));
     }
@@ -45,8 +46,8 @@ async fn load_walkthrough(title: String) -> UiResult {
 
 /// Replaces the session. The new one is created first, so that hitting the per-network rate limit loses no factors.
 #[server(prefix = "/forms", endpoint = "session/start-over", protocol = HtmlForm)]
-async fn start_over() -> UiResult {
-    let (request, sessions) = context::<Arc<SessionService>>()?;
+async fn start_over(sessions: Service<Arc<SessionService>>) -> UiResult {
+    let request = request()?;
     request.control.begin().await?;
     sessions.end(&request.context).await?;
     Ok(Reply::redirect(request.app.walkthrough()))

@@ -1,27 +1,22 @@
 //! `/try/results`: the end of the walkthrough, after any number of steps.
 
-use postern_identity::IdentityServices;
 use postern_identity::i18n::Message;
 use postern_identity::sessions::SessionState;
-use postern_sign_in::factors::email::EmailCodes;
-use postern_sign_in::factors::webauthn::SecurityKeys;
 use postern_web::ui::prelude::*;
 
-use crate::attacks::{Attack, AttackLog, AttackOutcome, AttackState, FAKE_SITE, Target, copied_answer};
+use crate::attacks::{Attack, AttackLog, AttackOutcome, AttackServices, AttackState, FAKE_SITE, Target, copied_answer};
 use crate::company::CompanyViews;
 use crate::comparison::Comparison;
 use crate::paths::RESULTS;
 use crate::progress::{Door, Step, StepState};
-use crate::session_card::SessionCard;
+use crate::session_card::{SessionCard, StoreKind};
 
-pub fn routes(identity: &IdentityServices) -> Routes {
+pub fn routes() -> Routes {
+    let restrict = |guard: Guard| guard.restrict(|features| features.walkthrough, Page::WALKTHROUGH);
     Routes::new()
         // An expired session says so, instead of showing four skipped steps.
-        .page_with(SessionPolicy::StartWithoutCookie, RESULTS, load_page)
-        .form::<RunAttacks>(RESULTS, &[])
-        .provide(EmailCodes::new(identity))
-        .provide(SecurityKeys::new(identity))
-        .provide(identity.backend.clone())
+        .page(RESULTS, restrict(Guard::START_WITHOUT_COOKIE), load_page)
+        .form(RESULTS, restrict(Guard::SESSION), form!(RunAttacks))
 }
 
 /// A row of the table. A skipped step has no target.
@@ -30,16 +25,21 @@ struct Row {
     target: Option<Target>,
 }
 
-fn load_rows(request: &RequestContext, state: &SessionState, log: &AttackLog) -> UiResult<Vec<Row>> {
+fn load_rows(
+    attacks: &AttackServices,
+    request: &RequestContext,
+    state: &SessionState,
+    log: &AttackLog,
+) -> UiResult<Vec<Row>> {
     let mut rows = Vec::new();
     for step in Step::all() {
-        let target = Target::from_log(request, state, &step.kind, log)?;
+        let target = Target::from_log(attacks, request, state, &step.kind, log)?;
         rows.push(Row { step, target });
     }
     Ok(rows)
 }
 
-async fn load_page() -> UiResult {
+async fn load_page(attacks: AttackServices, store: StoreKind) -> UiResult {
     let request = request()?;
     if request.context.is_signed_in() {
         return Ok(Reply::redirect(request.app.walkthrough()));
@@ -49,23 +49,23 @@ async fn load_page() -> UiResult {
     let flash = request.flash(RESULTS).await?;
     let note = flash.note(state.now, &DefaultWording);
     let log = AttackLog::load(&request).await?;
-    let rows = load_rows(&request, &state, &log)?;
-    let session = SessionCard::load(&request, &state, &log).await?;
+    let rows = load_rows(&attacks, &request, &state, &log)?;
+    let session = SessionCard::load(&attacks.email_codes, store, &request, &state, &log).await?;
 
     Ok(Reply::page(t!("results-title"), &["countdown.js"], page_view(rows, note, session, use_context())))
 }
 
 /// Runs each attack that has no result yet.
 #[server(prefix = "/forms", endpoint = "try/attacks", protocol = HtmlForm)]
-async fn run_attacks() -> UiResult {
+async fn run_attacks(attacks: Service<AttackServices>) -> UiResult {
     let request = request()?;
     let state = request.state().await?;
 
     let log = AttackLog::load(&request).await?;
-    for row in load_rows(&request, &state, &log)? {
+    for row in load_rows(&attacks, &request, &state, &log)? {
         let Some(target) = row.target else { continue };
         for attack in Attack::ALL {
-            target.run(&request, &state, attack).await?;
+            target.run(&attacks.email_codes, &request, &state, attack).await?;
         }
     }
     Ok(Reply::redirect(RESULTS))
@@ -208,7 +208,6 @@ fn install_link() -> AnyView {
 #[cfg(debug_assertions)]
 pub fn samples(samples: &mut postern_web::ui::samples::Samples, company: CompanyViews) {
     use crate::progress::samples::session;
-    use crate::session_card::StoreKind;
 
     for (name, company, outcomes) in [
         ("results-demo", Some(company), vec![AttackOutcome::AlreadyUsed, AttackOutcome::Worked]),

@@ -27,13 +27,18 @@ pub(crate) struct SessionCard {
 }
 
 impl SessionCard {
-    pub async fn load(request: &RequestContext, state: &SessionState, log: &AttackLog) -> UiResult<Self> {
+    pub async fn load(
+        codes: &EmailCodes,
+        store: StoreKind,
+        request: &RequestContext,
+        state: &SessionState,
+        log: &AttackLog,
+    ) -> UiResult<Self> {
         let can_save = state.address()?.is_some();
-        let codes = expect_context::<EmailCodes>();
         let has_address = can_save || codes.pending(&request.context, Purpose::Prove).await?.is_some();
 
         let contents = contents(state, log, has_address);
-        Ok(Self { session: SessionSummary::new(state)?, store: expect_context(), contents, can_save })
+        Ok(Self { session: SessionSummary::new(state)?, store, contents, can_save })
     }
 
     pub fn render(self) -> AnyView {

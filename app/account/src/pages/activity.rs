@@ -12,13 +12,12 @@ use crate::service::Accounts;
 const MAX_EVENTS: usize = 20;
 const MAX_EVENTS_PER_KIND: usize = 5;
 
-pub fn routes() -> GuardedRoutes {
-    Routes::new().account_page(Page::ACTIVITY, load_page).require_enrolment()
+pub fn routes() -> Routes {
+    Routes::new().page(Page::ACTIVITY, Guard::START_WITHOUT_COOKIE.require_enrolment(), load_page)
 }
 
-async fn load_page() -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
-    let state = request.account_state().await?;
+async fn load_page(accounts: Accounts) -> UiResult {
+    let state = request()?.account_state().await?;
     let events = accounts.activity.list(state.session.user, state.now).await?;
     let events = summarize(&events, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().cloned().collect();
     let page = view! { <ActivityPage events catalog=catalog() now=state.now /> };

@@ -24,10 +24,15 @@ const PAGES: [Page; 5] =
 pub fn routes() -> Routes {
     let routes = PAGES.map(|page| {
         Routes::new()
-            .sign_in_step(SessionPolicy::StartWithoutCookie, page, load_page)
-            .form_at::<CreatePasskey>(form_scope(page), page, &[])
-            .followed_by(Page::ACCOUNT)
-            .with_summary(async |_: CreatePasskey| Ok(ActionSummary::add_factor()))
+            .page(PageRoute::from(page).sign_in_step(), Guard::START_WITHOUT_COOKIE, load_page)
+            .form(
+                page,
+                Guard::SESSION,
+                form!(CreatePasskey)
+                    .at(form_scope(page))
+                    .followed_by(Page::ACCOUNT)
+                    .summary(async |_: CreatePasskey| Ok(ActionSummary::add_factor())),
+            )
             .provide(page)
     });
     Routes::from_iter(routes)
@@ -72,9 +77,8 @@ pub(super) struct AddFactorCard {
     pub flash: FlashMessage,
 }
 
-async fn load_page() -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
-    let page = expect_context::<Page>();
+async fn load_page(accounts: Accounts, page: Page) -> UiResult {
+    let request = request()?;
     let state = request.state().await?;
     // The link in a reminder leads here.
     if state.account().is_none() && query(RETURN_PARAMETER).is_none() {
@@ -151,14 +155,14 @@ async fn find_reason(accounts: &Accounts, state: &SessionState, page: Page) -> U
 }
 
 #[server(prefix = "/forms", endpoint = "{page}", protocol = HtmlForm)]
-async fn create_passkey(answer: Input) -> UiResult {
-    let (request, Accounts { policy, security_keys, recovery_codes, .. }) = context()?;
+async fn create_passkey(accounts: Service<Accounts>, answer: Input) -> UiResult {
+    let request = request()?;
     let state = request.account_state().await?;
     // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
-    policy.authorize(OwnerAction::AddFactor, &request.context, state.user(), state.now)?;
+    accounts.policy.authorize(OwnerAction::AddFactor, &request.context, state.user(), state.now)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
-    let key = security_keys.finish_registration(&request.context, &answer, None).await?;
-    after_setup(&request, &recovery_codes, key.id).await
+    let key = accounts.security_keys.finish_registration(&request.context, &answer, None).await?;
+    after_setup(&request, &accounts.recovery_codes, key.id).await
 }
 
 impl AddFactorCard {

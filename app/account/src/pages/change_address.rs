@@ -15,17 +15,15 @@ const PAGE: Page = Page::CHANGE_ADDRESS;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .account_page(PAGE, load_page)
-        .form::<SendCode>(PAGE, &[field!(SendCode.address)])
-        .with_summary(summarize_send_code)
-        .form::<VerifyCode>(PAGE, &[])
-        .with_summary(summarize_verify_code)
-        .form::<ResendCode>(PAGE, &[])
-        .form::<CancelCode>(PAGE, &[])
+        .page(PAGE, Guard::START_WITHOUT_COOKIE, load_page)
+        .form(PAGE, Guard::SESSION, form!(SendCode, echo = [address]).summary(summarize_send_code))
+        .form(PAGE, Guard::SESSION, form!(VerifyCode).summary(summarize_verify_code))
+        .form(PAGE, Guard::SESSION, form!(ResendCode))
+        .form(PAGE, Guard::SESSION, form!(CancelCode))
 }
 
-async fn load_page() -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
+async fn load_page(accounts: Accounts) -> UiResult {
+    let request = request()?;
     let state = request.state().await?;
     let current = state.account_address()?.to_string();
     let flash = request.flash(PAGE).await?;
@@ -35,9 +33,8 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/address/send", protocol = HtmlForm)]
-pub async fn send_code(address: Input) -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
-    let sent = accounts.begin_address_change(&request.context, address.required()?).await;
+pub async fn send_code(accounts: Service<Accounts>, address: Input) -> UiResult {
+    let sent = accounts.begin_address_change(&request()?.context, address.required()?).await;
     sent.map(|_| Reply::redirect(PAGE)).or_else(redirect_if_factor_missing)
 }
 
@@ -47,9 +44,8 @@ async fn summarize_send_code(form: SendCode) -> UiResult<ActionSummary> {
 }
 
 #[server(prefix = "/forms", endpoint = "account/address/check", protocol = HtmlForm)]
-async fn verify_code(code: Input) -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
-    let changed = accounts.finish_address_change(&request.context, &code.code()?).await;
+async fn verify_code(accounts: Service<Accounts>, code: Input) -> UiResult {
+    let changed = accounts.finish_address_change(&request()?.context, &code.code()?).await;
     changed.map(|new| AccountOutcome::AddressChanged(new.to_string()).redirect()).or_else(redirect_if_factor_missing)
 }
 
@@ -58,16 +54,14 @@ async fn summarize_verify_code(_: VerifyCode) -> UiResult<ActionSummary> {
 }
 
 #[server(prefix = "/forms", endpoint = "account/address/resend", protocol = HtmlForm)]
-async fn resend_code() -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
-    accounts.email_codes.resend(&request.context, CodeForm::ChangeAddress).await?;
+async fn resend_code(accounts: Service<Accounts>) -> UiResult {
+    accounts.email_codes.resend(&request()?.context, CodeForm::ChangeAddress).await?;
     Ok(Reply::done(Outcome::CodeResent, PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "account/address/another", protocol = HtmlForm)]
-async fn cancel_code() -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
-    accounts.email_codes.cancel(&request.context, Purpose::ChangeAddress).await?;
+async fn cancel_code(accounts: Service<Accounts>) -> UiResult {
+    accounts.email_codes.cancel(&request()?.context, Purpose::ChangeAddress).await?;
     Ok(Reply::redirect(PAGE))
 }
 

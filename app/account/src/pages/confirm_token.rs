@@ -16,9 +16,8 @@ const PAGE: Page = paths::CONFIRM_TOKEN;
 /// Returns the page on which people confirm their hardware tokens.
 pub fn routes(tokens: HardwareTokens, recovery_codes: RecoveryCodeService) -> Routes {
     Routes::new()
-        .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
-        .form::<Confirm>(PAGE, &[field!(Confirm.serial)])
-        .with_summary(summarize)
+        .page(PageRoute::from(PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE, load_page)
+        .form(PAGE, Guard::SESSION, form!(Confirm, echo = [serial]).summary(summarize))
         .provide(tokens)
         .provide(recovery_codes)
 }
@@ -28,8 +27,8 @@ pub fn confirmation_url(serial: &str) -> String {
     PAGE.with_query(&id_query(serial))
 }
 
-async fn load_page() -> UiResult {
-    let (request, inventory) = context::<HardwareTokens>()?;
+async fn load_page(inventory: HardwareTokens) -> UiResult {
+    let request = request()?;
     let state = request.account_state().await?;
     let flash = request.flash(PAGE).await?;
     let wanted = query("id").or_else(|| flash.echoed(field!(Confirm.serial)).map(str::to_owned));
@@ -59,9 +58,14 @@ fn simulated_codes(token: &TokenState) -> Option<[String; 2]> {
 }
 
 #[server(prefix = "/forms", endpoint = "account/hardware-token", protocol = HtmlForm)]
-async fn confirm(serial: Input, code: Input, next_code: Input) -> UiResult {
-    let (request, tokens) = context::<HardwareTokens>()?;
-    let recovery_codes = expect_context::<RecoveryCodeService>();
+async fn confirm(
+    tokens: Service<HardwareTokens>,
+    recovery_codes: Service<RecoveryCodeService>,
+    serial: Input,
+    code: Input,
+    next_code: Input,
+) -> UiResult {
+    let request = request()?;
     let is_simulated =
         load_in_demo(&request, &tokens, serial.text()).await?.as_ref().and_then(simulated_codes).is_some();
 

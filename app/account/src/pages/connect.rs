@@ -16,13 +16,11 @@ use crate::service::Accounts;
 
 const PAGE: Page = paths::CONNECT;
 
-pub fn routes(radius: Radius) -> GuardedRoutes {
+pub fn routes(radius: Radius) -> Routes {
     Routes::new()
-        .account_page(PAGE, load_page)
-        .form::<UnlockApplication>(PAGE, &[field!(UnlockApplication.id)])
-        .with_summary(summarize)
+        .page(PAGE, Guard::START_WITHOUT_COOKIE.require_enrolment(), load_page)
+        .form(PAGE, Guard::SESSION, form!(UnlockApplication, echo = [id]).summary(summarize))
         .provide(radius)
-        .require_enrolment()
 }
 
 /// Returns the URL of the page for the application with this id.
@@ -39,8 +37,8 @@ pub(crate) struct Connect {
     pub add_app_url: String,
 }
 
-async fn load_page() -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
+async fn load_page(accounts: Accounts) -> UiResult {
+    let request = request()?;
     let state = request.state().await?;
     let user_name = accounts.radius_name(&state).await?;
 
@@ -84,9 +82,9 @@ async fn ask_for_email_code(request: &RequestContext, application: &ApplicationV
 }
 
 #[server(prefix = "/forms", endpoint = "account/unlock-application", protocol = HtmlForm)]
-async fn unlock_application(id: Input) -> UiResult {
-    let (request, radius) = context::<Radius>()?;
-    let reply = match radius.unlock(&request.context, id.text()).await? {
+#[allow(unused_variables, reason = "the summary needs `accounts`")]
+async fn unlock_application(radius: Service<Radius>, accounts: Service<Accounts>, id: Input) -> UiResult {
+    let reply = match radius.unlock(&request()?.context, id.text()).await? {
         Some(name) => AccountOutcome::ApplicationUnlocked(name).redirect(),
         None => Reply::redirect(PAGE),
     };
@@ -94,9 +92,8 @@ async fn unlock_application(id: Input) -> UiResult {
 }
 
 async fn summarize(form: UnlockApplication) -> UiResult<ActionSummary> {
-    let (request, accounts) = context::<Accounts>()?;
-    let state = request.state().await?;
-    let application = find_application(&accounts, &state, form.id.text()).await?;
+    let state = request()?.state().await?;
+    let application = find_application(&form.accounts, &state, form.id.text()).await?;
     let name = application.map(|application| application.name).unwrap_or_default();
     let summary = ActionSummary::new(t!("connect-locked", "action"));
     Ok(summary.detail(t!("connect-application"), name))

@@ -12,9 +12,9 @@ const PAGE: Page = Page::CONSOLE_PASSKEY;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
-        .form::<VerifyKey>(PAGE, &[field!(VerifyKey.id)])
-        .form::<ConfirmKey>(PAGE, &[field!(ConfirmKey.id)])
+        .page(PageRoute::from(PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE, load_page)
+        .form(PAGE, Guard::SESSION, form!(VerifyKey, echo = [id]))
+        .form(PAGE, Guard::SESSION, form!(ConfirmKey, echo = [id]))
 }
 
 /// What has to happen next for the key.
@@ -83,8 +83,8 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/role-key/verify", protocol = HtmlForm)]
-async fn verify_key(id: Input, answer: Input) -> UiResult {
-    let (request, keys) = context::<SecurityKeys>()?;
+async fn verify_key(keys: Service<SecurityKeys>, id: Input, answer: Input) -> UiResult {
+    let request = request()?;
     request.account_state().await?;
     let (key, response) = parse(&id, &answer)?;
 
@@ -95,8 +95,8 @@ async fn verify_key(id: Input, answer: Input) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/role-key/confirm", protocol = HtmlForm)]
-async fn confirm_key(id: Input, answer: Input) -> UiResult {
-    let (request, keys) = context::<SecurityKeys>()?;
+async fn confirm_key(keys: Service<SecurityKeys>, id: Input, answer: Input) -> UiResult {
+    let request = request()?;
     request.account_state().await?;
     let (key, response) = parse(&id, &answer)?;
 

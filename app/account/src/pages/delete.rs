@@ -13,10 +13,11 @@ use crate::service::Accounts;
 const PAGE: Page = paths::DELETE_ACCOUNT;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .account_page(PAGE, load_page)
-        .form::<Delete>(PAGE, &fields!(Delete { address, release }))
-        .with_summary(summarize)
+    Routes::new().page(PAGE, Guard::START_WITHOUT_COOKIE, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(Delete, echo = [address, release]).summary(summarize),
+    )
 }
 
 async fn load_page() -> UiResult {
@@ -30,8 +31,8 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/delete", protocol = HtmlForm)]
-async fn delete(address: Input, release: Input) -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
+async fn delete(accounts: Service<Accounts>, address: Input, release: Input) -> UiResult {
+    let request = request()?;
     if let Err(error) = accounts.delete(&request.context, address.required()?, release.is_checked()).await {
         return redirect_if_factor_missing(error);
     }

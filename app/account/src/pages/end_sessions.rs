@@ -8,24 +8,23 @@ use crate::paths;
 use crate::service::Accounts;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .account_page(paths::END_SESSIONS, load_page)
-        .form::<EndOthers>(Page::SECURITY, &[])
-        .with_summary(summarize)
+    Routes::new().page(paths::END_SESSIONS, Guard::START_WITHOUT_COOKIE, load_page).form(
+        Page::SECURITY,
+        Guard::SESSION,
+        form!(EndOthers).summary(summarize),
+    )
 }
 
-async fn load_page() -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
-    let state = request.account_state().await?;
+async fn load_page(accounts: Accounts) -> UiResult {
+    let state = request()?.account_state().await?;
     let others = accounts.devices(&state).await?.len().saturating_sub(1);
     let has_admin_tokens = assurance::valid_admin_tokens(state.user(), state.now).next().is_some();
     Ok(Reply::page(t!("account-end-others"), &[], view! { <EndSessionsPage others has_admin_tokens /> }))
 }
 
 #[server(prefix = "/forms", endpoint = "account/end-others", protocol = HtmlForm)]
-async fn end_others() -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
-    accounts.end_other_sessions(&request.context).await?;
+async fn end_others(accounts: Service<Accounts>) -> UiResult {
+    accounts.end_other_sessions(&request()?.context).await?;
     Ok(AccountOutcome::OtherSessionsEnded.redirect())
 }
 

@@ -16,11 +16,10 @@ use crate::suggestion::Suggestion;
 
 const PAGE: Page = Page::ACCOUNT;
 
-pub fn routes() -> GuardedRoutes {
+pub fn routes() -> Routes {
     Routes::new()
-        .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
-        .form::<DismissSuggestion>(PAGE, &[])
-        .require_enrolment()
+        .page(PageRoute::from(PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE.require_enrolment(), load_page)
+        .form(PAGE, Guard::SESSION, form!(DismissSuggestion))
 }
 
 /// Context that renders advice in place of the suggestion, for the employee of the demo's sample company.
@@ -40,8 +39,8 @@ pub(crate) struct Home {
     pub passkeys: Option<PasskeyDetails>,
 }
 
-async fn load_page() -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
+async fn load_page(accounts: Accounts) -> UiResult {
+    let request = request()?;
     let state = request.account_state().await?;
     let site = &request.app;
     let flash = request.flash(PAGE).await?;
@@ -66,9 +65,8 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/dismiss-suggestion", protocol = HtmlForm)]
-async fn dismiss_suggestion() -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
-    accounts.dismiss_passkey_suggestion(&request.context).await?;
+async fn dismiss_suggestion(accounts: Service<Accounts>) -> UiResult {
+    accounts.dismiss_passkey_suggestion(&request()?.context).await?;
     Ok(Reply::redirect(PAGE))
 }
 

@@ -18,14 +18,14 @@ const MAX_APPLICATIONS: usize = 8;
 /// Returns the page that accepts an invitation.
 pub fn routes(accounts: Accounts, sign_in: SignIn) -> Routes {
     Routes::new()
-        .page(PAGE, load_page)
-        .form_with::<AcceptInvitation>(SessionPolicy::Start, PAGE, &[])
+        .page(PAGE, Guard::START, load_page)
+        .form(PAGE, Guard::START, form!(AcceptInvitation))
         .provide(accounts)
         .provide(sign_in)
 }
 
-async fn load_page() -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
+async fn load_page(sign_in: SignIn, accounts: Accounts) -> UiResult {
+    let request = request()?;
     let Some(ticket) = query("ticket") else {
         let flash = request.flash(PAGE).await?;
         return Ok(void_link(flash.refusal().unwrap_or(&Refusal::LinkExpired)));
@@ -43,7 +43,6 @@ async fn load_page() -> UiResult {
         Err(UseCaseError::Refused(refusal)) => return Ok(void_link(&refusal)),
         offer => offer?,
     };
-    let accounts = expect_context::<Accounts>();
     let applications = accounts.applications_of(offer.id, &offer.user, accounts.backend.now()).await?;
     let applications: Vec<String> = applications.into_iter().map(|application| application.name).collect();
     let signed_in_as = if request.context.is_signed_in() { request.state().await?.address()? } else { None };
@@ -62,8 +61,8 @@ fn void_link(refusal: &Refusal) -> Reply {
 }
 
 #[server(prefix = "/forms", endpoint = "invitation", protocol = HtmlForm)]
-async fn accept_invitation(ticket: Input) -> UiResult {
-    let (mut request, sign_in) = context::<SignIn>()?;
+async fn accept_invitation(sign_in: Service<SignIn>, ticket: Input) -> UiResult {
+    let mut request = request()?;
     if sign_in.is_own_invitation(&request.context, ticket.text()) {
         return Ok(Reply::redirect(Page::ACCOUNT));
     }

@@ -10,15 +10,15 @@ use postern_web::ui::{error_reply, session_control};
 use crate::service::Accounts;
 
 pub fn routes() -> Routes {
-    Routes::new().form_with::<ChooseLanguage>(SessionPolicy::Optional, None, &[])
+    Routes::new().form(None, Guard::OPTIONAL_SESSION, form!(ChooseLanguage))
 }
 
 /// Stores the language in a cookie and, if the browser is signed in, in the account. Then returns to `page`.
 #[server(prefix = "/forms", endpoint = "language", protocol = HtmlForm)]
-async fn choose_language(language: String, page: String) -> UiResult {
-    let accounts = expect_context::<Accounts>();
+async fn choose_language(accounts: Service<Accounts>, language: Input, page: Input) -> UiResult {
     let site = site();
-    let language = language.parse().map_err(|_| UiError::BadRequest)?;
+    let language = language.text().parse().map_err(|_| UiError::BadRequest)?;
+    let page = page.optional().ok_or(UiError::BadRequest)?;
     // Set the cookie even if the account update is rejected because the session has ended.
     if let Some(context) = session_control().await?.context()
         && context.is_signed_in()
@@ -27,5 +27,5 @@ async fn choose_language(language: String, page: String) -> UiResult {
         return Ok(error_reply(&error, &site, "/"));
     }
     let cookie = browser::language_cookie(language, site.is_https());
-    Ok(Reply::redirect_to(if is_local(&page) { &page } else { "/" }).header(SET_COOKIE, cookie.to_string()))
+    Ok(Reply::redirect_to(if is_local(page) { page } else { "/" }).header(SET_COOKIE, cookie.to_string()))
 }

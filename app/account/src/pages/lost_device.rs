@@ -8,6 +8,7 @@ use postern_core::assurance::OwnerAction;
 use postern_core::factor::{hotp, recovery_codes, security_key};
 use postern_core::model::{FactorKind, FactorLevel, Refusal, Timestamp};
 use postern_identity::i18n::support_contact;
+use postern_sso::gate::Gate;
 use postern_sso::oidc::Device;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
@@ -19,8 +20,8 @@ use crate::service::Accounts;
 
 const PAGE: Page = Page::LOST_DEVICE;
 
-pub fn routes() -> GuardedRoutes {
-    Routes::new().sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page).require_enrolment()
+pub fn routes() -> Routes {
+    Routes::new().page(PageRoute::from(PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE.require_enrolment(), load_page)
 }
 
 /// The view model of the page.
@@ -44,8 +45,8 @@ pub struct LostDevice {
     pub return_address: Option<ReturnAddress>,
 }
 
-async fn load_page() -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
+async fn load_page(accounts: Accounts, gate: Gate) -> UiResult {
+    let request = request()?;
     let state = request.state().await?;
     let account = state.require_account()?;
     let kinds = assurance::kinds_with_level(state.user(), FactorLevel::Code);
@@ -78,7 +79,7 @@ async fn load_page() -> UiResult {
         new_key_needs_approval: !has_fresh_key
             && accounts.policy.new_key_needs_approval(state.session.user, state.user(), state.now),
         devices,
-        app_passwords: list_app_passwords(&account.app_passwords),
+        app_passwords: list_app_passwords(&gate, &account.app_passwords),
         support: request.app.support.clone(),
         flash: request.flash(PAGE).await?,
         next: next.as_ref().map_or(Page::SECURITY, Destination::page),

@@ -13,14 +13,12 @@ use crate::service::Accounts;
 
 const PAGE: Page = Page::PROFILE;
 
-pub fn routes() -> GuardedRoutes {
+pub fn routes() -> Routes {
     Routes::new()
-        .account_page(PAGE, load_page)
-        .form::<SetName>(PAGE, &[field!(SetName.display_name)])
-        .with_summary(summarize_set_name)
+        .page(PAGE, Guard::START_WITHOUT_COOKIE.require_enrolment(), load_page)
+        .form(PAGE, Guard::SESSION, form!(SetName, echo = [display_name]).summary(summarize_set_name))
         // It has no summary: a download that followed a step-up would leave the browser on that page.
-        .form::<ExportData>(PAGE, &[])
-        .require_enrolment()
+        .form(PAGE, Guard::SESSION, form!(ExportData))
 }
 
 /// The view model of the page.
@@ -42,8 +40,8 @@ pub struct FromDirectory {
     pub proposed_address: Option<String>,
 }
 
-async fn load_page() -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
+async fn load_page(accounts: Accounts) -> UiResult {
+    let request = request()?;
     let state = request.state().await?;
     let account = state.require_account()?;
 
@@ -67,9 +65,8 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/name", protocol = HtmlForm)]
-async fn set_name(display_name: Input) -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
-    accounts.set_display_name(&request.context, display_name.text()).await?;
+async fn set_name(accounts: Service<Accounts>, display_name: Input) -> UiResult {
+    accounts.set_display_name(&request()?.context, display_name.text()).await?;
     Ok(AccountOutcome::NameChanged.redirect())
 }
 
@@ -79,9 +76,8 @@ async fn summarize_set_name(form: SetName) -> UiResult<ActionSummary> {
 }
 
 #[server(prefix = "/forms", endpoint = "account/export", protocol = HtmlForm)]
-pub async fn export_data() -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
-    Ok(Reply::file("postern-account.json", &accounts.export(&request.context).await?))
+pub async fn export_data(accounts: Service<Accounts>) -> UiResult {
+    Ok(Reply::file("postern-account.json", &accounts.export(&request()?.context).await?))
 }
 
 #[component]

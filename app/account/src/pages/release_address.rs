@@ -9,12 +9,12 @@ use crate::service::Accounts;
 
 const PAGE: Page = paths::RELEASE_ADDRESS;
 
-pub fn routes() -> GuardedRoutes {
-    Routes::new()
-        .account_page(PAGE, load_page)
-        .form::<ReleaseAddress>(PAGE, &[field!(ReleaseAddress.address)])
-        .with_summary(summarize_release_address)
-        .require_enrolment()
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, Guard::START_WITHOUT_COOKIE.require_enrolment(), load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(ReleaseAddress, echo = [address]).summary(summarize_release_address),
+    )
 }
 
 async fn load_page() -> UiResult {
@@ -27,9 +27,8 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/release-address", protocol = HtmlForm)]
-async fn release_address(address: Input) -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
-    accounts.release_former_address(&request.context, address.required()?).await?;
+async fn release_address(accounts: Service<Accounts>, address: Input) -> UiResult {
+    accounts.release_former_address(&request()?.context, address.required()?).await?;
     Ok(AccountOutcome::AddressReleased.redirect())
 }
 

@@ -15,10 +15,11 @@ const PAGE: Page = Page::REMOVE_FACTOR;
 
 pub fn routes() -> Routes {
     // Errors are shown on the security page, because the factor may no longer exist.
-    Routes::new()
-        .account_page(PAGE, load_page)
-        .form::<RemoveFactor>(Page::SECURITY, &[field!(RemoveFactor.factor)])
-        .with_summary(summarize)
+    Routes::new().page(PAGE, Guard::START_WITHOUT_COOKIE, load_page).form(
+        Page::SECURITY,
+        Guard::SESSION,
+        form!(RemoveFactor, echo = [factor]).summary(summarize),
+    )
 }
 
 async fn load_page() -> UiResult {
@@ -52,8 +53,8 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/remove", protocol = HtmlForm)]
-async fn remove_factor(factor: Input) -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
+async fn remove_factor(accounts: Service<Accounts>, factor: Input) -> UiResult {
+    let request = request()?;
     let state = request.account_state().await?;
     let record = factor.text().parse().ok().and_then(|id| find_removable(&state, id)).ok_or(Refusal::NotEnrolled)?;
     let removed = accounts.factor_editor.remove_factor(&request.context, record.id).await;

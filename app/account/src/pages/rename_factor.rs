@@ -11,10 +11,11 @@ use crate::service::Accounts;
 const PAGE: Page = paths::RENAME_FACTOR;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .account_page(PAGE, load_page)
-        .form::<Rename>(PAGE, &fields!(Rename { factor, name }))
-        .with_summary(summarize_rename)
+    Routes::new().page(PAGE, Guard::START_WITHOUT_COOKIE, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(Rename, echo = [factor, name]).summary(summarize_rename),
+    )
 }
 
 async fn load_page() -> UiResult {
@@ -35,8 +36,8 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/rename", protocol = HtmlForm)]
-async fn rename(factor: Input, name: Input) -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
+async fn rename(accounts: Service<Accounts>, factor: Input, name: Input) -> UiResult {
+    let request = request()?;
     let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
     accounts.factor_editor.rename_factor(&request.context, id, name.text()).await?;
     Ok(AccountOutcome::FactorRenamed.redirect())

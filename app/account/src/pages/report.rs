@@ -20,9 +20,9 @@ const RESULT_SESSION_KEY: &str = "/not-me/report";
 
 pub fn routes(reports: Reports, notes: Notes) -> Routes {
     Routes::new()
-        .page_with(SessionPolicy::StartOrTransient, PAGE, load_page)
-        .form_with::<RestoreAddress>(SessionPolicy::Start, PAGE, &[])
-        .form_with::<Report>(SessionPolicy::StartOrTransient, PAGE, &[])
+        .page(PAGE, Guard::START_OR_TRANSIENT, load_page)
+        .form(PAGE, Guard::START, form!(RestoreAddress))
+        .form(PAGE, Guard::START_OR_TRANSIENT, form!(Report))
         .provide(reports)
         .provide(notes)
 }
@@ -34,8 +34,8 @@ pub enum Stage {
     Expired,
 }
 
-async fn load_page() -> UiResult {
-    let (request, reports) = context::<Reports>()?;
+async fn load_page(reports: Reports, notes: Notes) -> UiResult {
+    let request = request()?;
     let stage_for_error =
         |refusal: &Refusal| if *refusal == Refusal::LinkUsed { Stage::AlreadyReported } else { Stage::Expired };
     let (ticket, stage) = if let Some(ticket) = query("ticket") {
@@ -46,15 +46,15 @@ async fn load_page() -> UiResult {
     } else if let Some(refusal) = request.flash(PAGE).await?.refusal() {
         (String::new(), stage_for_error(refusal))
     } else {
-        let result = expect_context::<Notes>().get(&request.context, RESULT_SESSION_KEY).await?;
+        let result = notes.get(&request.context, RESULT_SESSION_KEY).await?;
         result.map_or((String::new(), Stage::Expired), |(ticket, effects)| (ticket, Stage::Done(effects)))
     };
 
-    render(ticket, stage).await
+    render(&reports, ticket, stage).await
 }
 
-async fn render(ticket: String, stage: Stage) -> UiResult {
-    let (request, reports) = context::<Reports>()?;
+async fn render(reports: &Reports, ticket: String, stage: Stage) -> UiResult {
+    let request = request()?;
     let restore = if ticket.is_empty() || matches!(stage, Stage::Expired) {
         None
     } else {
@@ -69,28 +69,30 @@ async fn render(ticket: String, stage: Stage) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "not-me", protocol = HtmlForm)]
-async fn report(ticket: Input) -> UiResult {
-    let (mut request, reports) = context::<Reports>()?;
+async fn report(reports: Service<Reports>, notes: Service<Notes>, ticket: Input) -> UiResult {
+    let mut request = request()?;
     let effects = reports.report(&request.context, ticket.text()).await?;
 
     // The session may be transient, or the report may have revoked it.
     if request.control.context().is_none() || reports.sessions.load_state(&request.context).await.is_err() {
         request = match request.replace_with_visitor_session().await {
             // Without a session, the result would not survive a redirect.
-            Err(UseCaseError::Refused(_)) => return render(ticket.text().to_owned(), Stage::Done(effects)).await,
+            Err(UseCaseError::Refused(_)) => {
+                return render(&reports, ticket.text().to_owned(), Stage::Done(effects)).await;
+            }
             replaced => replaced?,
         };
     }
 
     let result = (ticket.text(), effects);
-    metrics::best_effort("report", expect_context::<Notes>().put(&request.context, RESULT_SESSION_KEY, &result).await);
+    metrics::best_effort("report", notes.put(&request.context, RESULT_SESSION_KEY, &result).await);
     Ok(Reply::redirect(PAGE))
 }
 
 /// Restores the previous email address, or redirects to sign-in if a factor must be verified first.
 #[server(prefix = "/forms", endpoint = "not-me/restore", protocol = HtmlForm)]
-async fn restore_address(ticket: Input) -> UiResult {
-    let (request, reports) = context::<Reports>()?;
+async fn restore_address(reports: Service<Reports>, ticket: Input) -> UiResult {
+    let request = request()?;
     reports.address_restore_requirement(&request.context, ticket.text()).await?.ok_or(Refusal::LinkExpired)?;
     let request = request.start_over().await?;
     match reports.begin_address_restore(&request.context, ticket.text()).await? {

@@ -6,7 +6,7 @@
 use postern_core::engine::UseCaseError;
 use postern_core::factor::email_code::{self, Purpose};
 use postern_core::factor::security_key;
-use postern_core::model::{FactorId, Refusal, Timestamp};
+use postern_core::model::{FactorId, FactorKind, Refusal, Timestamp};
 use postern_core::rules::{Availability, SESSION_LIFETIME};
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::Choice;
@@ -29,14 +29,15 @@ const SCOPE: &str = "account/keep";
 /// Returns the page that saves a visitor's factors to a new account.
 pub fn routes(accounts: Accounts, sign_in: SignIn, notes: Notes, factors: &FactorCatalog) -> Routes {
     let kinds = factors.by_recommendation().filter(|factor| factor.page().is_some());
-    let proofs = kinds.map(|it| Routes::new().form_at::<ConfirmFactor>(it.kind(), PAGE, &[]).provide(it.kind()));
+    let proofs =
+        kinds.map(|it| Routes::new().form(PAGE, Guard::SESSION, form!(ConfirmFactor).at(it.kind())).provide(it.kind()));
 
     Routes::new()
-        .account_page(PAGE, load_page)
-        .form::<CreateAccount>(PAGE, &[])
-        .form::<SkipFactor>(PAGE, &[])
+        .page(PAGE, Guard::START_WITHOUT_COOKIE, load_page)
+        .form(PAGE, Guard::SESSION, form!(CreateAccount))
+        .form(PAGE, Guard::SESSION, form!(SkipFactor))
         .merge(proofs.collect())
-        .merge(email::forms(SCOPE, PAGE, CodeForm::ConfirmAddress))
+        .merge(email::forms(SCOPE, PAGE, Guard::SESSION, CodeForm::ConfirmAddress))
         .provide(accounts.email_codes.clone())
         .provide(accounts)
         .provide(sign_in)
@@ -72,7 +73,7 @@ pub(super) struct SaveSession {
     pub now: Timestamp,
 }
 
-async fn load_page() -> UiResult {
+async fn load_page(accounts: Accounts, sign_in: SignIn, notes: Notes) -> UiResult {
     let request = request()?;
     let site = &request.app;
     if request.context.is_signed_in() || site.features().walkthrough != Availability::Everyone {
@@ -85,7 +86,7 @@ async fn load_page() -> UiResult {
     let page = SaveSession {
         address: state.address()?.map(|address| address.to_string()),
         factors,
-        skipped: load_skipped(&request).await?,
+        skipped: load_skipped(&notes, &request).await?,
         has_demo_key: state.enrolled().any(security_key::is_demo_key),
         flash: request.flash(PAGE).await?,
         catalog: catalog(),
@@ -96,16 +97,21 @@ async fn load_page() -> UiResult {
         now: state.now,
     };
 
-    let step = match address_step(&state, &page.flash, email.is_some_and(|email| email.is_fresh)).await? {
+    let step = match address_step(&accounts, &state, &page.flash, email.is_some_and(|email| email.is_fresh)).await? {
         Some(step) => step,
-        None => factor_step(&state, &page).await?,
+        None => factor_step(&sign_in, &state, &page).await?,
     };
     Ok(Reply::page(t!("save-account-heading"), &["countdown.js", "security-key.js"], page.view(step)))
 }
 
 /// Returns `None` once the address is ready for an account. Nobody is asked for proofs that could not lead to one.
-async fn address_step(state: &SessionState, flash: &FlashMessage, is_fresh: bool) -> UiResult<Option<Step>> {
-    let (request, accounts) = context::<Accounts>()?;
+async fn address_step(
+    accounts: &Accounts,
+    state: &SessionState,
+    flash: &FlashMessage,
+    is_fresh: bool,
+) -> UiResult<Option<Step>> {
+    let request = request()?;
     if flash.outcome() == Some(Outcome::AnotherAddress) || flash.echoed(field!(SendCode.address)).is_some() {
         return Ok(Some(Step::Address));
     }
@@ -124,8 +130,8 @@ async fn address_step(state: &SessionState, flash: &FlashMessage, is_fresh: bool
     }
 }
 
-async fn factor_step(state: &SessionState, page: &SaveSession) -> UiResult<Step> {
-    let (request, sign_in) = context::<SignIn>()?;
+async fn factor_step(sign_in: &SignIn, state: &SessionState, page: &SaveSession) -> UiResult<Step> {
+    let request = request()?;
     let Some(factor) = page.unproved().next() else { return Ok(Step::Selection) };
 
     let kind = factor.record.kind.clone();
@@ -133,43 +139,47 @@ async fn factor_step(state: &SessionState, page: &SaveSession) -> UiResult<Step>
     Ok(Step::Proof(Box::new(factor.clone()), choice.ok_or(Refusal::NotEnrolled)?))
 }
 
-async fn load_skipped(request: &RequestContext) -> UiResult<Vec<FactorId>> {
-    Ok(expect_context::<Notes>().get(&request.context, PAGE).await?.unwrap_or_default())
+async fn load_skipped(notes: &Notes, request: &RequestContext) -> UiResult<Vec<FactorId>> {
+    Ok(notes.get(&request.context, PAGE).await?.unwrap_or_default())
 }
 
-async fn save_skipped(request: &RequestContext, skipped: &[FactorId]) -> UiResult<()> {
+async fn save_skipped(notes: &Notes, request: &RequestContext, skipped: &[FactorId]) -> UiResult<()> {
     let state = request.state().await?;
     let enrolled: Vec<_> = state.enrolled().map(|factor| factor.id).filter(|id| skipped.contains(id)).collect();
-    Ok(expect_context::<Notes>().put_with_ttl(&request.context, PAGE, &enrolled, SESSION_LIFETIME).await?)
+    Ok(notes.put_with_ttl(&request.context, PAGE, &enrolled, SESSION_LIFETIME).await?)
 }
 
 #[server(prefix = "/forms", endpoint = "account/keep/{kind}", protocol = HtmlForm)]
-async fn confirm_factor(code: Input, answer: Input) -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
-    sign_in.step_up(&request.context, &read_challenge_response(&code, &answer)?).await?;
+async fn confirm_factor(sign_in: Service<SignIn>, kind: Service<FactorKind>, code: Input, answer: Input) -> UiResult {
+    sign_in.step_up(&request()?.context, &read_challenge_response(&kind, &code, &answer)?).await?;
     Ok(Reply::redirect(PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "account/keep/skip", protocol = HtmlForm)]
-async fn skip_factor(factor: Input) -> UiResult {
+async fn skip_factor(notes: Service<Notes>, factor: Input) -> UiResult {
     let request = request()?;
-    let mut skipped = load_skipped(&request).await?;
+    let mut skipped = load_skipped(&notes, &request).await?;
     skipped.extend(factor.text().parse::<FactorId>());
-    save_skipped(&request, &skipped).await?;
+    save_skipped(&notes, &request, &skipped).await?;
     Ok(Reply::redirect(PAGE))
 }
 
 /// `shown` names every checkbox, because a browser sends only the ticked ones.
 #[server(prefix = "/forms", endpoint = "account/keep", protocol = HtmlForm)]
-async fn create_account(#[server(default)] keep: Vec<String>, #[server(default)] shown: Vec<String>) -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
+async fn create_account(
+    notes: Service<Notes>,
+    accounts: Service<Accounts>,
+    #[server(default)] keep: Vec<String>,
+    #[server(default)] shown: Vec<String>,
+) -> UiResult {
+    let request = request()?;
     let selected = parse_ids(&keep)?;
     let mut skipped = parse_ids(&shown)?;
     skipped.retain(|id| !selected.contains(id));
 
     let created = accounts.create_from_session(&request.context, &selected, &skipped).await;
     if matches!(created, Err(UseCaseError::Refused(Refusal::NotConfirmed))) {
-        save_skipped(&request, &skipped).await?;
+        save_skipped(&notes, &request, &skipped).await?;
     }
     request.control.sign_in(created?).await?;
     Ok(Reply::done(Outcome::AccountCreated, Page::ACCOUNT))

@@ -13,7 +13,7 @@ use postern_web::session::Notes;
 use postern_web::ui::prelude::*;
 
 use super::shared::{
-    BackToKeys, CredentialFields, KeyOutcome, SCRIPTS, credential_inputs, key_name, owner_context, refusal_note,
+    BackToKeys, CredentialFields, KeyOutcome, SCRIPTS, credential_inputs, current_owner, key_name, refusal_note,
     summarize,
 };
 use crate::error::{MfaApiRefusal, UseCaseError};
@@ -30,13 +30,12 @@ const FORM_SCOPE: &str = "clients/disable";
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, load_page)
-        .merge(code_forms(FORM_SCOPE, PAGE, CodeForm::DisableApiKey))
-        .form::<Disable>(PAGE, &[field!(Disable.client)])
-        .with_summary(summarize_disable)
-        .form::<SendCode>(PAGE, &[field!(SendCode.client)])
-        .page(paths::DISABLE_BY_SECRET, load_disable_by_secret_page)
-        .form::<DisableBySecret>(paths::DISABLE_BY_SECRET, &[field!(DisableBySecret.key)])
+        .page(PAGE, Guard::START, load_page)
+        .merge(code_forms(FORM_SCOPE, PAGE, Guard::SESSION, CodeForm::DisableApiKey))
+        .form(PAGE, Guard::SESSION, form!(Disable, echo = [client]).summary(summarize_disable))
+        .form(PAGE, Guard::SESSION, form!(SendCode, echo = [client]))
+        .page(paths::DISABLE_BY_SECRET, Guard::START, load_disable_by_secret_page)
+        .form(paths::DISABLE_BY_SECRET, Guard::SESSION, form!(DisableBySecret, echo = [key]))
 }
 
 pub enum Step {
@@ -50,9 +49,8 @@ fn notes(mfa_api: &MfaApi) -> Notes {
     Notes::new(Arc::clone(&mfa_api.backend))
 }
 
-async fn load_page() -> UiResult {
-    let (request, mfa_api) = context::<MfaApi>()?;
-    let codes = expect_context::<EmailCodes>();
+async fn load_page(mfa_api: MfaApi, codes: EmailCodes) -> UiResult {
+    let request = request()?;
     let context = &request.context;
     let state = request.state().await?;
     let flash = request.flash(PAGE).await?;
@@ -82,8 +80,8 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "clients/disable", protocol = HtmlForm)]
-async fn disable(client: Input) -> UiResult {
-    let (request, mfa_api) = context::<MfaApi>()?;
+async fn disable(mfa_api: Service<MfaApi>, client: Input) -> UiResult {
+    let request = request()?;
     match mfa_api.disable_owned(&request.context, client.text()).await {
         Err(UseCaseError::Refused(MfaApiRefusal::UnknownApiKey)) => return Ok(KeyOutcome::NotFound.reply()),
         disabled => disabled?,
@@ -93,15 +91,16 @@ async fn disable(client: Input) -> UiResult {
 }
 
 async fn summarize_disable(form: Disable) -> UiResult<ActionSummary> {
-    Ok(summarize(t!("step-up-action-disable-key"), &form.client).await?.destructive())
+    Ok(summarize(&form.mfa_api, t!("step-up-action-disable-key"), &form.client).await?.destructive())
 }
 
 #[server(prefix = "/forms", endpoint = "clients/disable/send", protocol = HtmlForm)]
-async fn send_code(client: Input) -> UiResult {
-    let (request, mfa_api, owner) = owner_context().await?;
+async fn send_code(mfa_api: Service<MfaApi>, codes: Service<EmailCodes>, client: Input) -> UiResult {
+    let request = request()?;
+    let owner = current_owner(&mfa_api).await?;
     let id: ApiKeyId = client.text().parse().map_err(|_| MfaApiRefusal::UnknownApiKey)?;
     notes(&mfa_api).put(&request.context, SELECTED_API_KEY, &id).await?;
-    expect_context::<EmailCodes>().send(&request.context, CodeForm::DisableApiKey, &owner.to_string()).await?;
+    codes.send(&request.context, CodeForm::DisableApiKey, &owner.to_string()).await?;
     Ok(Reply::redirect(PAGE))
 }
 
@@ -174,9 +173,8 @@ async fn load_disable_by_secret_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "clients/disable-by-secret", protocol = HtmlForm)]
-async fn disable_by_secret(key: Input, secret: Input) -> UiResult {
-    let (request, mfa_api) = context::<MfaApi>()?;
-    mfa_api.disable_by_secret(request.context.network, key.required()?, secret.required()?).await?;
+async fn disable_by_secret(mfa_api: Service<MfaApi>, key: Input, secret: Input) -> UiResult {
+    mfa_api.disable_by_secret(request()?.context.network, key.required()?, secret.required()?).await?;
     Ok(KeyOutcome::Disabled.reply())
 }
 

@@ -13,7 +13,7 @@ use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
 use super::row::KeyRow;
 use super::secret::{Activate, Create};
 use super::shared::{
-    CredentialFields, KeyOutcome, SCRIPTS, has_invalid_fields, owner_context, reference_link, refusal_note,
+    CredentialFields, KeyOutcome, SCRIPTS, current_owner, has_invalid_fields, own_keys, reference_link, refusal_note,
 };
 use crate::paths;
 use crate::service::{MfaApi, OwnedApiKey};
@@ -23,12 +23,11 @@ const PAGE: Page = Page::API_KEYS;
 /// Path prefix, under `/forms`, for this page's email verification forms.
 const FORM_SCOPE: &str = "clients";
 
-pub fn routes() -> GuardedRoutes {
+pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, load_page)
-        .merge(email::forms(FORM_SCOPE, PAGE, CodeForm::ApiKeys))
-        .form::<RequestKey>(PAGE, &[])
-        .require_enrolment()
+        .page(PAGE, own_keys(Guard::START.require_enrolment()), load_page)
+        .merge(email::forms(FORM_SCOPE, PAGE, own_keys(Guard::SESSION), CodeForm::ApiKeys))
+        .form(PAGE, own_keys(Guard::SESSION), form!(RequestKey))
 }
 
 pub enum Stage {
@@ -50,9 +49,8 @@ pub struct KeyList {
     pub needs_gateway: bool,
 }
 
-async fn load_page() -> UiResult {
-    let (request, mfa_api) = context::<MfaApi>()?;
-    let codes = expect_context::<EmailCodes>();
+async fn load_page(mfa_api: MfaApi, codes: EmailCodes) -> UiResult {
+    let request = request()?;
     let state = request.state().await?;
     if state.account().is_some() && !state.user().has_proved_address() {
         let form = RefusedForm::for_page(PAGE, Vec::new());
@@ -91,8 +89,9 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "clients/ask", protocol = HtmlForm)]
-async fn request_key() -> UiResult {
-    let (request, mfa_api, owner) = owner_context().await?;
+async fn request_key(mfa_api: Service<MfaApi>) -> UiResult {
+    let request = request()?;
+    let owner = current_owner(&mfa_api).await?;
     mfa_api.check_gateway_key("")?;
     mfa_api.request_key(request.context.network, &owner.to_string(), Some(&request.context.session)).await?;
     Ok(KeyOutcome::Sent.reply().with("to", owner.masked()))

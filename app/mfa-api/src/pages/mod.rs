@@ -9,12 +9,8 @@ pub mod samples;
 mod secret;
 mod shared;
 
-use postern_core::rules::Availability;
 use postern_web::ui::Routes;
-use postern_web::ui::path::Page;
 
-pub fn routes(availability: Availability) -> Routes {
-    let own_keys =
-        secret::routes().merge(row::routes()).merge_guarded(keys::routes()).restrict(availability, Page::API_KEYS);
-    disable::routes().merge(rotate::routes()).merge_guarded(own_keys)
+pub fn routes() -> Routes {
+    Routes::from_iter([keys::routes(), secret::routes(), row::routes(), disable::routes(), rotate::routes()])
 }

@@ -12,11 +12,15 @@ use crate::service::{ApiCredentials, MfaApi};
 const PAGE: Page = paths::ROTATE_API_KEY;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, load_page).form::<Rotate>(PAGE, &[field!(Rotate.old_key), field!(Rotate.new_key)])
+    Routes::new().page(PAGE, Guard::START, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(Rotate, echo = [old_key, new_key]),
+    )
 }
 
-async fn load_page() -> UiResult {
-    let (request, mfa_api) = context::<MfaApi>()?;
+async fn load_page(mfa_api: MfaApi) -> UiResult {
+    let request = request()?;
     let mut flash = request.flash(PAGE).await?;
 
     // The owner's list links here with the id of the old key, which keeps the key itself out of URLs.
@@ -32,8 +36,14 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "clients/rotate", protocol = HtmlForm)]
-async fn rotate(old_key: Input, old_secret: Input, new_key: Input, new_secret: Input) -> UiResult {
-    let (request, mfa_api) = context::<MfaApi>()?;
+async fn rotate(
+    mfa_api: Service<MfaApi>,
+    old_key: Input,
+    old_secret: Input,
+    new_key: Input,
+    new_secret: Input,
+) -> UiResult {
+    let request = request()?;
     let old = ApiCredentials { key: old_key.required()?, secret: old_secret.required()? };
     let new = ApiCredentials { key: new_key.required()?, secret: new_secret.required()? };
     let rotation = mfa_api.rotate(Initiator::Session(&request.context), old, new).await?;

@@ -6,7 +6,7 @@ use postern_web::ui::Site;
 use postern_web::ui::prelude::*;
 
 use super::secret::Activate;
-use super::shared::{KeyOutcome, abbreviate, key_name, owner_context, summarize};
+use super::shared::{KeyOutcome, abbreviate, current_owner, key_name, own_keys, summarize};
 use crate::error::{MfaApiRefusal, UseCaseError};
 use crate::paths;
 use crate::rotation::is_inherited;
@@ -15,22 +15,25 @@ use crate::service::{MfaApi, OwnedApiKey};
 const PAGE: Page = Page::API_KEYS;
 
 pub fn routes() -> Routes {
-    Routes::new().form::<SetStatus>(PAGE, &[]).form::<Keep>(PAGE, &[field!(Keep.client)]).with_summary(summarize_keep)
+    Routes::new().form(PAGE, own_keys(Guard::SESSION), form!(SetStatus)).form(
+        PAGE,
+        own_keys(Guard::SESSION),
+        form!(Keep, echo = [client]).summary(summarize_keep),
+    )
 }
 
 /// Sets the HTTP status that the API returns for rate-limited or malformed one-time codes.
 #[server(prefix = "/forms", endpoint = "clients/options", protocol = HtmlForm)]
-async fn set_status(client: Input, status: Input) -> UiResult {
-    let (_, mfa_api, owner) = owner_context().await?;
+async fn set_status(mfa_api: Service<MfaApi>, client: Input, status: Input) -> UiResult {
+    let owner = current_owner(&mfa_api).await?;
     let api_key = mfa_api.ownership.find_owned(&owner, client.text()).await?;
     mfa_api.change_options(&api_key.key, |options| options.refuses_with_401 = status.text() == "401").await?;
     Ok(Reply::redirect(PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "clients/keep", protocol = HtmlForm)]
-async fn keep(client: Input) -> UiResult {
-    let (request, mfa_api) = context::<MfaApi>()?;
-    match mfa_api.keep_owned(&request.context, client.text()).await {
+async fn keep(mfa_api: Service<MfaApi>, client: Input) -> UiResult {
+    match mfa_api.keep_owned(&request()?.context, client.text()).await {
         Err(UseCaseError::Refused(MfaApiRefusal::UnknownApiKey)) => return Ok(KeyOutcome::NotFound.reply()),
         kept => kept?,
     }
@@ -38,7 +41,7 @@ async fn keep(client: Input) -> UiResult {
 }
 
 async fn summarize_keep(form: Keep) -> UiResult<ActionSummary> {
-    summarize(t!("step-up-action-keep-api-key"), &form.client).await
+    summarize(&form.mfa_api, t!("step-up-action-keep-api-key"), &form.client).await
 }
 
 /// The row is open if the key needs its owner's attention. `account` is the one that is signed in.

@@ -6,24 +6,21 @@ use postern_web::reference::FirstCalls;
 use postern_web::session::DemoToken;
 use postern_web::ui::prelude::*;
 
-use super::shared::{KeyOutcome, abbreviate, owner_context, reference_link};
+use super::shared::{KeyOutcome, abbreviate, current_owner, own_keys, reference_link};
 use crate::error::MfaApiRefusal;
 use crate::issuing::ShownSecret;
 use crate::service::MfaApi;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .form::<Create>(Page::API_KEYS, &[field!(Create.name)])
-        .with_summary(summarize_create)
-        .form::<Activate>(Page::API_KEYS, &[field!(Activate.key)])
-        .with_summary(summarize_activate)
-        .form::<ConfirmSaved>(Page::API_KEYS, &[])
+        .form(Page::API_KEYS, own_keys(Guard::SESSION), form!(Create, echo = [name]).summary(summarize_create))
+        .form(Page::API_KEYS, own_keys(Guard::SESSION), form!(Activate, echo = [key]).summary(summarize_activate))
+        .form(Page::API_KEYS, own_keys(Guard::SESSION), form!(ConfirmSaved))
 }
 
 #[server(prefix = "/forms", endpoint = "clients/create", protocol = HtmlForm)]
-pub async fn create(name: Input) -> UiResult {
-    let (request, mfa_api) = context::<MfaApi>()?;
-    Ok(secret_reply(mfa_api.create_owned(&request.context, name.text()).await?))
+pub async fn create(mfa_api: Service<MfaApi>, name: Input) -> UiResult {
+    Ok(secret_reply(mfa_api.create_owned(&request()?.context, name.text()).await?))
 }
 
 async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
@@ -32,9 +29,8 @@ async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
 }
 
 #[server(prefix = "/forms", endpoint = "clients/activate", protocol = HtmlForm)]
-pub async fn activate(key: Input) -> UiResult {
-    let (request, mfa_api) = context::<MfaApi>()?;
-    Ok(secret_reply(mfa_api.show_owned_secret(&request.context, key.required()?).await?))
+pub async fn activate(mfa_api: Service<MfaApi>, key: Input) -> UiResult {
+    Ok(secret_reply(mfa_api.show_owned_secret(&request()?.context, key.required()?).await?))
 }
 
 async fn summarize_activate(form: Activate) -> UiResult<ActionSummary> {
@@ -44,8 +40,8 @@ async fn summarize_activate(form: Activate) -> UiResult<ActionSummary> {
 }
 
 #[server(prefix = "/forms", endpoint = "clients/saved", protocol = HtmlForm)]
-async fn confirm_saved(key: Input, fingerprint: Input) -> UiResult {
-    let (_, mfa_api, owner) = owner_context().await?;
+async fn confirm_saved(mfa_api: Service<MfaApi>, key: Input, fingerprint: Input) -> UiResult {
+    let owner = current_owner(&mfa_api).await?;
     mfa_api.confirm_saved(&owner, key.required()?, fingerprint.required()?).await?;
     Ok(KeyOutcome::SecretSaved.reply())
 }

@@ -27,11 +27,15 @@ impl KeyOutcome {
     }
 }
 
-/// Like [`context`], but also returns the API key owner's verified email address.
-pub async fn owner_context() -> UiResult<(RequestContext, MfaApi, EmailAddress)> {
-    let (request, mfa_api) = context::<MfaApi>()?;
-    let owner = mfa_api.owner(&*request.state().await?).await?;
-    Ok((request, mfa_api, owner))
+/// Adds the feature's restriction to the guard of a route that manages one's own keys.
+pub fn own_keys(guard: Guard) -> Guard {
+    guard.restrict(|features| features.mfa_api, Page::API_KEYS)
+}
+
+/// Returns the verified address whose keys the session manages.
+pub async fn current_owner(mfa_api: &MfaApi) -> UiResult<EmailAddress> {
+    let state = request()?.state().await?;
+    Ok(mfa_api.owner(&state).await?)
 }
 
 /// Which credential fields a form has. Selects the wording of its error messages.
@@ -116,8 +120,8 @@ pub fn key_name(api_key: &ApiKeyRecord) -> String {
 }
 
 /// Summarises an action on the owner's API key with this `id`. Names need not be unique, so it shows the key too.
-pub async fn summarize(action: String, id: &Input) -> UiResult<ActionSummary> {
-    let (_, mfa_api, owner) = owner_context().await?;
+pub async fn summarize(mfa_api: &MfaApi, action: String, id: &Input) -> UiResult<ActionSummary> {
+    let owner = current_owner(mfa_api).await?;
     let api_key = mfa_api.ownership.find_owned(&owner, id.text()).await?;
 
     let name = api_key.name.as_deref().unwrap_or_default();

@@ -10,7 +10,7 @@ use crate::components::{
     Checkbox, Column, ConsolePage, EmptyState, Fieldset, Form, Panel, Place, Select, Table, Tags, add_link, id_url,
     page_reply, section_link, warning_banner,
 };
-use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
+use crate::{Console, ConsoleRoutes, Frame, done, paths, requested_id};
 
 const LIST: Page = Page::ADMIN_TOKENS;
 const NEW: Page = paths::NEW_ADMIN_TOKEN;
@@ -25,10 +25,8 @@ pub fn routes() -> Routes {
         .console_page(LIST, load_list)
         .console_page(NEW, load_new)
         .console_page(REVOKE, load_revoke)
-        .form::<Create>(NEW, &fields!(Create { name, scope, days }))
-        .with_summary(summarize_create)
-        .form::<Revoke>(LIST, &[field!(Revoke.token)])
-        .with_summary(summarize_revoke)
+        .form(NEW, Guard::SESSION, form!(Create, echo = [name, scope, days]).summary(summarize_create))
+        .form(LIST, Guard::SESSION, form!(Revoke, echo = [token]).summary(summarize_revoke))
 }
 
 async fn load_list(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -59,14 +57,19 @@ async fn own_token(id: &str) -> Result<AdminToken> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-tokens/create", protocol = HtmlForm)]
-async fn create(name: Input, #[server(default)] scope: Vec<String>, days: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn create(
+    console: Service<Console>,
+    name: Input,
+    #[server(default)] scope: Vec<String>,
+    days: Input,
+) -> UiResult {
+    let admin = console.authorize().await?;
     let find = |name: &String| Permission::VARIANTS.iter().copied().find(|permission| permission.scope() == name);
     let scopes: Vec<_> =
         scope.iter().map(find).collect::<Option<_>>().ok_or_else(|| RequestRefusal::invalid("scope"))?;
     let new = NewAdminToken { name: name.text(), scopes: &scopes, days: parse(days.text(), "days")? };
     // Loaded first, so that no error comes between creating the token and showing it.
-    let frame = Frame::load(&admin, NEW).await?;
+    let frame = Frame::load(&console, &admin, NEW).await?;
     let token = admin.admin_tokens().create(new).await?;
     let page = created_view(frame, token.expose().clone());
     Ok(page_reply(t!("console-admin-token-created"), page))
@@ -81,8 +84,8 @@ async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-tokens/revoke", protocol = HtmlForm)]
-async fn revoke(token: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn revoke(console: Service<Console>, token: Input) -> UiResult {
+    let admin = console.authorize().await?;
     admin.admin_tokens().owner()?;
     let token = own_token(token.text()).await?;
     admin.admin_tokens().revoke(token.id).await?;

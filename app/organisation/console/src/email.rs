@@ -1,29 +1,24 @@
 //! What became of a person's last email, and the forms that send a test email.
 
-use std::sync::Arc;
-
-use postern_admin::status_api::Process;
 use postern_admin::{Administration, EmailStatus, LastEmail, parse};
 use postern_core::model::{EmailAddress, EmailKind, Permission, Timestamp};
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 
 use super::components::{Form, Section, Status, time_or_never};
-use crate::{Frame, authorize, describe_chosen_account, done, paths};
+use crate::{Console, Frame, describe_chosen_account, done, paths};
 
 pub fn routes() -> Routes {
     Routes::new()
-        .form::<TestAddress>(paths::SETTINGS, &[field!(TestAddress.address)])
-        .with_summary(summarize_test_address)
-        .form::<TestPerson>(paths::PERSON, &[field!(TestPerson.id)])
-        .with_summary(summarize_test_person)
+        .form(paths::SETTINGS, Guard::SESSION, form!(TestAddress, echo = [address]).summary(summarize_test_address))
+        .form(paths::PERSON, Guard::SESSION, form!(TestPerson, echo = [id]).summary(summarize_test_person))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/settings/test-email", protocol = HtmlForm)]
-async fn test_address(address: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn test_address(console: Service<Console>, address: Input) -> UiResult {
+    let admin = console.authorize().await?;
     admin.caller().require(Permission::SupportAccounts)?;
-    send_test(&admin, &parse(address.text(), "address")?, paths::SETTINGS).await
+    send_test(&console, &admin, &parse(address.text(), "address")?, paths::SETTINGS).await
 }
 
 async fn summarize_test_address(form: TestAddress) -> UiResult<ActionSummary> {
@@ -32,22 +27,21 @@ async fn summarize_test_address(form: TestAddress) -> UiResult<ActionSummary> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/people/test-email", protocol = HtmlForm)]
-async fn test_person(id: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn test_person(console: Service<Console>, id: Input) -> UiResult {
+    let admin = console.authorize().await?;
     admin.caller().require(Permission::SupportAccounts)?;
     let account = admin.inspection().account(&id.text()).await?;
-    let reply = send_test(&admin, &parse(&account.address.address, "address")?, paths::PERSON).await?;
+    let reply = send_test(&console, &admin, &parse(&account.address.address, "address")?, paths::PERSON).await?;
     Ok(reply.for_id(&account.id))
 }
 
 async fn summarize_test_person(form: TestPerson) -> UiResult<ActionSummary> {
-    let account = describe_chosen_account(&form.id).await?;
+    let account = describe_chosen_account(&form.console, &form.id).await?;
     Ok(ActionSummary::new(t!("console-test-email-send")).detail(t!("console-email-address"), account))
 }
 
-async fn send_test(admin: &Administration, to: &EmailAddress, page: Page) -> UiResult {
-    let (request, process) = context::<Arc<dyn Process>>()?;
-    admin.email().send_test(process.mailer(), to, Some(&request.context.session)).await?;
+async fn send_test(console: &Console, admin: &Administration, to: &EmailAddress, page: Page) -> UiResult {
+    admin.email().send_test(console.process.mailer(), to, Some(&request()?.context.session)).await?;
     let address = to.to_string();
     let text =
         if site().demo { t!("console-test-email-in-outbox") } else { t!("console-test-email-sent", address = address) };

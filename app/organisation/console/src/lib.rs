@@ -78,10 +78,17 @@ pub fn routes(admin: &Administration, process: Arc<dyn Process>) -> Routes {
         admin_tokens::routes(),
         guides::routes(),
     ]);
-    routes.provide(authorizer).provide(process)
+    routes.provide(Console { authorizer, process })
 }
 
-/// What every page of the console is rendered with.
+/// The service of the console's pages and forms.
+#[derive(Clone)]
+pub(crate) struct Console {
+    authorizer: Authorizer,
+    process: Arc<dyn Process>,
+}
+
+/// What every page of the console is loaded and rendered with.
 #[derive(Clone)]
 pub(crate) struct Frame {
     pub page: Page,
@@ -95,11 +102,12 @@ pub(crate) struct Frame {
     pub has_directory: bool,
     /// Whether the portal offers the MFA API.
     pub has_mfa_api: bool,
+    pub process: Arc<dyn Process>,
 }
 
 impl Frame {
     /// Returns the frame of a page, without a flash message.
-    async fn load(admin: &Administration, page: Page) -> Result<Self> {
+    async fn load(console: &Console, admin: &Administration, page: Page) -> Result<Self> {
         let request = request()?;
         let permissions =
             Permission::VARIANTS.iter().copied().filter(|permission| admin.caller().has(*permission)).collect();
@@ -121,6 +129,7 @@ impl Frame {
             totals,
             has_directory,
             has_mfa_api,
+            process: Arc::clone(&console.process),
         })
     }
 
@@ -186,22 +195,24 @@ async fn authorize_session(
     Ok(by_role?)
 }
 
-/// Returns the use cases with the permissions of the current request.
-async fn authorize() -> Result<Administration> {
-    let (request, authorizer) = context::<Authorizer>()?;
-    let state = if request.context.is_signed_in() { Some(request.state().await?) } else { None };
-    let mut admin = authorize_session(&authorizer, &request.context, state.as_deref()).await?;
+impl Console {
+    /// Returns the use cases with the permissions of the current request.
+    async fn authorize(&self) -> Result<Administration> {
+        let request = request()?;
+        let state = if request.context.is_signed_in() { Some(request.state().await?) } else { None };
+        let mut admin = authorize_session(&self.authorizer, &request.context, state.as_deref()).await?;
 
-    let Some(parts) = with_context(Parts::clone) else { return Ok(admin) };
-    admin = admin.for_request(&parts);
+        let Some(parts) = with_context(Parts::clone) else { return Ok(admin) };
+        admin = admin.for_request(&parts);
 
-    if let Some(FormBody(body)) = with_context(FormBody::clone) {
-        admin = admin.with_parameters(url::form_urlencoded::parse(&body));
+        if let Some(FormBody(body)) = with_context(FormBody::clone) {
+            admin = admin.with_parameters(url::form_urlencoded::parse(&body));
+        }
+        if let Some(StepUpFactor(factor)) = use_context() {
+            admin = admin.with_assertion(factor);
+        }
+        Ok(admin)
     }
-    if let Some(StepUpFactor(factor)) = use_context() {
-        admin = admin.with_assertion(factor);
-    }
-    Ok(admin)
 }
 
 trait ConsoleRoutes {
@@ -216,7 +227,7 @@ impl ConsoleRoutes for Routes {
     where
         F: Future<Output = Result<Reply>> + Send + 'static,
     {
-        self.page(page, move || load(page, loader))
+        self.page(page, Guard::START, move |console: Console| load(console, page, loader))
     }
 }
 
@@ -225,23 +236,24 @@ impl ConsoleRoutes for Routes {
 /// A page with a form calls `Admin::require` first, so that a step-up comes before the form is filled in, and
 /// returns to the same URL.
 fn load<'a, F: Future<Output = Result<Reply>> + Send + 'a>(
+    console: Console,
     page: Page,
     load: impl FnOnce(Administration, Frame) -> F + Send + 'a,
 ) -> BoxFuture<'a, UiResult> {
-    load_with(page, Box::new(|admin, frame| load(admin, frame).boxed())).boxed()
+    load_with(console, page, Box::new(|admin, frame| load(admin, frame).boxed())).boxed()
 }
 
 /// The part of a page that differs. It is boxed, so that the binary has the rest once rather than for each page.
 type Loader<'a> = Box<dyn FnOnce(Administration, Frame) -> BoxFuture<'a, Result<Reply>> + Send + 'a>;
 
-async fn load_with(page: Page, load: Loader<'_>) -> UiResult {
+async fn load_with(console: Console, page: Page, load: Loader<'_>) -> UiResult {
     let request = request()?;
     let site = site();
     let reply = async {
-        let admin = authorize().await?;
+        let admin = console.authorize().await?;
         let flash = request.flash(page).await?;
         let flash = if is_about_another_object(&flash) { FlashMessage::default() } else { flash };
-        let frame = Frame { flash, ..Frame::load(&admin, page).await? };
+        let frame = Frame { flash, ..Frame::load(&console, &admin, page).await? };
         match load(admin, frame.clone()).await {
             Err(AdminError::Refused(refusal)) if !refusal.is_step_up() => Ok(no_access::refusal_reply(frame, &refusal)),
             reply => reply,
@@ -297,7 +309,7 @@ fn describe_account(account: &AccountView) -> String {
 }
 
 /// Like [`describe_account`], for the account that a field of a form names.
-async fn describe_chosen_account(field: &Input) -> UiResult<String> {
-    let account = authorize().await?.inspection().account(&field.text()).await?;
+async fn describe_chosen_account(console: &Console, field: &Input) -> UiResult<String> {
+    let account = console.authorize().await?.inspection().account(&field.text()).await?;
     Ok(describe_account(&account))
 }

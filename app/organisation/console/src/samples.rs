@@ -1,8 +1,10 @@
 //! The console's pages with fixture data.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use postern_admin::checks::{Check, CheckReport, Severity};
+use postern_admin::status_api::HealthyProcess;
 use postern_admin::{AccountSummary, ApiKeyStatus, ApiKeyView, MailStatus};
 use postern_core::model::{
     AdminToken, AdminTokenValue, AppPasswordValue, DisplayAddress, EmailAddress, Permission, Role,
@@ -32,6 +34,7 @@ pub fn samples(samples: &mut Samples, factors: &FactorCatalog) {
         role: Some(role),
         totals: Totals { people: 52, groups: 3, applications: 2 },
         has_directory: false,
+        process: Arc::new(HealthyProcess),
         has_mfa_api: page.path().starts_with(paths::API_KEYS.path()),
     };
     applications::samples(samples, &frame);

@@ -1,9 +1,6 @@
 //! `/admin/settings`: the settings in effect, the state of the store and the mail server, and a test email.
 
-use std::sync::Arc;
-
 use itertools::Itertools;
-use postern_admin::status_api::Process;
 use postern_admin::{Administration, MailStatus, Result};
 use postern_core::model::{Permission, Timestamp};
 use postern_core::port::{MailServer, StoreStatus};
@@ -25,7 +22,8 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    let (request, process) = context::<Arc<dyn Process>>()?;
+    let request = request()?;
+    let process = &frame.process;
     let health = Health::load(&admin, process.as_ref()).await?;
     let own_address = if request.context.is_signed_in() { address_of(request.state().await?.user())? } else { None };
     let own_address = own_address.map(|address| address.to_string()).unwrap_or_default();

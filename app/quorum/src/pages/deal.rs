@@ -8,7 +8,9 @@ use postern_web::ui::resume_sign_in;
 use serde::{Deserialize, Serialize};
 
 use super::components::{QrUpload, SiteInfo, script_path};
-use super::form::{Field, FormError, current_requester, parse_lines, parse_names, parse_number, quorum_context};
+use super::form::{
+    Field, FormError, client_network, creator_guard, current_requester, parse_lines, parse_names, parse_number,
+};
 use super::shares::{self, ShareCards, SharesView};
 use crate::deal::{Deal, MAX_NAME_CHARS, parse_label};
 use crate::error::QuorumRefusal;
@@ -17,12 +19,13 @@ use crate::service::Quorum;
 use crate::shared_secret::{SecretError, SharedSecret};
 
 pub fn routes() -> Routes {
-    Routes::new().public_page(paths::SPLIT, load_page).public_form::<SplitSecret>()
+    let guard = creator_guard(paths::SPLIT);
+    Routes::new().page(paths::SPLIT, guard, load_page).form(None, guard, form!(SplitSecret))
 }
 
-async fn load_page() -> UiResult {
+async fn load_page(quorum: Quorum) -> UiResult {
     resume_sign_in().await?;
-    Ok(reply(DealForm::initial(), None, None))
+    Ok(reply(&quorum, DealForm::initial(), None, None))
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -49,24 +52,24 @@ impl DealForm {
 type Preview = (Secret<String>, u64);
 
 #[server(prefix = "/quorum", endpoint = "split", protocol = HtmlForm)]
-async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
+async fn split_secret(quorum: Service<Quorum>, #[server(flatten)] form: DealForm) -> UiResult {
     resume_sign_in().await?;
-    let (quorum, network) = quorum_context().await?;
+    let network = client_network().await?;
 
     if form.check.is_some() {
         return Ok(match form.key.text().parse::<SharedSecret>() {
-            Ok(secret) => reply(form, None, Some(secret.code(site().now()))),
-            Err(error) => reply(form, Some(FormError::new(&error.into(), site().now())), None),
+            Ok(secret) => reply(&quorum, form, None, Some(secret.code(site().now()))),
+            Err(error) => reply(&quorum, form, Some(FormError::new(&error.into(), site().now())), None),
         });
     }
 
     let size = parse_number(&form.size);
     let threshold = parse_number(&form.threshold);
     let Some(names) = parse_names(&form.names, size) else {
-        return Ok(reply(form, Some(FormError::invalid_names()), None));
+        return Ok(reply(&quorum, form, Some(FormError::invalid_names()), None));
     };
     let Some(purpose) = parse_label(form.purpose.text(), MAX_NAME_CHARS) else {
-        return Ok(reply(form, Some(FormError::invalid_purpose()), None));
+        return Ok(reply(&quorum, form, Some(FormError::invalid_purpose()), None));
     };
 
     let secret = form.key.text().to_owned().into();
@@ -74,13 +77,13 @@ async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
     let requester = current_requester().await?;
     Ok(match quorum.deal(network, requester.as_ref(), deal).await {
         Ok(share_set) => SharesView::new(share_set, threshold, names, None).with_purpose(purpose).reply(),
-        Err(error) => reply(form, Some(FormError::from_use_case(error)?), None),
+        Err(error) => reply(&quorum, form, Some(FormError::from_use_case(error)?), None),
     })
 }
 
-fn reply(form: DealForm, error: Option<FormError>, preview: Option<Preview>) -> Reply {
+fn reply(quorum: &Quorum, form: DealForm, error: Option<FormError>, preview: Option<Preview>) -> Reply {
     let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
-    let max_size = expect_context::<Quorum>().max_shares();
+    let max_size = quorum.max_shares();
     let scripts = shares::SCRIPTS.iter().copied().filter_map(script_path).collect::<Vec<_>>().join(" ");
     let page = view! { <DealPage form error preview max_size scripts site=SiteInfo::current() /> };
     Reply::page(t!("quorum-task-split"), &["countdown.js", "quorum.js", "quorum/deal.js"], page).status(status)

@@ -11,7 +11,7 @@ use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::components::{InviteLink, Missing, SiteInfo, custodian_name};
-use super::form::{FormError, parse_lines, parse_number, path_id, quorum_context};
+use super::form::{FormError, client_network, parse_lines, parse_number, path_id};
 use crate::drill::{Drill, DrillCustodian};
 use crate::error::{QuorumRefusal, UseCaseError};
 use crate::service::Quorum;
@@ -21,10 +21,10 @@ const SCRIPTS: &[&str] = &["copy.js", "countdown.js", "quorum/drill.js"];
 
 pub fn routes() -> Routes {
     Routes::new()
-        .public_page(RestartDrill::PATH, load_page)
-        .public_form::<CreateDrill>()
-        .public_form::<RestartDrill>()
-        .public_form::<AnswerDrill>()
+        .page(RestartDrill::PATH, Guard::ANONYMOUS, load_page)
+        .form(None, Guard::ANONYMOUS, form!(CreateDrill))
+        .form(None, Guard::ANONYMOUS, form!(RestartDrill))
+        .form(None, Guard::ANONYMOUS, form!(AnswerDrill))
 }
 
 #[derive(Serialize, Deserialize)]
@@ -36,14 +36,14 @@ fn path(id: DrillId) -> String {
     action::<RestartDrill>(id)
 }
 
-async fn load_page() -> UiResult {
+async fn load_page(quorum: Quorum) -> UiResult {
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownDrill.reply()) };
-    Ok(reply(id, None).await?.clear_public_flash(&path(id)))
+    Ok(reply(&quorum, id, None).await?.clear_public_flash(&path(id)))
 }
 
 #[server(prefix = "/quorum", endpoint = "drills", protocol = HtmlForm)]
-pub async fn create_drill(prefix: Input, threshold: Input, custodians: Input) -> UiResult {
-    let (quorum, network) = quorum_context().await?;
+pub async fn create_drill(quorum: Service<Quorum>, prefix: Input, threshold: Input, custodians: Input) -> UiResult {
+    let network = client_network().await?;
     // Custodians without an account see this form too, on the page with their new shares.
     match extract::<Creator>().await?.check(quorum.backend.settings.features.quorum).await {
         Err(engine::UseCaseError::Refused(Refusal::AccountRequired)) => {
@@ -67,31 +67,31 @@ fn refused(note: NoteView, status: StatusCode) -> Reply {
 }
 
 #[server(prefix = "/quorum", endpoint = "drills/{id}", protocol = HtmlForm)]
-async fn restart_drill() -> UiResult {
-    let (quorum, network) = quorum_context().await?;
+async fn restart_drill(quorum: Service<Quorum>) -> UiResult {
+    let network = client_network().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownDrill.reply()) };
     match quorum.restart_drill(&id, network).await {
         Ok(_) => Ok(Reply::redirect_to(&path(id))),
-        Err(error) => reply(id, Some(error)).await,
+        Err(error) => reply(&quorum, id, Some(error)).await,
     }
 }
 
 #[server(prefix = "/quorum", endpoint = "drills/{id}/answers", protocol = HtmlForm)]
-async fn answer_drill(public_key: Input, signature: Input) -> UiResult {
-    let (quorum, network) = quorum_context().await?;
+async fn answer_drill(quorum: Service<Quorum>, public_key: Input, signature: Input) -> UiResult {
+    let network = client_network().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownDrill.reply()) };
     match quorum.answer_drill(&id, network, public_key.text(), signature.text()).await {
         Ok(_) => Ok(Reply::public_flash(DrillOutcome::Answered, &path(id))),
-        Err(error) => reply(id, Some(error)).await,
+        Err(error) => reply(&quorum, id, Some(error)).await,
     }
 }
 
-async fn reply(id: DrillId, error: Option<UseCaseError>) -> UiResult {
+async fn reply(quorum: &Quorum, id: DrillId, error: Option<UseCaseError>) -> UiResult {
     let (note, status) =
         error.map(FormError::from_use_case).transpose()?.map(|error| (error.note, error.status)).unzip();
     let note = note
         .or(public_flash().map(|DrillOutcome::Answered| NoteView::done(Message::title_only(t!("quorum-drill-done")))));
-    let Some(drill) = none_if_refused(expect_context::<Quorum>().drill(&id).await)? else {
+    let Some(drill) = none_if_refused(quorum.drill(&id).await)? else {
         return Ok(Missing::UnknownDrill.reply());
     };
     let page = view! { <DrillPage id drill note site=SiteInfo::current() /> };

@@ -14,13 +14,16 @@ use postern_web::ui::prelude::*;
 use crate::deal::{MAX_NAME_CHARS, parse_label};
 use crate::error::{QuorumRefusal, UseCaseError};
 use crate::requester::Requester;
-use crate::service::Quorum;
 use crate::share::ShareError;
 use crate::shared_secret::SecretError;
 
-/// Returns the service and the client's network.
-pub async fn quorum_context() -> UiResult<(Quorum, Network)> {
-    Ok((expect_context(), extract::<Extension<Network>>().await?.0))
+/// Returns the guard of a page that creates something, and of its forms. Custodians never need an account.
+pub fn creator_guard(page: Page) -> Guard {
+    Guard::ANONYMOUS.restrict(|features| features.quorum, page)
+}
+
+pub async fn client_network() -> UiResult<Network> {
+    Ok(extract::<Extension<Network>>().await?.0)
 }
 
 /// Returns who is signed in, on a page that creates shares or a session.

@@ -6,7 +6,7 @@ use postern_web::ui::prelude::*;
 use postern_web::ui::resume_sign_in;
 use url::Url;
 
-use super::form::{Field, FormError, current_requester, quorum_context};
+use super::form::{Field, FormError, client_network, creator_guard, current_requester};
 use super::own_requests::{self, OwnRequests};
 use super::session::redirect_to_new_session;
 use super::trial::Trial;
@@ -14,15 +14,24 @@ use crate::paths;
 use crate::service::{Progress, Quorum};
 
 pub fn routes() -> Routes {
-    Routes::new().public_page(Page::QUORUM, || reply(None)).public_form::<OpenRequest>().public_form::<TrySample>()
+    let guard = creator_guard(Page::QUORUM);
+    Routes::new().page(Page::QUORUM, guard, load_page).form(None, guard, form!(OpenRequest)).form(
+        None,
+        guard,
+        form!(TrySample),
+    )
+}
+
+async fn load_page(quorum: Quorum) -> UiResult {
+    reply(&quorum, None).await
 }
 
 /// Posted, because the link admits to a request, and because a share may be pasted here by mistake.
 #[server(prefix = "", endpoint = "quorum", protocol = HtmlForm)]
-async fn open_request(link: Input) -> UiResult {
+async fn open_request(quorum: Service<Quorum>, link: Input) -> UiResult {
     match parse_link(link.text(), &site().origin()) {
         Some(id) => Ok(Reply::redirect_to(&paths::session(id))),
-        None => reply(Some(FormError::invalid_link())).await,
+        None => reply(&quorum, Some(FormError::invalid_link())).await,
     }
 }
 
@@ -33,20 +42,20 @@ fn parse_link(link: &str, origin: &str) -> Option<QuorumId> {
 }
 
 #[server(prefix = "/quorum", endpoint = "sample", protocol = HtmlForm)]
-async fn try_sample() -> UiResult {
-    let (quorum, network) = quorum_context().await?;
+async fn try_sample(quorum: Service<Quorum>) -> UiResult {
+    let network = client_network().await?;
     let requester = current_requester().await?;
 
     let error = match Trial::begin(&quorum, network, requester.as_ref()).await {
         Ok((trial, session)) => return Ok(trial.save(session.id, redirect_to_new_session(&session))),
         Err(error) => FormError::from_use_case(error)?,
     };
-    reply(Some(error)).await
+    reply(&quorum, Some(error)).await
 }
 
-async fn reply(error: Option<FormError>) -> UiResult {
+async fn reply(quorum: &Quorum, error: Option<FormError>) -> UiResult {
     resume_sign_in().await?;
-    let requests = own_requests::load(&expect_context::<Quorum>()).await?;
+    let requests = own_requests::load(quorum).await?;
     let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
     Ok(Reply::page(t!("quorum-title"), &["countdown.js"], view! { <HomePage requests error /> }).status(status))
 }

@@ -17,17 +17,11 @@ mod shares;
 mod trial;
 
 use postern_web::ui::Routes;
-use postern_web::ui::path::Page;
 
-use super::paths;
 use super::service::Quorum;
 
 pub(super) fn routes(quorum: Quorum, streams: events::Streams) -> Routes {
-    let availability = quorum.backend.settings.features.quorum;
-    let pages = request::routes(availability)
-        .merge_guarded(home::routes().restrict(availability, Page::QUORUM))
-        .merge_guarded(deal::routes().restrict(availability, paths::SPLIT))
-        .merge(session::routes())
-        .merge(drill::routes());
+    let pages =
+        Routes::from_iter([home::routes(), request::routes(), deal::routes(), session::routes(), drill::routes()]);
     pages.provide(quorum.clone()).merge(events::routes(quorum, streams))
 }

@@ -2,23 +2,24 @@
 
 use http::StatusCode;
 use postern_core::model::EmailAddress;
-use postern_core::rules::Availability;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::components::{HomeLink, QrUpload, RequestedBy, SiteInfo};
-use super::form::{Field, FormError, current_requester, parse_lines, parse_names, parse_number, quorum_context};
+use super::form::{
+    Field, FormError, client_network, creator_guard, current_requester, parse_lines, parse_names, parse_number,
+};
 use super::session::redirect_to_new_session;
 use crate::paths;
 use crate::requester::Requester;
-use crate::service::{QuorumSessionRequest, RedealRequest};
+use crate::service::{Quorum, QuorumSessionRequest, RedealRequest};
 
-pub fn routes(availability: Availability) -> Routes {
-    let codes = Routes::new().public_page(paths::QUORUM_REQUEST, load_code_request).public_form::<RequestCodes>();
-    let redeal = Routes::new().public_page(paths::REDEAL, load_redeal).public_form::<RequestRedeal>();
+pub fn routes() -> Routes {
     Routes::new()
-        .merge_guarded(codes.restrict(availability, paths::QUORUM_REQUEST))
-        .merge_guarded(redeal.restrict(availability, paths::REDEAL))
+        .page(paths::QUORUM_REQUEST, creator_guard(paths::QUORUM_REQUEST), load_code_request)
+        .form(None, creator_guard(paths::QUORUM_REQUEST), form!(RequestCodes))
+        .page(paths::REDEAL, creator_guard(paths::REDEAL), load_redeal)
+        .form(None, creator_guard(paths::REDEAL), form!(RequestRedeal))
 }
 
 async fn load_code_request() -> UiResult {
@@ -60,8 +61,8 @@ impl RequestForm {
 }
 
 #[server(prefix = "/quorum", endpoint = "ask", protocol = HtmlForm)]
-async fn request_codes(#[server(flatten)] form: RequestForm) -> UiResult {
-    let (quorum, network) = quorum_context().await?;
+async fn request_codes(quorum: Service<Quorum>, #[server(flatten)] form: RequestForm) -> UiResult {
+    let network = client_network().await?;
     let requester = current_requester().await?;
     Ok(match quorum.begin_session(network, form.session(requester.as_ref())).await {
         Ok(session) => redirect_to_new_session(&session),
@@ -70,8 +71,8 @@ async fn request_codes(#[server(flatten)] form: RequestForm) -> UiResult {
 }
 
 #[server(prefix = "/quorum", endpoint = "redeal", protocol = HtmlForm)]
-async fn request_redeal(#[server(flatten)] form: RequestForm) -> UiResult {
-    let (quorum, network) = quorum_context().await?;
+async fn request_redeal(quorum: Service<Quorum>, #[server(flatten)] form: RequestForm) -> UiResult {
+    let network = client_network().await?;
     let requester = current_requester().await?;
     let threshold = parse_number(&form.threshold);
     let recipients = parse_lines(&form.ages);

@@ -11,7 +11,7 @@ use postern_web::ui::resume_sign_in;
 use serde::{Deserialize, Serialize};
 
 use super::components::{InviteLink, Missing, QrUpload, RequestedBy, SiteInfo, custodian_name, group_name};
-use super::form::{FormError, path_id, quorum_context};
+use super::form::{FormError, client_network, path_id};
 use super::own_requests;
 use super::shares::SharesView;
 use super::trial::{Trial, trial_guide};
@@ -27,10 +27,10 @@ const PRIVATE_KEY_COOKIE: &str = "postern-quorum";
 
 pub fn routes() -> Routes {
     Routes::new()
-        .public_page("/quorum/{id}", load_page)
-        .public_form::<SubmitShare>()
-        .public_form::<ReplaceShares>()
-        .public_form::<EndSession>()
+        .page("/quorum/{id}", Guard::ANONYMOUS, load_page)
+        .form(None, Guard::ANONYMOUS, form!(SubmitShare))
+        .form(None, Guard::ANONYMOUS, form!(ReplaceShares))
+        .form(None, Guard::ANONYMOUS, form!(EndSession))
 }
 
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
@@ -60,9 +60,9 @@ pub fn redirect_to_new_session(session: &NewQuorumSession) -> Reply {
     own_requests::remember(session.id, reply)
 }
 
-async fn load_page() -> UiResult {
+async fn load_page(quorum: Quorum) -> UiResult {
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
-    let (viewer, error) = identify_viewer(id).await?;
+    let (viewer, error) = identify_viewer(&quorum, id).await?;
     let outcome = public_flash();
     let is_custodian = matches!(viewer, Viewer::Custodian(_));
     let note = error.or(match outcome.filter(|_| is_custodian) {
@@ -71,7 +71,7 @@ async fn load_page() -> UiResult {
         Some(SessionOutcome::Ended) | None => None,
     });
 
-    let reply = match expect_context::<Quorum>().progress(&id).await {
+    let reply = match quorum.progress(&id).await {
         // Everybody with the link sees the new shares. Only their custodians can decrypt them.
         Ok(Progress {
             redeal: Some(Redeal { threshold, custodians, new_shares: Some(share_set) }),
@@ -93,9 +93,9 @@ async fn load_page() -> UiResult {
 }
 
 /// Determines the viewer's role from the private key cookie, plus any error to display. Decrypts pending shares.
-async fn identify_viewer(id: QuorumId) -> UiResult<(Viewer, Option<NoteView>)> {
+async fn identify_viewer(quorum: &Quorum, id: QuorumId) -> UiResult<(Viewer, Option<NoteView>)> {
     let Some(key) = private_key() else { return Ok((Viewer::Custodian(Input::default()), None)) };
-    let (quorum, network) = quorum_context().await?;
+    let network = client_network().await?;
 
     let mut viewer = quorum.code(&id, network, key.expose()).await.map(Viewer::RequesterWithCode);
     let is_redeal = matches!(viewer, Err(UseCaseError::Refused(QuorumRefusal::ReplacesShares)));
@@ -119,8 +119,8 @@ async fn identify_viewer(id: QuorumId) -> UiResult<(Viewer, Option<NoteView>)> {
 }
 
 #[server(prefix = "/quorum", endpoint = "{id}/shares", protocol = HtmlForm)]
-async fn submit_share(share: Input) -> UiResult {
-    let (quorum, network) = quorum_context().await?;
+async fn submit_share(quorum: Service<Quorum>, share: Input) -> UiResult {
+    let network = client_network().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
     let text = share.text();
     let submitted = if is_armored(text) { SubmittedShare::Encrypted(text) } else { SubmittedShare::Plain(text) };
@@ -136,8 +136,8 @@ async fn submit_share(share: Input) -> UiResult {
 }
 
 #[server(prefix = "/quorum", endpoint = "{id}/redeal", protocol = HtmlForm)]
-async fn replace_shares() -> UiResult {
-    let (quorum, network) = quorum_context().await?;
+async fn replace_shares(quorum: Service<Quorum>) -> UiResult {
+    let network = client_network().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
     // Redirect either way: the session page shows the new shares or the error.
     none_if_refused(quorum.redeal(&id, network, private_key().unwrap_or_default().expose()).await)?;
@@ -145,8 +145,8 @@ async fn replace_shares() -> UiResult {
 }
 
 #[server(prefix = "/quorum", endpoint = "{id}/end", protocol = HtmlForm)]
-async fn end_session() -> UiResult {
-    let (quorum, network) = quorum_context().await?;
+async fn end_session(quorum: Service<Quorum>) -> UiResult {
+    let network = client_network().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
     let path = path(id);
     if none_if_refused(quorum.end(&id, network, private_key().unwrap_or_default().expose()).await)?.is_none() {

@@ -28,8 +28,8 @@ pub enum Task {
     OpenWithPasskey,
 }
 
-pub(super) async fn load_page() -> UiResult {
-    let (request, vaults) = context::<Vaults>()?;
+pub(super) async fn load_page(vaults: Vaults) -> UiResult {
+    let request = request()?;
     let is_signed_in = request.context.is_signed_in();
     let has_vault = is_signed_in && request.state().await?.enrolled().any(security_key::opens_vault);
 

@@ -6,16 +6,16 @@ use postern_sign_in::factors::oath::code_label;
 use postern_web::ui::prelude::*;
 
 use super::outcome::{Attack, FAKE_SITE};
-use super::target::{AttackState, Target};
+use super::target::{AttackServices, AttackState, Target};
 
-/// Context with the attack that a form runs, the kind of factor, and its step.
+/// The attack that a form runs, the kind of factor, and its step.
 #[derive(Clone)]
-struct FormScope(Attack, FactorKind, Page);
+pub struct FormScope(Attack, FactorKind, Page);
 
 /// Returns the forms of a step.
 pub fn routes(kind: FactorKind, page: Page) -> Routes {
     let form = |attack| {
-        let routes = Routes::new().form_at::<RunAttack>(scope(&kind, attack), page, &[]);
+        let routes = Routes::new().form(page, Guard::FACTOR_FORM, form!(RunAttack).at(scope(&kind, attack)));
         routes.provide(FormScope(attack, kind.clone(), page))
     };
     Attack::ALL.into_iter().map(form).collect()
@@ -26,12 +26,13 @@ fn scope(kind: &FactorKind, attack: Attack) -> String {
 }
 
 #[server(prefix = "/forms", endpoint = "try/{scope}", protocol = HtmlForm)]
-async fn run_attack() -> UiResult {
-    let (request, FormScope(attack, kind, page)) = context()?;
+async fn run_attack(scope: Service<FormScope>, attacks: Service<AttackServices>) -> UiResult {
+    let request = request()?;
+    let FormScope(attack, ref kind, page) = *scope;
     let state = request.state().await?;
 
-    let target = Target::load(&request, &state, &kind).await?.ok_or(Refusal::NotEnrolled)?;
-    target.run(&request, &state, attack).await?;
+    let target = Target::load(&attacks, &request, &state, kind).await?.ok_or(Refusal::NotEnrolled)?;
+    target.run(&attacks.email_codes, &request, &state, attack).await?;
 
     request.clear_flash().await?;
     Ok(Reply::redirect_to(&format!("{}#{}", with_return_address(page.path()), attack.id())))

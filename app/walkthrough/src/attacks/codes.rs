@@ -10,8 +10,14 @@ use postern_web::ui::prelude::*;
 use super::outcome::AttackOutcome;
 
 /// Verifies an email code against the one that `session` has requested.
-pub fn verify_email(pending: &PendingEmailCode, session: SessionHandle, code: &str, at: Timestamp) -> AttackOutcome {
-    let hash = expect_context::<EmailCodes>().code_hash(session, Purpose::Prove, code);
+pub fn verify_email(
+    email_codes: &EmailCodes,
+    pending: &PendingEmailCode,
+    session: SessionHandle,
+    code: &str,
+    at: Timestamp,
+) -> AttackOutcome {
+    let hash = email_codes.code_hash(session, Purpose::Prove, code);
     if pending.is_live(at) && pending.matches(&hash) { AttackOutcome::Worked } else { AttackOutcome::Invalid }
 }
 

@@ -20,4 +20,4 @@ mod target;
 pub use card::{attack_cards, copied_answer, routes};
 pub use log::{AttackLog, remember_answer};
 pub use outcome::{Attack, AttackOutcome, FAKE_SITE};
-pub use target::{AttackState, Target};
+pub use target::{AttackServices, AttackState, Target};

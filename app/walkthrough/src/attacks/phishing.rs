@@ -9,7 +9,6 @@ use postern_core::factor::security_key::{
 use postern_core::factor::{hotp, totp};
 use postern_core::model::{Code, FactorKind, FactorState, Refusal, Secret, SessionHandle, Timestamp};
 use postern_sign_in::factors::email::EmailCodes;
-use postern_web::ui::prelude::*;
 
 use super::codes;
 use super::outcome::{AttackOutcome, FAKE_SITE};
@@ -44,19 +43,19 @@ impl StandIn {
     }
 
     /// An email code works only in the session that requested it, so the fake site requests it.
-    pub fn relay_email(&self) -> Result<AttackOutcome> {
+    pub fn relay_email(&self, email_codes: &EmailCodes) -> Result<AttackOutcome> {
         let fake_site = SessionHandle::from([0; 16]);
         let (_, code) = self.enrol(&email_code::KIND);
         let pending = PendingEmailCode {
             address: ADDRESS.parse().map_err(Refusal::from)?,
             stored_spelling: None,
-            hash: Secret::new(expect_context::<EmailCodes>().code_hash(fake_site, Purpose::Prove, &code)),
+            hash: Secret::new(email_codes.code_hash(fake_site, Purpose::Prove, &code)),
             digits: Code::SHORT,
             sent_at: self.at,
             expires_at: self.at + email_code::LIFETIME,
         };
 
-        Ok(codes::verify_email(&pending, fake_site, &code, self.at))
+        Ok(codes::verify_email(email_codes, &pending, fake_site, &code, self.at))
     }
 
     /// Registers a key at `origin`, and signs its challenge on the fake site, which no browser would allow.

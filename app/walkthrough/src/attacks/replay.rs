@@ -10,6 +10,7 @@ use postern_core::factor::security_key::{self, AuthenticationResponse};
 use postern_core::factor::{hotp, totp};
 use postern_core::model::{FactorRecord, Refusal, Timestamp};
 use postern_identity::sessions::tables;
+use postern_sign_in::factors::email::EmailCodes;
 use postern_web::ui::prelude::*;
 
 use super::codes;
@@ -32,6 +33,7 @@ pub fn last_answer(factor: &FactorRecord, log: &AttackLog) -> Result<Option<Stri
 }
 
 pub async fn email(
+    email_codes: &EmailCodes,
     request: &RequestContext,
     factor: &FactorRecord,
     copy: &str,
@@ -44,7 +46,7 @@ pub async fn email(
     Ok(match request.app.records().load(&key, request.app.now()).await? {
         // Against any other code, the copy would be an uncounted guess.
         Some((pending, _)) if pending.sent_at < used_at && pending.address == address => {
-            codes::verify_email(&pending, session, copy, used_at)
+            codes::verify_email(email_codes, &pending, session, copy, used_at)
         }
         _ => AttackOutcome::AlreadyUsed,
     })

@@ -6,8 +6,9 @@ use std::sync::Arc;
 use postern_core::engine::Result;
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::{FactorKind, Refusal, Timestamp};
-use postern_identity::Backend;
 use postern_identity::sessions::SessionState;
+use postern_identity::{Backend, IdentityServices};
+use postern_sign_in::factors::email::EmailCodes;
 use postern_sign_in::factors::webauthn::SecurityKeys;
 use postern_web::ui::prelude::*;
 
@@ -16,6 +17,24 @@ use super::outcome::{Attack, AttackOutcome};
 use super::phishing::StandIn;
 use super::{codes, replay};
 use crate::progress::last_used_factor;
+
+/// The services that the attacks use.
+#[derive(Clone)]
+pub struct AttackServices {
+    backend: Arc<Backend>,
+    keys: SecurityKeys,
+    pub email_codes: EmailCodes,
+}
+
+impl AttackServices {
+    pub fn new(identity: &IdentityServices) -> Self {
+        Self {
+            backend: identity.backend.clone(),
+            keys: SecurityKeys::new(identity),
+            email_codes: EmailCodes::new(identity),
+        }
+    }
+}
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum AttackState {
@@ -39,15 +58,21 @@ pub struct Target {
 
 impl Target {
     /// Returns `None` for an account, and for a method that is not verified.
-    pub async fn load(request: &RequestContext, state: &SessionState, kind: &FactorKind) -> Result<Option<Self>> {
+    pub async fn load(
+        attacks: &AttackServices,
+        request: &RequestContext,
+        state: &SessionState,
+        kind: &FactorKind,
+    ) -> Result<Option<Self>> {
         if state.account().is_some() || last_used_factor(state, kind).is_none() {
             return Ok(None);
         }
-        Self::from_log(request, state, kind, &AttackLog::load(request).await?)
+        Self::from_log(attacks, request, state, kind, &AttackLog::load(request).await?)
     }
 
     /// Like [`Self::load`], for a page that has loaded the log already.
     pub fn from_log(
+        attacks: &AttackServices,
         request: &RequestContext,
         state: &SessionState,
         kind: &FactorKind,
@@ -58,14 +83,11 @@ impl Target {
         let used_answer = replay::last_answer(factor, log)?;
 
         // The secret is derived, so that the card can show the code that the attack will send.
-        let secret = expect_context::<Arc<Backend>>().lookup.hash("stand-in victim", &[factor.id.as_bytes()]);
+        let secret = attacks.backend.lookup.hash("stand-in victim", &[factor.id.as_bytes()]);
         let stand_in = StandIn { secret, at: used_at };
 
-        let origin = if *kind == security_key::KIND {
-            expect_context::<SecurityKeys>().relying_party().origin
-        } else {
-            request.app.origin()
-        };
+        let origin =
+            if *kind == security_key::KIND { attacks.keys.relying_party().origin } else { request.app.origin() };
         Ok(Some(Self { kind: kind.clone(), origin, used_at, used_answer, stand_in, outcomes: log.outcomes(kind) }))
     }
 
@@ -87,7 +109,13 @@ impl Target {
 
     /// Submits the attacker's answer to the method's verifier, and records the verdict. Does nothing unless the attack
     /// is ready.
-    pub async fn run(&self, request: &RequestContext, state: &SessionState, attack: Attack) -> Result<()> {
+    pub async fn run(
+        &self,
+        email_codes: &EmailCodes,
+        request: &RequestContext,
+        state: &SessionState,
+        attack: Attack,
+    ) -> Result<()> {
         if self.state(attack) != AttackState::Ready {
             return Ok(());
         }
@@ -95,10 +123,12 @@ impl Target {
         let (factor, _) = last_used_factor(state, &self.kind).ok_or(Refusal::NotEnrolled)?;
         let copy = self.used_answer.as_deref().unwrap_or_default();
         let outcome = match attack {
-            Attack::Replay if self.is_email() => replay::email(request, factor, copy, self.used_at).await?,
+            Attack::Replay if self.is_email() => {
+                replay::email(email_codes, request, factor, copy, self.used_at).await?
+            }
             Attack::Replay if self.is_passkey() => replay::passkey(request, factor, copy).await?,
             Attack::Replay => codes::verify_oath(&self.kind, &factor.state, copy, self.used_at)?,
-            Attack::Phishing if self.is_email() => self.stand_in.relay_email()?,
+            Attack::Phishing if self.is_email() => self.stand_in.relay_email(email_codes)?,
             Attack::Phishing if self.is_passkey() => self.stand_in.relay_passkey(&self.origin)?,
             Attack::Phishing => self.stand_in.relay_oath(&self.kind)?,
         };

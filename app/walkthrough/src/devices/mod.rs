@@ -50,15 +50,15 @@ impl DemoDevices {
         ])
         .provide(self.outbox.clone())
         .provide(self.authenticator.clone())
+        // Enrolments also work without it, and so look for it in the context.
+        .provide_context(self.authenticator.clone())
         .provide(DemoKey::new(identity))
     }
 }
 
 /// Provides the contents of the panels as context, if the page has a session.
-async fn load_panels() -> UiResult<()> {
+async fn load_panels(outbox: DemoOutbox, authenticator: DemoAuthenticator) -> UiResult<()> {
     let Ok(RequestContext { context, .. }) = request() else { return Ok(()) };
-    let outbox = expect_context::<DemoOutbox>();
-    let authenticator = expect_context::<DemoAuthenticator>();
 
     let emails = outbox.emails(context.session.handle).await?;
     provide_context(DemoEmails(emails.into()));

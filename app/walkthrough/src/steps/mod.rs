@@ -23,11 +23,11 @@ pub use email::page::StartDemo;
 pub fn routes(identity: &IdentityServices, totp_skew: u8) -> Routes {
     Routes::from_iter([
         email::page::routes(identity),
-        oath::totp::routes(identity, totp_skew),
+        oath::totp::routes(identity),
         oath::hotp::routes(identity),
         passkey::page::routes(identity),
     ])
-    .provide(identity.backend.clone())
+    .provide(oath::TotpSkew(totp_skew))
     .provide(identity.verifier.clone())
 }
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use http::request::Parts;
-use leptos::prelude::{expect_context, provide_context, use_context, with_context};
+use leptos::prelude::{provide_context, use_context, with_context};
 use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
 use postern_core::model::{Language, SessionContext};
@@ -16,7 +16,7 @@ use super::components::{ChosenFrame, PageToken, ShowsRefusal};
 use super::flash::FlashMessage;
 use super::path::{Page, parameter};
 use super::return_address::ReturnAddress;
-use super::site::Site;
+use super::site::{Site, site};
 use crate::session::{ActiveSession, SessionControl, browser};
 
 /// The key of the session's flash message.
@@ -24,32 +24,14 @@ const FLASH_KEY: &str = "flash-message";
 
 const FLASH_TTL: Duration = Duration::from_mins(2);
 
+/// Returns the URI and headers of the current request. Panics outside of a page loader or server function.
+pub fn request_parts() -> Parts {
+    use_context().expect("a request")
+}
+
 /// Returns a query parameter of the page that is being rendered.
 pub fn query(name: &str) -> Option<String> {
     with_context(|parts: &Parts| parameter(parts.uri.query()?, name))?
-}
-
-/// How a page or form gets its session.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SessionPolicy {
-    /// Starts a session if the browser has none, or if its session has ended.
-    Start,
-    /// Like `Start`, but a network over its limit gets a session for this request only. Nothing may be stored for it.
-    StartOrTransient,
-    /// Starts a session only for a browser without a session cookie. One whose session has ended gets 401.
-    StartWithoutCookie,
-    /// Requests without a live session get 401.
-    Required,
-    /// The handler loads or starts the session itself.
-    Optional,
-    /// No session. Form submissions are deduplicated per network.
-    Anonymous,
-}
-
-impl SessionPolicy {
-    pub(super) const fn starts_session(self) -> bool {
-        matches!(self, Self::Start | Self::StartOrTransient | Self::StartWithoutCookie)
-    }
 }
 
 /// A request with a live session.
@@ -222,7 +204,7 @@ pub(super) fn provide_request(site: &Site) {
 /// # Errors
 /// Fails if the route lacks the session middleware.
 pub async fn session_control() -> Result<SessionControl, InternalError> {
-    SessionControl::extract(&expect_context()).await
+    SessionControl::extract(&request_parts()).await
 }
 
 /// Gives a page that needs no session the frame and the language of whoever is signed in.
@@ -231,9 +213,9 @@ pub async fn resume_sign_in() -> Result<()> {
         return Ok(());
     }
 
-    let parts: Parts = expect_context();
+    let parts = request_parts();
     if let Some(session) = ActiveSession::signed_in(&parts).await? {
-        provide_context(RequestContext::new(expect_context(), session));
+        provide_context(RequestContext::new(site(), session));
     }
     Ok(())
 }
@@ -245,14 +227,4 @@ pub async fn resume_sign_in() -> Result<()> {
 /// [`InternalError::MissingSession`] if the route has no session.
 pub fn request() -> Result<RequestContext, InternalError> {
     use_context().ok_or(InternalError::MissingSession)
-}
-
-/// Returns the context of the current request and a service. Panics unless the route
-/// [provides](super::Routes::provide) the service.
-///
-/// # Errors
-///
-/// [`InternalError::MissingSession`] if the route has no session.
-pub fn context<S: Clone + 'static>() -> Result<(RequestContext, S), InternalError> {
-    Ok((request()?, expect_context()))
 }

@@ -3,7 +3,6 @@
 //! Leptos' own handlers are not used: they add inline scripts, redirect to the `Referer` and mount every server
 //! function in the binary (see `docs/explore/decisions.md#our-own-form-handler`).
 
-use std::any::TypeId;
 use std::sync::Arc;
 
 use axum::Extension;
@@ -15,7 +14,7 @@ use futures::future::BoxFuture;
 use futures::{FutureExt as _, StreamExt as _, stream};
 use http::request::Parts;
 use http::{StatusCode, Uri, header};
-use leptos::prelude::{IntoView, Owner, ScopedFuture, Suspend, expect_context, provide_context};
+use leptos::prelude::{IntoView, Owner, ScopedFuture, Suspend, provide_context, use_context};
 use leptos_axum::{ResponseOptions, ResponseParts, handle_response_inner};
 use leptos_integration_utils::{BoxedFnOnce, PinnedFuture, PinnedStream};
 use postern_core::engine::InternalError;
@@ -25,12 +24,13 @@ use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
 
 use super::browser_nonce::NonceCookie;
-use super::context::{RequestContext, SessionPolicy, provide_request, request};
+use super::context::{RequestContext, provide_request, request};
 use super::destination::Destination;
 use super::document::to_html;
 use super::error_page::{ErrorPage, error_reply};
 use super::flash::FormRefusal;
 use super::form::FormBody;
+use super::guard::{Guard, SessionPolicy};
 use super::multipart::{self, FileKind};
 use super::path::{self, Page};
 use super::pending_step_up::{PendingStepUp, handle_refusal, shown_nonce};
@@ -49,11 +49,8 @@ pub struct KeepOpener;
 
 pub(super) struct Endpoint<H> {
     pub path: String,
-    pub policy: SessionPolicy,
-    /// If set, the endpoint needs an account. Others are sent to sign in, and then to this page.
-    pub after_sign_in: Option<Page>,
-    /// Whether an account that still has to enrol a required factor is sent to do that.
-    pub requires_enrolment: bool,
+    pub guard: Guard,
+    check: ServiceCheck,
     /// Each function provides one value as Leptos context, and replaces an earlier one of its type.
     pub providers: Vec<Arc<dyn Fn() + Send + Sync>>,
     pub before: Vec<Hook>,
@@ -61,7 +58,16 @@ pub(super) struct Endpoint<H> {
 }
 
 /// Runs before a page loader or a server function, and may reply in its place.
-type Hook = Arc<dyn Fn() -> BoxFuture<'static, UiResult<Option<Reply>>> + Send + Sync>;
+#[derive(Clone)]
+pub(super) struct Hook {
+    pub run: Arc<HookFn>,
+    pub check: ServiceCheck,
+}
+
+type HookFn = dyn Fn() -> BoxFuture<'static, UiResult<Option<Reply>>> + Send + Sync;
+
+/// Fails with the name of a service that a function takes and the current route lacks.
+type ServiceCheck = fn() -> Result<(), String>;
 
 pub(super) struct PageHandler {
     pub load: Box<dyn Fn() -> BoxFuture<'static, UiResult> + Send + Sync>,
@@ -69,15 +75,7 @@ pub(super) struct PageHandler {
     pub is_sign_in_step: bool,
 }
 
-impl PageHandler {
-    pub fn new<F: Future<Output = UiResult> + Send + 'static>(load: impl Fn() -> F + Send + Sync + 'static) -> Self {
-        Self { load: Box::new(move || load().boxed()), is_compressed: false, is_sign_in_step: false }
-    }
-}
-
 pub(super) struct FormHandler {
-    /// The type of the server function.
-    pub function: TypeId,
     /// Decodes a body and calls the server function.
     pub run: fn(Bytes) -> BoxFuture<'static, UiResult>,
     /// The page to redirect to on error. `None` for sessionless forms.
@@ -94,27 +92,31 @@ pub(super) struct FormHandler {
 type Summarizer = Box<dyn Fn(&[u8]) -> Option<BoxFuture<'static, UiResult<ActionSummary>>> + Send + Sync>;
 
 impl<H> Endpoint<H> {
-    pub fn new(path: String, policy: SessionPolicy, handler: H) -> Self {
-        Self {
-            path,
-            policy,
-            after_sign_in: None,
-            requires_enrolment: false,
-            providers: Vec::new(),
-            before: Vec::new(),
-            handler,
+    pub fn new(path: String, guard: Guard, check: ServiceCheck, handler: H) -> Self {
+        Self { path, guard, check, providers: Vec::new(), before: Vec::new(), handler }
+    }
+
+    /// Panics if the handler or a hook takes a service that is not provided.
+    pub fn assert_services(&self) {
+        let mut checks = self.before.iter().map(|hook| hook.check).chain([self.check]);
+        if let Err(error) = self.with_services(|| checks.try_for_each(|check| check())) {
+            panic!("cannot mount {}: {error}", self.path);
         }
     }
 
-    pub fn restrict(&mut self, policy: SessionPolicy, after_sign_in: Page) {
-        self.policy = policy;
-        self.after_sign_in = Some(after_sign_in);
-        self.requires_enrolment = true;
+    /// Calls `run` with the services of this route, outside a request.
+    pub fn with_services<T>(&self, run: impl FnOnce() -> T) -> T {
+        Owner::default().with(|| {
+            for provide in &self.providers {
+                provide();
+            }
+            run()
+        })
     }
 
     /// Returns the session if the policy asks for one, or the page that says why there is none.
     async fn session(&self, site: &Site, request: &Parts) -> Result<Option<ActiveSession>, Reply> {
-        let start = match self.policy {
+        let start = match self.guard.policy {
             SessionPolicy::Optional | SessionPolicy::Anonymous => return Ok(None),
             SessionPolicy::Required => StartSession::Never,
             SessionPolicy::StartWithoutCookie => StartSession::WithoutCookie,
@@ -127,9 +129,9 @@ impl<H> Endpoint<H> {
             NoSession::SignedOut => ErrorPage::SignedOut.reply(StatusCode::UNAUTHORIZED, site, target),
             NoSession::Failed(error) => error_reply(&error, site, target),
         })?;
-        match (self.after_sign_in, &session.state) {
-            (Some(page), None) => Err(sign_in_first(site, page, "")),
-            (_, Some(state)) if state.must_enrol && self.requires_enrolment => Err(enrol_first()),
+        match (self.guard.restriction, &session.state) {
+            (Some(restriction), None) => Err(sign_in_first(site, restriction.after_sign_in, "")),
+            (_, Some(state)) if state.must_enrol && self.guard.requires_enrolment => Err(enrol_first()),
             _ => Ok(Some(session)),
         }
     }
@@ -170,7 +172,7 @@ impl Endpoint<PageHandler> {
                 self.provide_context(&site, session);
                 let (head, content) = finish(self.load().await, &site, &uri).await.response.into_parts();
                 let parts = ResponseParts { status: Some(head.status), headers: head.headers };
-                expect_context::<ResponseOptions>().overwrite(parts);
+                use_context::<ResponseOptions>().expect("Leptos provides it").overwrite(parts);
                 content.into_any_view()
             })
         };
@@ -192,7 +194,7 @@ impl Endpoint<PageHandler> {
         match (self.handler.load)().await {
             Err(UiError::Refused(FormRefusal::Shared(Refusal::NoSession))) => Ok(Reply::redirect(Page::SIGN_IN)),
             // Page loaders should not reject a request for any other reason.
-            Err(UiError::Refused(_)) if self.policy.starts_session() => Err(InternalError::MissingSession.into()),
+            Err(UiError::Refused(_)) if self.guard.policy.starts_session() => Err(InternalError::MissingSession.into()),
             result => result,
         }
     }
@@ -228,7 +230,7 @@ impl Endpoint<FormHandler> {
                 let page = next.map_or(page, |next| address.as_ref().map_or(next, ReturnAddress::page));
                 Redirect::to(&address.map_or_else(|| page.to_string(), |address| address.append_to(page.path())))
             }),
-            None if has_page || self.policy != SessionPolicy::Anonymous => MethodRouter::new(),
+            None if has_page || self.guard.policy != SessionPolicy::Anonymous => MethodRouter::new(),
             None => get(async |uri: Uri| Redirect::to(uri.path().rsplit_once('/').map_or("/", |(parent, _)| parent))),
         };
         let form = Arc::new(self);
@@ -271,7 +273,7 @@ impl Endpoint<FormHandler> {
             Ok(response)
         };
 
-        let response = submit_once(&site, &parts, &body, self.policy, run.boxed()).await;
+        let response = submit_once(&site, &parts, &body, self.guard.policy, run.boxed()).await;
         response.unwrap_or_else(|error| error_reply(&error, &site, path::target(&parts.uri)).into_response())
     }
 
@@ -332,7 +334,7 @@ impl Endpoint<FormHandler> {
 /// Runs hooks until one replies.
 async fn run_hooks(hooks: &[Hook]) -> UiResult<Option<Reply>> {
     for hook in hooks {
-        if let Some(reply) = hook().await? {
+        if let Some(reply) = (hook.run)().await? {
             return Ok(Some(reply));
         }
     }

@@ -3,15 +3,14 @@
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-use leptos::prelude::{AnyView, expect_context};
+use leptos::prelude::{AnyView, use_context};
 
 use super::components::{IconName, NoteView};
 use super::flash::FlashMessage;
 use super::path::Page;
 use super::refusals::{Wording, describe};
-use super::routes::{GuardedRoutes, Routes};
+use super::routes::Routes;
 use postern_core::model::{FactorKind, FactorLevel, NextAttempt, Refusal, Timestamp};
-use postern_core::rules::Availability;
 use postern_identity::IdentityServices;
 use postern_identity::factor_method::{Choice, FactorMethod};
 
@@ -56,7 +55,8 @@ pub trait FactorModule: FactorMethod {
     /// Renders the challenge form for sign-in and step-up.
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm;
 
-    /// Returns the pages, forms and API routes of this factor kind.
+    /// Returns the pages, forms and API routes of this factor kind. Guard the pages and forms with
+    /// [`Guard::for_factor_setup`](super::Guard::for_factor_setup).
     fn routes(&self, identity: &IdentityServices) -> Routes;
 }
 
@@ -111,7 +111,7 @@ pub struct FactorCatalog(Arc<[Arc<dyn FactorModule>]>);
 
 /// Returns the factor registry, which the router provides to all pages and forms.
 pub fn catalog() -> FactorCatalog {
-    expect_context()
+    use_context().expect("the router provides the catalog")
 }
 
 impl FactorCatalog {
@@ -131,10 +131,9 @@ impl FactorCatalog {
         self.0.iter().map(|module| Arc::clone(module) as Arc<dyn FactorMethod>).collect()
     }
 
-    /// Returns the routes of all factor kinds. Visitors can use them if they can use the `walkthrough`.
-    pub fn routes(&self, identity: &IdentityServices, walkthrough: Availability) -> GuardedRoutes {
-        let routes: Routes = self.iter().map(|module| module.routes(identity)).collect();
-        routes.restrict_for_enrolment(walkthrough, Page::ACCOUNT)
+    /// Returns the routes of all factor kinds.
+    pub fn routes(&self, identity: &IdentityServices) -> Routes {
+        self.iter().map(|module| module.routes(identity)).collect()
     }
 
     /// Returns the modules in the order in which they were registered.

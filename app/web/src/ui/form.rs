@@ -56,14 +56,6 @@ macro_rules! field {
     };
 }
 
-/// Like [`field!`], for several arguments: `fields!(Rename { factor, name })`.
-#[macro_export]
-macro_rules! fields {
-    ($form:ident { $($name:ident),+ $(,)? }) => {
-        [$($crate::field!($form.$name)),+]
-    };
-}
-
 /// Returns the path of a form with `value` in place of its `{parameter}`.
 pub fn action<F: ServerFn>(value: impl Display) -> String {
     match F::PATH.split_once('{').zip(F::PATH.split_once('}')) {

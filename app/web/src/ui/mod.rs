@@ -3,7 +3,8 @@
 //!
 //! | file | contents |
 //! |---|---|
-//! | `routes`, `endpoint`, `reply`, `form`, `multipart` | declaring and running pages and forms; their results and fields |
+//! | `routes`, `route_options`, `guard`, `service` | declaring pages and forms |
+//! | `endpoint`, `reply`, `form`, `multipart` | running them; their results and fields |
 //! | `submission` | running a form only once, however often it is submitted |
 //! | `site`, `context`, `page`, `path` | the site, the request context, and the site map |
 //! | `flash`, `page_cookie` | what a form passes to the next page |
@@ -27,6 +28,7 @@ mod error_page;
 pub mod factor;
 pub mod flash;
 mod form;
+mod guard;
 mod multipart;
 mod notice;
 mod page;
@@ -37,22 +39,25 @@ pub mod refusals;
 mod refused_form;
 mod reply;
 mod return_address;
+mod route_options;
 mod routes;
 #[cfg(debug_assertions)]
 pub mod samples;
+mod service;
 mod sign_out;
 mod site;
 mod submission;
 mod tables;
 
 pub use components::TOKEN_FIELD;
-pub use context::{RequestContext, SessionPolicy, context, query, request, resume_sign_in, session_control};
+pub use context::{RequestContext, query, request, request_parts, resume_sign_in, session_control};
 pub use destination::{ApplicationRequest, Destination, PendingAuthorization, PendingId};
 pub use document::{OrganisationName, render_document, tools};
 pub use endpoint::KeepOpener;
 pub use error_page::{ErrorPage, error_reply};
 pub use flash::FlashRefusal;
 pub use form::{FormBody, HtmlForm, Input, action};
+pub use guard::Guard;
 pub use multipart::{FileKind, decode_text};
 pub use notice::{Follow, Notice, SignedInAs, demo_needs_link, demo_not_shared, other_host};
 pub use pending_step_up::{PendingStepUp, StepUpFactor, handle_refusal};
@@ -61,7 +66,9 @@ pub use reply::{Reply, UiError, UiResult, extract, sign_in_first};
 pub use return_address::{
     ReturnAddress, ReturnApplication, next_page, return_application, returning_to, with_return_address,
 };
-pub use routes::{GuardedRoutes, Routes, ServerForm};
+pub use route_options::{FormRoute, PageRoute, ServerForm};
+pub use routes::Routes;
+pub use service::{Loader, Service};
 pub use sign_out::{SignOutPage, after_sign_out};
 pub use site::{Assets, Script, Site, SiteData, site};
 
@@ -71,16 +78,16 @@ pub mod prelude {
     pub use leptos::server_fn::ServerFn;
 
     pub use super::components::*;
-    pub use super::context::{RequestContext, context, query, request};
+    pub use super::context::{RequestContext, query, request};
     pub use super::factor::{FactorLabel, catalog};
     pub use super::flash::{FlashMessage, Outcome};
     pub use super::path::Page;
     pub use super::refusals::{DefaultWording, Wording, describe};
     pub use super::site::{contact, site};
     pub use super::{
-        ActionSummary, FileKind, GuardedRoutes, HtmlForm, Input, Reply, Routes, SessionPolicy, UiError, UiResult,
-        action, extract,
+        ActionSummary, FileKind, Guard, HtmlForm, Input, PageRoute, Reply, Routes, Service, UiError, UiResult, action,
+        extract,
     };
     pub use super::{next_page, returning_to, with_return_address};
-    pub use crate::{field, fields};
+    pub use crate::{field, form};
 }

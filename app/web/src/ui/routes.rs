@@ -1,35 +1,21 @@
-//! The routes of a feature: how it declares its pages, forms and guards.
+//! The routes of a feature: how it declares its pages, forms and services.
 
-use std::any::TypeId;
 use std::collections::BTreeSet;
-use std::fmt::Display;
 use std::sync::Arc;
 
-use axum::body::Bytes;
 use axum::routing::MethodRouter;
-use futures::FutureExt as _;
+use futures::{FutureExt as _, TryFutureExt as _};
 use leptos::prelude::provide_context;
-use leptos::server_fn::ServerFn;
-use postern_core::rules::Availability;
-use serde::de::DeserializeOwned;
+use postern_core::rules::Features;
 
-use super::context::SessionPolicy;
-use super::endpoint::{Endpoint, FormHandler, PageHandler};
-use super::form::{HtmlForm, action, decode};
-use super::multipart::FileKind;
+use super::endpoint::{Endpoint, FormHandler, Hook, PageHandler};
+use super::guard::{Guard, SessionPolicy};
 use super::path::Page;
-use super::refused_form::ActionSummary;
-use super::reply::{Reply, UiError, UiResult};
+use super::reply::Reply;
+use super::route_options::{FormRoute, PageRoute, ServerForm};
+use super::service::{Loader, Provided};
 use super::site::Site;
 use crate::api::ApiRouter;
-
-/// The arguments of a `#[server]` function that returns a [`UiResult`].
-pub trait ServerForm:
-    ServerFn<Protocol = HtmlForm, Output = Reply, Error = UiError> + DeserializeOwned + 'static
-{
-}
-
-impl<F: ServerFn<Protocol = HtmlForm, Output = Reply, Error = UiError> + DeserializeOwned + 'static> ServerForm for F {}
 
 /// A group of pages, forms and API routes.
 ///
@@ -47,173 +33,66 @@ pub struct Routes {
 /// Changes the pages and forms of a group, once no more can be added to it.
 type Layer = Box<dyn FnOnce(&mut Routes) + Send>;
 
-/// Pages and forms behind a guard. API routes and plain routes check access in their handlers.
-///
-/// The guard comes last:
-///
-/// ```no_run
-/// # use postern_web::ui::prelude::*;
-/// # async fn load() -> UiResult { Ok(Reply::redirect(Page::SIGN_IN)) }
-/// let routes = Routes::new().page(Page::ACCOUNT, load).require_enrolment();
-/// ```
-///
-/// Nothing can be added after it, where it would be open:
-///
-/// ```compile_fail
-/// # use postern_web::ui::prelude::*;
-/// # async fn load() -> UiResult { Ok(Reply::redirect(Page::SIGN_IN)) }
-/// let routes = Routes::new().require_enrolment().page(Page::ACCOUNT, load);
-/// ```
-#[must_use]
-pub struct GuardedRoutes(Routes);
-
 impl Routes {
+    /// Returns an empty group.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Adds a page that starts a session if the browser has none.
-    pub fn page<F>(self, page: Page, load: impl Fn() -> F + Send + Sync + 'static) -> Self
-    where
-        F: Future<Output = UiResult> + Send + 'static,
-    {
-        self.add_page(SessionPolicy::Start, page.to_string(), PageHandler::new(load))
-    }
-
-    /// Adds a page for people who are signed in. It reports that their session has ended, where other pages start a new
-    /// one silently.
-    pub fn account_page<F: Future<Output = UiResult> + Send + 'static>(self, page: Page, load: fn() -> F) -> Self {
-        self.page_with(SessionPolicy::StartWithoutCookie, page, load)
-    }
-
-    /// Adds a page without a session.
-    pub fn public_page<F: Future<Output = UiResult> + Send + 'static>(
-        self,
-        path: impl Display,
-        load: fn() -> F,
-    ) -> Self {
-        self.page_with(SessionPolicy::Anonymous, path, load)
-    }
-
-    /// Adds a page with any session policy.
-    pub fn page_with<F>(self, policy: SessionPolicy, path: impl Display, load: fn() -> F) -> Self
-    where
-        F: Future<Output = UiResult> + Send + 'static,
-    {
-        self.add_page(policy, path.to_string(), PageHandler::new(load))
-    }
-
-    /// Like [`page`](Self::page), for a page that is compressed. It must contain no secret, not even a submission
-    /// token: pages reflect part of their URL, so the compressed length would reveal it (BREACH).
-    pub fn compressed_page<F: Future<Output = UiResult> + Send + 'static>(self, page: Page, load: fn() -> F) -> Self {
-        let handler = PageHandler { is_compressed: true, ..PageHandler::new(load) };
-        self.add_page(SessionPolicy::Start, page.to_string(), handler)
-    }
-
-    /// Adds a page that is a step of a sign-in, step-up or enrolment. On the way to an application it
-    /// [keeps its opener](super::KeepOpener). Other pages never do, because anybody can get such a return address.
-    pub fn sign_in_step<F>(self, policy: SessionPolicy, path: impl Display, load: fn() -> F) -> Self
-    where
-        F: Future<Output = UiResult> + Send + 'static,
-    {
-        let handler = PageHandler { is_sign_in_step: true, ..PageHandler::new(load) };
-        self.add_page(policy, path.to_string(), handler)
-    }
-
-    fn add_page(mut self, policy: SessionPolicy, path: String, handler: PageHandler) -> Self {
-        self.pages.push(Endpoint::new(path, policy, handler));
+    /// Adds a page. `route` is its path, or a [`PageRoute`] with options. The parameters of `load` are its services.
+    ///
+    /// ```
+    /// use postern_web::ui::prelude::*;
+    ///
+    /// #[derive(Clone)]
+    /// struct Greeting(&'static str);
+    ///
+    /// async fn load_page(greeting: Greeting) -> UiResult {
+    ///     Ok(Reply::page("Welcome", &[], view! { <p>{greeting.0}</p> }))
+    /// }
+    ///
+    /// let routes = Routes::new().page("/welcome", Guard::START, load_page).provide(Greeting("Hello"));
+    /// # let _ = routes.into_router(Default::default());
+    /// ```
+    pub fn page<S, L: Loader<S, Reply>>(mut self, route: impl Into<PageRoute>, guard: Guard, load: L) -> Self {
+        let PageRoute { path, is_compressed, is_sign_in_step } = route.into();
+        let handler = PageHandler { load: Box::new(move || load.run()), is_compressed, is_sign_in_step };
+        self.pages.push(Endpoint::new(path, guard, L::check, handler));
         self
     }
 
-    /// Adds a form that requires a session. On error or step-up, only the `echoed` fields are saved to repopulate
-    /// `page`.
-    pub fn form<F: ServerForm>(self, page: Page, echoed: &[&'static str]) -> Self {
-        self.form_with::<F>(SessionPolicy::Required, page, echoed)
-    }
-
-    /// Like [`form`](Self::form), with any session policy. Without a `page`, the form has no flash messages.
+    /// Adds a form, whose errors are shown on `page`. Without a page, it has no flash messages and renders errors
+    /// itself.
     ///
-    /// With [`SessionPolicy::Start`], the form works however long its page was open: it starts a session if its own has
-    /// ended, and accepts an expired submission token. It must need nothing from the session and be harmless if
-    /// repeated. With [`SessionPolicy::StartOrTransient`], it also works if the network may start no more sessions,
-    /// because no neighbour may stop a revocation or a passkey.
-    pub fn form_with<F: ServerForm>(
-        self,
-        policy: SessionPolicy,
-        page: impl Into<Option<Page>>,
-        echoed: &[&'static str],
-    ) -> Self {
-        self.add_form::<F>(policy, F::PATH.to_owned(), page.into(), echoed)
-    }
-
-    /// Like [`form`](Self::form), for a form that several pages share: `scope` replaces the parameter in its path.
-    pub fn form_at<F: ServerForm>(self, scope: impl Display, page: Page, echoed: &[&'static str]) -> Self {
-        self.add_form::<F>(SessionPolicy::Required, action::<F>(scope), Some(page), echoed)
-    }
-
-    /// Like [`form_at`](Self::form_at), with any session policy and no echoed fields.
-    pub fn form_at_with<F: ServerForm>(self, policy: SessionPolicy, scope: impl Display, page: Page) -> Self {
-        self.add_form::<F>(policy, action::<F>(scope), Some(page), &[])
-    }
-
-    /// Like [`form`](Self::form), for a form with a file: its body may be large. Render it with `multipart=true`.
-    pub fn upload_form<F: ServerForm>(self, kind: FileKind, page: Page, echoed: &[&'static str]) -> Self {
-        let mut upload = Self::new().form::<F>(page, echoed);
-        for form in &mut upload.forms {
-            form.handler.file = Some(kind);
-        }
-        self.merge(upload)
-    }
-
-    /// Describes the form that was added last, for when it needs a step-up. Only such a form is resumed
-    /// after it. `summarize` gets the echoed fields.
+    /// The parameters of its function are [services](super::Service) and fields. Each field has to accept a missing
+    /// value, as [`Input`](super::Input) does, because the services are checked by decoding an empty form.
     ///
-    /// # Panics
-    /// If the last form is not `F`.
-    pub fn with_summary<F, S>(mut self, summarize: impl Fn(F) -> S + Send + Sync + 'static) -> Self
-    where
-        F: ServerForm,
-        S: Future<Output = UiResult<ActionSummary>> + Send + 'static,
-    {
-        let form = self.forms.last_mut().filter(|form| form.handler.function == TypeId::of::<F>());
-        let form = form.expect("a summary follows its form");
-        form.handler.summarize = Some(Box::new(move |body| Some(summarize(decode(body)?).boxed())));
-        self
-    }
-
-    /// Declares the step after the form that was added last, which shows a secret once. A phone may discard the tab
-    /// while its owner saves the secret. The restored tab then continues at its return address, or else on `next`.
+    /// ```
+    /// use postern_web::session::Notes;
+    /// use postern_web::ui::prelude::*;
     ///
-    /// # Panics
-    /// If there is no form.
-    pub fn followed_by(mut self, next: Page) -> Self {
-        self.forms.last_mut().expect("a step follows a form").handler.next = Some(next);
-        self
-    }
-
-    /// Adds a form without a session. It has no flash messages and renders errors itself.
-    pub fn public_form<F: ServerForm>(self) -> Self {
-        self.form_with::<F>(SessionPolicy::Anonymous, None, &[])
-    }
-
-    fn add_form<F: ServerForm>(
-        mut self,
-        policy: SessionPolicy,
-        path: String,
-        page: Option<Page>,
-        echoed: &[&'static str],
-    ) -> Self {
-        let run = |body: Bytes| async move { decode::<F>(&body).ok_or(UiError::BadRequest)?.run_body().await }.boxed();
-        let handler = FormHandler {
-            function: TypeId::of::<F>(),
-            run,
-            page,
-            next: None,
-            echoed: echoed.to_vec(),
-            file: None,
-            summarize: None,
-        };
-        self.forms.push(Endpoint::new(path, policy, handler));
+    /// fn routes(notes: Notes) -> Routes {
+    ///     Routes::new().form(Page::ACCOUNT, Guard::SESSION, form!(SaveDraft, echo = [text])).provide(notes)
+    /// }
+    ///
+    /// #[server(prefix = "/forms", endpoint = "draft", protocol = HtmlForm)]
+    /// async fn save_draft(notes: Service<Notes>, text: Input) -> UiResult {
+    ///     notes.put(&request()?.context, "draft", &text.required()?).await?;
+    ///     Ok(Reply::redirect(Page::ACCOUNT))
+    /// }
+    ///
+    /// fn view() -> impl IntoView {
+    ///     view! {
+    ///         <PostForm once=true action=SaveDraft::PATH>
+    ///             <input name=field!(SaveDraft.text) />
+    ///         </PostForm>
+    ///     }
+    /// }
+    /// # fn main() {}
+    /// ```
+    pub fn form<F: ServerForm>(mut self, page: impl Into<Option<Page>>, guard: Guard, form: FormRoute<F>) -> Self {
+        let check = || serde_html_form::from_bytes::<F>(b"").map(drop).map_err(|error| error.to_string());
+        self.forms.push(Endpoint::new(form.path, guard, check, FormHandler { page: page.into(), ..form.handler }));
         self
     }
 
@@ -223,7 +102,7 @@ impl Routes {
         Self { router: self.router.merge(router), ..self }
     }
 
-    /// Adds a plain axum route.
+    /// Adds a plain axum route, which checks access in its handler.
     pub fn route(self, path: &str, handler: MethodRouter<Site>) -> Self {
         Self { router: self.router.route(path, handler), ..self }
     }
@@ -237,14 +116,14 @@ impl Routes {
         self.api(other.router)
     }
 
-    /// Adds routes that have a guard. It covers none of the others.
-    pub fn merge_guarded(self, other: GuardedRoutes) -> Self {
-        self.merge(other.0)
+    /// Provides a service to the loaders, hooks and forms of this group that have a parameter of its type. A merged
+    /// group's own service of the same type takes precedence.
+    pub fn provide<S: Clone + Send + Sync + 'static>(self, service: S) -> Self {
+        self.provide_context(Provided(Arc::new(service)))
     }
 
-    /// Provides a value as Leptos context to all pages and forms of this group. A merged group's own value of the same
-    /// type takes precedence.
-    pub fn provide<T: Clone + Send + Sync + 'static>(self, value: T) -> Self {
+    /// Provides a value as Leptos context to all pages and forms of this group, such as a view that only a demo shows.
+    pub fn provide_context<T: Clone + Send + Sync + 'static>(self, value: T) -> Self {
         let provider: Arc<dyn Fn() + Send + Sync> = Arc::new(move || provide_context(value.clone()));
         self.layer(move |routes| {
             let pages = routes.pages.iter_mut().map(|page| &mut page.providers);
@@ -255,60 +134,34 @@ impl Routes {
         })
     }
 
-    /// Unless a feature is available to everyone, makes all pages and forms need an account. Others are sent to sign in,
-    /// and then to `page`.
-    pub fn restrict(mut self, availability: Availability, page: Page) -> GuardedRoutes {
-        if availability != Availability::Everyone {
-            self.pages.iter_mut().for_each(|endpoint| endpoint.restrict(SessionPolicy::Start, page));
-            self.forms.iter_mut().for_each(|endpoint| endpoint.restrict(SessionPolicy::Required, page));
-        }
-        GuardedRoutes(self)
-    }
-
-    /// Like [`restrict`](Self::restrict), but also admits an account that still has to enrol a required factor.
-    pub fn restrict_for_enrolment(self, availability: Availability, page: Page) -> GuardedRoutes {
-        let GuardedRoutes(mut routes) = self.restrict(availability, page);
-        routes.pages.iter_mut().for_each(|endpoint| endpoint.requires_enrolment = false);
-        routes.forms.iter_mut().for_each(|endpoint| endpoint.requires_enrolment = false);
-        GuardedRoutes(routes)
-    }
-
-    /// Closes all pages to an account that still has to enrol a required factor, and sends it to do that.
-    pub fn require_enrolment(mut self) -> GuardedRoutes {
-        for page in &mut self.pages {
-            page.requires_enrolment = true;
-        }
-        GuardedRoutes(self)
-    }
-
     /// Runs `hook` before the loader of each page of this group, to provide context that has to be loaded.
-    pub fn before_pages<F: Future<Output = UiResult<()>> + Send + 'static>(self, hook: fn() -> F) -> Self {
+    pub fn before_pages<S>(self, hook: impl Loader<S, ()>) -> Self {
+        let hook = without_reply(hook);
         self.layer(move |routes| {
             for page in &mut routes.pages {
-                page.before.push(Arc::new(move || hook().map(|result| result.map(|()| None)).boxed()));
+                page.before.push(hook.clone());
             }
         })
     }
 
     /// Like [`before_pages`](Self::before_pages), but also before each form, which may reply with a page.
-    pub fn before_pages_and_forms<F: Future<Output = UiResult<()>> + Send + 'static>(self, hook: fn() -> F) -> Self {
+    pub fn before_pages_and_forms<S>(self, hook: impl Loader<S, ()> + Copy) -> Self {
+        let form_hook = without_reply(hook);
         self.before_pages(hook).layer(move |routes| {
             for form in &mut routes.forms {
-                form.before.push(Arc::new(move || hook().map(|result| result.map(|()| None)).boxed()));
+                form.before.push(form_hook.clone());
             }
         })
     }
 
     /// Lets `hook` reply in place of this group's loaders and forms of `pages`.
-    pub fn intercept<F>(self, pages: &'static [Page], hook: fn() -> F) -> Self
-    where
-        F: Future<Output = UiResult<Option<Reply>>> + Send + 'static,
-    {
+    pub fn intercept<S, L: Loader<S, Option<Reply>>>(self, pages: &'static [Page], hook: L) -> Self {
+        let hook = Hook { run: Arc::new(move || hook.run()), check: L::check };
         self.layer(move |routes| {
             let loaders = routes.pages.iter_mut().filter(|it| pages.iter().any(|page| page.path() == it.path));
             let forms = routes.forms.iter_mut().filter(|it| it.handler.page.is_some_and(|page| pages.contains(&page)));
             for hooks in loaders.map(|it| &mut it.before).chain(forms.map(|it| &mut it.before)) {
-                hooks.push(Arc::new(move || hook().boxed()));
+                hooks.push(hook.clone());
             }
         })
     }
@@ -324,15 +177,24 @@ impl Routes {
         }
     }
 
-    pub fn into_router(mut self) -> ApiRouter<Site> {
+    /// Mounts all routes. `features` decides which [restrictions](Guard::restrict) apply.
+    ///
+    /// # Panics
+    /// If a loader, hook or form takes a service that is not provided to it.
+    pub fn into_router(mut self, features: Features) -> ApiRouter<Site> {
         self.apply_layers();
 
         let page_paths: BTreeSet<String> = self.pages.iter().map(|page| page.path.clone()).collect();
-        for page in std::mem::take(&mut self.pages) {
+        for mut page in std::mem::take(&mut self.pages) {
+            page.assert_services();
+            page.guard.resolve(features, SessionPolicy::Start);
             self = self.route(&page.path.clone(), page.into_route());
         }
 
-        for form in std::mem::take(&mut self.forms) {
+        for mut form in std::mem::take(&mut self.forms) {
+            form.assert_services();
+            form.guard.resolve(features, SessionPolicy::Required);
+
             let has_page = page_paths.contains(&form.path);
             let path = form.path.clone();
             self = if form.handler.file.is_some() {
@@ -347,6 +209,10 @@ impl Routes {
     }
 }
 
+fn without_reply<S, L: Loader<S, ()>>(hook: L) -> Hook {
+    Hook { run: Arc::new(move || hook.run().map_ok(|()| None).boxed()), check: L::check }
+}
+
 impl FromIterator<Self> for Routes {
     fn from_iter<I: IntoIterator<Item = Self>>(routes: I) -> Self {
         routes.into_iter().fold(Self::new(), Self::merge)
@@ -355,27 +221,34 @@ impl FromIterator<Self> for Routes {
 
 #[cfg(test)]
 mod tests {
-    use leptos::prelude::{Owner, use_context};
-
-    use super::{Page, Reply, Routes};
+    use super::{Features, Provided};
+    use crate::ui::form::decode;
+    use crate::ui::prelude::*;
 
     fn page(path: &str) -> Routes {
-        Routes::new().public_page(path, || async { Ok(Reply::redirect(Page::SIGN_IN)) })
+        Routes::new().page(path, Guard::ANONYMOUS, |_: u8| async { Ok(Reply::redirect(Page::SIGN_IN)) })
     }
 
-    /// Returns the number that each page finds in its context.
+    #[server(prefix = "/forms", endpoint = "count", protocol = HtmlForm)]
+    #[allow(clippy::unused_async, reason = "a server function")]
+    async fn count(name: Input, number: Service<u8>) -> UiResult {
+        Ok(Reply::redirect_to(&format!("/{}/{}", name.text(), *number)))
+    }
+
+    fn counting_form() -> Routes {
+        Routes::new().form(None, Guard::ANONYMOUS, form!(Count))
+    }
+
+    fn start(routes: Routes) {
+        let _ = routes.into_router(Features::default());
+    }
+
+    /// Returns the number that is provided to each page.
     fn provided(mut routes: Routes) -> Vec<Option<u8>> {
         routes.apply_layers();
 
-        let numbers = routes.pages.iter().map(|page| {
-            Owner::default().with(|| {
-                for provide in &page.providers {
-                    provide();
-                }
-                use_context::<u8>()
-            })
-        });
-        numbers.collect()
+        let number = || use_context::<Provided<u8>>().map(|provided| *provided.0);
+        routes.pages.iter().map(|page| page.with_services(number)).collect()
     }
 
     #[test]
@@ -391,5 +264,35 @@ mod tests {
 
         assert_eq!(provided(group()), [Some(1), None]);
         assert_eq!(provided(group().provide(2_u8)), [Some(1), Some(2)]);
+    }
+
+    #[test]
+    #[should_panic(expected = "/page: u8 is not provided")]
+    fn page_without_its_service_fails_at_the_start() {
+        start(page("/page"));
+    }
+
+    #[test]
+    #[should_panic(expected = "/page: u16 is not provided")]
+    fn hook_without_its_service_fails_at_the_start() {
+        start(page("/page").provide(1_u8).before_pages(|_: u16| async { Ok(()) }));
+    }
+
+    #[test]
+    #[should_panic(expected = "/forms/count: u8 is not provided")]
+    fn form_without_its_service_fails_at_the_start() {
+        start(counting_form().provide(1_u16));
+    }
+
+    #[test]
+    fn service_can_be_neither_posted_nor_looked_up() {
+        let routes = Routes::new().merge(counting_form().provide(1_u8));
+
+        routes.forms[0].with_services(|| {
+            let posted: Count = decode(b"number=2&name=ada").expect("valid form");
+            assert_eq!((*posted.number, posted.name.text()), (1, "ada"));
+            assert!(use_context::<u8>().is_none());
+            assert!(use_context::<Service<u8>>().is_none());
+        });
     }
 }

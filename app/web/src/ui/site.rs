@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use leptos::prelude::{expect_context, use_context};
+use leptos::prelude::use_context;
 use postern_core::engine::Records;
 use postern_core::model::{TimeZone, Timestamp};
 use postern_core::rules::{Features, SessionTimeouts};
@@ -182,7 +182,7 @@ impl Assets {
 
 /// Returns the shared [`Site`] state. Panics outside of a page loader or server function.
 pub fn site() -> Site {
-    expect_context()
+    use_context().expect("a request")
 }
 
 /// Returns whom a page tells people to contact: the configured support contact, or else the operator.

@@ -13,8 +13,8 @@ use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
 use super::browser_nonce::NonceCookie;
-use super::context::SessionPolicy;
 use super::error_page::{ErrorPage, error_reply};
+use super::guard::SessionPolicy;
 use super::path;
 use super::site::Site;
 use crate::session::{

@@ -15,17 +15,19 @@ use crate::service::Accounts;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .form::<SignOutDevice>(PAGE, &[field!(SignOutDevice.device)])
-        .with_summary(summarize_sign_out_device)
-        .form::<RevokeTrust>(PAGE, &[])
-        .form::<RemoveAppPassword>(PAGE, &[field!(RemoveAppPassword.app_password)])
-        .with_summary(summarize_remove_app_password)
+        .form(PAGE, Guard::SESSION, form!(SignOutDevice, echo = [device]).summary(summarize_sign_out_device))
+        .form(PAGE, Guard::SESSION, form!(RevokeTrust))
+        .form(
+            PAGE,
+            Guard::SESSION,
+            form!(RemoveAppPassword, echo = [app_password]).summary(summarize_remove_app_password),
+        )
 }
 
 /// Signs out another device. A malformed handle is treated as a device that is signed out already.
 #[server(prefix = "/forms", endpoint = "account/sign-out-device", protocol = HtmlForm)]
-async fn sign_out_device(device: Input) -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
+async fn sign_out_device(accounts: Service<Accounts>, device: Input) -> UiResult {
+    let request = request()?;
     if let Ok(handle) = device.text().parse() {
         accounts.sign_out_device(&request.context, handle).await?;
     }
@@ -33,8 +35,7 @@ async fn sign_out_device(device: Input) -> UiResult {
 }
 
 async fn summarize_sign_out_device(form: SignOutDevice) -> UiResult<ActionSummary> {
-    let (request, accounts) = context::<Accounts>()?;
-    let devices = accounts.devices(&*request.state().await?).await?;
+    let devices = form.accounts.devices(&*request()?.state().await?).await?;
     let device = devices.iter().find(|it| it.handle.to_string() == form.device.text()).ok_or(UiError::BadRequest)?;
     let device = format!("{}, {}", device.heading(), t!("account-from", network = &device.network));
     let summary = ActionSummary::new(t!("step-up-action-sign-out-device"));
@@ -43,8 +44,8 @@ async fn summarize_sign_out_device(form: SignOutDevice) -> UiResult<ActionSummar
 
 /// Revokes one trusted browser, or all of them if `browser` is empty.
 #[server(prefix = "/forms", endpoint = "account/distrust", protocol = HtmlForm)]
-async fn revoke_trust(browser: Input) -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
+async fn revoke_trust(accounts: Service<Accounts>, browser: Input) -> UiResult {
+    let request = request()?;
     if let Ok(browser) = browser.optional().map(str::parse).transpose() {
         accounts.revoke_browser_trust(&request.context, browser).await?;
     }
@@ -52,8 +53,8 @@ async fn revoke_trust(browser: Input) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/remove-app-password", protocol = HtmlForm)]
-async fn remove_app_password(app_password: Input) -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
+async fn remove_app_password(accounts: Service<Accounts>, app_password: Input) -> UiResult {
+    let request = request()?;
     if let Ok(id) = app_password.text().parse() {
         accounts.remove_app_password(&request.context, id).await?;
     }
@@ -86,8 +87,7 @@ pub struct ListedAppPassword {
     pub applications: Vec<String>,
 }
 
-pub fn list_app_passwords(passwords: &[AppPassword]) -> Vec<ListedAppPassword> {
-    let gate = expect_context::<Gate>();
+pub fn list_app_passwords(gate: &Gate, passwords: &[AppPassword]) -> Vec<ListedAppPassword> {
     passwords
         .iter()
         .map(|it| ListedAppPassword { password: it.clone(), applications: gate.application_names(it) })

@@ -21,17 +21,15 @@ use crate::service::Accounts;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .form::<ShowApprovalCode>(PAGE, &[])
-        .form::<KeepFactor>(PAGE, &[field!(KeepFactor.factor)])
-        .with_summary(summarize_keep_factor)
-        .form::<ApproveKey>(PAGE, &[field!(ApproveKey.fingerprint)])
-        .with_summary(summarize_approve_key)
+        .form(PAGE, Guard::SESSION, form!(ShowApprovalCode))
+        .form(PAGE, Guard::SESSION, form!(KeepFactor, echo = [factor]).summary(summarize_keep_factor))
+        .form(PAGE, Guard::SESSION, form!(ApproveKey, echo = [fingerprint]).summary(summarize_approve_key))
 }
 
 /// Verifies a key, after which this session may see its approval code.
 #[server(prefix = "/forms", endpoint = "account/fingerprint", protocol = HtmlForm)]
-async fn show_approval_code(answer: Input) -> UiResult {
-    let (request, keys) = context::<SecurityKeys>()?;
+async fn show_approval_code(keys: Service<SecurityKeys>, answer: Input) -> UiResult {
+    let request = request()?;
     let state = request.account_state().await?;
     let answer = AuthenticationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadAssertion)?;
     let key = keys.identify(&request.context, &answer).await?;
@@ -41,8 +39,8 @@ async fn show_approval_code(answer: Input) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/keep-factor", protocol = HtmlForm)]
-async fn keep_factor(factor: Input) -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
+async fn keep_factor(accounts: Service<Accounts>, factor: Input) -> UiResult {
+    let request = request()?;
     let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
     let name = accounts.keep_factor(&request.context, id).await?;
     Ok(Reply::done(Outcome::FactorAdded, PAGE).with("name", name))
@@ -55,9 +53,8 @@ async fn summarize_keep_factor(form: KeepFactor) -> UiResult<ActionSummary> {
 }
 
 #[server(prefix = "/forms", endpoint = "account/approve-key", protocol = HtmlForm)]
-async fn approve_key(fingerprint: Input) -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
-    match accounts.approve_key(&request.context, fingerprint.text()).await {
+async fn approve_key(accounts: Service<Accounts>, fingerprint: Input) -> UiResult {
+    match accounts.approve_key(&request()?.context, fingerprint.text()).await {
         Ok(()) => Ok(AccountOutcome::KeyApproved.redirect()),
         Err(UseCaseError::Refused(Refusal::NotEnrolled)) => {
             Ok(AccountOutcome::UnknownApprovalCode.redirect().with(field!(ApproveKey.fingerprint), fingerprint.text()))

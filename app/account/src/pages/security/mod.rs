@@ -26,8 +26,11 @@ use crate::suggestion::FEW_RECOVERY_CODES;
 
 const PAGE: Page = Page::SECURITY;
 
-pub fn routes() -> GuardedRoutes {
-    Routes::new().account_page(PAGE, load_page).merge(methods::routes()).merge(devices::routes()).require_enrolment()
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, Guard::START_WITHOUT_COOKIE.require_enrolment(), load_page)
+        .merge(methods::routes())
+        .merge(devices::routes())
 }
 
 /// The view model of the page.
@@ -127,8 +130,8 @@ impl SignInMethod {
     }
 }
 
-async fn load_page() -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
+async fn load_page(gate: Gate, accounts: Accounts) -> UiResult {
+    let request = request()?;
     let state = request.state().await?;
     let account = state.require_account()?;
     let catalog = catalog();
@@ -158,8 +161,8 @@ async fn load_page() -> UiResult {
             expires_at: state.expires_at(),
             devices: accounts.devices(&state).await?,
             trusted: accounts.trusted_browsers(&state).into_iter().cloned().collect(),
-            app_passwords: list_app_passwords(&account.app_passwords),
-            offers_app_passwords: expect_context::<Gate>().has_applications(),
+            app_passwords: list_app_passwords(&gate, &account.app_passwords),
+            offers_app_passwords: gate.has_applications(),
         },
         admin_tokens: assurance::valid_admin_tokens(state.user(), state.now).cloned().collect(),
         passkeys: accounts.security_keys.passkey_details(&state)?,

@@ -7,7 +7,7 @@ use postern_identity::i18n::{self, SLOT};
 use postern_web::ui::prelude::*;
 
 use crate::components::{Item, Items, Section, id_url, in_one_line, section_link, time_or_never};
-use crate::{Frame, authorize, paths};
+use crate::{Console, Frame, paths};
 
 /// Renders the name, followed by what the owner cannot choose.
 pub fn key_name(key: &ApiKeyView) -> AnyView {
@@ -69,8 +69,8 @@ fn item(key: &ApiKeyView, now: Timestamp, action: Option<AnyView>) -> AnyView {
 }
 
 /// Describes a change to the key with this handle for a step-up.
-pub async fn summarize_change(handle: &Input, action: String) -> UiResult<ActionSummary> {
-    let key = authorize().await?.api_keys().get(handle.text()).await?;
+pub async fn summarize_change(console: &Console, handle: &Input, action: String) -> UiResult<ActionSummary> {
+    let key = console.authorize().await?.api_keys().get(handle.text()).await?;
     Ok(ActionSummary::new(action)
         .detail(t!("console-api-key"), key.label())
         .detail(t!("console-api-key", "owner"), key.owner))

@@ -8,15 +8,16 @@ use postern_web::ui::prelude::*;
 
 use super::description::{key_summary, summarize_change};
 use crate::components::{ConsolePage, Form, page_reply};
-use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
+use crate::{Console, ConsoleRoutes, Frame, done, paths, requested_id};
 
 const PAGE: Page = paths::API_KEY_EMAIL_CODES;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(PAGE, load_page)
-        .form::<AllowEmail>(PAGE, &fields!(AllowEmail { id, name, per_day }))
-        .with_summary(summarize)
+    Routes::new().console_page(PAGE, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(AllowEmail, echo = [id, name, per_day]).summary(summarize),
+    )
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -26,8 +27,8 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/email-codes", protocol = HtmlForm)]
-async fn allow_email(id: Input, name: Input, per_day: Input) -> UiResult {
-    let keys = authorize().await?.api_keys();
+async fn allow_email(console: Service<Console>, id: Input, name: Input, per_day: Input) -> UiResult {
+    let keys = console.authorize().await?.api_keys();
     let per_day = per_day.text().trim().parse().map_err(|_| ApiKeyRefusal::EmailPermission(PerDay))?;
     keys.allow_email(id.text(), name.text(), per_day).await?;
 
@@ -36,7 +37,7 @@ async fn allow_email(id: Input, name: Input, per_day: Input) -> UiResult {
 }
 
 async fn summarize(form: AllowEmail) -> UiResult<ActionSummary> {
-    let summary = summarize_change(&form.id, t!("console-key-email", "save")).await?;
+    let summary = summarize_change(&form.console, &form.id, t!("console-key-email", "save")).await?;
     Ok(summary
         .detail(t!("console-key-email", "name"), form.name.text())
         .detail(t!("console-key-email", "limit"), form.per_day.text()))

@@ -8,15 +8,16 @@ use super::description::{key_summary, summarize_change};
 use crate::components::{
     Bullets, ConsolePage, Filters, Form, Panel, PersonPicker, Search, find_people, page_reply, warning_banner,
 };
-use crate::{ConsoleRoutes, Frame, authorize, describe_chosen_account, done, paths, requested_id};
+use crate::{Console, ConsoleRoutes, Frame, describe_chosen_account, done, paths, requested_id};
 
 const PAGE: Page = paths::HAND_OVER_API_KEY;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(PAGE, load_page)
-        .form::<HandOverKey>(PAGE, &fields!(HandOverKey { id, account }))
-        .with_summary(summarize)
+    Routes::new().console_page(PAGE, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(HandOverKey, echo = [id, account]).summary(summarize),
+    )
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -31,8 +32,8 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/hand-over", protocol = HtmlForm)]
-async fn hand_over_key(id: Input, account: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn hand_over_key(console: Service<Console>, id: Input, account: Input) -> UiResult {
+    let admin = console.authorize().await?;
     admin.caller().require(ManageApplications)?;
 
     let account = account.optional().ok_or(ApiKeyRefusal::InactiveRecipient)?;
@@ -44,8 +45,8 @@ async fn hand_over_key(id: Input, account: Input) -> UiResult {
 }
 
 async fn summarize(form: HandOverKey) -> UiResult<ActionSummary> {
-    let account = describe_chosen_account(&form.account).await?;
-    let summary = summarize_change(&form.id, t!("console-hand-over-key")).await?;
+    let account = describe_chosen_account(&form.console, &form.account).await?;
+    let summary = summarize_change(&form.console, &form.id, t!("console-hand-over-key")).await?;
     Ok(summary.detail(t!("console-hand-over-key", "new-owner"), account))
 }
 

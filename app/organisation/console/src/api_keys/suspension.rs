@@ -7,7 +7,7 @@ use postern_web::ui::prelude::*;
 
 use super::description::{key_summary, summarize_change};
 use crate::components::{ConsolePage, Form, page_reply, warning_banner};
-use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
+use crate::{Console, ConsoleRoutes, Frame, done, paths, requested_id};
 
 const LIST: Page = paths::API_KEYS;
 const SUSPEND: Page = paths::SUSPEND_API_KEY;
@@ -17,10 +17,8 @@ pub fn routes() -> Routes {
     Routes::new()
         .console_page(SUSPEND, load_suspend)
         .console_page(RESUME, load_resume)
-        .form::<SuspendKey>(LIST, &[field!(SuspendKey.id)])
-        .with_summary(summarize_suspend)
-        .form::<ResumeKey>(LIST, &[field!(ResumeKey.id)])
-        .with_summary(summarize_resume)
+        .form(LIST, Guard::SESSION, form!(SuspendKey, echo = [id]).summary(summarize_suspend))
+        .form(LIST, Guard::SESSION, form!(ResumeKey, echo = [id]).summary(summarize_resume))
 }
 
 async fn load_suspend(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -36,8 +34,8 @@ async fn load_resume(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/suspend", protocol = HtmlForm)]
-async fn suspend_key(id: Input) -> UiResult {
-    let keys = authorize().await?.api_keys();
+async fn suspend_key(console: Service<Console>, id: Input) -> UiResult {
+    let keys = console.authorize().await?.api_keys();
     keys.suspend(id.text()).await?;
 
     let name = keys.get(id.text()).await?.label();
@@ -45,12 +43,12 @@ async fn suspend_key(id: Input) -> UiResult {
 }
 
 async fn summarize_suspend(form: SuspendKey) -> UiResult<ActionSummary> {
-    Ok(summarize_change(&form.id, t!("console-suspend-key")).await?.destructive())
+    Ok(summarize_change(&form.console, &form.id, t!("console-suspend-key")).await?.destructive())
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/resume", protocol = HtmlForm)]
-async fn resume_key(id: Input) -> UiResult {
-    let keys = authorize().await?.api_keys();
+async fn resume_key(console: Service<Console>, id: Input) -> UiResult {
+    let keys = console.authorize().await?.api_keys();
     keys.resume(id.text()).await?;
 
     let name = keys.get(id.text()).await?.label();
@@ -58,7 +56,7 @@ async fn resume_key(id: Input) -> UiResult {
 }
 
 async fn summarize_resume(form: ResumeKey) -> UiResult<ActionSummary> {
-    summarize_change(&form.id, t!("console-resume-key")).await
+    summarize_change(&form.console, &form.id, t!("console-resume-key")).await
 }
 
 pub fn suspend_view(frame: Frame, key: ApiKeyView) -> AnyView {

@@ -7,7 +7,7 @@ use postern_web::ui::prelude::*;
 
 use super::page::{Tab, parents, summarize};
 use crate::components::{Bullets, ConsolePage, Form, Section, Tags, application_url, page_reply, quiet_link};
-use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
+use crate::{Console, ConsoleRoutes, Frame, done, paths, requested_id};
 
 const PAGE: Page = paths::DELETE_APPLICATION;
 
@@ -15,10 +15,11 @@ const PAGE: Page = paths::DELETE_APPLICATION;
 const MAX_NAMED: usize = 20;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(PAGE, load_page)
-        .form::<Remove>(paths::APPLICATION, &[field!(Remove.id)])
-        .with_summary(async |form: Remove| Ok(summarize(t!("console-app-delete"), &form.id).await?.destructive()))
+    Routes::new().console_page(PAGE, load_page).form(
+        paths::APPLICATION,
+        Guard::SESSION,
+        form!(Remove, echo = [id]).summary(summarize_remove),
+    )
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -32,11 +33,15 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove", protocol = HtmlForm)]
-async fn remove(id: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn remove(console: Service<Console>, id: Input) -> UiResult {
+    let admin = console.authorize().await?;
     let name = admin.applications().get(id.text()).await?.application.name;
     admin.applications().remove(id.text()).await?;
     Ok(done(paths::APPLICATIONS, t!("console-app-deleted", name = name)))
+}
+
+async fn summarize_remove(form: Remove) -> UiResult<ActionSummary> {
+    Ok(summarize(&form.console, t!("console-app-delete"), &form.id).await?.destructive())
 }
 
 pub fn view(frame: Frame, application: &ApplicationView, people: AdmittedPeople) -> AnyView {

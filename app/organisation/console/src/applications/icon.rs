@@ -7,7 +7,7 @@ use postern_web::ui::prelude::*;
 
 use super::page::{Tab, parents, summarize};
 use crate::components::{ConsolePage, FileField, Form, application_url, page_reply};
-use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
+use crate::{Console, ConsoleRoutes, Frame, done, paths, requested_id};
 
 const PAGE: Page = paths::APPLICATION_ICON;
 
@@ -15,9 +15,8 @@ const PAGE: Page = paths::APPLICATION_ICON;
 pub fn routes() -> Routes {
     Routes::new()
         .console_page(PAGE, load_page)
-        .upload_form::<UploadIcon>(FileKind::Binary, PAGE, &[field!(UploadIcon.id)])
-        .form::<RemoveIcon>(paths::APPLICATION, &[field!(RemoveIcon.id)])
-        .with_summary(async |form: RemoveIcon| summarize(t!("console-app-icon", "remove"), &form.id).await)
+        .form(PAGE, Guard::SESSION, form!(UploadIcon, echo = [id]).upload(FileKind::Binary))
+        .form(paths::APPLICATION, Guard::SESSION, form!(RemoveIcon, echo = [id]).summary(summarize_remove_icon))
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -32,18 +31,22 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/upload-icon", protocol = HtmlForm)]
-async fn upload_icon(id: Input, file: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn upload_icon(console: Service<Console>, id: Input, file: Input) -> UiResult {
+    let admin = console.authorize().await?;
     let file = file.bytes().unwrap_or_default();
     admin.applications().set_icon(id.text(), Some(file)).await?;
     Ok(done(paths::APPLICATION, t!("console-app-icon", "saved")).for_id(id.text()))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove-icon", protocol = HtmlForm)]
-async fn remove_icon(id: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn remove_icon(console: Service<Console>, id: Input) -> UiResult {
+    let admin = console.authorize().await?;
     admin.applications().set_icon(id.text(), None).await?;
     Ok(done(paths::APPLICATION, t!("console-app-icon", "removed")).for_id(id.text()))
+}
+
+async fn summarize_remove_icon(form: RemoveIcon) -> UiResult<ActionSummary> {
+    summarize(&form.console, t!("console-app-icon", "remove"), &form.id).await
 }
 
 pub fn view(frame: Frame, application: &ApplicationView, has_icon: bool) -> AnyView {

@@ -13,7 +13,7 @@ use super::fields::{Fields, entries, host_entries, yes_if_checked};
 use super::page::Tab;
 use super::secrets::show_credentials;
 use crate::components::{ConsolePage, Fieldset, Form, NavLink, RadioCard, page_reply, warning_banner};
-use crate::{ConsoleRoutes, Frame, authorize, done, paths};
+use crate::{Console, ConsoleRoutes, Frame, done, paths};
 
 const CHOICE: Page = paths::NEW_APPLICATION;
 const PROXY: Page = paths::NEW_PROXY_APPLICATION;
@@ -22,51 +22,43 @@ const RADIUS: Page = paths::NEW_RADIUS_APPLICATION;
 
 const PUBLIC: &str = "public";
 
-/// The groups come last, because only the first values of a refused form are kept.
-const PROXY_FIELDS: [&str; 6] = fields!(AddProxy { name, hosts, level, enrol, everyone, group });
-const OPENID_FIELDS: [&str; 10] = fields!(AddOpenid {
-    name,
-    redirect_uris,
-    allow_http,
-    post_logout_redirect_uris,
-    backchannel_logout_uri,
-    kind,
-    level,
-    enrol,
-    everyone,
-    group
-});
-const RADIUS_FIELDS: [&str; 5] =
-    fields!(AddRadius { name, radius_clients, allow_missing_message_authenticator, everyone, group });
-
 pub fn routes() -> Routes {
+    // The groups come last, because only the first values of a refused form are kept.
     Routes::new()
         .console_page(PROXY, load_proxy_form)
         .console_page(OPENID, load_openid_form)
         .console_page(RADIUS, load_radius_form)
-        .form::<AddProxy>(PROXY, &PROXY_FIELDS)
-        .with_summary(async |form: AddProxy| {
-            let summary = summarize(&form.name, &form.everyone, &form.group, &form.level)?;
-            Ok(summary
-                .detail(t!("console-app-hosts"), form.hosts.text())
-                .detail(t!("console-open-enrolment"), yes_if_checked(&form.enrol)))
-        })
-        .form::<AddOpenid>(OPENID, &OPENID_FIELDS)
-        .with_summary(async |form: AddOpenid| {
-            Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
-                .detail(t!("console-app-redirect-uris"), form.redirect_uris.text())
-                .detail(t!("console-type"), client_type(form.kind.text() == PUBLIC))
-                .detail(t!("console-app-allow-http"), yes_if_checked(&form.allow_http))
-                .detail(t!("console-app-post-logout-uris"), form.post_logout_redirect_uris.text())
-                .detail(t!("console-app-backchannel-uri"), form.backchannel_logout_uri.text())
-                .detail(t!("console-open-enrolment"), yes_if_checked(&form.enrol)))
-        })
-        .form::<AddRadius>(RADIUS, &RADIUS_FIELDS)
-        .with_summary(async |form: AddRadius| {
-            Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
-                .detail(t!("console-radius-clients"), form.radius_clients.text())
-                .detail(t!("console-radius-exception"), yes_if_checked(&form.allow_missing_message_authenticator)))
-        })
+        .form(
+            PROXY,
+            Guard::SESSION,
+            form!(AddProxy, echo = [name, hosts, level, enrol, everyone, group]).summary(summarize_add_proxy),
+        )
+        .form(
+            OPENID,
+            Guard::SESSION,
+            form!(
+                AddOpenid,
+                echo = [
+                    name,
+                    redirect_uris,
+                    allow_http,
+                    post_logout_redirect_uris,
+                    backchannel_logout_uri,
+                    kind,
+                    level,
+                    enrol,
+                    everyone,
+                    group
+                ]
+            )
+            .summary(summarize_add_openid),
+        )
+        .form(
+            RADIUS,
+            Guard::SESSION,
+            form!(AddRadius, echo = [name, radius_clients, allow_missing_message_authenticator, everyone, group])
+                .summary(summarize_add_radius),
+        )
 }
 
 pub fn summarize(name: &Input, everyone: &Input, groups: &[String], level: &Input) -> UiResult<ActionSummary> {
@@ -103,6 +95,7 @@ async fn load_radius_form(admin: Administration, frame: Frame) -> Result<Reply> 
 
 #[server(prefix = "/forms", endpoint = "admin/applications/add-proxy", protocol = HtmlForm)]
 async fn add_proxy(
+    console: Service<Console>,
     name: Input,
     hosts: Input,
     level: Input,
@@ -110,7 +103,7 @@ async fn add_proxy(
     everyone: Input,
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
-    let admin = authorize().await?;
+    let admin = console.authorize().await?;
     let fields = ApplicationFields {
         name: Some(name.text().to_owned()),
         hosts: Some(host_entries(&hosts)),
@@ -120,9 +113,17 @@ async fn add_proxy(
     Ok(show_connection(&credentials.id, t!("console-app-added-proxy", name = name.text().trim()), note))
 }
 
+async fn summarize_add_proxy(form: AddProxy) -> UiResult<ActionSummary> {
+    let summary = summarize(&form.name, &form.everyone, &form.group, &form.level)?;
+    Ok(summary
+        .detail(t!("console-app-hosts"), form.hosts.text())
+        .detail(t!("console-open-enrolment"), yes_if_checked(&form.enrol)))
+}
+
 #[server(prefix = "/forms", endpoint = "admin/applications/add-openid", protocol = HtmlForm)]
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn add_openid(
+    console: Service<Console>,
     name: Input,
     redirect_uris: Input,
     allow_http: Input,
@@ -134,7 +135,7 @@ async fn add_openid(
     everyone: Input,
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
-    let admin = authorize().await?;
+    let admin = console.authorize().await?;
     let name = name.text().trim().to_owned();
     let fields = ApplicationFields {
         name: Some(name.clone()),
@@ -145,11 +146,22 @@ async fn add_openid(
         public: Some(kind.text() == PUBLIC),
         ..parse_initial_fields(&everyone, &group, &level)?
     };
-    register_and_show_secret(&admin, OPENID, name, &fields, None, enrol.is_checked()).await
+    register_and_show_secret(&console, &admin, OPENID, name, &fields, None, enrol.is_checked()).await
+}
+
+async fn summarize_add_openid(form: AddOpenid) -> UiResult<ActionSummary> {
+    Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
+        .detail(t!("console-app-redirect-uris"), form.redirect_uris.text())
+        .detail(t!("console-type"), client_type(form.kind.text() == PUBLIC))
+        .detail(t!("console-app-allow-http"), yes_if_checked(&form.allow_http))
+        .detail(t!("console-app-post-logout-uris"), form.post_logout_redirect_uris.text())
+        .detail(t!("console-app-backchannel-uri"), form.backchannel_logout_uri.text())
+        .detail(t!("console-open-enrolment"), yes_if_checked(&form.enrol)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/add-radius", protocol = HtmlForm)]
 async fn add_radius(
+    console: Service<Console>,
     name: Input,
     radius_clients: Input,
     allow_missing_message_authenticator: Input,
@@ -157,7 +169,7 @@ async fn add_radius(
     everyone: Input,
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
-    let admin = authorize().await?;
+    let admin = console.authorize().await?;
     let name = name.text().trim().to_owned();
     let fields = ApplicationFields {
         name: Some(name.clone()),
@@ -165,11 +177,18 @@ async fn add_radius(
         require_message_authenticator: Some(!allow_missing_message_authenticator.is_checked()),
         ..parse_initial_fields(&everyone, &group, &level)?
     };
-    register_and_show_secret(&admin, RADIUS, name, &fields, None, false).await
+    register_and_show_secret(&console, &admin, RADIUS, name, &fields, None, false).await
+}
+
+async fn summarize_add_radius(form: AddRadius) -> UiResult<ActionSummary> {
+    Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
+        .detail(t!("console-radius-clients"), form.radius_clients.text())
+        .detail(t!("console-radius-exception"), yes_if_checked(&form.allow_missing_message_authenticator)))
 }
 
 /// Registers the application from the form on `page`. A public client has no secret, and gets its connection tab.
 pub async fn register_and_show_secret(
+    console: &Console,
     admin: &Administration,
     page: Page,
     name: String,
@@ -178,7 +197,7 @@ pub async fn register_and_show_secret(
     opens_enrolment: bool,
 ) -> UiResult {
     // Nothing may fail after the change, because the secret cannot be shown later.
-    let mut frame = Frame::load(admin, page).await?;
+    let mut frame = Frame::load(console, admin, page).await?;
     let settings = admin.applications().connection_settings().await?;
     let (credentials, note) = register(admin, fields, administrators, opens_enrolment).await?;
     if fields.public == Some(true) {

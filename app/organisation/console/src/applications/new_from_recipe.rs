@@ -10,27 +10,20 @@ use super::access::{initial_fields, parse_initial_fields};
 use super::fields::{Fields, yes_if_checked};
 use super::new::{form, form_view, register_and_show_secret, summarize};
 use crate::components::{Hidden, Select, hint_line, page_reply};
-use crate::{ConsoleRoutes, Frame, authorize, paths, requested_id};
+use crate::{Console, ConsoleRoutes, Frame, paths, requested_id};
 
 const PAGE: Page = paths::NEW_RECIPE_APPLICATION;
 
 /// The value of `administrators` for the admin's own account. No group can have this name.
 const ME: &str = "@me";
 
-/// The groups come last, because only the first values of a refused form are kept.
-const FIELDS: [&str; 9] =
-    fields!(AddFromRecipe { id, name, url, allow_http, administrators, level, enrol, everyone, group });
-
 pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form::<AddFromRecipe>(PAGE, &FIELDS).with_summary(
-        async |form: AddFromRecipe| {
-            Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
-                .detail(t!("console-recipe"), form.id.text())
-                .detail(t!("console-recipe-address"), form.url.text())
-                .detail(t!("console-app-allow-http"), yes_if_checked(&form.allow_http))
-                .detail(t!("console-recipe-administrators"), administrators_label(form.administrators.text()))
-                .detail(t!("console-open-enrolment"), yes_if_checked(&form.enrol)))
-        },
+    // The groups come last, because only the first values of a refused form are kept.
+    Routes::new().console_page(PAGE, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(AddFromRecipe, echo = [id, name, url, allow_http, administrators, level, enrol, everyone, group])
+            .summary(summarize_add_from_recipe),
     )
 }
 
@@ -47,6 +40,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 #[server(prefix = "/forms", endpoint = "admin/applications/add-from-recipe", protocol = HtmlForm)]
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn add_from_recipe(
+    console: Service<Console>,
     id: Input,
     name: Input,
     url: Input,
@@ -57,7 +51,7 @@ async fn add_from_recipe(
     everyone: Input,
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
-    let admin = authorize().await?;
+    let admin = console.authorize().await?;
     let recipe = Recipe::find(id.text()).ok_or(ApplicationRefusal::Invalid(InvalidField::Recipe))?;
 
     let name = name.text().trim().to_owned();
@@ -73,7 +67,16 @@ async fn add_from_recipe(
         public: recipe.client.public,
         ..parse_initial_fields(&everyone, &group, &level)?
     };
-    register_and_show_secret(&admin, PAGE, name, &fields, administrators.as_ref(), enrol.is_checked()).await
+    register_and_show_secret(&console, &admin, PAGE, name, &fields, administrators.as_ref(), enrol.is_checked()).await
+}
+
+async fn summarize_add_from_recipe(form: AddFromRecipe) -> UiResult<ActionSummary> {
+    Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
+        .detail(t!("console-recipe"), form.id.text())
+        .detail(t!("console-recipe-address"), form.url.text())
+        .detail(t!("console-app-allow-http"), yes_if_checked(&form.allow_http))
+        .detail(t!("console-recipe-administrators"), administrators_label(form.administrators.text()))
+        .detail(t!("console-open-enrolment"), yes_if_checked(&form.enrol)))
 }
 
 pub fn view(frame: Frame, recipe: &Recipe, groups: Vec<GroupView>) -> AnyView {

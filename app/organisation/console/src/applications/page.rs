@@ -11,7 +11,7 @@ use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 use crate::components::{
     Banner, ConsolePage, Menu, NavLink, application_url, id_url, quiet_link, text_banner, time_or_never, url,
 };
-use crate::{Frame, authorize, paths};
+use crate::{Console, Frame, paths};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
@@ -77,8 +77,8 @@ pub fn parents(application: &ApplicationView) -> Vec<NavLink> {
 }
 
 /// Describes an action on the application with this id for a step-up.
-pub async fn summarize(action: String, id: &Input) -> UiResult<ActionSummary> {
-    let application = authorize().await?.applications().get(id.text()).await?.application;
+pub async fn summarize(console: &Console, action: String, id: &Input) -> UiResult<ActionSummary> {
+    let application = console.authorize().await?.applications().get(id.text()).await?.application;
     Ok(ActionSummary::new(action).detail(t!("console-app"), application.name))
 }
 

@@ -14,7 +14,7 @@ use super::recipe::AppliedRecipe;
 use crate::components::{
     Bullets, ConsolePage, Form, NavLink, Panel, application_url, page_reply, text_banner, warning_banner,
 };
-use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
+use crate::{Console, ConsoleRoutes, Frame, done, paths, requested_id};
 
 const REPLACE: Page = paths::REPLACE_SECRET;
 const REMOVE: Page = paths::REMOVE_SECRET;
@@ -23,12 +23,12 @@ pub fn routes() -> Routes {
     Routes::new()
         .console_page(REPLACE, load_page)
         .console_page(REMOVE, load_page)
-        .form::<ReplaceSecret>(paths::APPLICATION, &[field!(ReplaceSecret.id)])
-        .with_summary(async |form: ReplaceSecret| summarize(t!("console-app-replace-secret"), &form.id).await)
-        .form::<RemovePreviousSecret>(paths::APPLICATION, &[field!(RemovePreviousSecret.id)])
-        .with_summary(async |form: RemovePreviousSecret| {
-            Ok(summarize(t!("console-app-remove-secret"), &form.id).await?.destructive())
-        })
+        .form(paths::APPLICATION, Guard::SESSION, form!(ReplaceSecret, echo = [id]).summary(summarize_replace_secret))
+        .form(
+            paths::APPLICATION,
+            Guard::SESSION,
+            form!(RemovePreviousSecret, echo = [id]).summary(summarize_remove_previous_secret),
+        )
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -46,20 +46,28 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/replace-secret", protocol = HtmlForm)]
-async fn replace_secret(id: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn replace_secret(console: Service<Console>, id: Input) -> UiResult {
+    let admin = console.authorize().await?;
     // Nothing may fail after the change, because the secret cannot be shown later.
-    let frame = Frame::load(&admin, REPLACE).await?;
+    let frame = Frame::load(&console, &admin, REPLACE).await?;
     let name = admin.applications().get(id.text()).await?.application.name;
     let settings = admin.applications().connection_settings().await?;
     let credentials = admin.applications().replace_secret(id.text()).await?;
     Ok(show_credentials(&admin, frame, name, credentials, None, &settings).await)
 }
 
+async fn summarize_replace_secret(form: ReplaceSecret) -> UiResult<ActionSummary> {
+    summarize(&form.console, t!("console-app-replace-secret"), &form.id).await
+}
+
 #[server(prefix = "/forms", endpoint = "admin/applications/remove-previous-secret", protocol = HtmlForm)]
-async fn remove_previous_secret(id: Input) -> UiResult {
-    authorize().await?.applications().remove_previous_secret(id.text()).await?;
+async fn remove_previous_secret(console: Service<Console>, id: Input) -> UiResult {
+    console.authorize().await?.applications().remove_previous_secret(id.text()).await?;
     Ok(done(paths::APPLICATION, t!("console-app-remove-secret", "done")).for_id(id.text()))
+}
+
+async fn summarize_remove_previous_secret(form: RemovePreviousSecret) -> UiResult<ActionSummary> {
+    Ok(summarize(&form.console, t!("console-app-remove-secret"), &form.id).await?.destructive())
 }
 
 pub fn replace_view(frame: Frame, application: &ApplicationView) -> AnyView {

@@ -11,20 +11,23 @@ use strum::IntoEnumIterator as _;
 use super::baseline::Baseline;
 use super::page::{Tab, can_change};
 use crate::components::{Checkbox, Hidden, Panel, Select, Tags, hint_line, warning_banner};
-use crate::{Frame, authorize, done, paths};
-
-/// The repeated fields come last, because only the first values of a refused form are echoed.
-const FIELDS: [&str; 9] =
-    fields!(SendGroups { id, tab, baseline, radius_groups, new_group, new_name, send_all, remove, sent_as });
+use crate::{Console, Frame, done, paths};
 
 pub fn routes() -> Routes {
-    Routes::new().form::<SendGroups>(paths::APPLICATION, &FIELDS).with_summary(summarize)
+    // The repeated fields come last, because only the first values of a refused form are echoed.
+    Routes::new().form(
+        paths::APPLICATION,
+        Guard::SESSION,
+        form!(SendGroups, echo = [id, tab, baseline, radius_groups, new_group, new_name, send_all, remove, sent_as])
+            .summary(summarize),
+    )
 }
 
 /// `sent_as` has a name for each row of `baseline`, and `remove` has positions of rows.
 #[server(prefix = "/forms", endpoint = "admin/applications/groups", protocol = HtmlForm)]
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn send_groups(
+    console: Service<Console>,
     id: Input,
     tab: Input,
     baseline: Input,
@@ -35,8 +38,8 @@ async fn send_groups(
     #[server(default)] remove: Vec<String>,
     #[server(default)] sent_as: Vec<String>,
 ) -> UiResult {
-    let form = SendGroups { id, tab, baseline, radius_groups, new_group, new_name, send_all, remove, sent_as };
-    let admin = authorize().await?;
+    let admin = console.authorize().await?;
+    let form = SendGroups { console, id, tab, baseline, radius_groups, new_group, new_name, send_all, remove, sent_as };
     admin.caller().require(ManageApplications)?;
     let saved = admin.applications().get(form.id.text()).await?.application;
 
@@ -77,7 +80,7 @@ impl SendGroups {
 }
 
 async fn summarize(form: SendGroups) -> UiResult<ActionSummary> {
-    let saved = authorize().await?.applications().get(form.id.text()).await?.application;
+    let saved = form.console.authorize().await?.applications().get(form.id.text()).await?.application;
     let groups = match form.apply(&saved.settings)? {
         SentGroups::All => t!("console-sent-groups", "all"),
         SentGroups::Listed(entries) if entries.is_empty() => t!("console-sent-groups", "none"),

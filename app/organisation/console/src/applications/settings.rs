@@ -12,34 +12,46 @@ use super::fields::{Fields, after_last_use, entries, host_entries, words, yes_if
 use super::new::client_type;
 use super::page::{self, Tab, can_change, summarize};
 use crate::components::{Form, Panel, fact_list, hint_line, isolated, page_reply, text_banner};
-use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
+use crate::{Console, ConsoleRoutes, Frame, done, paths, requested_id};
 
 const PAGE: Page = paths::APPLICATION_SETTINGS;
 
-const FIELDS: [&str; 16] = fields!(Change {
-    id,
-    baseline,
-    name,
-    description,
-    url,
-    hosts,
-    allow_app_passwords,
-    redirect_uris,
-    allow_http,
-    post_logout_redirect_uris,
-    backchannel_logout_uri,
-    scope,
-    refresh_lifetime,
-    algorithm,
-    radius_clients,
-    allow_missing_message_authenticator
-});
-
 /// The fields that are merged entry by entry after a conflict.
-const LISTS: [&str; 5] = fields!(Change { hosts, redirect_uris, post_logout_redirect_uris, scope, radius_clients });
+const LISTS: [&str; 5] = [
+    field!(Change.hosts),
+    field!(Change.redirect_uris),
+    field!(Change.post_logout_redirect_uris),
+    field!(Change.scope),
+    field!(Change.radius_clients),
+];
 
 pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form::<Change>(PAGE, &FIELDS).with_summary(summarize_change)
+    Routes::new().console_page(PAGE, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(
+            Change,
+            echo = [
+                id,
+                baseline,
+                name,
+                description,
+                url,
+                hosts,
+                allow_app_passwords,
+                redirect_uris,
+                allow_http,
+                post_logout_redirect_uris,
+                backchannel_logout_uri,
+                scope,
+                refresh_lifetime,
+                algorithm,
+                radius_clients,
+                allow_missing_message_authenticator
+            ]
+        )
+        .summary(summarize_change),
+    )
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -54,6 +66,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 #[server(prefix = "/forms", endpoint = "admin/applications/change", protocol = HtmlForm)]
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn change(
+    console: Service<Console>,
     id: Input,
     baseline: Input,
     name: Input,
@@ -71,7 +84,7 @@ async fn change(
     radius_clients: Input,
     allow_missing_message_authenticator: Input,
 ) -> UiResult {
-    let admin = authorize().await?;
+    let admin = console.authorize().await?;
     admin.caller().require(ManageApplications)?;
     let saved = admin.applications().get(id.text()).await?.application;
     // The form sends every setting, so an old one would undo what somebody else has changed.
@@ -121,7 +134,7 @@ fn parse_lifetime(input: &Input) -> Result<Option<u64>, ApplicationRefusal> {
 
 async fn summarize_change(form: Change) -> UiResult<ActionSummary> {
     let lifetime = parse_lifetime(&form.refresh_lifetime)?.map(after_last_use);
-    Ok(summarize(t!("console-app-save"), &form.id)
+    Ok(summarize(&form.console, t!("console-app-save"), &form.id)
         .await?
         .detail(t!("console-name"), form.name.text())
         .detail(t!("console-description"), form.description.text())

@@ -6,15 +6,17 @@ use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 
 use crate::components::{Bullets, ConsolePage, Form, page_reply};
-use crate::{ConsoleRoutes, Frame, authorize, done, paths};
+use crate::{Console, ConsoleRoutes, Frame, done, paths};
 
 const PAGE: Page = paths::ROTATE_SIGNING_KEYS;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(PAGE, load_page)
-        .form::<RotateSigningKeys>(Page::ADMIN, &[])
-        .with_summary(async |_: RotateSigningKeys| Ok(ActionSummary::new(t!("console-rotate-keys"))))
+    Routes::new().console_page(PAGE, load_page).form(
+        Page::ADMIN,
+        Guard::SESSION,
+        form!(RotateSigningKeys)
+            .summary(async |_: RotateSigningKeys| Ok(ActionSummary::new(t!("console-rotate-keys")))),
+    )
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -23,8 +25,8 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/rotate-keys", protocol = HtmlForm)]
-async fn rotate_signing_keys() -> UiResult {
-    let signs_from = authorize().await?.applications().rotate_signing_keys(false).await?;
+async fn rotate_signing_keys(console: Service<Console>) -> UiResult {
+    let signs_from = console.authorize().await?.applications().rotate_signing_keys(false).await?;
     Ok(done(Page::ADMIN, t!("console-rotate-keys", "done", time = time::full(signs_from))))
 }
 

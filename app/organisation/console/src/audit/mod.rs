@@ -23,7 +23,7 @@ pub use samples::{sample_entries, samples};
 use self::filters::{AuditFilters, FORM_ID, filter_form};
 use super::download::download;
 use crate::components::{ConsolePage, Menu, NavLink, Pager, no_results, page_reply};
-use crate::{ConsoleRoutes, Frame, authorize, done, paths};
+use crate::{Console, ConsoleRoutes, Frame, done, paths};
 use postern_admin::{
     Administration, AuditChoices, AuditEntry, AuditRefusal, Authorizer, ExportQuery, PAGE_SIZE, Result, export_response,
 };
@@ -38,7 +38,7 @@ const EXPORT: &str = "/admin/audit/export";
 pub fn routes(authorizer: &Authorizer) -> Routes {
     let authorizer = authorizer.clone();
     let export = move |site, filters, format, request| export(authorizer.clone(), site, filters, format, request);
-    Routes::new().console_page(PAGE, load_page).form::<Verify>(PAGE, &[]).route(EXPORT, get(export))
+    Routes::new().console_page(PAGE, load_page).form(PAGE, Guard::SESSION, form!(Verify)).route(EXPORT, get(export))
 }
 
 /// What the page shows.
@@ -87,8 +87,8 @@ async fn export(
 }
 
 #[server(prefix = "/forms", endpoint = "admin/audit/verify", protocol = HtmlForm)]
-async fn verify() -> UiResult {
-    let result = authorize().await?.audit().verify().await?;
+async fn verify(console: Service<Console>) -> UiResult {
+    let result = console.authorize().await?.audit().verify().await?;
     if !result.problems.is_empty() {
         return Err(AuditRefusal::Modified(result.problems).into());
     }

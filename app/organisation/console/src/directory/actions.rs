@@ -8,14 +8,14 @@ use strum::{EnumIter, EnumString, IntoEnumIterator as _, IntoStaticStr};
 
 use super::counts::counts_in_words;
 use super::{Directory, PAGE};
-use crate::{Frame, authorize, done};
+use crate::{Console, Frame, done};
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .form::<StartRun>(PAGE, &[field!(StartRun.action)])
-        .with_summary(summarize_run)
-        .form::<ConfirmChanges>(PAGE, &[field!(ConfirmChanges.digest)])
-        .with_summary(summarize_confirmation)
+    Routes::new().form(PAGE, Guard::SESSION, form!(StartRun, echo = [action]).summary(summarize_run)).form(
+        PAGE,
+        Guard::SESSION,
+        form!(ConfirmChanges, echo = [digest]).summary(summarize_confirmation),
+    )
 }
 
 /// A button in the header of the page.
@@ -54,24 +54,24 @@ impl Action {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/directory/run", protocol = HtmlForm)]
-async fn start_run(action: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn start_run(console: Service<Console>, action: Input) -> UiResult {
+    let admin = console.authorize().await?;
     admin.caller().require(ManageAccounts)?;
     start(&admin, Action::parse(action.text())?.request()).await
 }
 
 async fn summarize_run(form: StartRun) -> UiResult<ActionSummary> {
-    directory_summary(&authorize().await?, Action::parse(form.action.text())?.label())
+    directory_summary(&form.console.authorize().await?, Action::parse(form.action.text())?.label())
 }
 
 #[server(prefix = "/forms", endpoint = "admin/directory/confirm", protocol = HtmlForm)]
-async fn confirm_changes(digest: Input) -> UiResult {
-    start(&authorize().await?, DirectoryRequest::Confirm(digest.text().to_owned())).await
+async fn confirm_changes(console: Service<Console>, digest: Input) -> UiResult {
+    start(&console.authorize().await?, DirectoryRequest::Confirm(digest.text().to_owned())).await
 }
 
 /// Fails for another plan than the latest, whose changes can no longer be named.
 async fn summarize_confirmation(form: ConfirmChanges) -> UiResult<ActionSummary> {
-    let admin = authorize().await?;
+    let admin = form.console.authorize().await?;
     let report =
         admin.directory().report().await?.filter(|report| report.digest.as_deref() == Some(form.digest.text()));
     let report = report.ok_or_else(|| RequestRefusal::invalid("digest"))?;

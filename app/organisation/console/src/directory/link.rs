@@ -10,15 +10,16 @@ use super::actions::start;
 use crate::components::{
     ConsolePage, Form, distinguished_name, fact_list, isolated, linked, page_reply, person_url, url, warning_banner,
 };
-use crate::{ConsoleRoutes, Frame, authorize, paths};
+use crate::{Console, ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::LINK_ENTRY;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(PAGE, load_page)
-        .form::<LinkEntry>(super::PAGE, &fields!(LinkEntry { entry, address }))
-        .with_summary(summarize)
+    Routes::new().console_page(PAGE, load_page).form(
+        super::PAGE,
+        Guard::SESSION,
+        form!(LinkEntry, echo = [entry, address]).summary(summarize),
+    )
 }
 
 pub fn link_url(entry: &str, address: &str) -> String {
@@ -69,15 +70,15 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/directory/link", protocol = HtmlForm)]
-async fn link_entry(entry: Input, address: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn link_entry(console: Service<Console>, entry: Input, address: Input) -> UiResult {
+    let admin = console.authorize().await?;
     admin.caller().require(ManageAccounts)?;
     let address = parse(address.text(), "address")?;
     start(&admin, DirectoryRequest::Link { entry: entry.text().to_owned(), address }).await
 }
 
 async fn summarize(form: LinkEntry) -> UiResult<ActionSummary> {
-    let candidate = Candidate::find(&authorize().await?, form.entry.text(), form.address.text()).await?;
+    let candidate = Candidate::find(&form.console.authorize().await?, form.entry.text(), form.address.text()).await?;
     let candidate = candidate.ok_or_else(|| RequestRefusal::invalid("entry"))?;
     Ok(ActionSummary::new(t!("console-directory-link"))
         .detail(t!("console-directory-link", "entry"), &candidate.conflict.person.dn)

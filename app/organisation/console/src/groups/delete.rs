@@ -8,15 +8,16 @@ use super::{application_list, explain_in_file, members_of, parents, requested_gr
 use crate::components::{
     ConsolePage, Form, Panel, account_link, group_url, page_reply, quiet_suffix, url, warning_banner,
 };
-use crate::{ConsoleRoutes, Frame, authorize, done, paths};
+use crate::{Console, ConsoleRoutes, Frame, done, paths};
 
 const PAGE: Page = paths::DELETE_GROUP;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(PAGE, load_page)
-        .form::<DeleteGroup>(paths::GROUPS, &[field!(DeleteGroup.group)])
-        .with_summary(summarize)
+    Routes::new().console_page(PAGE, load_page).form(
+        paths::GROUPS,
+        Guard::SESSION,
+        form!(DeleteGroup, echo = [group]).summary(summarize),
+    )
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -27,8 +28,8 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/groups/delete", protocol = HtmlForm)]
-async fn delete_group(group: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn delete_group(console: Service<Console>, group: Input) -> UiResult {
+    let admin = console.authorize().await?;
     admin.caller().require(ManageAccounts)?;
     let name = admin.groups().get(group.text()).await?.name;
     let deleted = admin.groups().delete(&name).await?;
@@ -36,7 +37,7 @@ async fn delete_group(group: Input) -> UiResult {
 }
 
 async fn summarize(form: DeleteGroup) -> UiResult<ActionSummary> {
-    let group = authorize().await?.groups().get(form.group.text()).await?.group;
+    let group = form.console.authorize().await?.groups().get(form.group.text()).await?.group;
     Ok(ActionSummary::new(t!("console-delete-group"))
         .detail(t!("console-group"), group.name)
         .detail(t!("console-group-members"), group.members)

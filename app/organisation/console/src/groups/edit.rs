@@ -6,7 +6,7 @@ use postern_web::ui::prelude::*;
 
 use super::{explain_in_file, parents, requested_group};
 use crate::components::{ConsolePage, Form, group_url, page_reply, text_banner, warning_banner};
-use crate::{ConsoleRoutes, Frame, authorize, done, paths};
+use crate::{Console, ConsoleRoutes, Frame, done, paths};
 
 const NEW: Page = paths::NEW_GROUP;
 const EDIT: Page = paths::EDIT_GROUP;
@@ -15,10 +15,8 @@ pub fn routes() -> Routes {
     Routes::new()
         .console_page(NEW, load_new)
         .console_page(EDIT, load_edit)
-        .form::<CreateGroup>(NEW, &fields!(CreateGroup { name, description }))
-        .with_summary(summarize_create)
-        .form::<ChangeGroup>(EDIT, &fields!(ChangeGroup { id, name, description }))
-        .with_summary(summarize_change)
+        .form(NEW, Guard::SESSION, form!(CreateGroup, echo = [name, description]).summary(summarize_create))
+        .form(EDIT, Guard::SESSION, form!(ChangeGroup, echo = [id, name, description]).summary(summarize_change))
 }
 
 async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -32,8 +30,8 @@ async fn load_edit(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/groups/create", protocol = HtmlForm)]
-async fn create_group(name: Input, description: Input) -> UiResult {
-    let group = authorize().await?.groups().create(&fields(&name, &description)).await?;
+async fn create_group(console: Service<Console>, name: Input, description: Input) -> UiResult {
+    let group = console.authorize().await?.groups().create(&fields(&name, &description)).await?;
     Ok(done(paths::GROUP, t!("console-group-created", name = group.name)).for_id(&group.id))
 }
 
@@ -44,8 +42,8 @@ async fn summarize_create(form: CreateGroup) -> UiResult<ActionSummary> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/groups/change", protocol = HtmlForm)]
-async fn change_group(id: Input, name: Input, description: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn change_group(console: Service<Console>, id: Input, name: Input, description: Input) -> UiResult {
+    let admin = console.authorize().await?;
     admin.caller().require(ManageAccounts)?;
     let old = admin.groups().get(id.text()).await?.name;
     let group = admin.groups().change(&old, &fields(&name, &description)).await?;
@@ -58,7 +56,7 @@ async fn change_group(id: Input, name: Input, description: Input) -> UiResult {
 }
 
 async fn summarize_change(form: ChangeGroup) -> UiResult<ActionSummary> {
-    let current = authorize().await?.groups().get(form.id.text()).await?;
+    let current = form.console.authorize().await?.groups().get(form.id.text()).await?;
     Ok(ActionSummary::new(t!("console-edit-group"))
         .detail(t!("console-group"), current.name)
         .detail(t!("console-name"), form.name.text())

@@ -8,7 +8,7 @@ use postern_web::ui::prelude::*;
 
 use crate::components::{ConsolePage, FileField, Form, Select, page_reply};
 use crate::refusal::invalid_field;
-use crate::{ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, authorize, done, paths};
+use crate::{Console, ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, done, paths};
 
 const LIST: Page = paths::HARDWARE_TOKENS;
 const IMPORT: Page = paths::IMPORT_TOKENS;
@@ -16,12 +16,11 @@ const NEW: Page = paths::NEW_TOKEN;
 
 /// The forms have no summary for a step-up, which must not keep their secrets. The page is shown again instead.
 pub fn routes() -> Routes {
-    let echoed = fields!(Add { serial, encoding, kind, algorithm, digits });
     Routes::new()
         .console_page(IMPORT, load_import)
         .console_page(NEW, load_new)
-        .upload_form::<Import>(FileKind::Text, IMPORT, &[])
-        .form::<Add>(NEW, &echoed)
+        .form(IMPORT, Guard::SESSION, form!(Import).upload(FileKind::Text))
+        .form(NEW, Guard::SESSION, form!(Add, echo = [serial, encoding, kind, algorithm, digits]))
 }
 
 async fn load_import(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -35,16 +34,25 @@ async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/import", protocol = HtmlForm)]
-async fn import(file: Input, password: Input) -> UiResult {
+async fn import(console: Service<Console>, file: Input, password: Input) -> UiResult {
     let file = file.text().to_owned().into();
     let password = password.text().to_owned().into();
-    Ok(done(LIST, authorize().await?.hardware_tokens().import(file, password).await?.describe(IMPORT_SUMMARY_LIMIT)))
+    let report = console.authorize().await?.hardware_tokens().import(file, password).await?;
+    Ok(done(LIST, report.describe(IMPORT_SUMMARY_LIMIT)))
 }
 
 /// `kind` is `hotp`, or `totp-` and the period.
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/add", protocol = HtmlForm)]
-async fn add(serial: Input, seed: Input, encoding: Input, kind: Input, algorithm: Input, digits: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn add(
+    console: Service<Console>,
+    serial: Input,
+    seed: Input,
+    encoding: Input,
+    kind: Input,
+    algorithm: Input,
+    digits: Input,
+) -> UiResult {
+    let admin = console.authorize().await?;
     admin.caller().require(ManageAccounts)?;
 
     let encoding = if encoding.text() == "hex" { SeedEncoding::Hex } else { SeedEncoding::Base32 };

@@ -10,7 +10,7 @@ use postern_web::ui::prelude::*;
 use crate::components::{
     ConsolePage, EmptyState, Filters, Form, PeopleSearch, PersonPicker, Select, find_people, page_reply, url,
 };
-use crate::{ConsoleRoutes, Frame, authorize, describe_chosen_account, done, paths};
+use crate::{Console, ConsoleRoutes, Frame, describe_chosen_account, done, paths};
 
 const PAGE: Page = paths::ASSIGN_TOKEN;
 
@@ -24,10 +24,11 @@ pub struct Choices {
 }
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(PAGE, load_page)
-        .form::<Assign>(PAGE, &fields!(Assign { serial, account, search }))
-        .with_summary(summarize)
+    Routes::new().console_page(PAGE, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(Assign, echo = [serial, account, search]).summary(summarize),
+    )
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -45,8 +46,8 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 
 /// The search is a part of the form, so that it keeps the token. `find` is its button.
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/assign", protocol = HtmlForm)]
-async fn assign(serial: Input, account: Input, search: Input, find: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn assign(console: Service<Console>, serial: Input, account: Input, search: Input, find: Input) -> UiResult {
+    let admin = console.authorize().await?;
     if find.is_checked() {
         let query = url("", &[("id", serial.text()), ("search", search.text())]);
         return Ok(Reply::redirect(PAGE).with_query(query.trim_start_matches('?')));
@@ -61,7 +62,7 @@ async fn assign(serial: Input, account: Input, search: Input, find: Input) -> Ui
 }
 
 async fn summarize(form: Assign) -> UiResult<ActionSummary> {
-    let account = describe_chosen_account(&form.account).await?;
+    let account = describe_chosen_account(&form.console, &form.account).await?;
     Ok(ActionSummary::new(t!("console-assign-token"))
         .detail(t!("console-token-serial"), form.serial.text())
         .detail(t!("console-person"), account))

@@ -5,7 +5,7 @@ use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_web::ui::prelude::*;
 
 use crate::components::{ConsolePage, Form, page_reply, person_link, quiet_suffix, url, warning_banner};
-use crate::{ConsoleRoutes, Frame, authorize, describe_chosen_account, done, paths, requested_id, require_to_change};
+use crate::{Console, ConsoleRoutes, Frame, describe_chosen_account, done, paths, requested_id, require_to_change};
 
 const LIST: Page = paths::HARDWARE_TOKENS;
 const TAKE_BACK: Page = paths::TAKE_BACK_TOKEN;
@@ -15,10 +15,8 @@ pub fn routes() -> Routes {
     Routes::new()
         .console_page(TAKE_BACK, load_take_back)
         .console_page(DELETE, load_delete)
-        .form::<TakeBack>(LIST, &fields!(TakeBack { serial, account }))
-        .with_summary(summarize_take_back)
-        .form::<DeleteToken>(LIST, &[field!(DeleteToken.serial)])
-        .with_summary(summarize_delete)
+        .form(LIST, Guard::SESSION, form!(TakeBack, echo = [serial, account]).summary(summarize_take_back))
+        .form(LIST, Guard::SESSION, form!(DeleteToken, echo = [serial]).summary(summarize_delete))
 }
 
 async fn load_take_back(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -45,8 +43,8 @@ fn show_in_list(serial: &str) -> Reply {
 
 /// `account` is the assignee whom the confirmation has named.
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/unassign", protocol = HtmlForm)]
-async fn take_back(serial: Input, account: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn take_back(console: Service<Console>, serial: Input, account: Input) -> UiResult {
+    let admin = console.authorize().await?;
     admin.caller().require(SupportAccounts)?;
     let person = admin.inspection().account(&account.text()).await?;
     admin.hardware_tokens().take_back(serial.text(), &person.id).await?;
@@ -55,7 +53,7 @@ async fn take_back(serial: Input, account: Input) -> UiResult {
 }
 
 async fn summarize_take_back(form: TakeBack) -> UiResult<ActionSummary> {
-    let account = describe_chosen_account(&form.account).await?;
+    let account = describe_chosen_account(&form.console, &form.account).await?;
     Ok(ActionSummary::new(t!("console-take-back-token", "submit"))
         .detail(t!("console-token-serial"), form.serial.text())
         .detail(t!("console-person"), account)
@@ -63,8 +61,8 @@ async fn summarize_take_back(form: TakeBack) -> UiResult<ActionSummary> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/delete", protocol = HtmlForm)]
-async fn delete_token(serial: Input) -> UiResult {
-    authorize().await?.hardware_tokens().delete(serial.text()).await?;
+async fn delete_token(console: Service<Console>, serial: Input) -> UiResult {
+    console.authorize().await?.hardware_tokens().delete(serial.text()).await?;
     Ok(done(LIST, t!("console-delete-token", "done", serial = serial.text())))
 }
 

@@ -6,7 +6,7 @@ use postern_web::ui::prelude::*;
 use super::Report;
 use super::figures::add_administrator_url;
 use crate::components::linked;
-use crate::{Frame, authorize, done, paths};
+use crate::{Console, Frame, done, paths};
 
 struct Step {
     label: String,
@@ -16,14 +16,16 @@ struct Step {
 }
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .form::<HideChecklist>(Page::ADMIN, &[])
-        .with_summary(async |_: HideChecklist| Ok(ActionSummary::new(t!("console-hide-checklist"))))
+    Routes::new().form(
+        Page::ADMIN,
+        Guard::SESSION,
+        form!(HideChecklist).summary(async |_: HideChecklist| Ok(ActionSummary::new(t!("console-hide-checklist")))),
+    )
 }
 
 #[server(prefix = "/forms", endpoint = "admin/hide-checklist", protocol = HtmlForm)]
-async fn hide_checklist() -> UiResult {
-    authorize().await?.overview().hide_checklist().await?;
+async fn hide_checklist(console: Service<Console>) -> UiResult {
+    console.authorize().await?.overview().hide_checklist().await?;
     Ok(done(Page::ADMIN, t!("console-checklist-hidden")))
 }
 

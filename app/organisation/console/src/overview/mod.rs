@@ -8,9 +8,7 @@ mod health;
 #[cfg(debug_assertions)]
 pub mod samples;
 
-use std::sync::Arc;
-
-use postern_admin::status_api::{BackupStatus, Process};
+use postern_admin::status_api::BackupStatus;
 use postern_admin::{Administration, Overview, Result};
 use postern_core::model::Permission;
 use postern_core::port::StoreMemory;
@@ -39,7 +37,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    let process = expect_context::<Arc<dyn Process>>();
+    let process = &frame.process;
     let report = Report {
         overview: admin.overview().load().await?,
         health: Health::load(&admin, process.as_ref()).await?,

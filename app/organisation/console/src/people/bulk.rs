@@ -18,12 +18,12 @@ use crate::components::{
     ConsolePage, EmptyState, Form, Panel, Section, Select, hint_line, page_reply, person_details, ticked_ids,
 };
 use crate::person::actions::{bulk_texts, button_kind, label, skip_reason};
-use crate::{ConsoleRoutes, Frame, authorize, paths, query_string};
+use crate::{Console, ConsoleRoutes, Frame, paths, query_string};
 
 const PAGE: Page = paths::BULK_ACTION;
 
 pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form::<ChangePeople>(PAGE, &[])
+    Routes::new().console_page(PAGE, load_page).form(PAGE, Guard::SESSION, form!(ChangePeople))
 }
 
 /// An action that waits for confirmation.
@@ -83,13 +83,14 @@ fn parse_group(action: AccountAction, name: &str) -> Result<Option<GroupName>, R
 /// `page` is the query string of the confirmation, and `next` the cursor of the people who did not fit on it.
 #[server(prefix = "/forms", endpoint = "admin/people/change", protocol = HtmlForm)]
 async fn change_people(
+    console: Service<Console>,
     action: Input,
     to: Input,
     #[server(default)] person: Vec<String>,
     page: Input,
     next: Input,
 ) -> UiResult {
-    let admin = authorize().await?;
+    let admin = console.authorize().await?;
     let pairs = form_urlencoded::parse(page.text().as_bytes());
     let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish();
 

@@ -16,7 +16,7 @@ use crate::components::{
     cancel_link, hint_line, hint_suffix, isolated, page_reply, warning_banner,
 };
 use crate::end_date::last_moment;
-use crate::{ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, authorize, done, load, paths};
+use crate::{Console, ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, done, load, paths};
 
 const PAGE: Page = paths::IMPORT;
 
@@ -29,8 +29,8 @@ const EXAMPLE: &str = "email,name,groups\nada@example.org,Ada King,staff;it\nben
 pub fn routes() -> Routes {
     Routes::new()
         .console_page(PAGE, load_page)
-        .upload_form::<Preview>(FileKind::Text, PAGE, &[field!(Preview.groups)])
-        .upload_form::<Import>(FileKind::Text, PAGE, &[field!(Import.groups)])
+        .form(PAGE, Guard::SESSION, form!(Preview, echo = [groups]).upload(FileKind::Text))
+        .form(PAGE, Guard::SESSION, form!(Import, echo = [groups]).upload(FileKind::Text))
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -39,15 +39,20 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/invitations/preview", protocol = HtmlForm)]
-async fn preview(file: Input, #[server(default)] groups: Vec<String>) -> UiResult {
-    let admin = authorize().await?;
+async fn preview(console: Service<Console>, file: Input, #[server(default)] groups: Vec<String>) -> UiResult {
+    let admin = console.authorize().await?;
     let groups = parse_groups(&groups.join(","), &[])?;
-    show_preview(&admin, file.text(), &groups, FlashMessage::default()).await
+    show_preview(&console, &admin, file.text(), &groups, FlashMessage::default()).await
 }
 
 #[server(prefix = "/forms", endpoint = "admin/invitations/import", protocol = HtmlForm)]
-async fn import(file: Input, digest: Input, #[server(default)] groups: Vec<String>) -> UiResult {
-    let admin = authorize().await?;
+async fn import(
+    console: Service<Console>,
+    file: Input,
+    digest: Input,
+    #[server(default)] groups: Vec<String>,
+) -> UiResult {
+    let admin = console.authorize().await?;
     let groups = parse_groups(&groups.join(","), &[])?;
     let refusal =
         match admin.invitations().import_as_previewed(file.text(), &groups, i18n::current(), digest.text()).await {
@@ -57,10 +62,16 @@ async fn import(file: Input, digest: Input, #[server(default)] groups: Vec<Strin
             Err(AdminError::Refused(refusal @ InvitationRefusal::ChangedSincePreview)) => AdminRefusal::from(refusal),
             Err(error) => return Err(error.into()),
         };
-    show_preview(&admin, file.text(), &groups, refusal.into()).await
+    show_preview(&console, &admin, file.text(), &groups, refusal.into()).await
 }
 
-async fn show_preview(admin: &Administration, file: &str, groups: &[GroupName], flash: FlashMessage) -> UiResult {
+async fn show_preview(
+    console: &Console,
+    admin: &Administration,
+    file: &str,
+    groups: &[GroupName],
+    flash: FlashMessage,
+) -> UiResult {
     let preview = admin.invitations().preview_import(file, groups, i18n::current()).await?;
     let mut hidden = vec![(field!(Import.file), file.to_owned()), (field!(Import.digest), preview.digest.clone())];
     hidden.extend(groups.iter().map(|name| (field!(Import.groups), name.to_string())));
@@ -68,7 +79,7 @@ async fn show_preview(admin: &Administration, file: &str, groups: &[GroupName], 
         let frame = Frame { flash, ..frame };
         Ok(page_reply(preview_title(&preview), preview_view(frame, preview, hidden)))
     };
-    load(PAGE, show).await
+    load(console.clone(), PAGE, show).await
 }
 
 pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {

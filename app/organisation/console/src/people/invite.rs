@@ -15,7 +15,7 @@ use postern_web::ui::prelude::*;
 
 use crate::components::{Columns, ConsolePage, Form, GroupPicker, Hidden, Section, Select, page_reply, warning_banner};
 use crate::end_date::{end_date_field, last_moment};
-use crate::{ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, authorize, done, paths};
+use crate::{Console, ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, done, paths};
 
 const PAGE: Page = paths::INVITE;
 
@@ -26,9 +26,12 @@ const LIST_MAXLENGTH: usize = 10_000;
 const CONFIRM: &str = "confirm";
 
 pub fn routes() -> Routes {
-    let echoed =
-        fields!(Invite { address, name, username, language, groups, end_date, note, named_addresses, user_names });
-    Routes::new().console_page(PAGE, load_page).form::<Invite>(PAGE, &echoed).with_summary(summarize)
+    Routes::new().console_page(PAGE, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(Invite, echo = [address, name, username, language, groups, end_date, note, named_addresses, user_names])
+            .summary(summarize),
+    )
 }
 
 async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
@@ -48,6 +51,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
 #[server(prefix = "/forms", endpoint = "admin/invitations/invite", protocol = HtmlForm)]
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn invite(
+    console: Service<Console>,
     address: Input,
     name: Input,
     username: Input,
@@ -58,7 +62,7 @@ async fn invite(
     named_addresses: Input,
     #[server(default)] user_names: Vec<String>,
 ) -> UiResult {
-    let admin = authorize().await?;
+    let admin = console.authorize().await?;
     admin.caller().require(SupportAccounts)?;
     let fields = InviteeFields {
         address: address.text().to_owned(),

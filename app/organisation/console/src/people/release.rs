@@ -5,15 +5,16 @@ use postern_core::model::Permission::ManageAccounts;
 use postern_web::ui::prelude::*;
 
 use crate::components::{ConsolePage, Form, page_reply};
-use crate::{ConsoleRoutes, Frame, authorize, done, paths};
+use crate::{Console, ConsoleRoutes, Frame, done, paths};
 
 const PAGE: Page = paths::RELEASE_ADDRESS;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(PAGE, load_page)
-        .form::<Release>(PAGE, &[field!(Release.address)])
-        .with_summary(summarize)
+    Routes::new().console_page(PAGE, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(Release, echo = [address]).summary(summarize),
+    )
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -22,8 +23,8 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/release-address", protocol = HtmlForm)]
-async fn release(address: Input) -> UiResult {
-    authorize().await?.accounts().release_address(&parse(address.text(), "address")?).await?;
+async fn release(console: Service<Console>, address: Input) -> UiResult {
+    console.authorize().await?.accounts().release_address(&parse(address.text(), "address")?).await?;
     Ok(done(paths::INVITE, t!("console-release", "done", address = address.text().trim())))
 }
 

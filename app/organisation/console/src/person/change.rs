@@ -6,11 +6,14 @@ use postern_web::ui::prelude::*;
 use super::actions::{button_kind, describe_item, is_offered, label, report};
 use super::context::{PersonContext, changed, summarize};
 use crate::components::{NavLink, url};
-use crate::{authorize, done, paths, require_to_change};
+use crate::{Console, done, paths, require_to_change};
 
 pub fn routes() -> Routes {
-    let echoed = fields!(ChangePerson { id, action, item });
-    Routes::new().form::<ChangePerson>(paths::PERSON, &echoed).with_summary(summarize_change)
+    Routes::new().form(
+        paths::PERSON,
+        Guard::SESSION,
+        form!(ChangePerson, echo = [id, action, item]).summary(summarize_change),
+    )
 }
 
 /// Returns `None` for an action that has a form of its own. The step-up of this form would not show its input, and the
@@ -56,8 +59,8 @@ pub fn button(action: AccountAction, context: &PersonContext, kind: Kind) -> Opt
 }
 
 #[server(prefix = "/forms", endpoint = "admin/person/change", protocol = HtmlForm)]
-pub async fn change_person(id: Input, action: Input, item: Input) -> UiResult {
-    let admin = authorize().await?;
+pub async fn change_person(console: Service<Console>, id: Input, action: Input, item: Input) -> UiResult {
+    let admin = console.authorize().await?;
     let action = parse_action(action.text()).ok_or(UiError::BadRequest)?;
     admin.caller().require(action.permission())?;
     let account = admin.inspection().account(&id.text()).await?;
@@ -70,7 +73,7 @@ pub async fn change_person(id: Input, action: Input, item: Input) -> UiResult {
 
 async fn summarize_change(form: ChangePerson) -> UiResult<ActionSummary> {
     let action = parse_action(form.action.text()).ok_or(UiError::BadRequest)?;
-    let (summary, account) = summarize(&form.id, label(action)).await?;
+    let (summary, account) = summarize(&form.console, &form.id, label(action)).await?;
     let item = || describe_item(&account, form.item.text()).ok_or(UiError::BadRequest);
     let summary = match action {
         AccountAction::RemoveFactor => summary.detail(t!("step-up-factor"), item()?),

@@ -1,9 +1,6 @@
 //! The person whom a page is about, as its admin may see and change them.
 
-use std::sync::Arc;
-
 use itertools::Itertools;
-use postern_admin::status_api::Process;
 use postern_admin::{
     AccountAction, AccountView, AdminRefusal, Administration, DisabledBy, FactorView, Person, Reason, RequestRefusal,
     Result,
@@ -15,7 +12,7 @@ use postern_web::ui::activity::{method_added, method_used};
 use postern_web::ui::prelude::*;
 
 use crate::components::{ConsolePage, Form, NavLink, id_url, isolated, page_reply, person_url, url};
-use crate::{Frame, authorize, describe_account, done, paths, require_to_change};
+use crate::{Console, Frame, describe_account, done, paths, require_to_change};
 
 pub struct PersonContext {
     pub frame: Frame,
@@ -26,7 +23,7 @@ impl PersonContext {
     /// Loads the person whom the parameter `id` names.
     pub async fn load(admin: &Administration, frame: Frame) -> Result<Self> {
         let id = query("id").ok_or(RequestRefusal::NoAccount)?;
-        let mail_failure = expect_context::<Arc<dyn Process>>().mail_failure();
+        let mail_failure = frame.process.mail_failure();
         Ok(Self { frame, person: admin.diagnosis().person(&id, mail_failure).await? })
     }
 
@@ -178,7 +175,7 @@ pub fn changed(account: &AccountView, text: String) -> Reply {
 }
 
 /// Describes a change to the person with this id for a step-up.
-pub async fn summarize(id: &Input, action: String) -> UiResult<(ActionSummary, AccountView)> {
-    let account = authorize().await?.inspection().account(&id.text()).await?;
+pub async fn summarize(console: &Console, id: &Input, action: String) -> UiResult<(ActionSummary, AccountView)> {
+    let account = console.authorize().await?.inspection().account(&id.text()).await?;
     Ok((ActionSummary::new(action).detail(t!("console-person"), describe_account(&account)), account))
 }

@@ -9,13 +9,16 @@ use postern_web::ui::prelude::*;
 use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::components::{Hidden, Panel, hint_line};
-use crate::{ConsoleRoutes, Frame, authorize, paths};
+use crate::{Console, ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::PERSON_DETAILS;
 
 pub fn routes() -> Routes {
-    let echoed = fields!(SetDetails { id, name, shown_name, address });
-    Routes::new().console_page(PAGE, load_page).form::<SetDetails>(PAGE, &echoed).with_summary(summarize_details)
+    Routes::new().console_page(PAGE, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(SetDetails, echo = [id, name, shown_name, address]).summary(summarize_details),
+    )
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -83,8 +86,8 @@ fn is_name_refused(context: &PersonContext) -> bool {
 
 /// `shown_name` is the name with which the page was loaded. A blank `address` keeps the current one.
 #[server(prefix = "/forms", endpoint = "admin/person/details", protocol = HtmlForm)]
-async fn set_details(id: Input, name: Input, shown_name: Input, address: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn set_details(console: Service<Console>, id: Input, name: Input, shown_name: Input, address: Input) -> UiResult {
+    let admin = console.authorize().await?;
     let name = edited_name(&name, &shown_name);
     let address = address.optional();
     admin.caller().require(if address.is_some() { ManageAccounts } else { SupportAccounts })?;
@@ -115,7 +118,7 @@ fn edited_name<'a>(name: &'a Input, shown: &Input) -> Option<&'a str> {
 async fn summarize_details(form: SetDetails) -> UiResult<ActionSummary> {
     let address = form.address.optional();
     let action = if address.is_some() { AccountAction::SetAddress } else { AccountAction::SetName };
-    let (mut summary, account) = summarize(&form.id, label(action)).await?;
+    let (mut summary, account) = summarize(&form.console, &form.id, label(action)).await?;
 
     if let Some(name) = edited_name(&form.name, &form.shown_name) {
         summary = summary.detail(t!("console-name"), if name.is_empty() { account.user_name.as_str() } else { name });

@@ -12,17 +12,15 @@ use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::components::Form;
 use crate::end_date::{end_date_field, last_moment};
-use crate::{ConsoleRoutes, Frame, authorize, paths};
+use crate::{Console, ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::PERSON_END_DATE;
 
 pub fn routes() -> Routes {
     Routes::new()
         .console_page(PAGE, load_page)
-        .form::<SetEndDate>(PAGE, &fields!(SetEndDate { id, end_date }))
-        .with_summary(summarize_date)
-        .form::<RemoveEndDate>(PAGE, &[field!(RemoveEndDate.id)])
-        .with_summary(summarize_removal)
+        .form(PAGE, Guard::SESSION, form!(SetEndDate, echo = [id, end_date]).summary(summarize_date))
+        .form(PAGE, Guard::SESSION, form!(RemoveEndDate, echo = [id]).summary(summarize_removal))
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -73,16 +71,16 @@ fn removal_form(context: &PersonContext) -> AnyView {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/person/end-date", protocol = HtmlForm)]
-async fn set_end_date(id: Input, end_date: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn set_end_date(console: Service<Console>, id: Input, end_date: Input) -> UiResult {
+    let admin = console.authorize().await?;
     admin.caller().require(SupportAccounts)?;
     let ends_at = parse_end_date(end_date.text(), admin.time_zone())?;
     save(&admin, id.text(), Some(ends_at)).await
 }
 
 #[server(prefix = "/forms", endpoint = "admin/person/remove-end-date", protocol = HtmlForm)]
-async fn remove_end_date(id: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn remove_end_date(console: Service<Console>, id: Input) -> UiResult {
+    let admin = console.authorize().await?;
     admin.caller().require(SupportAccounts)?;
     save(&admin, id.text(), None).await
 }
@@ -102,11 +100,11 @@ async fn save(admin: &Administration, id: &str, ends_at: Option<Timestamp>) -> U
 }
 
 async fn summarize_date(form: SetEndDate) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&form.id, label(AccountAction::SetEndDate)).await?;
+    let (summary, _) = summarize(&form.console, &form.id, label(AccountAction::SetEndDate)).await?;
     Ok(summary.detail(t!("console-end-date"), form.end_date.text()))
 }
 
 async fn summarize_removal(form: RemoveEndDate) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&form.id, t!("console-end-date", "remove")).await?;
+    let (summary, _) = summarize(&form.console, &form.id, t!("console-end-date", "remove")).await?;
     Ok(summary)
 }

@@ -8,15 +8,16 @@ use postern_web::ui::prelude::*;
 
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::components::{GroupPicker, Hidden};
-use crate::{ConsoleRoutes, Frame, authorize, paths};
+use crate::{Console, ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::PERSON_GROUPS;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(PAGE, load_page)
-        .form::<SetGroups>(PAGE, &fields!(SetGroups { id, group, shown }))
-        .with_summary(summarize_groups)
+    Routes::new().console_page(PAGE, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(SetGroups, echo = [id, group, shown]).summary(summarize_groups),
+    )
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -48,11 +49,12 @@ pub fn view(context: &PersonContext, groups: Vec<GroupView>) -> Subpage {
 /// another admin has changed meanwhile stays.
 #[server(prefix = "/forms", endpoint = "admin/person/groups", protocol = HtmlForm)]
 async fn set_groups(
+    console: Service<Console>,
     id: Input,
     #[server(default)] group: Vec<String>,
     #[server(default)] shown: Vec<String>,
 ) -> UiResult {
-    let admin = authorize().await?;
+    let admin = console.authorize().await?;
     admin.caller().require(ManageAccounts)?;
     let account = admin.inspection().account(&id.text()).await?;
 
@@ -73,7 +75,7 @@ async fn set_groups(
 }
 
 async fn summarize_groups(form: SetGroups) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&form.id, t!("console-person-set-groups")).await?;
+    let (summary, _) = summarize(&form.console, &form.id, t!("console-person-set-groups")).await?;
     let join = difference(&form.group, &form.shown)?;
     let leave = difference(&form.shown, &form.group)?;
     Ok(summary

@@ -6,15 +6,16 @@ use postern_web::ui::prelude::*;
 
 use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, is_key, summarize};
-use crate::{ConsoleRoutes, Frame, authorize, paths};
+use crate::{Console, ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::PERSON_KEY;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(PAGE, load_page)
-        .form::<ApprovePersonKey>(PAGE, &fields!(ApprovePersonKey { id, fingerprint }))
-        .with_summary(summarize_key)
+    Routes::new().console_page(PAGE, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(ApprovePersonKey, echo = [id, fingerprint]).summary(summarize_key),
+    )
 }
 
 /// Returns whether the admin may approve a key, and the person has one that would gain by it.
@@ -52,14 +53,14 @@ pub fn view(context: &PersonContext) -> Subpage {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/person/approve-key", protocol = HtmlForm)]
-async fn approve_person_key(id: Input, fingerprint: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn approve_person_key(console: Service<Console>, id: Input, fingerprint: Input) -> UiResult {
+    let admin = console.authorize().await?;
     let account = admin.inspection().account(&id.text()).await?;
     admin.accounts().approve_key(&id.text(), fingerprint.text().trim()).await?;
     Ok(changed(&account, t!("console-person-approve-key", "done", name = account.name())))
 }
 
 async fn summarize_key(form: ApprovePersonKey) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&form.id, label(AccountAction::ApproveKey)).await?;
+    let (summary, _) = summarize(&form.console, &form.id, label(AccountAction::ApproveKey)).await?;
     Ok(summary.detail(t!("admin-approval-code"), form.fingerprint.text()))
 }

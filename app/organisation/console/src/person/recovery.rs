@@ -10,15 +10,16 @@ use super::actions::label;
 use super::consequences::lost_vaults;
 use super::context::{PersonContext, Subpage, factor_name, summarize};
 use crate::components::{Checkbox, Panel, hint_line, warning_banner};
-use crate::{ConsoleRoutes, Frame, authorize, paths};
+use crate::{Console, ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::PERSON_RECOVERY;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(PAGE, load_page)
-        .form::<Recover>(paths::PERSON, &fields!(Recover { id, lost }))
-        .with_summary(summarize_recovery)
+    Routes::new().console_page(PAGE, load_page).form(
+        paths::PERSON,
+        Guard::SESSION,
+        form!(Recover, echo = [id, lost]).summary(summarize_recovery),
+    )
 }
 
 pub fn is_offered(context: &PersonContext) -> bool {
@@ -74,12 +75,12 @@ pub fn view(context: &PersonContext) -> Subpage {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/person/recover", protocol = HtmlForm)]
-async fn recover(id: Input, #[server(default)] lost: Vec<String>) -> UiResult {
-    let admin = authorize().await?;
+async fn recover(console: Service<Console>, id: Input, #[server(default)] lost: Vec<String>) -> UiResult {
+    let admin = console.authorize().await?;
     admin.caller().require(SupportAccounts)?;
     // Nothing may fail between issuing the link and showing it.
     let context = PersonContext {
-        frame: Frame::load(&admin, PAGE).await?,
+        frame: Frame::load(&console, &admin, PAGE).await?,
         person: admin.diagnosis().person(&id.text(), None).await?,
     };
     let ids = lost.iter().filter(|id| !id.is_empty()).map(|id| parse(id, "factor")).collect::<Result<Vec<_>, _>>()?;
@@ -88,7 +89,7 @@ async fn recover(id: Input, #[server(default)] lost: Vec<String>) -> UiResult {
 }
 
 async fn summarize_recovery(form: Recover) -> UiResult<ActionSummary> {
-    let (summary, account) = summarize(&form.id, label(AccountAction::RecoveryLink)).await?;
+    let (summary, account) = summarize(&form.console, &form.id, label(AccountAction::RecoveryLink)).await?;
     let lost: Vec<_> = account.factors.iter().filter(|it| form.lost.contains(&it.id)).map(factor_name).collect();
     Ok(summary.detail(t!("console-person-recovery", "lost"), lost.join(", ")))
 }

@@ -9,15 +9,16 @@ use postern_web::ui::prelude::*;
 use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::components::{Fieldset, RadioCard};
-use crate::{ConsoleRoutes, Frame, authorize, paths};
+use crate::{Console, ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::PERSON_ROLE;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(PAGE, load_page)
-        .form::<GrantRole>(PAGE, &fields!(GrantRole { id, role, fingerprint }))
-        .with_summary(summarize_role)
+    Routes::new().console_page(PAGE, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(GrantRole, echo = [id, role, fingerprint]).summary(summarize_role),
+    )
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -61,8 +62,8 @@ pub fn role_label(context: &PersonContext) -> String {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/person/role", protocol = HtmlForm)]
-async fn grant_role(id: Input, role: Input, fingerprint: Input) -> UiResult {
-    let admin = authorize().await?;
+async fn grant_role(console: Service<Console>, id: Input, role: Input, fingerprint: Input) -> UiResult {
+    let admin = console.authorize().await?;
     admin.caller().require(ManageRoles)?;
     let account = admin.inspection().account(&id.text()).await?;
     let role = parse(role.text(), "role")?;
@@ -72,7 +73,7 @@ async fn grant_role(id: Input, role: Input, fingerprint: Input) -> UiResult {
 }
 
 async fn summarize_role(form: GrantRole) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&form.id, label(AccountAction::GrantRole)).await?;
+    let (summary, _) = summarize(&form.console, &form.id, label(AccountAction::GrantRole)).await?;
     Ok(summary
         .detail(t!("console-person-role"), i18n::role(parse(form.role.text(), "role")?))
         .detail(t!("admin-approval-code"), form.fingerprint.text()))

@@ -1,5 +1,8 @@
 //! The third step: the response to the form that has created the administrator shows their recovery codes once.
 
+use std::sync::Arc;
+
+use postern_admin::status_api::Process;
 use postern_core::engine::InternalError;
 use postern_core::metrics;
 use postern_sign_in::factors::recovery::{NewRecoveryCodes, RecoverySheet, SHEET_SCRIPTS};
@@ -11,8 +14,8 @@ use crate::service::Setup;
 
 /// Creates and shows the codes of the account that `request` has just signed in to. If that fails, the account stays,
 /// and the next page says where to get codes.
-pub async fn show(request: &RequestContext, setup: &Setup) -> Reply {
-    match codes_page(request, setup).await {
+pub async fn show(process: &Arc<dyn Process>, request: &RequestContext, setup: &Setup) -> Reply {
+    match codes_page(process, request, setup).await {
         Ok(page) => return page,
         Err(UiError::Internal(error)) => _ = metrics::best_effort("recovery codes", Err::<(), _>(error)),
         Err(_) => {}
@@ -20,10 +23,10 @@ pub async fn show(request: &RequestContext, setup: &Setup) -> Reply {
     Reply::redirect(paths::SETUP)
 }
 
-async fn codes_page(request: &RequestContext, setup: &Setup) -> UiResult {
+async fn codes_page(process: &Arc<dyn Process>, request: &RequestContext, setup: &Setup) -> UiResult {
     let context = request.control.context().ok_or(InternalError::MissingSession)?;
     let address = setup.sessions.load_state(&context).await?.account_address()?.to_string();
-    let server = ServerState::load(setup).await?;
+    let server = ServerState::load(process, setup).await?;
     // Last, so that no failure can lose codes that are valid already.
     let set = setup.recovery_codes.generate_after_enrolment(&context).await?;
     let page = view! { <CodesPage server set portal=site().name() origin=site().origin() address /> };

@@ -1,5 +1,8 @@
 //! `/setup`: the first step, which asks for a name, an email address and a user name.
 
+use std::sync::Arc;
+
+use postern_admin::status_api::Process;
 use postern_core::model::{Refusal, Timestamp};
 use postern_sign_in::factors::webauthn::NoScript;
 use postern_web::ui::prelude::*;
@@ -16,22 +19,22 @@ pub(super) const ADDRESS: &str = field!(SaveDetails.address);
 const USER_NAME: &str = field!(SaveDetails.username);
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, load_page).form_with::<SaveDetails>(
-        SessionPolicy::Start,
+    Routes::new().page(PAGE, Guard::START, load_page).form(
         PAGE,
-        &[NAME, ADDRESS, USER_NAME],
+        Guard::START,
+        form!(SaveDetails, echo = [display_name, address, username]),
     )
 }
 
-async fn load_page() -> UiResult {
-    let (request, setup) = context::<Setup>()?;
+async fn load_page(setup: Setup, process: Arc<dyn Process>) -> UiResult {
+    let request = request()?;
     if let Some(ticket) = query("ticket") {
         return link::open(&request, &setup, &ticket).await;
     }
     let Some(expires_at) = link::expiry(&setup, link::ticket().expose()).await? else {
         return link::without_link(&request).await;
     };
-    let server = ServerState::load(&setup).await?;
+    let server = ServerState::load(&process, &setup).await?;
     let saved = Draft::load(&setup, &request.context).await?.map(|draft| draft.details);
     let flash = request.flash(PAGE).await?;
     let page = view! { <DetailsPage server saved flash portal=site().name() now=site().now() expires_at /> };
@@ -39,8 +42,8 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "setup/details", protocol = HtmlForm)]
-async fn save_details(display_name: Input, address: Input, username: Input) -> UiResult {
-    let (request, setup) = context::<Setup>()?;
+async fn save_details(setup: Service<Setup>, display_name: Input, address: Input, username: Input) -> UiResult {
+    let request = request()?;
     let details =
         setup.check_details(link::ticket().expose(), display_name.text(), address.text(), username.optional()).await?;
     Draft::save(&setup, &request.context, details).await?;

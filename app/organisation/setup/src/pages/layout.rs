@@ -45,8 +45,7 @@ pub enum MailState {
 }
 
 impl ServerState {
-    pub async fn load(setup: &Setup) -> Result<Self, InternalError> {
-        let process = expect_context::<Arc<dyn Process>>();
+    pub async fn load(process: &Arc<dyn Process>, setup: &Setup) -> Result<Self, InternalError> {
         let mail = match (process.mail_server(), process.mail_failure()) {
             (None, _) => MailState::Demo,
             (Some(server), None) => MailState::Configured(server.address),

@@ -1,11 +1,14 @@
 //! `/setup/passkey`: the second step, whose form creates the administrator.
 
+use std::sync::Arc;
+
 use axum::Json;
 use axum::extract::State;
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::post;
 use http::StatusCode;
 use http::request::Parts;
+use postern_admin::status_api::Process;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::security_key::{CreationChallengeResponse, RegistrationResponse};
 use postern_core::model::{KeyResponseError, Refusal, Timestamp};
@@ -28,18 +31,18 @@ const OPTIONS: &str = "/setup/passkey-options";
 pub fn routes(setup: Setup) -> Routes {
     let options = post(move |State(site): State<Site>, request: Parts| passkey_options(setup.clone(), site, request));
     Routes::new()
-        .page(PAGE, load_page)
-        .form_with::<CreateAdministrator>(SessionPolicy::Start, PAGE, &[])
+        .page(PAGE, Guard::START, load_page)
+        .form(PAGE, Guard::START, form!(CreateAdministrator))
         .route(OPTIONS, options)
 }
 
-async fn load_page() -> UiResult {
-    let (request, setup) = context::<Setup>()?;
+async fn load_page(process: Arc<dyn Process>, setup: Setup) -> UiResult {
+    let request = request()?;
     let expires_at = link::expiry(&setup, link::ticket().expose()).await?;
     let Some((expires_at, draft)) = expires_at.zip(Draft::load(&setup, &request.context).await?) else {
         return Ok(Reply::redirect(paths::SETUP));
     };
-    let server = ServerState::load(&setup).await?;
+    let server = ServerState::load(&process, &setup).await?;
     let flash = request.flash(PAGE).await?;
     let signed_in_as = if request.context.is_signed_in() { request.state().await?.address()? } else { None };
     let signed_in_as = signed_in_as.map(|address| address.to_string());
@@ -74,8 +77,8 @@ async fn begin_passkey(setup: &Setup, site: &Site, request: &Parts) -> Result<Cr
 }
 
 #[server(prefix = "/forms", endpoint = "setup/passkey", protocol = HtmlForm)]
-async fn create_administrator(answer: Input) -> UiResult {
-    let (mut request, setup) = context::<Setup>()?;
+async fn create_administrator(process: Service<Arc<dyn Process>>, setup: Service<Setup>, answer: Input) -> UiResult {
+    let mut request = request()?;
     let answer = RegistrationResponse::parse(answer.text().trim()).map_err(Refusal::BadRegistration)?;
     // Verified first, because a void link or a wrong key must not sign anybody out.
     let new = setup.verify_passkey(link::ticket().expose(), &answer).await?;
@@ -86,7 +89,7 @@ async fn create_administrator(answer: Input) -> UiResult {
     let signed_in = setup.create_administrator(&request.context, new).await?;
     request.control.sign_in(signed_in).await?;
     link::remove_cookie(&request);
-    let reply = codes::show(&request, &setup).await;
+    let reply = codes::show(&process, &request, &setup).await;
     Ok(if switches_account { reply.signed_out() } else { reply })
 }
 

@@ -17,16 +17,15 @@ const LIFETIMES: [&str; 4] = ["30", "90", DEFAULT_LIFETIME, "forever"];
 const DEFAULT_LIFETIME: &str = "365";
 
 pub fn routes() -> Routes {
-    let echoed = [field!(Create.name), field!(Create.host), field!(Create.protected), field!(Create.lifetime)];
-    Routes::new()
-        .account_page(PAGE, load_page)
-        .form::<Create>(PAGE, &echoed)
-        .with_summary(summarize)
-        .followed_by(Page::SECURITY)
+    Routes::new().page(PAGE, Guard::START_WITHOUT_COOKIE, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(Create, echo = [name, host, protected, lifetime]).summary(summarize).followed_by(Page::SECURITY),
+    )
 }
 
-async fn load_page() -> UiResult {
-    let (request, gate) = context::<Gate>()?;
+async fn load_page(gate: Gate) -> UiResult {
+    let request = request()?;
     let state = request.account_state().await?;
     let flash = request.flash(PAGE).await?;
     let offered = gate.offered_hosts(&state);
@@ -37,8 +36,14 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/app-password", protocol = HtmlForm)]
-pub async fn create(name: Input, #[server(default)] host: Vec<String>, protected: Input, lifetime: Input) -> UiResult {
-    let (request, gate) = context::<Gate>()?;
+pub async fn create(
+    gate: Service<Gate>,
+    name: Input,
+    #[server(default)] host: Vec<String>,
+    protected: Input,
+    lifetime: Input,
+) -> UiResult {
+    let request = request()?;
     let state = request.account_state().await?;
     let name = checked_name(name.text())?;
     if !LIFETIMES.contains(&lifetime.text()) {

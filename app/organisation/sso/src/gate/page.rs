@@ -5,7 +5,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use http::StatusCode;
-use http::request::Parts;
 use postern_core::assurance;
 use postern_core::factor::email_code;
 use postern_core::model::{FactorLevel, Refusal, SessionContext};
@@ -17,7 +16,7 @@ use postern_web::session::{Notes, cookies};
 use postern_web::ui::prelude::*;
 use postern_web::ui::{
     ApplicationRequest, Destination, Follow, Notice, RefusedForm, ReturnAddress, SignedInAs, Site, handle_refusal,
-    return_application,
+    request_parts, return_application,
 };
 
 use super::error::{CookieState, GateRefusal, UseCaseError};
@@ -36,12 +35,12 @@ const REDIRECT_LOOP_WINDOW: Duration = Duration::from_secs(30);
 
 pub fn routes() -> Routes {
     // An expired session is replaced silently: the sign-in page explains the redirect.
-    Routes::new().page_with(SessionPolicy::StartOrTransient, PAGE, load_page)
+    Routes::new().page(PAGE, Guard::START_OR_TRANSIENT, load_page)
 }
 
-async fn load_page() -> UiResult {
+async fn load_page(gate: Gate) -> UiResult {
     let site = site();
-    let (request, gate) = context::<Gate>()?;
+    let request = request()?;
 
     // A ticket comes from the proxy, a return address from another page of the portal.
     let ticket = query("ticket").and_then(|text| gate.tokens.read_ticket(&text));
@@ -258,7 +257,7 @@ pub fn no_rule(site: &Site, unmatched: Unmatched, host: &str) -> Reply {
 
 /// Builds the redirect loop error page, with the likely reason why the gate cookie is not arriving.
 fn redirect_loop(target: &Target, state: CookieState, is_shared: bool) -> Notice {
-    let has_cookie = cookies::contains(&expect_context::<Parts>().headers, SHARED_COOKIE);
+    let has_cookie = cookies::contains(&request_parts().headers, SHARED_COOKIE);
     let host = target.host();
     let explanation = match state {
         _ if !target.is_https() => t!("gate-without-https", host = host),

@@ -28,7 +28,7 @@ pub(super) const START_PATH: &str = "/postern-gate/pass/start/";
 const CODE_PAGE: Page = Page::GATE_CODE;
 
 pub(super) fn routes() -> Routes {
-    Routes::new().page_with(SessionPolicy::Required, CODE_PAGE, redirect_with_code)
+    Routes::new().page(CODE_PAGE, Guard::SESSION, redirect_with_code)
 }
 
 impl Gate {
@@ -73,8 +73,8 @@ impl Gate {
 }
 
 /// No rule is checked here: the page that issued the ticket has done so, and the gate does so for each request.
-async fn redirect_with_code() -> UiResult {
-    let (request, gate) = context::<Gate>()?;
+async fn redirect_with_code(gate: Gate) -> UiResult {
+    let request = request()?;
     let refused = || Reply::default().status(StatusCode::FORBIDDEN);
 
     let ticket = query("ticket").and_then(|text| gate.tokens.read_prefetch_ticket(&text));

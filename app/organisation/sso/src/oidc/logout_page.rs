@@ -19,10 +19,11 @@ use super::request::{Parameters, with_query};
 const PARAMETERS: [&str; 4] = ["id_token_hint", "client_id", "post_logout_redirect_uri", "state"];
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .page_with(SessionPolicy::StartOrTransient, LOGOUT, load_page)
-        .route(LOGOUT, redirect_post(LOGOUT))
-        .form_with::<Confirm>(SessionPolicy::StartOrTransient, Page::SIGN_IN, &[])
+    Routes::new().page(LOGOUT, Guard::START_OR_TRANSIENT, load_page).route(LOGOUT, redirect_post(LOGOUT)).form(
+        Page::SIGN_IN,
+        Guard::START_OR_TRANSIENT,
+        form!(Confirm),
+    )
 }
 
 /// A logout request that an application has verifiably sent, or that leads only to one of its own pages.
@@ -34,8 +35,8 @@ struct LogoutRequest {
 }
 
 /// Signs out without asking only if the request has an ID token of this very browser, because any site can link here.
-async fn load_page() -> UiResult {
-    let (request, provider) = context::<Provider>()?;
+async fn load_page(provider: Provider) -> UiResult {
+    let request = request()?;
     let parameters = query_parameters();
     let logout = provider.read_logout(&parameters, request.context.network).await?;
     // A program is a device of its own, and only borrows the browser for this request.
@@ -68,8 +69,14 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "oidc/logout", protocol = HtmlForm)]
-async fn confirm(id_token_hint: Input, client_id: Input, post_logout_redirect_uri: Input, state: Input) -> UiResult {
-    let (request, provider) = context::<Provider>()?;
+async fn confirm(
+    provider: Service<Provider>,
+    id_token_hint: Input,
+    client_id: Input,
+    post_logout_redirect_uri: Input,
+    state: Input,
+) -> UiResult {
+    let request = request()?;
     let values = [&id_token_hint, &client_id, &post_logout_redirect_uri, &state].map(Input::text);
     let logout = provider.read_logout(&PARAMETERS.into_iter().zip(values).collect(), request.context.network).await?;
     sign_out(&request, &provider, logout, |name, location| return_notice(name, location).reply(&site())).await

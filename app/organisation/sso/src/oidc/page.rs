@@ -5,7 +5,6 @@ use std::time::Duration;
 use axum::body::Bytes;
 use axum::response::{IntoResponse as _, Redirect};
 use axum::routing::{MethodRouter, post};
-use http::request::Parts;
 use http::{HeaderMap, StatusCode};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::rules::gate::Shortfall;
@@ -15,7 +14,9 @@ use postern_identity::sessions::SessionState;
 use postern_web::api::media_type;
 use postern_web::ui::path::{self, MAX_URL_LEN};
 use postern_web::ui::prelude::*;
-use postern_web::ui::{Destination, ErrorPage, Follow, Notice, PendingAuthorization, PendingId, ReturnAddress, Site};
+use postern_web::ui::{
+    Destination, ErrorPage, Follow, Notice, PendingAuthorization, PendingId, ReturnAddress, Site, request_parts,
+};
 use url::form_urlencoded;
 
 use super::authorization::Authorization;
@@ -35,11 +36,15 @@ const NEEDS_CONFIRMATION: &str = "the person must confirm each request of a nati
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page_with(SessionPolicy::StartOrTransient, AUTHORIZE, begin)
+        .page(AUTHORIZE, Guard::START_OR_TRANSIENT, begin)
         .route(AUTHORIZE, redirect_post(AUTHORIZE))
-        .page_with(SessionPolicy::StartOrTransient, Page::AUTHORIZATION, || resume(false))
-        .form_with::<Proceed>(SessionPolicy::Start, Page::AUTHORIZATION, &[])
-        .form_with::<SwitchAccount>(SessionPolicy::Start, Page::AUTHORIZATION, &[])
+        .page(Page::AUTHORIZATION, Guard::START_OR_TRANSIENT, load_page)
+        .form(Page::AUTHORIZATION, Guard::START, form!(Proceed))
+        .form(Page::AUTHORIZATION, Guard::START, form!(SwitchAccount))
+}
+
+async fn load_page(provider: Provider) -> UiResult {
+    resume(&provider, false).await
 }
 
 /// Turns a `POST` into a `GET`, because browsers send no session cookie with a `POST` from another site.
@@ -60,24 +65,24 @@ pub(super) fn redirect_post(path: &'static str) -> MethodRouter<Site> {
 
 /// Returns the parameters in the URL of the current request.
 pub(super) fn query_parameters() -> Parameters {
-    Parameters::parse(expect_context::<Parts>().uri.query().unwrap_or_default().as_bytes())
+    Parameters::parse(request_parts().uri.query().unwrap_or_default().as_bytes())
 }
 
-async fn begin() -> UiResult {
-    handle(&query_parameters(), None, false).await
+async fn begin(provider: Provider) -> UiResult {
+    handle(&provider, &query_parameters(), None, false).await
 }
 
 /// `account` is the one that the page has shown. Another may have signed in since.
 #[server(prefix = "/forms", endpoint = "oidc/continue", protocol = HtmlForm)]
-async fn proceed(account: Input) -> UiResult {
+async fn proceed(provider: Service<Provider>, account: Input) -> UiResult {
     let context = request()?.context;
-    resume(context.is_signed_in() && account.text().parse() == Ok(context.session.user)).await
+    resume(&provider, context.is_signed_in() && account.text().parse() == Ok(context.session.user)).await
 }
 
 /// Ends only the portal's session, so that other applications stay signed in to the account.
 #[server(prefix = "/forms", endpoint = "oidc/switch-account", protocol = HtmlForm)]
-async fn switch_account() -> UiResult {
-    let (request, provider) = context::<Provider>()?;
+async fn switch_account(provider: Service<Provider>) -> UiResult {
+    let request = request()?;
     if request.context.is_signed_in() {
         provider.sessions.switch_account(&request.context).await?;
         request.replace_with_visitor_session().await?;
@@ -87,17 +92,22 @@ async fn switch_account() -> UiResult {
 
 /// The parameters come from the encrypted return address, so the browser cannot have changed them. A confirmation is
 /// never kept there, because the program that sent the request could then make one for itself.
-async fn resume(is_confirmed: bool) -> UiResult {
+async fn resume(provider: &Provider, is_confirmed: bool) -> UiResult {
     match ReturnAddress::current().map(|address| address.destination) {
         Some(Destination::Authorization(pending)) => {
-            handle(&Parameters::parse(pending.query.as_bytes()), Some(pending), is_confirmed).await
+            handle(provider, &Parameters::parse(pending.query.as_bytes()), Some(pending), is_confirmed).await
         }
         _ => Ok(gate::expired_link(&site())),
     }
 }
 
-async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>, is_confirmed: bool) -> UiResult {
-    let (request, provider) = context::<Provider>()?;
+async fn handle(
+    provider: &Provider,
+    parameters: &Parameters,
+    resumed: Option<PendingAuthorization>,
+    is_confirmed: bool,
+) -> UiResult {
+    let request = request()?;
     let (application, callback) = match provider.find_callback(parameters, request.context.network).await {
         Ok(found) => found,
         Err(error) => return Ok(error_page(&request.app, &error.into_refusal()?)),
@@ -119,8 +129,7 @@ async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>, 
         return Ok(return_notice(&application.name, request.app.relocate(url)).reply(&request.app));
     }
 
-    let flow =
-        Flow { request: &request, provider: &provider, application: &application, callback, requested_at, pending_id };
+    let flow = Flow { request: &request, provider, application: &application, callback, requested_at, pending_id };
     let authorization = provider.read_request(parameters, &application, &flow.callback).await;
     match provider.record_if_refused(&application, request.context.network, authorization).await {
         Ok(mut authorization) => {
@@ -230,7 +239,7 @@ impl Flow<'_> {
         }
         let site = &self.request.app;
         let page = ErrorPage::RateLimited { wait_secs: site.now().secs_until(until) };
-        page.reply(StatusCode::TOO_MANY_REQUESTS, site, path::target(&expect_context::<Parts>().uri))
+        page.reply(StatusCode::TOO_MANY_REQUESTS, site, path::target(&request_parts().uri))
     }
 
     /// Leads to the sign-in, a step-up or an enrolment, or says that the account has no access.

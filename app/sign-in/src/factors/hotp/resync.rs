@@ -15,15 +15,14 @@ const PAGE: Page = Page::RESYNC_TOKEN;
 
 pub(super) fn routes(identity: &IdentityServices) -> Routes {
     Routes::new()
-        .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
-        .form::<ResyncToken>(PAGE, &[])
-        .followed_by(Page::ACCOUNT)
+        .page(PageRoute::from(PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE.for_factor_setup(), load_page)
+        .form(PAGE, Guard::FACTOR_FORM, form!(ResyncToken).followed_by(Page::ACCOUNT))
         .provide(FormScope::new(KIND, Page::SECURITY, identity))
         .provide(HotpService::new(identity))
 }
 
-async fn load_page() -> UiResult {
-    let (request, service) = context::<HotpService>()?;
+async fn load_page(service: HotpService) -> UiResult {
+    let request = request()?;
     let state = request.account_state().await?;
     let status = service.status(&state)?;
     let back = match status {
@@ -38,11 +37,16 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/hotp/resync", protocol = HtmlForm)]
-async fn resync_token(code: Input, next_code: Input) -> UiResult {
-    let (request, service) = context::<HotpService>()?;
+async fn resync_token(
+    service: Service<HotpService>,
+    scope: Service<FormScope>,
+    code: Input,
+    next_code: Input,
+) -> UiResult {
+    let request = request()?;
     request.account_state().await?;
     let passed = service.resync(&request.context, &code.code()?, &next_code.code()?).await?;
-    after_verification(passed, Outcome::FactorResynced).await
+    after_verification(&scope, passed, Outcome::FactorResynced).await
 }
 
 fn answer_state(setting: Setting, flash: &FlashMessage, next_attempt: NextAttempt, now: Timestamp) -> AnswerState {

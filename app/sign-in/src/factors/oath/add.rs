@@ -1,5 +1,8 @@
 //! `/account/add/app` and `/account/add/token`: the cards on which an account scans a QR code and enters the first code.
 
+use std::sync::Arc;
+
+use futures::future::BoxFuture;
 use postern_core::factor::hotp;
 use postern_core::model::{FactorKind, Refusal};
 use postern_identity::IdentityServices;
@@ -24,15 +27,18 @@ fn add_page<S: OathSetting>() -> Page {
 
 pub fn routes<S: OathSetting>(identity: &IdentityServices) -> Routes {
     let page = add_page::<S>();
+    let service = OathService::<S>::new(identity);
     Routes::new()
-        .sign_in_step(SessionPolicy::StartWithoutCookie, page, load_page::<S>)
-        .form_at::<Check>(scope(&S::KIND), page, &[])
-        .followed_by(Page::ACCOUNT)
-        .form_at::<BeginAdding>(scope(&S::KIND), page, &[])
-        .with_summary(async |_: BeginAdding| Ok(ActionSummary::add_factor()))
+        .page(PageRoute::from(page).sign_in_step(), Guard::START_WITHOUT_COOKIE.for_factor_setup(), load_page::<S>)
+        .form(page, Guard::FACTOR_FORM, form!(Check).at(scope(&S::KIND)).followed_by(Page::ACCOUNT))
+        .form(
+            page,
+            Guard::FACTOR_FORM,
+            form!(BeginAdding).at(scope(&S::KIND)).summary(async |_: BeginAdding| Ok(ActionSummary::add_factor())),
+        )
         .provide(FormScope::new(S::KIND, page, identity))
-        .provide(OathService::<S>::new(identity))
-        .provide(Begin(|| Box::pin(begin::<S>())))
+        .provide(service.clone())
+        .provide(Begin(Arc::new(move || Box::pin(begin(service.clone())))))
 }
 
 /// Returns the action of the form that creates a secret and leads to its QR code.
@@ -44,18 +50,18 @@ fn scope(kind: &FactorKind) -> String {
     format!("account/{kind}")
 }
 
-/// Context with [`begin`] for the kind of the route, because a server function cannot be generic.
-#[derive(Clone, Copy)]
-struct Begin(fn() -> futures::future::BoxFuture<'static, UiResult>);
+/// Calls [`begin`] for the kind of the route, because a server function cannot be generic.
+#[derive(Clone)]
+pub struct Begin(Arc<dyn Fn() -> BoxFuture<'static, UiResult> + Send + Sync>);
 
 #[server(prefix = "/forms", endpoint = "{kind}/begin", protocol = HtmlForm)]
-async fn begin_adding() -> UiResult {
-    let Begin(begin) = expect_context();
+async fn begin_adding(begin: Service<Begin>) -> UiResult {
+    let Begin(begin) = &*begin;
     begin().await
 }
 
-async fn begin<S: OathSetting>() -> UiResult {
-    let (request, service) = context::<OathService<S>>()?;
+async fn begin<S: OathSetting>(service: OathService<S>) -> UiResult {
+    let request = request()?;
     let state = request.account_state().await?;
     // A secret that may have been scanned already is kept, for somebody who went back or has two tabs.
     if !matches!(service.status(&state)?, Status::Pending(_)) {
@@ -66,8 +72,8 @@ async fn begin<S: OathSetting>() -> UiResult {
     Ok(Reply::redirect(add_page::<S>()))
 }
 
-async fn load_page<S: OathSetting>() -> UiResult {
-    let (request, service) = context::<OathService<S>>()?;
+async fn load_page<S: OathSetting>(service: OathService<S>) -> UiResult {
+    let request = request()?;
     let state = request.account_state().await?;
 
     let flash = request.flash(add_page::<S>()).await?;

@@ -13,7 +13,7 @@ use crate::factors::code_hint::code_hint;
 use crate::factors::recovery::{RecoveryCodeService, after_setup};
 use crate::hooks::hooks;
 
-/// Context that tells the shared form handlers whether they are serving TOTP or HOTP.
+/// Tells the shared form handlers whether they are serving TOTP or HOTP.
 #[derive(Clone)]
 pub struct FormScope {
     pub kind: FactorKind,
@@ -31,26 +31,27 @@ impl FormScope {
 
 /// Verifies the typed `code`, or the `answer` that the demo authenticator's button sends.
 #[server(prefix = "/forms", endpoint = "{kind}/check", protocol = HtmlForm)]
-pub async fn check(code: Input, answer: Input) -> UiResult {
-    let (request, FormScope { kind, verifier, .. }) = context()?;
+pub async fn check(scope: Service<FormScope>, code: Input, answer: Input) -> UiResult {
+    let request = request()?;
     let code = answer.or(&code).code()?;
-    let passed = verifier.verify((&request.context).into(), &kind, &Submission::Code(&code)).await?;
+    let passed = scope.verifier.verify((&request.context).into(), &scope.kind, &Submission::Code(&code)).await?;
 
     let other_is_pending = !passed.confirmed_now
         && request
             .state()
             .await?
             .factors()
-            .any(|factor| factor.kind == kind && factor.id != passed.factor && factor.confirmed_at.is_none());
-    after_verification(passed, if other_is_pending { Outcome::OtherAppVerified } else { Outcome::FactorVerified }).await
+            .any(|factor| factor.kind == scope.kind && factor.id != passed.factor && factor.confirmed_at.is_none());
+    let outcome = if other_is_pending { Outcome::OtherAppVerified } else { Outcome::FactorVerified };
+    after_verification(&scope, passed, outcome).await
 }
 
 /// Responds to a correct code. `outcome` applies unless the code confirmed an enrolment.
 ///
 /// # Errors
 /// As [`after_setup`].
-pub async fn after_verification(passed: Passed, outcome: Outcome) -> UiResult {
-    let (request, scope) = context::<FormScope>()?;
+pub async fn after_verification(scope: &FormScope, passed: Passed, outcome: Outcome) -> UiResult {
+    let request = request()?;
     if !passed.confirmed_now {
         return Ok(Reply::done(outcome, scope.page));
     }

@@ -14,24 +14,31 @@ pub const SHEET_SCRIPTS: &[&str] = &["copy.js", "save.js"];
 
 pub fn routes(identity: &IdentityServices) -> Routes {
     Routes::new()
-        .form::<GenerateCodes>(Page::SECURITY, &[])
-        .with_summary(async |_: GenerateCodes| Ok(ActionSummary::new(t!("step-up-action-recovery-codes"))))
-        .form::<ActivateCodes>(Page::SECURITY, &[field!(ActivateCodes.set)])
-        .with_summary(async |_: ActivateCodes| Ok(ActionSummary::new(t!("step-up-action-activate-codes"))))
+        .form(
+            Page::SECURITY,
+            Guard::FACTOR_FORM,
+            form!(GenerateCodes)
+                .summary(async |_: GenerateCodes| Ok(ActionSummary::new(t!("step-up-action-recovery-codes")))),
+        )
+        .form(
+            Page::SECURITY,
+            Guard::FACTOR_FORM,
+            form!(ActivateCodes, echo = [set])
+                .summary(async |_: ActivateCodes| Ok(ActionSummary::new(t!("step-up-action-activate-codes")))),
+        )
         .provide(RecoveryCodeService::new(identity))
 }
 
 #[server(prefix = "/forms", endpoint = "account/recovery-codes", protocol = HtmlForm)]
-async fn generate_codes() -> UiResult {
-    let (request, service) = context::<RecoveryCodeService>()?;
+async fn generate_codes(service: Service<RecoveryCodeService>) -> UiResult {
+    let request = request()?;
     show_new_codes(&request, &service, None, Page::SECURITY.path()).await
 }
 
 /// Activates the new recovery codes once the user confirms having saved them.
 #[server(prefix = "/forms", endpoint = "account/keep-codes", protocol = HtmlForm)]
-async fn activate_codes(set: Input) -> UiResult {
-    let (request, service) = context::<RecoveryCodeService>()?;
-    service.activate(&request.context, set.text().parse().map_err(|_| Refusal::NotConfirmed)?).await?;
+async fn activate_codes(service: Service<RecoveryCodeService>, set: Input) -> UiResult {
+    service.activate(&request()?.context, set.text().parse().map_err(|_| Refusal::NotConfirmed)?).await?;
     Ok(Reply::done(Outcome::CodesRenewed, Page::SECURITY))
 }
 

@@ -12,27 +12,30 @@ use super::service::{DemoAuthenticator, DemoCode, MovingFactor};
 const PAGE: Page = Page::PHONE;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, load_page).form::<Press>(PAGE, &[]).form::<Remove>(PAGE, &[])
+    Routes::new().page(PAGE, Guard::START, load_page).form(PAGE, Guard::SESSION, form!(Press)).form(
+        PAGE,
+        Guard::SESSION,
+        form!(Remove),
+    )
 }
 
-async fn load_page() -> UiResult {
-    let (request, authenticator) = context::<DemoAuthenticator>()?;
+async fn load_page(authenticator: DemoAuthenticator) -> UiResult {
+    let request = request()?;
     let codes = authenticator.codes(&request.context, browser_id()).await?;
     let page = view! { <AuthenticatorPage issuer=request.app.name() codes /> };
     Ok(Reply::page(t!("demo-authenticator-title"), &["countdown.js"], page))
 }
 
 #[server(prefix = "/forms", endpoint = "phone/press", protocol = HtmlForm)]
-async fn press(entry: Input) -> UiResult {
-    let (request, authenticator) = context::<DemoAuthenticator>()?;
-    let browser = authenticator.press(&request.context, browser_id(), parse_id(entry.text())?).await?;
+async fn press(authenticator: Service<DemoAuthenticator>, entry: Input) -> UiResult {
+    let browser = authenticator.press(&request()?.context, browser_id(), parse_id(entry.text())?).await?;
     Ok(with_browser_id(Reply::redirect(PAGE), browser))
 }
 
 #[server(prefix = "/forms", endpoint = "phone/forget", protocol = HtmlForm)]
-async fn remove(entry: Input) -> UiResult {
+async fn remove(authenticator: Service<DemoAuthenticator>, entry: Input) -> UiResult {
     let browser = browser_id().ok_or(Refusal::NotEnrolled)?;
-    expect_context::<DemoAuthenticator>().remove(browser, parse_id(entry.text())?).await?;
+    authenticator.remove(browser, parse_id(entry.text())?).await?;
     Ok(Reply::redirect(PAGE))
 }
 

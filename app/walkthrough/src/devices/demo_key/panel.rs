@@ -4,28 +4,30 @@ use postern_core::factor::security_key::{KIND, is_demo_key};
 use postern_core::model::User;
 use postern_identity::factor_method::FactorAnswer;
 use postern_sign_in::hooks::DemoKeyPanel;
-use postern_sign_in::{answer_sign_in, answer_step_up};
+use postern_sign_in::{SignIn, answer_sign_in, answer_step_up};
 use postern_web::ui::prelude::*;
 
 use super::service::DemoKey;
 
 pub fn routes() -> Routes {
-    Routes::new().form::<SignInWithKey>(Page::SIGN_IN, &[]).form::<StepUpWithKey>(Page::STEP_UP, &[])
+    Routes::new().form(Page::SIGN_IN, Guard::SESSION, form!(SignInWithKey)).form(
+        Page::STEP_UP,
+        Guard::SESSION,
+        form!(StepUpWithKey),
+    )
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/demo-key", protocol = HtmlForm)]
-async fn sign_in_with_key() -> UiResult {
-    let (request, demo_key) = context::<DemoKey>()?;
-    let assertion = demo_key.answer_sign_in(&request.context).await?;
-    Box::pin(answer_sign_in(&FactorAnswer::new(KIND, assertion), false)).await
+async fn sign_in_with_key(sign_in: Service<SignIn>, demo_key: Service<DemoKey>) -> UiResult {
+    let assertion = demo_key.answer_sign_in(&request()?.context).await?;
+    Box::pin(answer_sign_in(&sign_in, &FactorAnswer::new(KIND, assertion), false)).await
 }
 
 #[server(prefix = "/forms", endpoint = "step-up/demo-key", protocol = HtmlForm)]
-async fn step_up_with_key() -> UiResult {
-    let (request, demo_key) = context::<DemoKey>()?;
-    let assertion = demo_key.answer(&request.context).await;
+async fn step_up_with_key(sign_in: Service<SignIn>, demo_key: Service<DemoKey>) -> UiResult {
+    let assertion = demo_key.answer(&request()?.context).await;
     let answer = assertion.map(|assertion| FactorAnswer::new(KIND, assertion)).map_err(UiError::from);
-    Box::pin(answer_step_up(&KIND, answer)).await
+    Box::pin(answer_step_up(&sign_in, &KIND, answer)).await
 }
 
 /// Context that is present if the user has a demo key.

@@ -10,12 +10,12 @@ use postern_web::session::Notes;
 use postern_web::ui::prelude::*;
 
 pub fn routes() -> Routes {
-    Routes::new().page(Page::OUTBOX, load_page)
+    Routes::new().page(Page::OUTBOX, Guard::START, load_page)
 }
 
-async fn load_page() -> UiResult {
-    let (request, outbox) = context::<DemoOutbox>()?;
-    let is_administrator = expect_context::<Notes>().is_demo_administrator(&request.context).await?;
+async fn load_page(outbox: DemoOutbox, notes: Notes) -> UiResult {
+    let request = request()?;
+    let is_administrator = notes.is_demo_administrator(&request.context).await?;
 
     let mut emails = outbox.emails(request.context.session.handle).await?;
     if is_administrator {

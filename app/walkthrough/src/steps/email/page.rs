@@ -16,7 +16,7 @@ use postern_sign_in::factors::email::{
 use postern_web::ui::prelude::*;
 
 use super::explanation::checked_card;
-use crate::attacks::{self, Target};
+use crate::attacks::{self, AttackServices, Target};
 use crate::progress::{NextStep, with_rail};
 use crate::steps::layout::{StepHeading, VerifiedStep};
 
@@ -26,21 +26,21 @@ const SCOPE: &str = "email-code";
 
 pub fn routes(identity: &IdentityServices) -> Routes {
     let routes = Routes::new()
-        .page(PAGE, load_page)
-        .merge(email::forms(SCOPE, PAGE, CodeForm::ConfirmAddress))
+        .page(PAGE, Guard::START.for_factor_setup(), load_page)
+        .merge(email::forms(SCOPE, PAGE, Guard::FACTOR_FORM, CodeForm::ConfirmAddress))
         .merge(attacks::routes(KIND, PAGE))
         .provide(EmailCodes::new(identity));
     if !identity.backend.settings.is_demo {
         return routes;
     }
 
-    routes.form_with::<StartDemo>(SessionPolicy::Start, PAGE, &[])
+    routes.form(PAGE, Guard::START.for_factor_setup(), form!(StartDemo))
 }
 
 /// Requests a code for an invented address, so that the demo's first step needs no typing.
 #[server(prefix = "/forms", endpoint = "email-code/start-demo", protocol = HtmlForm)]
-pub async fn start_demo() -> UiResult {
-    let (request, codes) = context::<EmailCodes>()?;
+pub async fn start_demo(codes: Service<EmailCodes>) -> UiResult {
+    let request = request()?;
     if request.state().await?.address()?.is_some() {
         return Ok(Reply::redirect(PAGE));
     }
@@ -57,12 +57,12 @@ fn invented_address(request: &RequestContext) -> String {
     format!("visitor-{}@example.org", HEXLOWER.encode(&request.context.session.user.as_bytes()[..3]))
 }
 
-async fn load_page() -> UiResult {
-    let (request, codes) = context::<EmailCodes>()?;
+async fn load_page(attacks: AttackServices, codes: EmailCodes) -> UiResult {
+    let request = request()?;
     let flash = request.flash(PAGE).await?;
     let state = request.state().await?;
     let pending = codes.pending(&request.context, Purpose::Prove).await?;
-    let verified = load_verified(&request, &state).await?;
+    let verified = load_verified(&attacks, &request, &state).await?;
 
     let next = NextStep::after(&state, PAGE);
     let done = flash.outcome();
@@ -80,11 +80,15 @@ pub struct Verified {
     pub target: Option<Target>,
 }
 
-async fn load_verified(request: &RequestContext, state: &SessionState) -> UiResult<Option<Verified>> {
+async fn load_verified(
+    attacks: &AttackServices,
+    request: &RequestContext,
+    state: &SessionState,
+) -> UiResult<Option<Verified>> {
     let at = state.factor_by_kind(&KIND).and_then(|factor| factor.last_used_at);
     let Some((address, at)) = state.address()?.zip(at) else { return Ok(None) };
 
-    let target = Target::load(request, state, &KIND).await?;
+    let target = Target::load(attacks, request, state, &KIND).await?;
     Ok(Some(Verified { address, at, target }))
 }
 

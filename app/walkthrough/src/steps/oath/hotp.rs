@@ -6,7 +6,7 @@ use postern_core::model::{FactorState, Hint, Refusal, Timestamp};
 use postern_identity::IdentityServices;
 use postern_identity::i18n::Message;
 use postern_sign_in::factors::hotp::{HotpService, HotpStatus, ResyncFields};
-use postern_sign_in::factors::oath::{CodeWording, OathSetting as _, after_verification, scan_message};
+use postern_sign_in::factors::oath::{CodeWording, FormScope, OathSetting as _, after_verification, scan_message};
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 
@@ -15,11 +15,14 @@ use super::explanation::Explanation;
 use super::page::{self, OathStep, PageState};
 
 pub fn routes(identity: &IdentityServices) -> Routes {
-    let echoed = [field!(Begin.algorithm), field!(Begin.digits), field!(Begin.counter), field!(Begin.look_ahead)];
     let forms = Routes::new()
-        .form::<Begin>(Page::HOTP, &echoed)
-        .with_summary(async |_: Begin| Ok(ActionSummary::add_factor()))
-        .form::<Resync>(Page::HOTP, &[]);
+        .form(
+            Page::HOTP,
+            Guard::FACTOR_FORM,
+            form!(Begin, echo = [algorithm, digits, counter, look_ahead])
+                .summary(async |_: Begin| Ok(ActionSummary::add_factor())),
+        )
+        .form(Page::HOTP, Guard::FACTOR_FORM, form!(Resync));
     page::routes::<Setting>(forms, identity)
 }
 
@@ -36,7 +39,7 @@ impl OathStep for Setting {
         })
     }
 
-    fn explain(state: &FactorState, _now: Timestamp) -> Result<Option<Explanation>> {
+    fn explain(state: &FactorState, _now: Timestamp, _skew: u8) -> Result<Option<Explanation>> {
         let State { key, counter: current, look_ahead, .. } = State::read(state)?;
         let window = 0..=look_ahead.cast_signed();
         Ok(current.checked_sub(1).map(|last_used| Explanation { key, period: None, last_used, current, window }))
@@ -101,8 +104,14 @@ impl OathStep for Setting {
 }
 
 #[server(prefix = "/forms", endpoint = "hotp/begin", protocol = HtmlForm)]
-async fn begin(algorithm: Input, digits: Input, counter: Input, look_ahead: Input) -> UiResult {
-    let (request, service) = context::<HotpService>()?;
+async fn begin(
+    service: Service<HotpService>,
+    algorithm: Input,
+    digits: Input,
+    counter: Input,
+    look_ahead: Input,
+) -> UiResult {
+    let request = request()?;
     let digits = digits.number("digits")?;
     let counter = counter.number(INITIAL_COUNT)?;
     let setting = Setting::validate(algorithm.optional(), digits, counter, look_ahead.number(RESYNC_THRESHOLD)?)?;
@@ -111,10 +120,14 @@ async fn begin(algorithm: Input, digits: Input, counter: Input, look_ahead: Inpu
 }
 
 #[server(prefix = "/forms", endpoint = "hotp/resync", protocol = HtmlForm)]
-pub(super) async fn resync(code: Input, next_code: Input) -> UiResult {
-    let (request, service) = context::<HotpService>()?;
-    let passed = service.resync(&request.context, &code.code()?, &next_code.code()?).await?;
-    after_verification(passed, Outcome::FactorResynced).await
+pub(super) async fn resync(
+    scope: Service<FormScope>,
+    service: Service<HotpService>,
+    code: Input,
+    next_code: Input,
+) -> UiResult {
+    let passed = service.resync(&request()?.context, &code.code()?, &next_code.code()?).await?;
+    after_verification(&scope, passed, Outcome::FactorResynced).await
 }
 
 #[component]

@@ -8,3 +8,5 @@ mod page;
 #[cfg(debug_assertions)]
 pub mod samples;
 pub mod totp;
+
+pub use page::TotpSkew;

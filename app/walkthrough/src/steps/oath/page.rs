@@ -12,7 +12,7 @@ use postern_web::ui::prelude::*;
 
 use super::explanation::Explanation;
 use super::forms::{Remove, Rename, StartOver, summarize_rename};
-use crate::attacks::{self, Target};
+use crate::attacks::{self, AttackServices, Target};
 use crate::progress::{NextStep, with_rail};
 
 /// The parts of the step that differ between TOTP and HOTP.
@@ -23,20 +23,23 @@ pub trait OathStep: OathSetting {
     fn success_message(outcome: Outcome) -> Option<Message>;
 
     /// Describes the last accepted code of a stored factor, if there is one.
-    fn explain(state: &FactorState, now: Timestamp) -> Result<Option<Explanation>>;
+    fn explain(state: &FactorState, now: Timestamp, skew: u8) -> Result<Option<Explanation>>;
 
     fn view(status: Status<Self>, page: PageState) -> AnyView;
 }
 
+/// The number of time steps that are accepted before and after the current one.
+#[derive(Clone, Copy)]
+pub struct TotpSkew(pub u8);
+
 /// Adds the page route and the shared form routes to the factor-specific `forms`.
 pub fn routes<S: OathStep>(forms: Routes, identity: &IdentityServices) -> Routes {
     let page = forms
-        .sign_in_step(SessionPolicy::StartWithoutCookie, S::PAGE, load_page::<S>)
-        .form_at::<Check>(S::KIND, S::PAGE, &[])
-        .form_at::<StartOver>(S::KIND, S::PAGE, &[])
-        .form_at::<Rename>(S::KIND, S::PAGE, &[field!(Rename.name)])
-        .with_summary(summarize_rename)
-        .form_at::<Remove>(S::KIND, S::PAGE, &[])
+        .page(PageRoute::from(S::PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE.for_factor_setup(), load_page::<S>)
+        .form(S::PAGE, Guard::FACTOR_FORM, form!(Check).at(S::KIND))
+        .form(S::PAGE, Guard::FACTOR_FORM, form!(StartOver).at(S::KIND))
+        .form(S::PAGE, Guard::FACTOR_FORM, form!(Rename, echo = [name]).at(S::KIND).summary(summarize_rename))
+        .form(S::PAGE, Guard::FACTOR_FORM, form!(Remove).at(S::KIND))
         .provide(FormScope::new(S::KIND, S::PAGE, identity))
         .provide(OathService::<S>::new(identity))
         .provide(identity.factor_editor.clone());
@@ -88,9 +91,13 @@ impl PageState {
     }
 }
 
-async fn load_page<S: OathStep>() -> UiResult {
-    let (request, service) = context::<OathService<S>>()?;
-    let verifier = expect_context::<Arc<Verifier>>();
+async fn load_page<S: OathStep>(
+    attacks: AttackServices,
+    service: OathService<S>,
+    verifier: Arc<Verifier>,
+    skew: TotpSkew,
+) -> UiResult {
+    let request = request()?;
     let mut flash = request.flash(S::PAGE).await?;
     let state = request.state().await?;
     let status = service.status(&state)?;
@@ -101,8 +108,8 @@ async fn load_page<S: OathStep>() -> UiResult {
 
     let throwaway = state.enrolled().find(|factor| factor.kind == S::KIND && state.account().is_none());
     let page = PageState {
-        target: Target::load(&request, &state, &S::KIND).await?,
-        explanation: throwaway.map(|factor| S::explain(&factor.state, state.now)).transpose()?.flatten(),
+        target: Target::load(&attacks, &request, &state, &S::KIND).await?,
+        explanation: throwaway.map(|factor| S::explain(&factor.state, state.now, skew.0)).transpose()?.flatten(),
         next_attempt: match status {
             // The page has no field for a code.
             Status::None => NextAttempt::Never,

@@ -13,15 +13,13 @@ use super::cards::{ConfirmedCard, EnrolmentCard, FactorFacts, SettingsCard, Step
 use super::explanation::Explanation;
 use super::page::{self, OathStep, PageState};
 
-/// Context with the number of time steps that are accepted before and after the current one.
-#[derive(Clone, Copy)]
-struct Skew(u8);
-
-pub fn routes(identity: &IdentityServices, skew: u8) -> Routes {
-    let echoed = [field!(Begin.algorithm), field!(Begin.digits), field!(Begin.period)];
-    let forms =
-        Routes::new().form::<Begin>(Page::TOTP, &echoed).with_summary(async |_: Begin| Ok(ActionSummary::add_factor()));
-    page::routes::<Setting>(forms, identity).provide(Skew(skew))
+pub fn routes(identity: &IdentityServices) -> Routes {
+    let forms = Routes::new().form(
+        Page::TOTP,
+        Guard::FACTOR_FORM,
+        form!(Begin, echo = [algorithm, digits, period]).summary(async |_: Begin| Ok(ActionSummary::add_factor())),
+    );
+    page::routes::<Setting>(forms, identity)
 }
 
 impl OathStep for Setting {
@@ -37,9 +35,9 @@ impl OathStep for Setting {
         })
     }
 
-    fn explain(state: &FactorState, now: Timestamp) -> Result<Option<Explanation>> {
+    fn explain(state: &FactorState, now: Timestamp, skew: u8) -> Result<Option<Explanation>> {
         let state = State::read(state)?;
-        let skew = i64::from(expect_context::<Skew>().0);
+        let skew = i64::from(skew);
         let period = Some(state.period);
         let current = state.step(now);
         let window = -skew..=skew;
@@ -87,8 +85,8 @@ impl OathStep for Setting {
 }
 
 #[server(prefix = "/forms", endpoint = "totp/begin", protocol = HtmlForm)]
-async fn begin(algorithm: Input, digits: Input, period: Input) -> UiResult {
-    let (request, service) = context::<TotpService>()?;
+async fn begin(service: Service<TotpService>, algorithm: Input, digits: Input, period: Input) -> UiResult {
+    let request = request()?;
     let setting = Setting::validate(algorithm.optional(), digits.number("digits")?, period.number("interval")?)?;
     service.begin_enrolment(&request.context, setting, None).await?;
     Ok(Reply::redirect(Page::TOTP))

@@ -16,10 +16,14 @@ use crate::devices::demo_key::DemoKey;
 pub(super) const PAGE: Page = Page::SECURITY_KEYS;
 
 #[server(prefix = "/forms", endpoint = "security-keys/register", protocol = HtmlForm)]
-pub(super) async fn register(name: Input, answer: Input) -> UiResult {
-    let (request, keys) = context::<SecurityKeys>()?;
-    let policy = expect_context::<Arc<AccountPolicy>>();
-    let recovery_codes = expect_context::<RecoveryCodeService>();
+pub(super) async fn register(
+    keys: Service<SecurityKeys>,
+    policy: Service<Arc<AccountPolicy>>,
+    recovery_codes: Service<RecoveryCodeService>,
+    name: Input,
+    answer: Input,
+) -> UiResult {
+    let request = request()?;
     let name = name.optional().map(checked_name).transpose()?;
     // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
     let state = request.state().await?;
@@ -33,8 +37,8 @@ pub(super) async fn register(name: Input, answer: Input) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "security-keys/authenticate", protocol = HtmlForm)]
-pub(super) async fn authenticate(answer: Input) -> UiResult {
-    let (request, keys) = context::<SecurityKeys>()?;
+pub(super) async fn authenticate(keys: Service<SecurityKeys>, answer: Input) -> UiResult {
+    let request = request()?;
     let answer = answer.required()?.trim();
     let response = AuthenticationResponse::parse(answer).map_err(Refusal::BadAssertion)?;
 
@@ -44,8 +48,8 @@ pub(super) async fn authenticate(answer: Input) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "security-keys/demo-key", protocol = HtmlForm)]
-pub(super) async fn use_demo_key() -> UiResult {
-    let (request, demo_key) = context::<DemoKey>()?;
+pub(super) async fn use_demo_key(demo_key: Service<DemoKey>) -> UiResult {
+    let request = request()?;
     // The browser may have signed in since the page was loaded, and an account must not get the demo key.
     if request.context.is_signed_in() {
         return Err(Refusal::NotEnrolled.into());
@@ -57,9 +61,8 @@ pub(super) async fn use_demo_key() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "security-keys/rename", protocol = HtmlForm)]
-pub(super) async fn rename(key: Input, name: Input) -> UiResult {
-    let (request, keys) = context::<SecurityKeys>()?;
-    keys.rename(&request.context, parse_id(key.text())?, name.text()).await?;
+pub(super) async fn rename(keys: Service<SecurityKeys>, key: Input, name: Input) -> UiResult {
+    keys.rename(&request()?.context, parse_id(key.text())?, name.text()).await?;
     Ok(Reply::done(Outcome::Renamed, PAGE))
 }
 
@@ -69,8 +72,8 @@ pub(super) async fn summarize_rename(form: Rename) -> UiResult<ActionSummary> {
 }
 
 #[server(prefix = "/forms", endpoint = "security-keys/remove", protocol = HtmlForm)]
-pub(super) async fn remove(key: Input) -> UiResult {
-    let (request, keys) = context::<SecurityKeys>()?;
+pub(super) async fn remove(keys: Service<SecurityKeys>, key: Input) -> UiResult {
+    let request = request()?;
     let id = parse_id(key.text())?;
     if request.context.is_signed_in() {
         return Ok(Reply::redirect(Page::REMOVE_FACTOR).with("factor", id.to_string()));

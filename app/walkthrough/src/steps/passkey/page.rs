@@ -18,20 +18,22 @@ use super::explanation::Explanation;
 use super::forms::{Authenticate, PAGE, Register, Remove, Rename, UseDemoKey, summarize_rename, verification_form};
 use super::list::KeyList;
 use super::step::PasskeyStep;
-use crate::attacks::{self, Target};
+use crate::attacks::{self, AttackServices, Target};
 use crate::progress::{NextStep, NextStepButton, with_rail};
 
 const SCRIPTS: &[&str] = &["countdown.js", "security-key.js", PASSKEYS_SCRIPT];
 
 pub fn routes(identity: &IdentityServices) -> Routes {
     let routes = Routes::new()
-        .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
-        .form::<Register>(PAGE, &[field!(Register.name)])
-        .with_summary(async |_: Register| Ok(ActionSummary::add_factor()))
-        .form::<Authenticate>(PAGE, &[])
-        .form::<Rename>(PAGE, &[field!(Rename.key), field!(Rename.name)])
-        .with_summary(summarize_rename)
-        .form::<Remove>(PAGE, &[])
+        .page(PageRoute::from(PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE.for_factor_setup(), load_page)
+        .form(
+            PAGE,
+            Guard::FACTOR_FORM,
+            form!(Register, echo = [name]).summary(async |_: Register| Ok(ActionSummary::add_factor())),
+        )
+        .form(PAGE, Guard::FACTOR_FORM, form!(Authenticate))
+        .form(PAGE, Guard::FACTOR_FORM, form!(Rename, echo = [key, name]).summary(summarize_rename))
+        .form(PAGE, Guard::FACTOR_FORM, form!(Remove))
         .merge(attacks::routes(KIND, PAGE))
         .provide(SecurityKeys::new(identity))
         .provide(RecoveryCodeService::new(identity))
@@ -40,12 +42,11 @@ pub fn routes(identity: &IdentityServices) -> Routes {
         return routes;
     }
 
-    routes.form::<UseDemoKey>(PAGE, &[])
+    routes.form(PAGE, Guard::FACTOR_FORM, form!(UseDemoKey))
 }
 
-async fn load_page() -> UiResult {
-    let (request, service) = context::<SecurityKeys>()?;
-    let verifier = expect_context::<Arc<Verifier>>();
+async fn load_page(attacks: AttackServices, service: SecurityKeys, verifier: Arc<Verifier>) -> UiResult {
+    let request = request()?;
     let flash = request.flash(PAGE).await?;
     let state = request.state().await?;
     let next_attempt = verifier.next_attempt(state.session.user, &KIND, state.now).await?;
@@ -65,7 +66,7 @@ async fn load_page() -> UiResult {
         let overview = request.app.walkthrough();
         view! { <AccountKeysPage list note next origin overview /><Passkeys details /> }.into_any()
     } else {
-        let target = Target::load(&request, &state, &KIND).await?;
+        let target = Target::load(&attacks, &request, &state, &KIND).await?;
         let answer = target.as_ref().and_then(|target| target.used_answer.as_deref());
         let explanation = list.last_used().and_then(|key| Explanation::new(answer?, key));
         let offers_demo_key = request.app.demo;

@@ -107,7 +107,7 @@ pub fn PostForm(
     /// Whether the response opens in a new tab, because this page cannot be shown again.
     #[prop(optional)]
     new_tab: bool,
-    /// Whether the form posts a file. Its route has to be added with `Routes::upload_form`.
+    /// Whether the form posts a file. Its route needs `FormRoute::upload`.
     #[prop(optional)]
     multipart: bool,
     #[prop(optional)] validated_by: ValidatedBy,

@@ -45,7 +45,7 @@ impl Phone {
 }
 
 #[derive(Clone, Default)]
-struct Sms {
+pub struct Sms {
     /// Sent codes, recorded instead of calling an SMS gateway.
     outbox: Arc<Mutex<Vec<String>>>,
 }
@@ -139,17 +139,18 @@ impl FactorModule for Sms {
     }
 
     fn routes(&self, identity: &IdentityServices) -> Routes {
-        let forms = Routes::new().form::<Enrol>(Page::ACCOUNT, &[]).form::<Confirm>(Page::ACCOUNT, &[]);
-        forms.provide((self.clone(), identity.factor_editor.clone(), identity.verifier.clone()))
+        let forms = Routes::new().form(Page::ACCOUNT, Guard::FACTOR_FORM, form!(Enrol)).form(
+            Page::ACCOUNT,
+            Guard::FACTOR_FORM,
+            form!(Confirm),
+        );
+        forms.provide(self.clone()).provide(identity.factor_editor.clone()).provide(identity.verifier.clone())
     }
 }
 
-/// What the forms of this kind are provided with.
-type SmsForms = (Sms, Arc<FactorEditor>, Arc<Verifier>);
-
 #[server(prefix = "/forms", endpoint = "sms/enrol", protocol = HtmlForm)]
-async fn enrol(number: Input) -> UiResult {
-    let (request, (sms, factor_editor, _)) = context::<SmsForms>()?;
+async fn enrol(sms: Service<Sms>, factor_editor: Service<Arc<FactorEditor>>, number: Input) -> UiResult {
+    let request = request()?;
     let code = sms.next_code();
     let phone = Phone { number: number.required()?.to_owned(), code: Some((code.clone(), request.app.now())) };
     factor_editor.begin_enrolment(&request.context, &KIND, 1, "My phone", |_| Ok(phone.write())).await?;
@@ -158,9 +159,8 @@ async fn enrol(number: Input) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "sms/confirm", protocol = HtmlForm)]
-async fn confirm(code: Input) -> UiResult {
-    let (request, (_, _, verifier)) = context::<SmsForms>()?;
-    verifier.verify((&request.context).into(), &KIND, &Submission::Code(&code.code()?)).await?;
+async fn confirm(verifier: Service<Arc<Verifier>>, code: Input) -> UiResult {
+    verifier.verify((&request()?.context).into(), &KIND, &Submission::Code(&code.code()?)).await?;
     Ok(Reply::redirect(Page::ACCOUNT))
 }
 

@@ -20,7 +20,7 @@ use super::words::announcement;
 use super::{back_to, editor, effects, load_draft};
 use crate::applications::page::{can_change, parents};
 use crate::components::{Checkbox, ConsolePage, EmptyState, Form, Panel, RadioCard, application_url, page_reply};
-use crate::{ConsoleRoutes, Frame, authorize, done, paths};
+use crate::{Console, ConsoleRoutes, Frame, done, paths};
 
 const PAGE: Page = paths::REVIEW_ACCESS;
 
@@ -31,7 +31,7 @@ const ON_DATE: &str = "date";
 const NOW: &str = "now";
 
 pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form::<SaveAccess>(paths::APPLICATIONS, &[])
+    Routes::new().console_page(PAGE, load_page).form(paths::APPLICATIONS, Guard::SESSION, form!(SaveAccess))
 }
 
 /// The title of the page, and the button that agrees.
@@ -184,7 +184,15 @@ fn remind_field(frame: &Frame, review: &Review) -> Option<AnyView> {
 
 /// Has no summary for a step-up, which returns to the review instead: the draft is in its URL.
 #[server(prefix = "/forms", endpoint = "admin/applications/access", protocol = HtmlForm)]
-async fn save_access(draft: Input, digest: Input, start: Input, date: Input, remind: Input, enrol: Input) -> UiResult {
+async fn save_access(
+    console: Service<Console>,
+    draft: Input,
+    digest: Input,
+    start: Input,
+    date: Input,
+    remind: Input,
+    enrol: Input,
+) -> UiResult {
     let draft = Draft::parse(draft.text()).ok_or(UiError::BadRequest)?;
     let level_start = match start.text() {
         NOW => Some(LevelStart::Now),
@@ -203,24 +211,25 @@ async fn save_access(draft: Input, digest: Input, start: Input, date: Input, rem
         truncate_fields(fields.map(|(name, value)| (name.into(), value.to_owned())).into())
     };
 
-    let refusal = match save(&draft, digest.text(), level_start, remind.is_checked(), enrol.is_checked()).await {
-        Ok(report) => return Ok(done(paths::APPLICATION, describe_report(&report, draft.change)).for_id(&draft.id)),
-        // The page reports the conflict and rebases the draft. These fields wait for the review of the result.
-        Err(AdminError::Refused(AdminRefusal::Application(ApplicationRefusal::ChangedMeanwhile))) => {
-            let saved = authorize().await?.applications().get(&draft.id).await?.application;
-            let mut flash = FlashMessage::new(FlashContent::Empty, echo(&saved.settings.version()));
-            flash.form = Some(SaveAccess::PATH.to_owned());
-            return Ok(Reply::flash(flash, PAGE).with_query(&draft.query()));
-        }
-        Err(AdminError::Refused(
-            refusal @ (AdminRefusal::Request(RequestRefusal::Forbidden)
-            | AdminRefusal::Application(ApplicationRefusal::NotFound)),
-        )) => {
-            return Err(refusal.into());
-        }
-        Err(AdminError::Refused(refusal)) => refusal,
-        Err(error) => return Err(error.into()),
-    };
+    let refusal =
+        match save(&console, &draft, digest.text(), level_start, remind.is_checked(), enrol.is_checked()).await {
+            Ok(report) => return Ok(done(paths::APPLICATION, describe_report(&report, draft.change)).for_id(&draft.id)),
+            // The page reports the conflict and rebases the draft. These fields wait for the review of the result.
+            Err(AdminError::Refused(AdminRefusal::Application(ApplicationRefusal::ChangedMeanwhile))) => {
+                let saved = console.authorize().await?.applications().get(&draft.id).await?.application;
+                let mut flash = FlashMessage::new(FlashContent::Empty, echo(&saved.settings.version()));
+                flash.form = Some(SaveAccess::PATH.to_owned());
+                return Ok(Reply::flash(flash, PAGE).with_query(&draft.query()));
+            }
+            Err(AdminError::Refused(
+                refusal @ (AdminRefusal::Request(RequestRefusal::Forbidden)
+                | AdminRefusal::Application(ApplicationRefusal::NotFound)),
+            )) => {
+                return Err(refusal.into());
+            }
+            Err(AdminError::Refused(refusal)) => refusal,
+            Err(error) => return Err(error.into()),
+        };
 
     // A draft can be longer than an echoed field, so it returns in the URL, also after a step-up.
     let echoed = echo(&draft.version);
@@ -231,13 +240,14 @@ async fn save_access(draft: Input, digest: Input, start: Input, date: Input, rem
 
 /// Saves a draft if it still does what the review with this `digest` has shown.
 async fn save(
+    console: &Console,
     draft: &Draft,
     digest: &str,
     start: Option<LevelStart<'_>>,
     sends_reminders: bool,
     opens_enrolment: bool,
 ) -> Result<ChangeReport> {
-    let admin = authorize().await?;
+    let admin = console.authorize().await?;
     admin.caller().require(ManageApplications)?;
     let application = admin.applications().get(&draft.id).await?.application;
     let settings = draft.settings(&admin, &application).await?;

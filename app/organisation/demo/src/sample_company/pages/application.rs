@@ -32,14 +32,11 @@ pub struct SignedInView {
 }
 
 pub fn routes() -> Routes {
-    Routes::new().page(paths::SAMPLE_APPLICATION, load_page)
+    Routes::new().page(paths::SAMPLE_APPLICATION, Guard::START, load_page)
 }
 
-async fn load_page() -> UiResult {
-    let (request, company) = context::<SampleCompany>()?;
-    let provider = expect_context::<Provider>();
-    let notes = expect_context::<Notes>();
-    let context = &request.context;
+async fn load_page(company: SampleCompany, provider: Provider, notes: Notes) -> UiResult {
+    let context = &request()?.context;
 
     let slug = query("id").unwrap_or_default();
     if slug == MONITORING.slug {

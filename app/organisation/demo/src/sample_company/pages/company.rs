@@ -12,11 +12,11 @@ use crate::sample_company::{CompanyRefusal, SampleCompany};
 pub const PAGE: Page = Page::SAMPLE_COMPANY;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, load_page)
+    Routes::new().page(PAGE, Guard::START, load_page)
 }
 
-async fn load_page() -> UiResult {
-    let (request, company) = context::<SampleCompany>()?;
+async fn load_page(company: SampleCompany) -> UiResult {
+    let request = request()?;
     let flash = request.flash(PAGE).await?;
     let note = match flash.refusal_as() {
         Some(refusal) => Some(refusal_note(&refusal, request.app.now())),

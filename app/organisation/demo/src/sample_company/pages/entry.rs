@@ -25,26 +25,28 @@ pub enum Loss {
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(paths::SAMPLE_EMPLOYEE, load_confirmation)
-        .form_with::<SignInAsEmployee>(SessionPolicy::Start, COMPANY_PAGE, &[])
-        .form_with::<OpenConsole>(SessionPolicy::Start, COMPANY_PAGE, &[])
+        .page(paths::SAMPLE_EMPLOYEE, Guard::START, load_confirmation)
+        .form(COMPANY_PAGE, Guard::START, form!(SignInAsEmployee))
+        .form(COMPANY_PAGE, Guard::START, form!(OpenConsole))
 }
 
 /// Makes the session the demo's administrator. It keeps its walkthrough or its account.
 #[server(prefix = "/forms", endpoint = "sample-company/console", protocol = HtmlForm)]
-pub async fn open_console() -> UiResult {
-    let (request, company) = context::<SampleCompany>()?;
-    let notes = expect_context::<Notes>();
+pub async fn open_console(company: Service<SampleCompany>, notes: Service<Notes>) -> UiResult {
+    let request = request()?;
     company.create().await?;
     notes.admit_as_demo_administrator(&request.context).await?;
     Ok(Reply::redirect(Page::ADMIN))
 }
 
 #[server(prefix = "/forms", endpoint = "sample-company/employee", protocol = HtmlForm)]
-pub async fn sign_in_as_employee(confirmed: Option<String>) -> UiResult {
-    let (mut request, company) = context::<SampleCompany>()?;
-    let sessions = expect_context::<Arc<SessionService>>();
-    let authenticator = expect_context::<DemoAuthenticator>();
+pub async fn sign_in_as_employee(
+    company: Service<SampleCompany>,
+    sessions: Service<Arc<SessionService>>,
+    authenticator: Service<DemoAuthenticator>,
+    confirmed: Option<String>,
+) -> UiResult {
+    let mut request = request()?;
     let employee = company.employee().await?;
 
     let mut reply = Reply::redirect(Page::ACCOUNT);
@@ -76,9 +78,9 @@ async fn loss(request: &RequestContext) -> UiResult<Option<Loss>> {
     Ok(state.enrolled().next().map(|_| Loss::Walkthrough))
 }
 
-async fn load_confirmation() -> UiResult {
+async fn load_confirmation(company: SampleCompany) -> UiResult {
     let request = request()?;
-    if is_employee().await? {
+    if is_employee(&company).await? {
         return Ok(Reply::redirect(Page::ACCOUNT));
     }
     Ok(match loss(&request).await? {

@@ -9,12 +9,12 @@ use crate::sample_company::company::EMPLOYEE;
 pub const STEPS: [Page; 4] = [Page::EMAIL_CODE, Page::TOTP, Page::HOTP, Page::SECURITY_KEYS];
 
 pub fn routes() -> Routes {
-    Routes::new().form_with::<Leave>(SessionPolicy::Start, Page::OVERVIEW, &[])
+    Routes::new().form(Page::OVERVIEW, Guard::START, form!(Leave))
 }
 
 /// Returns whether the request is signed in as the employee.
-pub async fn is_employee() -> UiResult<bool> {
-    let (request, company) = context::<SampleCompany>()?;
+pub async fn is_employee(company: &SampleCompany) -> UiResult<bool> {
+    let request = request()?;
     if !request.context.is_signed_in() {
         return Ok(false);
     }
@@ -22,17 +22,17 @@ pub async fn is_employee() -> UiResult<bool> {
     Ok(company.load().await?.is_some_and(|company| company.employee == request.context.session.user))
 }
 
-pub async fn ask_to_leave() -> UiResult<Option<Reply>> {
-    let must_leave = is_employee().await?;
+pub async fn ask_to_leave(company: SampleCompany) -> UiResult<Option<Reply>> {
+    let must_leave = is_employee(&company).await?;
     Ok(must_leave.then(|| Reply::page(t!("walkthrough-title"), &[], view())))
 }
 
 /// Signs the employee out and opens the first step. Any other session stays, since another tab may have begun it.
 #[server(prefix = "/forms", endpoint = "sample-company/leave", protocol = HtmlForm)]
-async fn leave() -> UiResult {
+async fn leave(company: Service<SampleCompany>) -> UiResult {
     let request = request()?;
     let reply = Reply::redirect(Page::EMAIL_CODE);
-    if !is_employee().await? {
+    if !is_employee(&company).await? {
         return Ok(reply);
     }
 

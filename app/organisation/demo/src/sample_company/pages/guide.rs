@@ -1,17 +1,20 @@
 //! "What to try", which the employee finds above her applications.
 
 use postern_account::HomeGuide;
+use postern_walkthrough::IsEmployee;
 use postern_web::ui::OrganisationName;
 use postern_web::ui::prelude::*;
 
 use super::exit::is_employee;
+use crate::sample_company::SampleCompany;
 use crate::sample_company::client::start_path;
 use crate::sample_company::company::{EMPLOYEE, NAME, WIKI};
 
-/// Gives the employee's pages the company's name, and her home page the guide.
-pub async fn provide_name_and_guide() -> UiResult<()> {
+/// Marks the employee's requests, and gives her pages the company's name, and her home page the guide.
+pub async fn provide_name_and_guide(company: SampleCompany) -> UiResult<()> {
     let has_session = request().is_ok();
-    if has_session && is_employee().await? {
+    if has_session && is_employee(&company).await? {
+        provide_context(IsEmployee);
         provide_context(OrganisationName(NAME));
         provide_context(HomeGuide(home_guide));
     }

@@ -21,12 +21,8 @@ use postern_web::ui::Routes;
 use super::service::SampleCompany;
 
 /// The company's parts of the walkthrough's pages.
-pub const COMPANY_VIEWS: CompanyViews = CompanyViews {
-    offer: cards::offer,
-    banner: cards::banner,
-    is_employee: || Box::pin(exit::is_employee()),
-    leave_action: exit::leave_action,
-};
+pub const COMPANY_VIEWS: CompanyViews =
+    CompanyViews { offer: cards::offer, banner: cards::banner, leave_action: exit::leave_action };
 
 /// Makes the walkthrough among `features` lead to the company, and its steps ask the employee to sign out first.
 /// Her other pages become those of the company.
@@ -35,10 +31,10 @@ pub fn adapt_features(features: Routes, company: SampleCompany) -> Routes {
         .intercept(&exit::STEPS, exit::ask_to_leave)
         .before_pages_and_forms(guide::provide_name_and_guide)
         .provide(company)
-        .provide(COMPANY_VIEWS)
+        .provide_context(COMPANY_VIEWS)
 }
 
-/// Returns the routes. They need the demo's authenticator as context.
+/// Returns the routes. Their group has to provide the demo's authenticator.
 pub fn routes(company: SampleCompany, sessions: Arc<SessionService>, provider: Provider, notes: Notes) -> Routes {
     Routes::from_iter([company::routes(), entry::routes(), exit::routes(), reset::routes(), application::routes()])
         .before_pages_and_forms(guide::provide_name_and_guide)

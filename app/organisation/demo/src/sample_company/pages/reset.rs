@@ -11,14 +11,13 @@ use crate::sample_company::SampleCompany;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(Page::SAMPLE_RESET, || async { Ok(Reply::page(t!("sample-company-reset"), &[], view())) })
-        .form_with::<ResetCompany>(SessionPolicy::Start, PAGE, &[])
+        .page(Page::SAMPLE_RESET, Guard::START, || async { Ok(Reply::page(t!("sample-company-reset"), &[], view())) })
+        .form(PAGE, Guard::START, form!(ResetCompany))
 }
 
 #[server(prefix = "/forms", endpoint = "sample-company/reset", protocol = HtmlForm)]
-async fn reset_company() -> UiResult {
-    let (request, company) = context::<SampleCompany>()?;
-    let sessions = expect_context::<Arc<SessionService>>();
+async fn reset_company(company: Service<SampleCompany>, sessions: Service<Arc<SessionService>>) -> UiResult {
+    let request = request()?;
     company.reset().await?;
     if none_if_refused(sessions.load_state(&request.context).await)?.is_none() {
         // The reset has deleted the account of this session, and the flash message needs a session.
