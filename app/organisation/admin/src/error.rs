@@ -11,7 +11,7 @@ use postern_web::api::problem_kind::{ADDRESS_TAKEN, BAD_SETTING};
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
-use super::problems::{
+use crate::problems::{
     ADDRESS_NOT_RESERVED, ADDRESS_RESERVED, AMBIGUOUS_ACCOUNT, FORBIDDEN, FORMER_ADDRESS, NO_ACCOUNT, NOT_WITH_TOKEN,
     OWN_ACCOUNT, TARGET_DISABLED,
 };

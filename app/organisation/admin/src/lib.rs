@@ -1,6 +1,6 @@
 //! Administration. The console (`/admin`), the API (`/api/v1/admin`) and the command line call the same use cases.
 //!
-//! Each area is a folder with its service and, where it has any, its refusals, problem types and routes. Services come
+//! Each area is a folder with its service and, where it has any, its refusals and routes. Services come
 //! from an [`Administration`], which is bound to one [`Admin`]. Routes get that only from the [`Authorizer`].
 //!
 //! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
@@ -133,21 +133,6 @@ pub fn routes(admin: &Administration, process: Arc<dyn status_api::Process>) -> 
 }
 
 fn api_routes(process: Arc<dyn status_api::Process>) -> ApiRouter<Authorizer> {
-    let problems = [
-        problems::ALL,
-        access::problems::ALL,
-        api_keys::problems::ALL,
-        admin_tokens::problems::ALL,
-        accounts::problems::ALL,
-        applications::problems::ALL,
-        audit::problems::ALL,
-        directory::problems::ALL,
-        email::problems::ALL,
-        groups::problems::ALL,
-        hardware_tokens::problems::ALL,
-        invitations::problems::ALL,
-    ];
-
     let accounts = inspection::api::routes()
         .merge(diagnosis::api::routes(process))
         .merge(actions::api::routes())
@@ -155,7 +140,7 @@ fn api_routes(process: Arc<dyn status_api::Process>) -> ApiRouter<Authorizer> {
     let accounts = ApiRouter::tagged(api::ACCOUNTS_TAG, accounts);
 
     ApiRouter::new()
-        .problems(&problems.concat())
+        .problems(problems::ALL)
         .merge(accounts)
         .merge(ApiRouter::tagged(api::INVITATIONS_TAG, invitations::api::routes()))
         .merge(ApiRouter::tagged(api::INVENTORY_TAG, hardware_tokens::api::routes()))

@@ -5,9 +5,8 @@ use postern_web::api::problem_kind::TOO_MANY_REFUSALS;
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
-use super::problems::KEY_NOT_CONFIRMED;
 use crate::error::{AdminError, RequestRefusal, wraps};
-use crate::problems::INVALID_TOKEN;
+use crate::problems::{INVALID_TOKEN, KEY_NOT_CONFIRMED};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AccessRefusal {

@@ -2,7 +2,6 @@
 
 mod authorizer;
 mod error;
-pub(crate) mod problems;
 
 pub use authorizer::Authorizer;
 pub use error::AccessRefusal;

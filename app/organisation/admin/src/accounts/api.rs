@@ -2,12 +2,11 @@
 
 use postern_web::api::prelude::*;
 
-use super::problems::AddressRelease;
 use crate::access::Authorizer;
 use crate::administration::Administration;
 use crate::api::AddressPath;
 use crate::error::parse;
-use crate::problems::TokenRoute;
+use crate::problems::{AddressRelease, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
     routes!(release_address)

@@ -5,12 +5,12 @@ use postern_web::api::problem_kind::BAD_SETTING;
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
-use super::problems::{
-    DISABLED_BY_DIRECTORY, END_DATE_PASSED, LAST_ADMINISTRATOR, STILL_IN_DIRECTORY, TOO_MANY_UNLOCKS,
-};
 use crate::email::EmailRefusal;
 use crate::error::{AdminError, RequestRefusal, wraps};
-use crate::problems::{NAME_FROM_DIRECTORY, OWN_ACCOUNT};
+use crate::problems::{
+    DISABLED_BY_DIRECTORY, END_DATE_PASSED, LAST_ADMINISTRATOR, NAME_FROM_DIRECTORY, OWN_ACCOUNT, STILL_IN_DIRECTORY,
+    TOO_MANY_UNLOCKS,
+};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AccountRefusal {

@@ -3,11 +3,9 @@
 pub(crate) mod api;
 mod error;
 mod lifecycle;
-pub(crate) mod problems;
 mod roles;
 mod service;
 
 pub use error::AccountRefusal;
 pub(crate) use lifecycle::require_other_administrator;
-pub(crate) use problems::AccountUpdate;
 pub use service::{AccountService, IssuedRecoveryLink};

@@ -4,12 +4,10 @@ use postern_web::api::prelude::*;
 
 use super::list::{AccountOperation, ActionOutcome};
 use crate::access::Authorizer;
-use crate::accounts::{AccountUpdate, IssuedRecoveryLink};
+use crate::accounts::IssuedRecoveryLink;
 use crate::administration::Administration;
 use crate::api::AccountPath;
-use crate::groups::MembershipUpdate;
-use crate::hardware_tokens::TokenAssignment;
-use crate::problems::{TargetAccount, TokenRoute};
+use crate::problems::{AccountUpdate, MembershipUpdate, TargetAccount, TokenAssignment, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
     routes!(change_account)

@@ -3,8 +3,8 @@
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
-use super::problems::{NO_ADMIN_TOKEN, TOO_MANY_ADMIN_TOKENS};
 use crate::error::{AdminError, RequestRefusal, wraps};
+use crate::problems::{NO_ADMIN_TOKEN, TOO_MANY_ADMIN_TOKENS};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AdminTokenRefusal {

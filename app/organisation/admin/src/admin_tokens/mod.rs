@@ -1,7 +1,6 @@
 //! Creates and revokes the caller's admin tokens.
 
 mod error;
-pub(crate) mod problems;
 mod service;
 
 pub use error::AdminTokenRefusal;

@@ -5,9 +5,8 @@ use postern_web::api::problem_kind::BAD_SETTING;
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
-use super::problems::{API_KEY_ENDED, API_KEY_ROTATING, UNKNOWN_API_KEY, UNSUITABLE_OWNER};
 use crate::error::{AdminError, RequestRefusal, wraps};
-use crate::problems::TARGET_DISABLED;
+use crate::problems::{API_KEY_ENDED, API_KEY_ROTATING, TARGET_DISABLED, UNKNOWN_API_KEY, UNSUITABLE_OWNER};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ApiKeyRefusal {

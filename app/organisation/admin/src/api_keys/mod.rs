@@ -1,7 +1,6 @@
 //! Lists, suspends, resumes and hands over the keys of the MFA API, and allows them to send email codes.
 
 mod error;
-pub(crate) mod problems;
 mod service;
 mod views;
 

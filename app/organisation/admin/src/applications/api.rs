@@ -4,14 +4,14 @@ use axum::extract::Query;
 use postern_identity::applications::ApplicationFields;
 use postern_web::api::prelude::*;
 
-use super::problems::{
-    ApplicationCreation, ApplicationLookup, ApplicationUpdate, SecretCreation, SecretRemoval, StoredApplication,
-};
 use super::views::{ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView};
 use crate::access::Authorizer;
 use crate::administration::Administration;
 use crate::api::NoParameters;
-use crate::problems::TokenRoute;
+use crate::problems::{
+    ApplicationCreation, ApplicationLookup, ApplicationUpdate, SecretCreation, SecretRemoval, StoredApplication,
+    TokenRoute,
+};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
     routes!(list_applications, register_application)

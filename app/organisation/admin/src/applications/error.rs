@@ -5,13 +5,12 @@ use postern_web::api::problem_kind::BAD_SETTING;
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
-use super::problems::{
-    APPLICATION_CHANGED, APPLICATION_NAME_TAKEN, APPLICATION_READ_ONLY, HTTPS_REQUIRED, NO_APPLICATION,
-    NO_PREVIOUS_SECRET, NO_SECRET, PREVIOUS_SECRET_EXISTS, TOO_MANY_APPLICATIONS,
-};
 use crate::error::{AdminError, RequestRefusal, invalid_because, wraps};
 use crate::groups::GroupRefusal;
-use crate::problems::CHANGED_SINCE_PREVIEW;
+use crate::problems::{
+    APPLICATION_CHANGED, APPLICATION_NAME_TAKEN, APPLICATION_READ_ONLY, CHANGED_SINCE_PREVIEW, HTTPS_REQUIRED,
+    NO_APPLICATION, NO_PREVIOUS_SECRET, NO_SECRET, PREVIOUS_SECRET_EXISTS, TOO_MANY_APPLICATIONS,
+};
 
 /// The maximum number of applications in the store. Every instance keeps them in memory.
 pub(super) const MAX_APPLICATIONS: usize = 1_000;

@@ -6,7 +6,6 @@ mod cohorts;
 mod error;
 mod impact;
 mod named_accounts;
-pub(crate) mod problems;
 mod profile;
 mod reviewed_change;
 mod service;

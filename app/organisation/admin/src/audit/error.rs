@@ -3,8 +3,8 @@
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
-use super::problems::AUDIT_LOG_MODIFIED;
 use crate::error::{AdminError, RequestRefusal, wraps};
+use crate::problems::AUDIT_LOG_MODIFIED;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AuditRefusal {

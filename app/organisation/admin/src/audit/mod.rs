@@ -3,7 +3,6 @@
 pub(crate) mod api;
 mod error;
 mod export;
-pub(crate) mod problems;
 mod service;
 
 pub use api::{ExportQuery, export_response};

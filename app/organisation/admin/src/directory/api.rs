@@ -6,14 +6,13 @@ use postern_directory::{Failure, Report, Run};
 use postern_identity::import::non_blank;
 use postern_web::api::prelude::*;
 
-use super::problems::{DirectoryLookup, LinkRemoval, RunStart};
 use super::run::{DirectoryRequest, RunResult};
 use super::service::DirectoryDetails;
 use crate::access::Authorizer;
 use crate::administration::Administration;
 use crate::api::{AccountPath, NoParameters, PREFIX};
 use crate::error::{RequestRefusal, parse};
-use crate::problems::{TargetAccount, TokenRoute};
+use crate::problems::{DirectoryLookup, LinkRemoval, RunStart, TargetAccount, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
     routes!(get_directory).merge(routes!(start_run)).merge(routes!(unlink_account))

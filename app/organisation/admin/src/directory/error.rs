@@ -3,8 +3,8 @@
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
-use super::problems::{DIRECTORY_BUSY, NO_DIRECTORY, NOT_LINKED};
 use crate::error::{AdminError, RequestRefusal, wraps};
+use crate::problems::{DIRECTORY_BUSY, NO_DIRECTORY, NOT_LINKED};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DirectoryRefusal {

@@ -3,7 +3,6 @@
 pub(crate) mod api;
 mod apply;
 mod error;
-pub(crate) mod problems;
 mod run;
 mod service;
 

@@ -5,8 +5,8 @@ use postern_identity::i18n::time::day_and_time;
 use postern_web::api::{Problem, ToProblem, problem_kind};
 use serde::{Deserialize, Serialize};
 
-use super::problems::{NEVER_SIGNED_IN, NO_REMINDER_NEEDED, TEST_EMAIL_FAILED, TOO_MANY_EMAILS, TOO_MANY_TEST_EMAILS};
 use crate::error::{AdminError, RequestRefusal, wraps};
+use crate::problems::{NEVER_SIGNED_IN, NO_REMINDER_NEEDED, TEST_EMAIL_FAILED, TOO_MANY_EMAILS, TOO_MANY_TEST_EMAILS};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EmailRefusal {

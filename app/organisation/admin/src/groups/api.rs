@@ -3,13 +3,12 @@
 use axum::extract::Query;
 use postern_web::api::prelude::*;
 
-use super::problems::{GroupCreation, GroupDeletion, GroupUpdate};
 use super::views::{GroupFields, GroupView};
 use crate::access::Authorizer;
 use crate::administration::Administration;
 use crate::api::NoParameters;
 use crate::error::parse;
-use crate::problems::TokenRoute;
+use crate::problems::{GroupCreation, GroupDeletion, GroupUpdate, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
     routes!(list_groups, create_group).merge(routes!(change_group, delete_group))

@@ -5,11 +5,11 @@ use postern_web::api::problem_kind::BAD_SETTING;
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
-use super::problems::{
+use crate::error::{AdminError, RequestRefusal, wraps};
+use crate::problems::{
     GROUP_FROM_DIRECTORY, GROUP_IN_FILE, GROUP_IN_USE, GROUP_NAME_TAKEN, NO_GROUP, TOO_MANY_GROUPS,
     TOO_MANY_MEMBERSHIPS,
 };
-use crate::error::{AdminError, RequestRefusal, wraps};
 
 /// The maximum number of groups. Every instance keeps them in memory.
 pub(crate) const MAX_GROUPS: usize = 5_000;

@@ -5,12 +5,11 @@ use postern_core::engine::Paged;
 use postern_core::model::Secret;
 use postern_web::api::prelude::*;
 
-use super::problems::TokenLookup;
 use super::views::{HardwareTokenView, TokenImportReport};
 use crate::access::Authorizer;
 use crate::administration::Administration;
 use crate::api::Cursor;
-use crate::problems::TokenRoute;
+use crate::problems::{TokenLookup, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
     routes!(list_tokens).merge_with_large_bodies(routes!(import_tokens)).merge(routes!(unassign_token))

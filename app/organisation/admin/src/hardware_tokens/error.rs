@@ -5,9 +5,9 @@ use postern_web::api::problem_kind::BAD_SETTING;
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
-use super::problems::{HARDWARE_TOKEN_ASSIGNED, NO_HARDWARE_TOKEN, NOT_THE_ASSIGNEE, TOO_MANY_HARDWARE_TOKENS};
 use crate::error::{AdminError, RequestRefusal, wraps};
 use crate::import_report::FileProblems;
+use crate::problems::{HARDWARE_TOKEN_ASSIGNED, NO_HARDWARE_TOKEN, NOT_THE_ASSIGNEE, TOO_MANY_HARDWARE_TOKENS};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum HardwareTokenRefusal {

@@ -6,13 +6,12 @@ use postern_core::model::Language;
 use postern_web::api::prelude::*;
 
 use super::invitees::{InviteeFields, parse_groups};
-use super::problems::{InvitationRevocation, InvitationSending};
 use super::views::{Invitation, InvitationReport};
 use crate::access::Authorizer;
 use crate::administration::Administration;
 use crate::api::{AddressPath, Cursor};
 use crate::error::parse;
-use crate::problems::TokenRoute;
+use crate::problems::{InvitationRevocation, InvitationSending, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
     routes!(list_invitations, invite)

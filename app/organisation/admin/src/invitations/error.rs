@@ -5,12 +5,14 @@ use postern_web::api::problem_kind::BAD_SETTING;
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
-use super::problems::{ADMINISTRATORS_INVITATION, NO_INVITATION, OUTSIDE_ADDRESS, USER_NAME_TAKEN};
 use crate::email::EmailRefusal;
 use crate::error::{AdminError, RequestRefusal, wraps};
 use crate::groups::GroupRefusal;
 use crate::import_report::FileProblems;
-use crate::problems::{CHANGED_SINCE_PREVIEW, NAME_FROM_DIRECTORY};
+use crate::problems::{
+    ADMINISTRATORS_INVITATION, CHANGED_SINCE_PREVIEW, NAME_FROM_DIRECTORY, NO_INVITATION, OUTSIDE_ADDRESS,
+    USER_NAME_TAKEN,
+};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum InvitationRefusal {

@@ -5,7 +5,6 @@ pub(crate) mod api;
 mod error;
 mod import;
 mod invitees;
-pub(crate) mod problems;
 mod service;
 mod views;
 
