@@ -1,6 +1,6 @@
 //! Accounts with a role, and the recovery links that admins issue.
 
-use postern_admin::{AccessRefusal, Administration, Authorizer};
+use postern_admin::{AdminRefusal, Administration, Authorizer};
 use postern_core::engine::Result;
 use postern_core::factor::security_key;
 use postern_core::model::{FactorId, Refusal, Role};
@@ -30,7 +30,7 @@ impl TestApp {
 
 impl Visitor {
     /// Returns the admin use cases with this session's permissions.
-    pub async fn as_admin(&self) -> Result<Administration, AccessRefusal> {
+    pub async fn as_admin(&self) -> Result<Administration, AdminRefusal> {
         let state = self.app.portal.identity.sessions.load_state(&self.context).await;
         let state = state.map_err(|_| Refusal::NoSession)?;
         Authorizer::new(&self.app.portal.admin).for_session(&self.context, &state)

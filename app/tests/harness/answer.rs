@@ -2,7 +2,6 @@
 
 use std::fmt::Debug;
 
-use postern_admin::AdminError;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 
 pub trait ResultExt<T, R> {
@@ -43,27 +42,5 @@ impl<T, R: Debug> ResultExt<T, R> for Result<T, UseCaseError<R>> {
             Err(UseCaseError::Refused(refusal)) => panic!("a refusal: {refusal:?}"),
             Ok(_) => panic!("expected an internal error, got success"),
         }
-    }
-}
-
-impl<T, R: Debug> ResultExt<T, R> for Result<T, AdminError<R>> {
-    #[track_caller]
-    fn done(self) -> T {
-        self.map_err(UseCaseError::<R>::from).done()
-    }
-
-    #[track_caller]
-    fn refusal(self) -> R {
-        self.map_err(UseCaseError::<R>::from).refusal()
-    }
-
-    #[track_caller]
-    fn or_refusal(self) -> Result<T, R> {
-        self.map_err(UseCaseError::<R>::from).or_refusal()
-    }
-
-    #[track_caller]
-    fn internal_error(self) -> InternalError {
-        self.map_err(UseCaseError::<R>::from).internal_error()
     }
 }

@@ -3,7 +3,6 @@
 //! Most are read for each report. The *scrub* reads every record and the newest backup, so it runs rarely, and reports
 //! include its last result.
 
-use std::fmt::Debug;
 use std::io::ErrorKind;
 use std::sync::Arc;
 use std::time::Duration;
@@ -335,7 +334,7 @@ async fn with_timeout(check: Check, findings: BoxFuture<'_, Result<Vec<Finding>>
     result.map_err(|error| failure(check, &error))
 }
 
-fn admin_error<R: Debug>(error: AdminError<R>) -> anyhow::Error {
+fn admin_error(error: AdminError) -> anyhow::Error {
     match error {
         AdminError::InternalError(error) => error.into(),
         AdminError::Refused(refusal) => anyhow!("refused: {refusal:?}"),

@@ -12,8 +12,8 @@ use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
 use strum::VariantArray as _;
 
 use super::attempt::Attempt;
-use super::error::{RequestRefusal, Result};
 use crate::account_action::AccountAction;
+use crate::error::{AdminRefusal, Result};
 
 /// Who is calling the use cases, and what they may do.
 pub(crate) struct Identity {
@@ -78,44 +78,44 @@ impl Admin {
     /// # Errors
     ///
     /// `Forbidden`, or a step-up if the permission allows changes and the session is not fresh.
-    pub fn require(&self, permission: Permission) -> Result<(), RequestRefusal> {
+    pub fn require(&self, permission: Permission) -> Result<(), AdminRefusal> {
         match (self.has(permission), permission.is_write() && self.identity.is_stale) {
-            (false, _) => Err(self.refuse(RequestRefusal::Forbidden, permission.scope())),
+            (false, _) => Err(self.refuse(AdminRefusal::Forbidden, permission.scope())),
             (true, true) => Err(step_up()),
             (true, false) => Ok(()),
         }
     }
 
     /// Checks that the admin may change this account. Whoever could change an account with a role could take it over.
-    pub(crate) fn check_target(&self, user: &User) -> Result<(), RequestRefusal> {
+    pub(crate) fn check_target(&self, user: &User) -> Result<(), AdminRefusal> {
         if user.role().is_some() { self.require(Permission::ManageRoles) } else { Ok(()) }
     }
 
     /// Refuses an action on the admin's own account, unless it is [allowed](AccountAction::is_allowed_on_own_account).
-    pub(crate) fn check_own_account(&self, action: AccountAction, account: UserId) -> Result<(), RequestRefusal> {
+    pub(crate) fn check_own_account(&self, action: AccountAction, account: UserId) -> Result<(), AdminRefusal> {
         if self.identity.actor.id == Some(account) && !action.is_allowed_on_own_account() {
-            return Err(self.refuse(RequestRefusal::OWN_ACCOUNT, "own account"));
+            return Err(self.refuse(AdminRefusal::OwnAccount, "own account"));
         }
         Ok(())
     }
 
     /// Checks that the admin is a person. A stolen admin token must not produce a role that outlasts it.
-    pub(crate) fn require_person(&self) -> Result<(), RequestRefusal> {
+    pub(crate) fn require_person(&self) -> Result<(), AdminRefusal> {
         if self.identity.actor.kind == ActorKind::AdminToken {
-            return Err(self.refuse(RequestRefusal::NotWithToken, "not with a token"));
+            return Err(self.refuse(AdminRefusal::NotWithToken, "not with a token"));
         }
         Ok(())
     }
 
     /// Checks that the admin may let somebody use a role, or use it for longer. A recent proof is not enough for a
     /// session, because a copy of its cookie has that too.
-    pub(crate) fn require_assertion(&self) -> Result<(), RequestRefusal> {
+    pub(crate) fn require_assertion(&self) -> Result<(), AdminRefusal> {
         self.require_person()?;
         if self.identity.session.is_some() && !self.has_own_assertion { Err(step_up()) } else { Ok(()) }
     }
 
     /// Records that the admin has tried something that they may not do. `missing` says what they lack.
-    pub(crate) fn refuse<R>(&self, refusal: R, missing: &str) -> R {
+    pub(crate) fn refuse(&self, refusal: AdminRefusal, missing: &str) -> AdminRefusal {
         let event = self.event(Action::AdminRefused).detail(missing);
         self.audit.count_failure(AuditEvent { values: self.attempt.values(), ..event });
         refusal
@@ -126,8 +126,8 @@ impl Admin {
     pub(crate) async fn issue(&self, tx: &mut Transaction<'_>) -> Result<Option<Issuer>> {
         let Some(id) = self.identity.actor.id else { return Ok(None) };
         self.authorise_again(tx).await?;
-        let mut edit = self.editor.edit(tx, id).await?.ok_or(RequestRefusal::Forbidden)?;
-        let change = edit.user.account.as_mut().ok_or(RequestRefusal::NoAccount)?.changes.advance(tx.now);
+        let mut edit = self.editor.edit(tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
+        let change = edit.user.account.as_mut().ok_or(AdminRefusal::NoAccount)?.changes.advance(tx.now);
         self.editor.save(tx, edit).await?;
 
         let token = self.identity.actor.token.as_ref().map(|token| token.id);
@@ -139,7 +139,7 @@ impl Admin {
     pub(crate) async fn authorise_again(&self, tx: &mut Transaction<'_>) -> Result<()> {
         let Some(id) = self.identity.actor.id else { return Ok(()) };
         let user = tx.get(&tables::user(id)).await?.unwrap_or_default();
-        if self.is_still_authorised(&user) { Ok(()) } else { Err(RequestRefusal::Forbidden.into()) }
+        if self.is_still_authorised(&user) { Ok(()) } else { Err(AdminRefusal::Forbidden.into()) }
     }
 
     /// Returns whether the admin's session or token still has its permissions. `user` is the admin's account.
@@ -160,6 +160,6 @@ impl Admin {
     }
 }
 
-pub(crate) fn step_up() -> RequestRefusal {
+pub(crate) fn step_up() -> AdminRefusal {
     Refusal::StepUp { with: vec![security_key::KIND] }.into()
 }

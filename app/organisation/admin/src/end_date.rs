@@ -9,16 +9,16 @@ use postern_identity::import::quoted;
 use postern_identity::{ApiKeys, Suspension};
 
 use crate::admin::Admin;
-use crate::error::RequestRefusal;
+use crate::error::AdminRefusal;
 
 /// Parses the last day of access in `zone`, or a time (RFC 3339 §5.6). Returns the first instant without access.
 ///
 /// # Errors
 ///
 /// `InvalidEndDate` for any other text, including a blank one.
-pub fn parse_end_date(text: &str, zone: &TimeZone) -> Result<Timestamp, RequestRefusal> {
+pub fn parse_end_date(text: &str, zone: &TimeZone) -> Result<Timestamp, AdminRefusal> {
     let ends_at = zone.parse_end(text.trim()).ok().filter(|ends_at| ends_at.fits_rfc3339());
-    ends_at.ok_or_else(|| RequestRefusal::InvalidEndDate(quoted(text.trim())))
+    ends_at.ok_or_else(|| AdminRefusal::InvalidEndDate(quoted(text.trim())))
 }
 
 /// Like [`parse_end_date`], and returns `None` for `never`.
@@ -26,7 +26,7 @@ pub fn parse_end_date(text: &str, zone: &TimeZone) -> Result<Timestamp, RequestR
 /// # Errors
 ///
 /// `InvalidEndDate` for any other text, so that a missing value removes no date.
-pub fn parse_end_date_or_never(text: &str, zone: &TimeZone) -> Result<Option<Timestamp>, RequestRefusal> {
+pub fn parse_end_date_or_never(text: &str, zone: &TimeZone) -> Result<Option<Timestamp>, AdminRefusal> {
     if text.trim() == "never" { Ok(None) } else { parse_end_date(text, zone).map(Some) }
 }
 
@@ -44,8 +44,8 @@ impl EndDateChange {
     }
 
     /// Refuses a date that has passed, so that a mistyped year disables nobody.
-    pub fn check_in_future(self, now: Timestamp) -> Result<(), RequestRefusal> {
-        if self.new.is_some_and(|new| new <= now) { Err(RequestRefusal::EndDateInPast) } else { Ok(()) }
+    pub fn check_in_future(self, now: Timestamp) -> Result<(), AdminRefusal> {
+        if self.new.is_some_and(|new| new <= now) { Err(AdminRefusal::EndDateInPast) } else { Ok(()) }
     }
 
     pub fn event(self, admin: &Admin) -> AuditEvent {

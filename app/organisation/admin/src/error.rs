@@ -1,107 +1,41 @@
-//! The error of a use case, and the refusals that every area shares.
+//! Why a use case refuses an admin, and how that is explained.
 
 use std::str::FromStr;
 
-use postern_core::engine::{InternalError, UseCaseError};
-use postern_core::factor::Unreadable;
-use postern_core::model::{GroupName, Refusal};
-use postern_core::port::{StoreError, WorkError};
-use postern_identity::import::non_blank;
-use postern_web::api::problem_kind::{ADDRESS_TAKEN, BAD_SETTING};
+use postern_core::engine::{ProductRefusal, UseCaseError};
+use postern_core::model::{EmailPermission, EmailPermissionError, GroupName, Refusal, Timestamp};
+use postern_identity::applications::{HostProblem, IconImage, InvalidField, InvalidIcon};
+use postern_identity::i18n::time::day_and_time;
+use postern_identity::import::{FileProblem, invalid, non_blank};
+use postern_web::api::problem_kind::{ADDRESS_TAKEN, BAD_SETTING, Kind, SECOND_FACTOR_NEEDED, TOO_MANY_REFUSALS};
 use postern_web::api::{Problem, ToProblem};
+use postern_web::ui::FlashRefusal;
 use serde::{Deserialize, Serialize};
 
-use crate::problems::{
-    ADDRESS_NOT_RESERVED, ADDRESS_RESERVED, AMBIGUOUS_ACCOUNT, FORBIDDEN, FORMER_ADDRESS, NO_ACCOUNT, NOT_WITH_TOKEN,
-    OWN_ACCOUNT, TARGET_DISABLED,
-};
+use crate::import_report::FileProblems;
+use crate::limits::{MAX_APPLICATIONS, MAX_GROUPS};
+use crate::problems;
 
-/// The error of a use case, with the refusals `R` of its area.
+/// The error of every use case for admins.
+pub type AdminError = UseCaseError<AdminRefusal>;
+
+pub type Result<T, E = AdminError> = std::result::Result<T, E>;
+
+/// A reason for rejecting a request that the admin can act on.
 ///
-/// It is not the core's [`UseCaseError`], because the orphan rule would keep `?` from converting that between areas.
-#[derive(Debug)]
-pub enum AdminError<R> {
-    /// The request was rejected for a reason that the admin can act on.
-    Refused(R),
-    /// A server-side failure.
-    InternalError(InternalError),
-}
-
-impl<R> AdminError<R> {
-    /// Maps a refusal with `convert`, and leaves an internal error as it is.
-    pub fn map_refusal<S>(self, convert: impl FnOnce(R) -> S) -> AdminError<S> {
-        match self {
-            Self::Refused(refusal) => AdminError::Refused(convert(refusal)),
-            Self::InternalError(error) => AdminError::InternalError(error),
-        }
-    }
-}
-
-impl<R> From<InternalError> for AdminError<R> {
-    fn from(error: InternalError) -> Self {
-        Self::InternalError(error)
-    }
-}
-
-impl<R> From<Unreadable> for AdminError<R> {
-    fn from(error: Unreadable) -> Self {
-        Self::InternalError(error.into())
-    }
-}
-
-impl<R> From<StoreError> for AdminError<R> {
-    fn from(error: StoreError) -> Self {
-        Self::InternalError(error.into())
-    }
-}
-
-impl<R> From<WorkError> for AdminError<R> {
-    fn from(error: WorkError) -> Self {
-        Self::InternalError(error.into())
-    }
-}
-
-impl<R: From<Refusal>> From<Refusal> for AdminError<R> {
-    fn from(refusal: Refusal) -> Self {
-        Self::Refused(refusal.into())
-    }
-}
-
-impl<R: From<RequestRefusal>> From<RequestRefusal> for AdminError<R> {
-    fn from(refusal: RequestRefusal) -> Self {
-        Self::Refused(refusal.into())
-    }
-}
-
-impl<R: From<S>, S> From<UseCaseError<S>> for AdminError<R> {
-    fn from(error: UseCaseError<S>) -> Self {
-        match error {
-            UseCaseError::Refused(refusal) => Self::Refused(refusal.into()),
-            UseCaseError::InternalError(error) => Self::InternalError(error),
-        }
-    }
-}
-
-impl<R> From<AdminError<R>> for UseCaseError<R> {
-    fn from(error: AdminError<R>) -> Self {
-        match error {
-            AdminError::Refused(refusal) => Self::Refused(refusal),
-            AdminError::InternalError(error) => Self::InternalError(error),
-        }
-    }
-}
-
-/// What any use case can refuse: the admin, the account that they name, or a value.
+/// Only flash messages store it, as JSON and for two minutes. A page ignores one that it cannot read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum RequestRefusal {
+pub enum AdminRefusal {
     Shared(Refusal),
     /// The admin has no role, or lacks the permission.
     Forbidden,
     /// An admin token tried to grant a role, confirm a key for one, or enable an account that has one.
     NotWithToken,
+    /// The admin owns the account, and the change is reserved for another admin.
+    OwnAccount,
     NoAccount,
     /// Several accounts have or had the address.
-    Ambiguous,
+    AmbiguousAccount,
     /// No account has the address now, and the change is not one for which a former address finds an account.
     FormerAddress,
     /// The field of this name is missing or invalid.
@@ -116,128 +50,388 @@ pub enum RequestRefusal {
         field: String,
         name: GroupName,
     },
+    /// Nothing was imported.
+    InvalidFile(FileProblems),
+    /// A change would no longer do what its preview, or the plan of a directory run, has shown.
+    ChangedSincePreview,
+
+    // Authentication
+    /// The account has a role, but none of its usable keys is confirmed for it.
+    KeyNotConfirmed,
+    /// The admin token is malformed, unknown or expired, or has ended with its role or key.
+    InvalidToken,
+    TooManyInvalidTokens {
+        until: Timestamp,
+    },
+
+    // Accounts
+    /// None of the account's keys has the approval code.
+    UnknownApprovalCode,
+    LastAdministrator,
+    /// Nobody extends or removes their own end date.
+    OwnEndDate,
+    /// The account cannot be enabled until its end date is moved or removed.
+    EndDatePassed,
+    /// The directory sets the account's name.
+    NameFromDirectory,
+    /// Only the directory has disabled the account, and its entry is not back.
+    DisabledByDirectory,
+    /// The account cannot be deleted while its entry is enabled.
+    StillInDirectory,
+    /// The help desk has reached its daily limit for this account.
+    TooManyUnlocks {
+        until: Timestamp,
+    },
+
+    // Admin tokens
+    NoAdminToken,
+    /// The account has the maximum number of admin tokens.
+    TooManyAdminTokens,
+
+    // MFA API keys
+    NoApiKey,
+    /// The key was disabled or replaced. That is permanent, unlike a suspension.
+    ApiKeyEnded,
+    /// The key is the source or the target of an unfinished rotation.
+    ApiKeyRotating,
+    /// The account that has or reserves the key's address is disabled.
+    OwnerDisabled,
+    /// The new owner is not an active account that has proved its address.
+    InactiveRecipient,
+    /// The account owns the key already.
+    SameOwner,
+    /// The new owner has the maximum number of keys.
+    TooManyApiKeys,
+    EmailPermission(EmailPermissionError),
+
+    // Applications
+    /// Administrators were chosen, but no recipe names their role.
+    NoAdminRole,
+    NoApplication,
+    /// The application is defined in a configuration file.
+    ApplicationReadOnly,
+    ApplicationNameTaken,
+    TooManyApplications,
+    InvalidApplication(InvalidField),
+    InvalidIcon(InvalidIcon),
+    /// No account has this address, which is an entry of `who`.
+    UnknownAddress(String),
+    InvalidHost {
+        host: String,
+        problem: HostProblem,
+    },
+    /// The application of this name has the same range of RADIUS clients.
+    RadiusClientTaken {
+        client: String,
+        name: String,
+    },
+    /// Browsers would not send the gate's cookie.
+    GateNeedsHttps,
+    /// The application is a public client, or behind a proxy.
+    NoSecret,
+    /// An application has at most two secrets.
+    PreviousSecretExists,
+    NoPreviousSecret,
+    /// The application has changed since the form was shown.
+    ApplicationChanged,
+
+    // The audit log
+    /// Verification has found these problems.
+    AuditLogModified(Vec<String>),
+
+    // The directory
+    /// `ldap.url` is not set.
+    NoDirectory,
+    /// Another directory run is in progress.
+    DirectoryBusy,
+    /// The account does not follow the directory.
+    NotLinked,
+
+    // Email
+    /// The recipient's mailbox has reached its limit of invitations and reminders.
+    TooManyEmails {
+        until: Timestamp,
+    },
+    TooManyTestEmails {
+        until: Timestamp,
+    },
+    /// The mail server did not accept a test email. `reply` is its reply, or why there was none.
+    TestEmailFailed {
+        reply: String,
+    },
+    /// The person is only invited.
+    NeverSignedIn,
+    /// The person has the factor that a reminder would ask for.
+    NoReminderNeeded,
+    /// The person has not added a required second factor in time, and cannot sign in to add one.
+    EnrolmentMissed,
+
+    // Groups
+    /// The group to change does not exist.
+    NoGroup(GroupName),
+    UnknownGroupId,
+    GroupNameTaken(GroupName),
+    /// These applications, and perhaps more, admit the group.
+    GroupInUse(Vec<String>),
+    /// A configuration file has this name.
+    GroupInFile(GroupName),
+    TooManyGroups,
+    /// The directory gives the account this group.
+    GroupFromDirectory(GroupName),
+    /// The account has the maximum number of groups.
+    TooManyMemberships,
+    /// An action on several people needs a group.
+    NoGroupChosen,
+
+    // Hardware tokens
+    NoHardwareToken,
+    /// Somebody has the hardware token.
+    HardwareTokenAssigned,
+    /// The account that was to give the hardware token back does not have it.
+    NotAssignee,
+    /// A form that needs a person was submitted without one.
+    NobodyChosen,
+    /// The account has the maximum number of hardware tokens.
+    TooManyHardwareTokens,
+
+    // Invitations
+    NoInvitation,
+    /// The admin may send this invitation again, but not change or revoke it.
+    AdministratorsInvitation,
+    /// The admin may invite only at the organisation's domains.
+    OutsideAddress,
+    /// Another account has or had the user name.
+    UserNameTaken,
+    /// The end date of an account with a role needs checks that an invitation does not make.
+    EndDateWithRole,
 }
 
-pub type Result<T, E = AdminError<RequestRefusal>> = std::result::Result<T, E>;
-
-impl RequestRefusal {
-    /// The admin owns the account, and the change is reserved for another admin.
-    pub const OWN_ACCOUNT: Self = Self::Shared(Refusal::AdminOnly);
-
-    /// Explains the refusal in the current language.
-    pub fn message(&self) -> String {
-        match self {
-            Self::Forbidden => t!("admin-refusal-forbidden"),
-            Self::NotWithToken => t!("admin-refusal-not-with-token"),
-            Self::NoAccount | Self::Shared(Refusal::NotEnrolled) => t!("admin-refusal-no-account"),
-            Self::Ambiguous => t!("admin-refusal-ambiguous"),
-            Self::FormerAddress => t!("admin-refusal-former-address"),
-            Self::Invalid(field) | Self::Shared(Refusal::BadSetting(field)) => postern_identity::import::invalid(field),
-            Self::InvalidEndDate(text) if text.is_empty() => t!("admin-refusal-end-date", "missing"),
-            Self::InvalidEndDate(text) => t!("admin-refusal-end-date", value = text.as_str()),
-            Self::EndDateInPast => t!("admin-refusal-end-date", "in-past"),
-            Self::InvalidGroup(name) => t!("import-invalid-group", name = name),
-            Self::UnknownGroup { field, name } => {
-                invalid_because(field, &t!("admin-refusal-no-group", name = name.as_str()))
-            }
-            Self::Shared(Refusal::AddressTaken) => t!("admin-refusal-address-taken"),
-            Self::Shared(Refusal::AddressReserved | Refusal::AddressReplaced { .. }) => t!("import-address-reserved"),
-            Self::Shared(Refusal::AddressNotReserved) => t!("admin-refusal-address-not-reserved"),
-            Self::Shared(Refusal::AccountDisabled) => t!("admin-reason-disabled"),
-            Self::Shared(Refusal::AdminOnly) => t!("admin-refusal-own-account"),
-            Self::Shared(other) => t!("admin-refusal-other", code = other.code()),
-        }
-    }
-
+impl AdminRefusal {
     /// Returns the refusal for a field that is missing or invalid.
     pub fn invalid(field: &str) -> Self {
         Self::Invalid(field.to_owned())
     }
-}
 
-impl ToProblem for RequestRefusal {
-    fn to_problem(&self) -> Problem {
-        let kind = match self {
-            Self::Forbidden => FORBIDDEN,
-            Self::NotWithToken => NOT_WITH_TOKEN,
-            Self::NoAccount | Self::Shared(Refusal::NotEnrolled) => NO_ACCOUNT,
-            Self::Ambiguous => AMBIGUOUS_ACCOUNT,
-            Self::FormerAddress => FORMER_ADDRESS,
-            Self::Invalid(_)
-            | Self::InvalidGroup(_)
-            | Self::InvalidEndDate(_)
-            | Self::EndDateInPast
-            | Self::UnknownGroup { .. }
-            | Self::Shared(Refusal::BadSetting(_)) => BAD_SETTING,
-            Self::Shared(Refusal::AddressTaken) => ADDRESS_TAKEN,
-            Self::Shared(Refusal::AddressReserved | Refusal::AddressReplaced { .. }) => ADDRESS_RESERVED,
-            Self::Shared(Refusal::AddressNotReserved) => ADDRESS_NOT_RESERVED,
-            Self::Shared(Refusal::AccountDisabled) => TARGET_DISABLED,
-            Self::Shared(Refusal::AdminOnly) => OWN_ACCOUNT,
-            Self::Shared(other) => return other.to_problem(),
-        };
-        Problem::new(kind, self.message())
+    /// Returns the refusal for a file with these problems. It lists the first ones, and counts the rest.
+    pub fn invalid_file(problems: Vec<FileProblem>) -> Self {
+        Self::InvalidFile(FileProblems::new(problems))
+    }
+
+    /// Returns whether the admin has to verify their key again.
+    pub const fn is_step_up(&self) -> bool {
+        matches!(self, Self::Shared(Refusal::StepUp { .. }))
+    }
+
+    /// Explains the refusal in the current language.
+    pub fn message(&self) -> String {
+        match self.describe() {
+            Ok((_, message)) => message,
+            Err(shared) => t!("admin-refusal-other", code = shared.code()),
+        }
+    }
+
+    /// Returns one line for each problem of a file or of the audit log.
+    pub fn details(&self) -> Vec<String> {
+        match self {
+            Self::InvalidFile(problems) => problems.lines(),
+            Self::AuditLogModified(problems) => problems.clone(),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns the problem type and the message, or else a shared refusal that has no wording for admins.
+    #[expect(clippy::too_many_lines, reason = "one arm for each refusal")]
+    fn describe(&self) -> Result<(&'static Kind, String), &Refusal> {
+        Ok(match self {
+            Self::Forbidden => (problems::FORBIDDEN, t!("admin-refusal-forbidden")),
+            Self::NotWithToken => (problems::NOT_WITH_TOKEN, t!("admin-refusal-not-with-token")),
+            Self::OwnAccount => (problems::OWN_ACCOUNT, t!("admin-refusal-own-account")),
+            Self::NoAccount | Self::Shared(Refusal::NotEnrolled) => {
+                (problems::NO_ACCOUNT, t!("admin-refusal-no-account"))
+            }
+            Self::AmbiguousAccount => (problems::AMBIGUOUS_ACCOUNT, t!("admin-refusal-ambiguous")),
+            Self::FormerAddress => (problems::FORMER_ADDRESS, t!("admin-refusal-former-address")),
+            Self::Invalid(field) | Self::Shared(Refusal::BadSetting(field)) => (BAD_SETTING, invalid(field)),
+            Self::InvalidGroup(name) => (BAD_SETTING, t!("import-invalid-group", name = name)),
+            Self::InvalidEndDate(text) if text.is_empty() => (BAD_SETTING, t!("admin-refusal-end-date", "missing")),
+            Self::InvalidEndDate(text) => (BAD_SETTING, t!("admin-refusal-end-date", value = text.as_str())),
+            Self::EndDateInPast => (BAD_SETTING, t!("admin-refusal-end-date", "in-past")),
+            Self::UnknownGroup { field, name } => {
+                (BAD_SETTING, invalid_because(field, &t!("admin-refusal-no-group", name = name.as_str())))
+            }
+            Self::InvalidFile(_) => (BAD_SETTING, t!("admin-refusal-invalid-file")),
+            Self::ChangedSincePreview => (problems::CHANGED_SINCE_PREVIEW, t!("admin-refusal-changed-since-preview")),
+
+            Self::Shared(Refusal::AddressTaken) => (ADDRESS_TAKEN, t!("admin-refusal-address-taken")),
+            Self::Shared(Refusal::AddressReserved | Refusal::AddressReplaced { .. }) => {
+                (problems::ADDRESS_RESERVED, t!("import-address-reserved"))
+            }
+            Self::Shared(Refusal::AddressNotReserved) => {
+                (problems::ADDRESS_NOT_RESERVED, t!("admin-refusal-address-not-reserved"))
+            }
+            Self::Shared(Refusal::AccountDisabled) => (problems::TARGET_DISABLED, t!("admin-reason-disabled")),
+            Self::Shared(other) => return Err(other),
+
+            Self::KeyNotConfirmed => (problems::KEY_NOT_CONFIRMED, t!("admin-refusal-key-not-confirmed")),
+            Self::InvalidToken => (problems::INVALID_TOKEN, t!("admin-refusal-invalid-token")),
+            Self::TooManyInvalidTokens { .. } => (TOO_MANY_REFUSALS, TOO_MANY_REFUSALS.meaning.to_owned()),
+
+            Self::UnknownApprovalCode => (BAD_SETTING, t!("admin-refusal-unknown-approval-code")),
+            Self::OwnEndDate => (problems::OWN_ACCOUNT, t!("admin-refusal-end-date", "own")),
+            Self::EndDatePassed => (problems::END_DATE_PASSED, t!("admin-refusal-end-date", "passed")),
+            Self::LastAdministrator => (problems::LAST_ADMINISTRATOR, t!("admin-refusal-last-administrator")),
+            Self::NameFromDirectory => (problems::NAME_FROM_DIRECTORY, t!("admin-refusal-name-from-directory")),
+            Self::DisabledByDirectory => (problems::DISABLED_BY_DIRECTORY, t!("admin-refusal-disabled-by-directory")),
+            Self::StillInDirectory => (problems::STILL_IN_DIRECTORY, t!("admin-refusal-still-in-directory")),
+            Self::TooManyUnlocks { until } => {
+                (problems::TOO_MANY_UNLOCKS, t!("admin-refusal-too-many-unlocks", time = day_and_time(*until)))
+            }
+
+            Self::NoAdminToken => (problems::NO_ADMIN_TOKEN, t!("admin-refusal-no-admin-token")),
+            Self::TooManyAdminTokens => (problems::TOO_MANY_ADMIN_TOKENS, t!("admin-refusal-too-many")),
+
+            Self::NoApiKey => (problems::UNKNOWN_API_KEY, t!("admin-refusal-no-api-key")),
+            Self::ApiKeyEnded => (problems::API_KEY_ENDED, t!("admin-refusal-api-key-ended")),
+            Self::ApiKeyRotating => (problems::API_KEY_ROTATING, t!("admin-refusal-api-key-rotating")),
+            Self::OwnerDisabled => (problems::TARGET_DISABLED, t!("admin-refusal-api-key-owner-disabled")),
+            Self::InactiveRecipient => (problems::UNSUITABLE_OWNER, t!("admin-refusal-api-key-recipient")),
+            Self::SameOwner => (problems::UNSUITABLE_OWNER, t!("admin-refusal-api-key-same-owner")),
+            Self::TooManyApiKeys => (problems::UNSUITABLE_OWNER, t!("admin-refusal-too-many-api-keys")),
+            Self::EmailPermission(EmailPermissionError::Name) => {
+                (BAD_SETTING, t!("admin-refusal-service-name", max = EmailPermission::MAX_NAME_CHARS))
+            }
+            Self::EmailPermission(EmailPermissionError::PerDay) => {
+                (BAD_SETTING, t!("admin-refusal-daily-limit", max = EmailPermission::MAX_PER_DAY))
+            }
+
+            Self::NoAdminRole => (BAD_SETTING, invalid_because("admin", &t!("admin-refusal-no-admin-role"))),
+            Self::NoApplication => (problems::NO_APPLICATION, t!("admin-refusal-no-application")),
+            Self::ApplicationReadOnly => (problems::APPLICATION_READ_ONLY, t!("admin-application-read-only")),
+            Self::ApplicationNameTaken => (problems::APPLICATION_NAME_TAKEN, t!("admin-refusal-application-name")),
+            Self::TooManyApplications => {
+                (problems::TOO_MANY_APPLICATIONS, t!("admin-refusal-too-many-applications", count = MAX_APPLICATIONS))
+            }
+            Self::InvalidApplication(field) => (BAD_SETTING, invalid_because(field.name(), &field.expectation())),
+            Self::InvalidIcon(InvalidIcon::Format) => (BAD_SETTING, t!("admin-refusal-icon-format")),
+            Self::InvalidIcon(InvalidIcon::FileSize) => {
+                (BAD_SETTING, t!("admin-refusal-icon-file-size", size = IconImage::MAX_KIB))
+            }
+            Self::InvalidIcon(InvalidIcon::Dimensions) => {
+                (BAD_SETTING, t!("admin-refusal-icon-dimensions", pixels = IconImage::MAX_PIXELS))
+            }
+            Self::UnknownAddress(address) => {
+                let reason = t!("admin-refusal-unknown-address", address = address);
+                (BAD_SETTING, invalid_because("who", &reason))
+            }
+            Self::InvalidHost { host, problem } => (BAD_SETTING, invalid_because("hosts", &problem.describe(host))),
+            Self::RadiusClientTaken { client, name } => {
+                let reason = t!("application-radius-client-taken", client = client, name = name);
+                (BAD_SETTING, invalid_because("radius_clients", &reason))
+            }
+            Self::GateNeedsHttps => (problems::HTTPS_REQUIRED, t!("admin-refusal-gate-needs-https")),
+            Self::NoSecret => (problems::NO_SECRET, t!("admin-refusal-no-secret")),
+            Self::PreviousSecretExists => (problems::PREVIOUS_SECRET_EXISTS, t!("admin-refusal-previous-secret")),
+            Self::NoPreviousSecret => (problems::NO_PREVIOUS_SECRET, t!("admin-refusal-no-previous-secret")),
+            Self::ApplicationChanged => (problems::APPLICATION_CHANGED, t!("admin-refusal-application-changed")),
+
+            Self::AuditLogModified(_) => (problems::AUDIT_LOG_MODIFIED, t!("admin-refusal-audit-log")),
+
+            Self::NoDirectory => (problems::NO_DIRECTORY, t!("admin-refusal-no-directory")),
+            Self::DirectoryBusy => (problems::DIRECTORY_BUSY, t!("admin-refusal-directory-busy")),
+            Self::NotLinked => (problems::NOT_LINKED, t!("admin-refusal-not-linked")),
+
+            Self::TooManyEmails { until } => {
+                (problems::TOO_MANY_EMAILS, t!("admin-refusal-too-many-emails", time = day_and_time(*until)))
+            }
+            Self::TooManyTestEmails { until } => {
+                (problems::TOO_MANY_TEST_EMAILS, t!("admin-refusal-too-many-test-emails", time = day_and_time(*until)))
+            }
+            Self::TestEmailFailed { reply } => {
+                (problems::TEST_EMAIL_FAILED, t!("admin-refusal-test-email-failed", reply = reply))
+            }
+            Self::NeverSignedIn => (problems::NEVER_SIGNED_IN, t!("admin-refusal-never-signed-in")),
+            Self::NoReminderNeeded => (problems::NO_REMINDER_NEEDED, t!("admin-refusal-no-reminder-needed")),
+            Self::EnrolmentMissed => (SECOND_FACTOR_NEEDED, t!("admin-refusal-enrolment-missed")),
+
+            Self::NoGroup(name) => (problems::NO_GROUP, t!("admin-refusal-no-group", name = name.as_str())),
+            Self::UnknownGroupId => (problems::NO_GROUP, t!("admin-refusal-group-deleted")),
+            Self::GroupNameTaken(name) => {
+                (problems::GROUP_NAME_TAKEN, t!("admin-refusal-group-name", name = name.as_str()))
+            }
+            Self::GroupInUse(applications) => {
+                (problems::GROUP_IN_USE, t!("admin-refusal-group-in-use", applications = applications.join(", ")))
+            }
+            Self::GroupInFile(name) => {
+                (problems::GROUP_IN_FILE, t!("admin-refusal-group-in-file", name = name.as_str()))
+            }
+            Self::TooManyGroups => (problems::TOO_MANY_GROUPS, t!("admin-refusal-too-many-groups", count = MAX_GROUPS)),
+            Self::GroupFromDirectory(name) => {
+                (problems::GROUP_FROM_DIRECTORY, t!("admin-refusal-group-from-directory", name = name.as_str()))
+            }
+            Self::TooManyMemberships => (problems::TOO_MANY_MEMBERSHIPS, t!("admin-refusal-too-many")),
+            Self::NoGroupChosen => (BAD_SETTING, t!("admin-refusal-no-group-chosen")),
+
+            Self::NoHardwareToken => (problems::NO_HARDWARE_TOKEN, t!("admin-refusal-no-hardware-token")),
+            Self::HardwareTokenAssigned => (problems::HARDWARE_TOKEN_ASSIGNED, t!("admin-refusal-token-assigned")),
+            Self::NotAssignee => (problems::NOT_THE_ASSIGNEE, t!("admin-refusal-not-token-assignee")),
+            Self::NobodyChosen => (BAD_SETTING, t!("admin-refusal-choose-person")),
+            Self::TooManyHardwareTokens => (problems::TOO_MANY_HARDWARE_TOKENS, t!("admin-refusal-too-many")),
+
+            Self::NoInvitation => (problems::NO_INVITATION, t!("admin-refusal-no-invitation")),
+            Self::AdministratorsInvitation => {
+                (problems::ADMINISTRATORS_INVITATION, t!("admin-refusal-administrators-invitation"))
+            }
+            Self::OutsideAddress => (problems::OUTSIDE_ADDRESS, t!("admin-refusal-outside-address")),
+            Self::UserNameTaken => (problems::USER_NAME_TAKEN, t!("import-name-taken")),
+            Self::EndDateWithRole => (BAD_SETTING, t!("admin-refusal-end-date", "role")),
+        })
     }
 }
 
-impl From<Refusal> for RequestRefusal {
+impl ToProblem for AdminRefusal {
+    fn to_problem(&self) -> Problem {
+        let problem = match self.describe() {
+            Ok((kind, message)) => Problem::new(kind, [vec![message], self.details()].concat().join(" ")),
+            Err(shared) => shared.to_problem(),
+        };
+
+        match self {
+            Self::TooManyInvalidTokens { until }
+            | Self::TooManyUnlocks { until }
+            | Self::TooManyEmails { until }
+            | Self::TooManyTestEmails { until } => problem.retry_at(*until),
+            _ => problem,
+        }
+    }
+}
+
+impl ProductRefusal for AdminRefusal {}
+
+impl FlashRefusal for AdminRefusal {
+    fn shared(&self) -> Option<&Refusal> {
+        if let Self::Shared(refusal) = self { Some(refusal) } else { None }
+    }
+}
+
+impl From<Refusal> for AdminRefusal {
     fn from(refusal: Refusal) -> Self {
         Self::Shared(refusal)
     }
 }
 
-/// Lets `?` convert to the refusal of an area: from [`RequestRefusal`], and from those of the areas that it calls.
-///
-/// A `RequestRefusal` always ends up in the outer variant `Request`, so that one pattern matches it wherever it arose.
-macro_rules! wraps {
-    ($outer:ident $(, $variant:ident($inner:ident))*) => {
-        impl<R: From<$outer>> From<$outer> for AdminError<R> {
-            fn from(refusal: $outer) -> Self {
-                Self::Refused(refusal.into())
-            }
-        }
-
-        impl From<postern_core::model::Refusal> for $outer {
-            fn from(refusal: postern_core::model::Refusal) -> Self {
-                Self::Request(refusal.into())
-            }
-        }
-
-        impl From<RequestRefusal> for $outer {
-            fn from(refusal: RequestRefusal) -> Self {
-                Self::Request(refusal)
-            }
-        }
-
-        impl From<AdminError<RequestRefusal>> for AdminError<$outer> {
-            fn from(error: AdminError<RequestRefusal>) -> Self {
-                error.map_refusal($outer::Request)
-            }
-        }
-
-        $(impl From<$inner> for $outer {
-            fn from(refusal: $inner) -> Self {
-                if let $inner::Request(refusal) = refusal { Self::Request(refusal) } else { Self::$variant(refusal) }
-            }
-        }
-
-        impl From<AdminError<$inner>> for AdminError<$outer> {
-            fn from(error: AdminError<$inner>) -> Self {
-                error.map_refusal($outer::from)
-            }
-        })*
-    };
+impl From<AdminRefusal> for AdminError {
+    fn from(refusal: AdminRefusal) -> Self {
+        Self::Refused(refusal)
+    }
 }
-
-pub(crate) use wraps;
 
 /// Parses the value of a field.
 ///
 /// # Errors
 ///
 /// `Invalid` with the name of the field.
-pub fn parse<T: FromStr>(text: &str, field: &str) -> Result<T, RequestRefusal> {
-    text.trim().parse().map_err(|_| RequestRefusal::invalid(field))
+pub fn parse<T: FromStr>(text: &str, field: &str) -> Result<T, AdminRefusal> {
+    text.trim().parse().map_err(|_| AdminRefusal::invalid(field))
 }
 
 /// Reads a field that may be missing or blank. Fails with `Invalid` if `read` rejects its trimmed text.
@@ -245,10 +439,32 @@ pub(crate) fn read_optional<T>(
     text: Option<&String>,
     field: &str,
     read: impl FnOnce(&str) -> Option<T>,
-) -> Result<Option<T>, RequestRefusal> {
-    non_blank(text).map(|text| read(text).ok_or_else(|| RequestRefusal::invalid(field))).transpose()
+) -> Result<Option<T>, AdminRefusal> {
+    non_blank(text).map(|text| read(text).ok_or_else(|| AdminRefusal::invalid(field))).transpose()
 }
 
-pub(crate) fn invalid_because(field: &str, reason: &str) -> String {
-    format!("{} {reason}", postern_identity::import::invalid(field))
+fn invalid_because(field: &str, reason: &str) -> String {
+    format!("{} {reason}", invalid(field))
+}
+
+#[cfg(test)]
+mod tests {
+    use postern_web::ui::prelude::FlashMessage;
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn flash_message_of_0_4_0_keeps_its_values_and_has_no_refusal() {
+        for refusal in [r#"{"Request":{"Invalid":"name"}}"#, r#"{"ApiToken":"TooMany"}"#, r#"{"Account":"OwnAccount"}"#]
+        {
+            let stored = json!({ "content": { "Refused": { "Feature": refusal } }, "echoed": [["name", "Ada"]] });
+
+            let flash: FlashMessage = serde_json::from_value(stored).expect("a flash message");
+
+            assert_eq!(flash.echoed("name"), Some("Ada"));
+            assert_eq!(flash.refusal_as::<AdminRefusal>(), None);
+            assert_eq!(flash.get::<String>(), None, "the console would show this as a success");
+        }
+    }
 }

@@ -1,9 +1,9 @@
 //! Administration. The console (`/admin`), the API (`/api/v1/admin`) and the command line call the same use cases.
 //!
-//! Each area is a folder with its service and, where it has any, its refusals and routes. Services come
-//! from an [`Administration`], which is bound to one [`Admin`]. Routes get that only from the [`Authorizer`].
+//! Each area is a folder with its service and, where it has any, its routes. Services come from an [`Administration`],
+//! which is bound to one [`Admin`]. Routes get that only from the [`Authorizer`].
 //!
-//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//! All use cases fail with an [`AdminError`]. An unavailable store is one, which the `# Errors` sections do not repeat.
 //!
 //! May use `postern-core`, `postern-identity`, `postern-web`, `postern-sso` and `postern-directory`.
 //!
@@ -63,12 +63,12 @@ mod hardware_tokens;
 mod import_report;
 mod inspection;
 mod invitations;
+mod limits;
 mod overview;
 mod people;
 mod privileges;
 mod problems;
 pub mod recipes;
-mod refusal;
 mod spreadsheet;
 pub mod status_api;
 mod targets;
@@ -77,34 +77,32 @@ mod views;
 
 use std::sync::Arc;
 
-pub use access::{AccessRefusal, Authorizer};
+pub use access::Authorizer;
 pub use access_review::{AccessReview, AccessReviewService, ReviewFormat};
 pub use account_action::AccountAction;
-pub use accounts::{AccountRefusal, AccountService, IssuedRecoveryLink};
+pub use accounts::{AccountService, IssuedRecoveryLink};
 pub use actions::{AccountOperation, ActionOutcome, Skip};
 pub use admin::Admin;
-pub use admin_tokens::{AdminTokenRefusal, AdminTokenService, NewAdminToken};
+pub use admin_tokens::{AdminTokenService, NewAdminToken};
 pub use administration::{Administration, Dependencies};
-pub use api_keys::{ApiKeyFilter, ApiKeyRefusal, ApiKeyService, ApiKeyStatus, ApiKeyView};
+pub use api_keys::{ApiKeyFilter, ApiKeyService, ApiKeyStatus, ApiKeyView};
 pub use applications::{
     AdmittedPeople, AdmittedPerson, AffectedPeople, AffectedPerson, ApplicationAdmins, ApplicationChange,
-    ApplicationCredentials, ApplicationDetails, ApplicationProfile, ApplicationRefusal, ApplicationService,
-    ApplicationView, ChangeReport, ConnectionKind, ConnectionSettings, Impact, LevelCoverage, LevelStart,
-    PortalAddress, RadiusServer, RefusalView, ReviewedChange,
+    ApplicationCredentials, ApplicationDetails, ApplicationProfile, ApplicationService, ApplicationView, ChangeReport,
+    ConnectionKind, ConnectionSettings, Impact, LevelCoverage, LevelStart, PortalAddress, RadiusServer, RefusalView,
+    ReviewedChange,
 };
 pub use audit::{
-    AuditChoices, AuditEntry, AuditQuery, AuditRefusal, AuditService, ExportFormat, ExportQuery, NamedApplication,
-    export_response,
+    AuditChoices, AuditEntry, AuditQuery, AuditService, ExportFormat, ExportQuery, NamedApplication, export_response,
 };
 pub use diagnosis::{Diagnosis, DiagnosisService, Findings, Person, Reason, SignInMethod};
-pub use directory::{DirectoryDetails, DirectoryRefusal, DirectoryRequest, DirectoryRun, DirectoryService, RunResult};
-pub use email::{EmailRefusal, EmailService, MailStatus, Reminder};
+pub use directory::{DirectoryDetails, DirectoryRequest, DirectoryRun, DirectoryService, RunResult};
+pub use email::{EmailService, MailStatus, Reminder};
 pub use end_date::{parse_end_date, parse_end_date_or_never};
-pub use error::{AdminError, RequestRefusal, parse};
-pub use groups::{GroupApplication, GroupDetails, GroupFields, GroupRefusal, GroupService, GroupView};
+pub use error::{AdminError, AdminRefusal, Result, parse};
+pub use groups::{GroupApplication, GroupDetails, GroupFields, GroupService, GroupView};
 pub use hardware_tokens::{
-    HardwareTokenRefusal, HardwareTokenService, HardwareTokenView, InventoryToken, TokenAssignee, TokenFilter,
-    TokenImportReport,
+    HardwareTokenService, HardwareTokenView, InventoryToken, TokenAssignee, TokenFilter, TokenImportReport,
 };
 pub use import_report::{FileProblems, first_entries};
 pub use inspection::{
@@ -112,12 +110,10 @@ pub use inspection::{
     FactorView, InspectionService, LastEmail, SessionView,
 };
 pub use invitations::{
-    ImportPreview, Invitation, InvitationRefusal, InvitationReport, InvitationService, InviteeFields,
-    PlannedInvitation, parse_groups,
+    ImportPreview, Invitation, InvitationReport, InvitationService, InviteeFields, PlannedInvitation, parse_groups,
 };
 pub use overview::{Administrators, Overview, OverviewService, Totals};
 pub use people::{BulkEntry, BulkPreview, BulkResults, ListedPerson, MAX_BULK, PeopleList, PeopleService, Selection};
-pub use refusal::{AdminRefusal, Result};
 pub use status_api::{AdminAuthenticator, LogFilter, LogFilters, Login, StatusCredentials};
 pub use targets::{AccountRef, has_console_passkey};
 pub use views::{NamedPerson, PAGE_SIZE};

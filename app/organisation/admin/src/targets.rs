@@ -16,8 +16,8 @@ use postern_identity::people::{People, PeopleCursor};
 
 use super::admin::Admin;
 use super::administration::Administration;
-use super::error::{AdminError, RequestRefusal, Result};
 use crate::account_action::AccountAction;
+use crate::error::{AdminRefusal, Result};
 
 /// Names an account: by its id, its user name or its address. A former address finds it only to show, disable or delete
 /// it.
@@ -59,14 +59,14 @@ impl Administration {
 }
 
 impl Targets {
-    pub(crate) fn open_cursor(&self, cursor: Option<String>) -> Result<Option<PeopleCursor>, RequestRefusal> {
-        let open = |text: String| self.people.open_cursor(&text).ok_or_else(|| RequestRefusal::invalid("cursor"));
+    pub(crate) fn open_cursor(&self, cursor: Option<String>) -> Result<Option<PeopleCursor>, AdminRefusal> {
+        let open = |text: String| self.people.open_cursor(&text).ok_or_else(|| AdminRefusal::invalid("cursor"));
         cursor.filter(|text| !text.is_empty()).map(open).transpose()
     }
 
     pub(crate) fn principal(&self, found: &FoundAccount, catalog: &Catalog) -> Result<Principal> {
         let principal = Principal::of(found.id, &found.user, catalog.groups(), &self.backend.settings)?;
-        Ok(principal.ok_or(RequestRefusal::NoAccount)?)
+        Ok(principal.ok_or(AdminRefusal::NoAccount)?)
     }
 
     /// Returns the id that `account` names. The account may have been deleted.
@@ -85,16 +85,16 @@ impl Targets {
         }
 
         match ids[..] {
-            [] => Err(RequestRefusal::NoAccount.into()),
+            [] => Err(AdminRefusal::NoAccount.into()),
             [id] => Ok(id),
-            _ => Err(RequestRefusal::Ambiguous.into()),
+            _ => Err(AdminRefusal::AmbiguousAccount.into()),
         }
     }
 
     pub(crate) async fn find_account(&self, account: AccountRef<'_>) -> Result<FoundAccount> {
         let id = self.find_id(account).await?;
         let found = self.repository.load(id, self.backend.now()).await?;
-        let (user, _) = found.filter(|(user, _)| user.account.is_some()).ok_or(RequestRefusal::NoAccount)?;
+        let (user, _) = found.filter(|(user, _)| user.account.is_some()).ok_or(AdminRefusal::NoAccount)?;
         Ok(FoundAccount { id, user })
     }
 
@@ -123,7 +123,7 @@ impl Targets {
         }
         // This fails with `NoAccount` unless somebody had the address.
         self.find_id(address).await?;
-        Err(RequestRefusal::FormerAddress.into())
+        Err(AdminRefusal::FormerAddress.into())
     }
 
     /// Like [`Self::find_for`], but also finds an account by a former address.
@@ -141,11 +141,11 @@ impl Targets {
     }
 
     /// Changes one account and records the change.
-    pub(crate) async fn update_account<E: From<AdminError<RequestRefusal>> + From<InternalError>>(
+    pub(crate) async fn update_account(
         &self,
         id: UserId,
-        mut change: impl FnMut(&mut UserEdit<'_>) -> Result<Change, E>,
-    ) -> Result<(), E> {
+        mut change: impl FnMut(&mut UserEdit<'_>) -> Result<Change>,
+    ) -> Result<()> {
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.edit(&mut tx, id).await?;
@@ -160,7 +160,7 @@ impl Targets {
     /// Begins a change to an account that the admin may change. The commit fails if they lose their role meanwhile.
     pub async fn edit(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
         self.admin.authorise_again(tx).await?;
-        let edit = self.editor.edit(tx, id).await?.ok_or(RequestRefusal::NoAccount)?;
+        let edit = self.editor.edit(tx, id).await?.ok_or(AdminRefusal::NoAccount)?;
         self.admin.check_target(&edit.user)?;
         Ok(edit)
     }
@@ -187,8 +187,8 @@ pub(crate) fn record_change(edit: &mut UserEdit<'_>, change: Change) -> Result<(
     Ok(())
 }
 
-pub(crate) fn account_mut(user: &mut User) -> Result<&mut Account, RequestRefusal> {
-    user.account.as_mut().ok_or(RequestRefusal::NoAccount)
+pub(crate) fn account_mut(user: &mut User) -> Result<&mut Account, AdminRefusal> {
+    user.account.as_mut().ok_or(AdminRefusal::NoAccount)
 }
 
 /// Returns whether the account has a usable key with which its role works.

@@ -1,6 +1,6 @@
 //! `/admin/api-tokens`: the admin's own tokens for the admin API.
 
-use postern_admin::{AdminTokenRefusal, Administration, NewAdminToken, RequestRefusal, Result, parse};
+use postern_admin::{AdminRefusal, Administration, NewAdminToken, Result, parse};
 use postern_core::model::{AdminToken, Permission};
 use postern_web::ui::path::API_REFERENCE;
 use postern_web::ui::prelude::*;
@@ -53,7 +53,7 @@ async fn own_tokens() -> Result<Vec<AdminToken>> {
 
 async fn own_token(id: &str) -> Result<AdminToken> {
     let token = own_tokens().await?.into_iter().find(|token| token.id.to_string() == id);
-    Ok(token.ok_or(AdminTokenRefusal::NotFound)?)
+    Ok(token.ok_or(AdminRefusal::NoAdminToken)?)
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-tokens/create", protocol = HtmlForm)]
@@ -65,8 +65,7 @@ async fn create(
 ) -> UiResult {
     let admin = console.authorize().await?;
     let find = |name: &String| Permission::VARIANTS.iter().copied().find(|permission| permission.scope() == name);
-    let scopes: Vec<_> =
-        scope.iter().map(find).collect::<Option<_>>().ok_or_else(|| RequestRefusal::invalid("scope"))?;
+    let scopes: Vec<_> = scope.iter().map(find).collect::<Option<_>>().ok_or_else(|| AdminRefusal::invalid("scope"))?;
     let new = NewAdminToken { name: name.text(), scopes: &scopes, days: parse(days.text(), "days")? };
     // Loaded first, so that no error comes between creating the token and showing it.
     let frame = Frame::load(&console, &admin, NEW).await?;

@@ -1,6 +1,6 @@
 //! How the console asks for and shows the end date of an account.
 
-use postern_admin::{AdminRefusal, RequestRefusal};
+use postern_admin::AdminRefusal;
 use postern_core::model::Timestamp;
 use postern_identity::i18n;
 use postern_web::ui::prelude::*;
@@ -21,10 +21,8 @@ pub fn end_date_field(frame: &Frame, name: &'static str, value: String, presence
     };
     let zone = i18n::time_zone();
     let hint = t!("console-end-date", "hint", zone = zone.name());
-    let refused = matches!(
-        frame.flash.refusal_as(),
-        Some(AdminRefusal::Request(RequestRefusal::InvalidEndDate(_) | RequestRefusal::EndDateInPast))
-    );
+    let refused =
+        matches!(frame.flash.refusal_as(), Some(AdminRefusal::InvalidEndDate(_) | AdminRefusal::EndDateInPast));
 
     view! { <TextField name label value hint presence refused kind="date" /> }.into_any()
 }

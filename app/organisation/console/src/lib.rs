@@ -44,9 +44,7 @@ use futures::future::BoxFuture;
 use http::StatusCode;
 use http::request::Parts;
 use postern_admin::status_api::Process;
-use postern_admin::{
-    AccountView, AdminError, AdminRefusal, Administration, Authorizer, RequestRefusal, Result, Totals,
-};
+use postern_admin::{AccountView, AdminError, AdminRefusal, Administration, Authorizer, Result, Totals};
 use postern_core::model::{Permission, Refusal, Role, SessionContext, Timestamp};
 use postern_core::rules::Availability;
 use postern_identity::sessions::SessionState;
@@ -156,9 +154,9 @@ impl Frame {
     }
 
     /// Shows a refusal of the page's own query like that of a form, and returns `None` instead.
-    pub fn or_show<T>(&mut self, result: Result<T, impl Into<AdminError<AdminRefusal>>>) -> Result<Option<T>> {
-        match result.map_err(Into::into) {
-            Err(AdminError::Refused(refusal)) if refusal != AdminRefusal::Request(RequestRefusal::Forbidden) => {
+    pub fn or_show<T>(&mut self, result: Result<T>) -> Result<Option<T>> {
+        match result {
+            Err(AdminError::Refused(refusal)) if refusal != AdminRefusal::Forbidden => {
                 self.flash = refusal.into();
                 Ok(None)
             }
@@ -267,7 +265,7 @@ async fn load_with(console: Console, page: Page, load: Loader<'_>) -> UiResult {
             let form = RefusedForm { query: query_string(), ..RefusedForm::for_page(page, Vec::new()) };
             Ok(handle_refusal(&request, form, refusal.into()).await?)
         }
-        Err(AdminError::Refused(AdminRefusal::Request(RequestRefusal::Shared(Refusal::NoSession)))) if !site.demo => {
+        Err(AdminError::Refused(AdminRefusal::Shared(Refusal::NoSession))) if !site.demo => {
             Ok(sign_in_first(&site, page, &query_string()))
         }
         Err(AdminError::Refused(_)) => {

@@ -1,6 +1,6 @@
 //! The pages that stand in for one that cannot be shown.
 
-use postern_admin::{AdminRefusal, RequestRefusal, has_console_passkey};
+use postern_admin::{AdminRefusal, has_console_passkey};
 use postern_identity::i18n::Message;
 use postern_identity::sessions::SessionState;
 use postern_web::api::ToProblem as _;
@@ -12,7 +12,7 @@ use crate::components::{ConsolePage, page_reply};
 /// Tells an admin why a page was refused, with the status that the admin API gives for the same reason.
 pub fn refusal_reply(frame: Frame, refusal: &AdminRefusal) -> Reply {
     let message = match refusal {
-        AdminRefusal::Request(RequestRefusal::Forbidden) => message!("admin-no-access", contact = contact()),
+        AdminRefusal::Forbidden => message!("admin-no-access", contact = contact()),
         _ => Message::new(t!("console-cannot-show"), refusal.message()),
     };
     page_reply(message.title.clone(), refused_view(frame, message)).status(refusal.to_problem().status())

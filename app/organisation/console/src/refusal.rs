@@ -1,29 +1,29 @@
 //! Refusals in the words of the console.
 
-use postern_admin::{AdminRefusal, ApplicationRefusal, RequestRefusal};
+use postern_admin::AdminRefusal;
 use postern_core::model::Refusal;
 use postern_identity::applications::{InvalidField, MAX_MEMBERS, SentGroup, SentGroups};
 
 /// Explains a refusal. It names fields by their labels, rather than as the admin API does.
 pub fn explain(refusal: &AdminRefusal) -> String {
     let field = match refusal {
-        AdminRefusal::Application(ApplicationRefusal::Invalid(field)) => field,
-        AdminRefusal::Request(RequestRefusal::Invalid(field)) if field == "path" => {
+        AdminRefusal::InvalidApplication(field) => field,
+        AdminRefusal::Invalid(field) if field == "path" => {
             return t!("console-access-invalid-path");
         }
-        AdminRefusal::Request(RequestRefusal::Invalid(field)) if field == "admits" => {
+        AdminRefusal::Invalid(field) if field == "admits" => {
             return t!("console-access-contradiction");
         }
-        AdminRefusal::Request(RequestRefusal::Invalid(field) | RequestRefusal::Shared(Refusal::BadSetting(field))) => {
+        AdminRefusal::Invalid(field) | AdminRefusal::Shared(Refusal::BadSetting(field)) => {
             return invalid_field(field);
         }
-        AdminRefusal::Request(RequestRefusal::UnknownGroup { name, .. }) => {
+        AdminRefusal::UnknownGroup { name, .. } => {
             return t!("admin-refusal-no-group", name = name.as_str());
         }
-        AdminRefusal::Application(ApplicationRefusal::RadiusClientTaken { client, name }) => {
+        AdminRefusal::RadiusClientTaken { client, name } => {
             return t!("application-radius-client-taken", client = client, name = name);
         }
-        AdminRefusal::Application(ApplicationRefusal::InvalidHost { host, problem }) => return problem.describe(host),
+        AdminRefusal::InvalidHost { host, problem } => return problem.describe(host),
         _ => return refusal.message(),
     };
 

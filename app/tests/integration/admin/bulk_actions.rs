@@ -1,9 +1,6 @@
 //! Actions on several people, and reminders.
 
-use postern_admin::{
-    AccountAction, AccountQuery, EmailRefusal, GroupRefusal, InvitationRefusal, MAX_BULK, Reminder, RequestRefusal,
-    Selection, Skip,
-};
+use postern_admin::{AccountAction, AccountQuery, AdminRefusal, MAX_BULK, Reminder, Selection, Skip};
 use postern_core::model::{GroupName, Language, Refusal, UserId};
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
@@ -48,7 +45,7 @@ async fn preview_predicts_the_result_of_every_action_for_every_person() {
         let preview = admin.people().preview_bulk_action(action, group, Selection::People(people.clone())).await.done();
         let predicted: Vec<_> = preview.entries.into_iter().map(|entry| (entry.person.id, entry.skip)).collect();
         assert!(predicted.iter().any(|(_, skip)| skip.is_none()), "{action:?}");
-        assert_eq!(predicted[4].1, Some(Skip::Refused(RequestRefusal::NoAccount.into())));
+        assert_eq!(predicted[4].1, Some(Skip::Refused(AdminRefusal::NoAccount)));
         assert_eq!(admin.people().apply_bulk_action(action, group, &people).await.done(), predicted, "{action:?}");
     }
 }
@@ -60,7 +57,7 @@ async fn action_that_is_not_for_several_people_is_refused() {
 
     let refused = app.portal.admin.people().apply_bulk_action(AccountAction::Delete, None, &[bob]).await;
 
-    assert_eq!(refused.refusal(), RequestRefusal::invalid("action").into());
+    assert_eq!(refused.refusal(), AdminRefusal::invalid("action"));
 }
 
 #[tokio::test]
@@ -79,7 +76,7 @@ async fn unknown_group_is_refused_and_not_created() {
     let bob = invite(&app, BOB).await;
     let group: GroupName = "admins".parse().expect("a group");
     let refused = app.portal.admin.people().apply_bulk_action(AccountAction::AddGroup, Some(&group), &[bob]).await;
-    assert_eq!(refused.refusal(), GroupRefusal::NotFound(group).into());
+    assert_eq!(refused.refusal(), AdminRefusal::NoGroup(group));
     assert_eq!(app.portal.admin.groups().list().await.done(), []);
 }
 
@@ -88,7 +85,7 @@ async fn reminder_asks_only_for_what_the_person_lacks() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     with_totp(&app).await;
-    assert_eq!(admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(), EmailRefusal::NoReminderNeeded);
+    assert_eq!(admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(), AdminRefusal::NoReminderNeeded);
 
     let passkey =
         Reminder { level: 3, application: Some("Payroll".to_owned()), starts_at: Some(app.now() + HOUR * 48) };
@@ -99,7 +96,7 @@ async fn reminder_asks_only_for_what_the_person_lacks() {
     assert!(text.contains("From ") && text.contains("you need a passkey to open Payroll"), "{text}");
 
     invite(&app, BOB).await;
-    assert_eq!(admin.email().remind(&BOB, &passkey).await.refusal(), EmailRefusal::NeverSignedIn);
+    assert_eq!(admin.email().remind(&BOB, &passkey).await.refusal(), AdminRefusal::NeverSignedIn);
     admin.accounts().disable(&ADA).await.done();
     assert_eq!(admin.email().remind(&ADA, &passkey).await.refusal(), Refusal::AccountDisabled.into());
 }
@@ -115,8 +112,8 @@ async fn person_who_has_missed_enrolment_is_reminded_only_in_a_new_window() {
 
     let selection = Selection::People(vec![ada]);
     let preview = admin.people().preview_bulk_action(AccountAction::Remind, None, selection).await.done();
-    assert_eq!(preview.entries[0].skip, Some(Skip::Refused(EmailRefusal::EnrolmentMissed.into())));
-    assert_eq!(admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(), EmailRefusal::EnrolmentMissed);
+    assert_eq!(preview.entries[0].skip, Some(Skip::Refused(AdminRefusal::EnrolmentMissed)));
+    assert_eq!(admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(), AdminRefusal::EnrolmentMissed);
 
     admin.accounts().open_enrolment_window(&ADA).await.done();
     admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.done();
@@ -135,11 +132,11 @@ async fn eleventh_invitation_to_a_mailbox_in_a_day_is_refused_for_that_person_on
 
     let ada = invite(&app, ADA).await;
     let bob = invite(&app, BOB).await;
-    let refusal = InvitationRefusal::Email(EmailRefusal::TooManyEmails { until: app.now() + HOUR * 24 });
+    let refusal = AdminRefusal::TooManyEmails { until: app.now() + HOUR * 24 };
     let subaddress = Invitee::new("ada.byron+1@example.org".parse().expect("an address"), Language::English);
     assert_eq!(admin.invitations().invite(subaddress).await.refusal(), refusal);
     let results = admin.people().apply_bulk_action(AccountAction::ResendInvitation, None, &[ada, bob]).await.done();
-    assert_eq!(results, [(ada, Some(Skip::Refused(refusal.into()))), (bob, None)]);
+    assert_eq!(results, [(ada, Some(Skip::Refused(refusal))), (bob, None)]);
     assert_eq!(app.emails().await.iter().filter(|email| email.to.to_string() != BOB).count(), 10);
 
     app.advance(HOUR * 24);
@@ -166,7 +163,7 @@ async fn eleventh_reminder_in_a_day_is_refused() {
         admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.done();
     }
     let refusal = admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal();
-    assert_eq!(refusal, EmailRefusal::TooManyEmails { until: app.now() + HOUR * 24 });
+    assert_eq!(refusal, AdminRefusal::TooManyEmails { until: app.now() + HOUR * 24 });
 }
 
 mod slow {
@@ -192,6 +189,6 @@ mod slow {
 
         let too_many = vec![UserId::from([1; 16]); MAX_BULK + 1];
         let refused = admin.people().apply_bulk_action(AccountAction::Disable, None, &too_many).await;
-        assert_eq!(refused.refusal(), RequestRefusal::Invalid("person".to_owned()).into());
+        assert_eq!(refused.refusal(), AdminRefusal::Invalid("person".to_owned()));
     }
 }

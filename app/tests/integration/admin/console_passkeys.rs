@@ -1,6 +1,6 @@
 //! Owners who confirm a further key for their role.
 
-use postern_admin::{AuditQuery, RequestRefusal};
+use postern_admin::{AdminRefusal, AuditQuery};
 use postern_core::engine::Result;
 use postern_core::factor::security_key::{AuthenticationResponse, RequestChallengeResponse};
 use postern_core::model::{EventKind, FactorId, KeyResponseError, Refusal, Role};
@@ -148,10 +148,10 @@ async fn only_another_administrator_confirms_a_key_by_its_approval_code() {
     let approval_code = ada.approval_code(id).await;
 
     let own = ada.as_admin().await.expect("an administrator").accounts();
-    assert_eq!(own.approve_key(&ADA, &approval_code).await.refusal(), RequestRefusal::OWN_ACCOUNT.into());
+    assert_eq!(own.approve_key(&ADA, &approval_code).await.refusal(), AdminRefusal::OwnAccount);
     assert_eq!(
         own.grant_role(&ADA, Role::Administrator, Some(&approval_code)).await.refusal(),
-        RequestRefusal::OWN_ACCOUNT.into()
+        AdminRefusal::OwnAccount
     );
     assert!(!opens_console(&app, &mut spare).await);
 

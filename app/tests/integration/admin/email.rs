@@ -4,7 +4,7 @@ use std::sync::Mutex;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use postern_admin::{EmailRefusal, EmailStatus, LastEmail, MailStatus};
+use postern_admin::{AdminRefusal, EmailStatus, LastEmail, MailStatus};
 use postern_core::model::{Email, EmailKind, Language};
 use postern_core::port::{DeliveryError, Mailer, Store};
 use postern_identity::accounts::tables;
@@ -257,7 +257,7 @@ async fn failed_test_email_returns_the_reply_and_is_not_shown_as_waiting() {
     let mailer =
         RecordingMailer { error: Some(|| DeliveryError::Transient("timed out".to_owned())), ..Default::default() };
     let refused = app.portal.admin.email().send_test(&mailer, &address(ADA), None).await.refusal();
-    assert_eq!(refused, EmailRefusal::TestEmailFailed { reply: "timed out".to_owned() });
+    assert_eq!(refused, AdminRefusal::TestEmailFailed { reply: "timed out".to_owned() });
     assert_eq!(outcome(&app).await, (EmailKind::Test, EmailStatus::Expired));
     assert_eq!(app.portal.admin.email().status().await.expect("a status"), MailStatus::default());
 }
@@ -273,7 +273,7 @@ async fn eleventh_test_email_in_ten_minutes_is_refused() {
         send(number).await.expect("accepted");
     }
     let until = app.now() + Duration::from_mins(10);
-    assert_eq!(send(10).await.refusal(), EmailRefusal::TooManyTestEmails { until });
+    assert_eq!(send(10).await.refusal(), AdminRefusal::TooManyTestEmails { until });
     assert_eq!(mailer.emails.lock().expect("a lock").len(), 10);
     app.clock.set(until);
     send(10).await.expect("accepted");

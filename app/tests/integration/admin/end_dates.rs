@@ -1,6 +1,6 @@
 //! End dates of accounts. `server/tests/http/revocation` checks them against every kind of credential.
 
-use postern_admin::{AccountRefusal, DisabledBy, InvitationRefusal, Reason, RequestRefusal, parse_end_date_or_never};
+use postern_admin::{AdminRefusal, DisabledBy, Reason, parse_end_date_or_never};
 use postern_core::model::Permission::{ManageRoles, SupportAccounts};
 use postern_core::model::{Language, Network, Refusal, Role, TimeZone, Timestamp};
 use postern_identity::Settings;
@@ -47,7 +47,7 @@ async fn access_stops_on_time_and_the_upkeep_then_disables_with_logouts() {
 
     assert_eq!(state_after_upkeep(&app).await, LifecycleState::Disabled);
     assert!(deliver_logouts(&app).await.contains(&(NOTES.id.to_owned(), String::new())));
-    assert_eq!(admin.accounts().enable(&ADA).await.refusal(), AccountRefusal::EndDatePassed);
+    assert_eq!(admin.accounts().enable(&ADA).await.refusal(), AdminRefusal::EndDatePassed);
 }
 
 #[tokio::test]
@@ -175,9 +175,9 @@ async fn help_desk_shortens_but_does_not_extend_what_it_could_not_grant() {
     app.portal.admin.groups().add_member(&ADA, &"finance".parse().expect("a group")).await.done();
     accounts.set_end_date(&ADA, soon).await.done();
     for ends_at in [later, None] {
-        assert_eq!(accounts.set_end_date(&ADA, ends_at).await.refusal(), RequestRefusal::Forbidden.into());
+        assert_eq!(accounts.set_end_date(&ADA, ends_at).await.refusal(), AdminRefusal::Forbidden);
     }
-    assert_eq!(help_desk.invitations().invite(invitee(later)).await.refusal(), InvitationRefusal::FromAdministrator);
+    assert_eq!(help_desk.invitations().invite(invitee(later)).await.refusal(), AdminRefusal::AdministratorsInvitation);
 }
 
 #[tokio::test]
@@ -186,17 +186,17 @@ async fn one_administrator_has_no_end_date_and_nobody_extends_their_own() {
     let command_line = app.portal.admin.accounts();
     let later = Some(app.now() + DECADE);
     let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
-    assert_eq!(command_line.set_end_date(&ADA, later).await.refusal(), AccountRefusal::LastAdministrator);
+    assert_eq!(command_line.set_end_date(&ADA, later).await.refusal(), AdminRefusal::LastAdministrator);
 
     sign_in_admin(&app, BOB, Role::Administrator).await;
     set_end_date(&app, app.now() + HOUR).await;
     let by_session = ada.as_admin().await.expect("a role").accounts();
     let by_token = with_scopes(&ada, &[SupportAccounts, ManageRoles]).await.accounts();
     for accounts in [by_session, by_token] {
-        assert_eq!(accounts.set_end_date(&ADA, later).await.refusal(), AccountRefusal::OwnEndDate);
-        assert_eq!(accounts.set_end_date(&ADA, None).await.refusal(), AccountRefusal::OwnEndDate);
-        assert_eq!(accounts.set_end_date(&BOB, later).await.refusal(), AccountRefusal::LastAdministrator);
-        assert_eq!(accounts.disable(&BOB).await.refusal(), AccountRefusal::LastAdministrator);
+        assert_eq!(accounts.set_end_date(&ADA, later).await.refusal(), AdminRefusal::OwnEndDate);
+        assert_eq!(accounts.set_end_date(&ADA, None).await.refusal(), AdminRefusal::OwnEndDate);
+        assert_eq!(accounts.set_end_date(&BOB, later).await.refusal(), AdminRefusal::LastAdministrator);
+        assert_eq!(accounts.disable(&BOB).await.refusal(), AdminRefusal::LastAdministrator);
     }
 }
 
@@ -217,7 +217,7 @@ async fn administrators_who_all_have_end_dates_can_remove_each_other() {
     accounts.set_end_date(&BOB, Some(app.now() + MINUTE)).await.done();
     app.advance(MINUTE);
 
-    assert_eq!(accounts.disable(&ADA).await.refusal(), AccountRefusal::LastAdministrator);
+    assert_eq!(accounts.disable(&ADA).await.refusal(), AdminRefusal::LastAdministrator);
     accounts.disable(&BOB).await.done();
 }
 
@@ -229,7 +229,7 @@ async fn first_administrator_cannot_be_somebody_with_an_end_date() {
 
     let granted = app.portal.admin.accounts().grant_role(&ADA, Role::Administrator, None).await;
 
-    assert_eq!(granted.refusal(), AccountRefusal::LastAdministrator);
+    assert_eq!(granted.refusal(), AdminRefusal::LastAdministrator);
 }
 
 #[tokio::test]
@@ -270,7 +270,7 @@ async fn import_reads_last_days_in_the_portals_time_zone() {
 #[test]
 fn blank_and_unrepresentable_dates_are_refused() {
     for text in ["", "2030-03", "20300-03-31", "9999-12-31", "9999-12-31T23:00:00-05:00"] {
-        let refusal = RequestRefusal::InvalidEndDate(text.to_owned());
+        let refusal = AdminRefusal::InvalidEndDate(text.to_owned());
         assert_eq!(parse_end_date_or_never(text, &TimeZone::UTC), Err(refusal));
     }
 }

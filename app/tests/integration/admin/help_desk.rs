@@ -1,6 +1,6 @@
 //! What the help desk cannot grant.
 
-use postern_admin::{AccountRefusal, Administration, InvitationRefusal, Reason, RequestRefusal};
+use postern_admin::{AdminRefusal, Administration, Reason};
 use postern_core::model::Permission::{ManageAccounts, ManageApplications, SupportAccounts};
 use postern_core::model::{Language, Role};
 use postern_identity::admission::Invitee;
@@ -27,7 +27,7 @@ async fn help_desk_invites_only_at_the_organisations_domains() {
     let invitations = help_desk(&app).await.invitations();
 
     for address in [OUTSIDER, "help+x@example.org", "help@sub.example.org"] {
-        assert_eq!(invitations.invite(invitee(address)).await.refusal(), InvitationRefusal::OutsideAddress);
+        assert_eq!(invitations.invite(invitee(address)).await.refusal(), AdminRefusal::OutsideAddress);
         let imported = invitations.import(&format!("email\n{address}\n"), &[], Language::English, None).await;
         assert!(imported.refusal().details().concat().contains("Ask an administrator"), "{address}");
     }
@@ -36,7 +36,7 @@ async fn help_desk_invites_only_at_the_organisations_domains() {
     app.portal.admin.invitations().invite(invitee(OUTSIDER)).await.done();
     invitations.resend(&invitee(OUTSIDER).address).await.done();
     app.portal.admin.invitations().revoke(&invitee(OUTSIDER).address).await.done();
-    assert_eq!(invitations.invite_again(&OUTSIDER).await.refusal(), InvitationRefusal::OutsideAddress);
+    assert_eq!(invitations.invite_again(&OUTSIDER).await.refusal(), AdminRefusal::OutsideAddress);
 }
 
 #[tokio::test]
@@ -52,7 +52,7 @@ async fn help_desk_unlocks_an_account_three_times_a_day_and_an_administrator_alw
         accounts.unblock(&ADA).await.done();
     }
     let refused = colleague.as_admin().await.expect("a role").accounts().unblock(&ADA).await;
-    assert_eq!(refused.refusal(), AccountRefusal::TooManyUnlocks { until });
+    assert_eq!(refused.refusal(), AdminRefusal::TooManyUnlocks { until });
     accounts.unblock(&BOB).await.done();
     app.portal.admin.accounts().unblock(&ADA).await.done();
 
@@ -108,7 +108,7 @@ async fn enabling_needs_the_permission_to_grant_what_comes_back() {
 
     for (address, scope) in [(OUTSIDER, ManageAccounts), (member, ManageAccounts), (named, ManageApplications)] {
         help_desk.disable(&address).await.done();
-        assert_eq!(help_desk.enable(&address).await.refusal(), RequestRefusal::Forbidden.into(), "{address}");
+        assert_eq!(help_desk.enable(&address).await.refusal(), AdminRefusal::Forbidden, "{address}");
         with_scopes(&boss, &[SupportAccounts, scope]).await.accounts().enable(&address).await.done();
     }
     help_desk.disable(&ADA).await.done();
@@ -124,6 +124,6 @@ async fn help_desk_enables_nobody_while_an_application_is_damaged() {
 
     store_damaged_application(&app).await;
 
-    assert_eq!(help_desk.enable(&ADA).await.refusal(), RequestRefusal::Forbidden.into());
+    assert_eq!(help_desk.enable(&ADA).await.refusal(), AdminRefusal::Forbidden);
     app.portal.admin.accounts().enable(&ADA).await.done();
 }

@@ -2,7 +2,7 @@
 
 use std::net::IpAddr;
 
-use postern_admin::{AccountQuery, AdminError, InvitationRefusal, InvitationReport, InviteeFields, RequestRefusal};
+use postern_admin::{AccountQuery, AdminError, AdminRefusal, InvitationReport, InviteeFields};
 use postern_core::model::{Language, Refusal, TimeZone};
 use postern_core::rules::{AllowListEntry, SignUp};
 use postern_identity::Settings;
@@ -19,7 +19,7 @@ async fn closed_portal() -> TestApp {
     TestApp::with(Settings { sign_up: SignUp::Closed, domains, ..Settings::default() }).await
 }
 
-async fn import(app: &TestApp, csv: &str) -> Result<InvitationReport, AdminError<InvitationRefusal>> {
+async fn import(app: &TestApp, csv: &str) -> Result<InvitationReport, AdminError> {
     app.portal.admin.invitations().import(csv, &["staff".parse().expect("a group")], Language::English, None).await
 }
 
@@ -106,7 +106,7 @@ async fn invited(app: &TestApp) -> Vec<String> {
     invitations.map(|it| format!("{} {}", it.address.address, it.display_name.unwrap_or_default())).collect()
 }
 
-fn parse_list(fields: Value) -> Result<Vec<Invitee>, AdminError<InvitationRefusal>> {
+fn parse_list(fields: Value) -> Result<Vec<Invitee>, AdminError> {
     let fields: InviteeFields = serde_json::from_value(fields).expect("fields");
     fields.parse_list(Language::English, &TimeZone::UTC)
 }
@@ -135,7 +135,7 @@ fn one_name_for_several_people_is_rejected() {
 fn note_with_a_link_a_line_break_or_too_many_characters_is_rejected() {
     for note in ["Sign in at evil\u{200b}.example", "Hello\nAccept invitation:", &"x".repeat(201)] {
         let refusal = parse_list(json!({ "address": ADA, "note": note })).refusal();
-        assert_eq!(refusal, InvitationRefusal::Request(RequestRefusal::Invalid("note".to_owned())), "{note}");
+        assert_eq!(refusal, AdminRefusal::Invalid("note".to_owned()), "{note}");
     }
 }
 

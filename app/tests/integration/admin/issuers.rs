@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use postern_admin::{Administration, AuditQuery, InvitationRefusal, Reason, RequestRefusal};
+use postern_admin::{AdminRefusal, Administration, AuditQuery, Reason};
 use postern_core::factor::security_key;
 use postern_core::model::{Language, Network, Permission, Refusal, Role, Secret};
 use postern_identity::Settings;
@@ -67,7 +67,7 @@ async fn revoked_invitation_loses_its_groups_and_cannot_be_resent() {
     admin.invitations().revoke(&address).await.done();
     assert!(!is_admitted(&app, GRACE).await);
     assert_eq!(admin.inspection().account(&GRACE).await.done().groups, []);
-    assert_eq!(admin.invitations().resend(&address).await.refusal(), InvitationRefusal::NotFound);
+    assert_eq!(admin.invitations().resend(&address).await.refusal(), AdminRefusal::NoInvitation);
     admin.invitations().invite(staff(GRACE)).await.done();
     assert!(is_admitted(&app, GRACE).await);
 }
@@ -117,10 +117,10 @@ async fn invitations_and_recovery_links_end_with_the_role_of_their_issuer() {
         assert_eq!(app.portal.sign_in.read_recovery_link(ticket).await.refusal(), Refusal::LinkExpired, "{end}");
         assert!(!is_admitted(&app, GRACE).await, "{end}");
         let resent = admin.invitations().resend(&GRACE.parse().expect("an address")).await;
-        assert_eq!(resent.refusal(), InvitationRefusal::NotFound, "{end}");
+        assert_eq!(resent.refusal(), AdminRefusal::NoInvitation, "{end}");
         assert_eq!(
             rogue.invitations().invite(staff("eve@example.org")).await.refusal(),
-            RequestRefusal::Forbidden.into(),
+            AdminRefusal::Forbidden,
             "{end}"
         );
 
@@ -271,7 +271,7 @@ async fn wrong_email_code_and_refused_admin_and_console_passkey_are_audited_with
     let app = TestApp::open().await;
     let (browser, _) = sign_in_admin(&app, ADA, Role::Auditor).await;
     let auditor = browser.as_admin().await.expect("a role");
-    assert_eq!(auditor.accounts().disable(&ADA).await.refusal(), RequestRefusal::Forbidden.into());
+    assert_eq!(auditor.accounts().disable(&ADA).await.refusal(), AdminRefusal::Forbidden);
     for address in [ADA, BOB] {
         let stranger = app.visitor().await;
         stranger.request_sign_in(address).await.done();
@@ -319,7 +319,7 @@ async fn help_desk_neither_takes_over_nor_revives_an_invitation_of_an_administra
     admin.invitations().invite(staff(BOB)).await.done();
     admin.accounts().disable(&BOB).await.done();
     admin.accounts().enable(&BOB).await.done();
-    assert_eq!(help_desk.invitations().invite(plain(BOB)).await.refusal(), InvitationRefusal::FromAdministrator);
+    assert_eq!(help_desk.invitations().invite(plain(BOB)).await.refusal(), AdminRefusal::AdministratorsInvitation);
     assert_eq!(admin.invitations().invite(plain(BOB)).await.done().groups.len(), 1, "inviting again keeps the groups");
 
     admin.invitations().invite(staff(GRACE)).await.done();
@@ -335,7 +335,7 @@ async fn administrator_whose_factors_were_just_reset_cannot_do_the_same_to_the_o
     let ada = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin().await.expect("a role");
     let mallory = administrator(&app).await;
     ada.accounts().reset_factors(&ROGUE).await.done();
-    assert_eq!(mallory.accounts().reset_factors(&ADA).await.refusal(), RequestRefusal::Forbidden.into());
+    assert_eq!(mallory.accounts().reset_factors(&ADA).await.refusal(), AdminRefusal::Forbidden);
 }
 
 #[tokio::test]

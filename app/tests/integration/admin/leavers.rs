@@ -1,6 +1,6 @@
 //! Disabling accounts, and what owners may change themselves.
 
-use postern_admin::{Reason, RequestRefusal};
+use postern_admin::{AdminRefusal, Reason};
 use postern_core::model::{Network, Refusal};
 use postern_identity::Settings;
 
@@ -100,14 +100,11 @@ async fn former_address_finds_an_account_to_disable_it_but_never_to_grant_anythi
     app.visitor().await.sign_in(role_address).await;
     admin.accounts().set_address(&role_address, &ADA.parse().expect("an address")).await.done();
 
-    assert_eq!(admin.groups().add_member(&role_address, &group).await.refusal(), RequestRefusal::FormerAddress.into());
-    assert_eq!(
-        admin.accounts().issue_recovery_link(&role_address).await.refusal(),
-        RequestRefusal::FormerAddress.into()
-    );
+    assert_eq!(admin.groups().add_member(&role_address, &group).await.refusal(), AdminRefusal::FormerAddress);
+    assert_eq!(admin.accounts().issue_recovery_link(&role_address).await.refusal(), AdminRefusal::FormerAddress);
     assert_eq!(admin.inspection().account(&role_address).await.done().address.address, ADA);
     admin.accounts().disable(&role_address).await.done();
-    assert_eq!(admin.accounts().enable(&role_address).await.refusal(), RequestRefusal::FormerAddress.into());
+    assert_eq!(admin.accounts().enable(&role_address).await.refusal(), AdminRefusal::FormerAddress);
 
     app.visitor().await.sign_in(role_address).await;
     admin.groups().add_member(&role_address, &group).await.done();

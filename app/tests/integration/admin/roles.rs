@@ -1,8 +1,7 @@
 //! When a role works, the last administrator, and admin tokens.
 
 use postern_admin::{
-    AccessRefusal, AccountAction, AccountOperation, AccountRefusal, Administration, AuditQuery, Authorizer,
-    NewAdminToken, RequestRefusal,
+    AccountAction, AccountOperation, AdminRefusal, Administration, AuditQuery, Authorizer, NewAdminToken,
 };
 use postern_core::factor::security_key;
 use postern_core::model::{Network, Permission, Refusal, Role};
@@ -25,11 +24,11 @@ async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
     let (ada, mut key) = with_key(&app).await;
     let approval_code = ada.approval_code(ada.factor(&security_key::KIND).await.expect("a key")).await;
     admin.accounts().approve_key(&ADA, &approval_code).await.done();
-    assert_eq!(ada.as_admin().await.err(), Some(RequestRefusal::Forbidden.into()));
+    assert_eq!(ada.as_admin().await.err(), Some(AdminRefusal::Forbidden));
     let ticket = app.issue_recovery_token(ADA).await;
     admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done();
     assert!(app.visitor().await.redeem(&ticket).await.is_err(), "the help desk may have issued the link");
-    assert_eq!(ada.as_admin().await.err(), Some(AccessRefusal::KeyNotConfirmed));
+    assert_eq!(ada.as_admin().await.err(), Some(AdminRefusal::KeyNotConfirmed));
     admin.accounts().approve_key(&ADA, &approval_code).await.done();
     ada.step_up_with(&mut key).await;
     assert!(ada.as_admin().await.is_ok());
@@ -42,11 +41,7 @@ async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
     assert_eq!((other.level().await, other.as_admin().await.err()), (3, Some(step_up())));
 
     admin.accounts().grant_role(&ADA, Role::Administrator, None).await.done();
-    assert_eq!(
-        ada.as_admin().await.err(),
-        Some(AccessRefusal::KeyNotConfirmed),
-        "a promotion needs a new confirmation"
-    );
+    assert_eq!(ada.as_admin().await.err(), Some(AdminRefusal::KeyNotConfirmed), "a promotion needs a new confirmation");
 }
 
 #[tokio::test]
@@ -90,7 +85,7 @@ async fn last_administrator_cannot_be_removed_even_by_two_at_once() {
         admin.accounts().grant_role(&ADA, Role::Auditor, None).await,
         admin.accounts().disable(&ADA).await,
     ] {
-        assert_eq!(result.refusal(), AccountRefusal::LastAdministrator);
+        assert_eq!(result.refusal(), AdminRefusal::LastAdministrator);
     }
     sign_in_admin(&app, BOB, Role::Administrator).await;
     let accounts = admin.accounts();
@@ -120,7 +115,7 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
     assert!(!app.store.contains_bytes(long.expose().as_bytes()));
     let permissions = async |token: &str| {
         let service = authorizer.for_token(token, Network::LOCAL).await.ok()?;
-        assert_eq!(service.admin_tokens().create(new(1)).await.refusal(), RequestRefusal::Forbidden.into());
+        assert_eq!(service.admin_tokens().create(new(1)).await.refusal(), AdminRefusal::Forbidden);
         let permissions = Permission::VARIANTS.iter().copied();
         Some(permissions.filter(|permission| service.caller().has(*permission)).collect::<Vec<_>>())
     };
@@ -195,14 +190,11 @@ async fn admin_token_cannot_make_a_role_work() {
 
     assert_eq!(
         service.accounts().grant_role(&BOB, Role::Administrator, None).await.refusal(),
-        RequestRefusal::NotWithToken.into()
+        AdminRefusal::NotWithToken
     );
-    assert_eq!(
-        service.accounts().approve_key(&BOB, &approval_code).await.refusal(),
-        RequestRefusal::NotWithToken.into()
-    );
+    assert_eq!(service.accounts().approve_key(&BOB, &approval_code).await.refusal(), AdminRefusal::NotWithToken);
     service.accounts().disable(&BOB).await.done();
-    assert_eq!(service.accounts().enable(&BOB).await.refusal(), RequestRefusal::NotWithToken.into());
+    assert_eq!(service.accounts().enable(&BOB).await.refusal(), AdminRefusal::NotWithToken);
     service.accounts().revoke_role(&BOB).await.done();
     service.accounts().enable(&BOB).await.done();
     service.accounts().approve_key(&BOB, &approval_code).await.done();
@@ -230,7 +222,7 @@ async fn copied_cookie_cannot_use_the_role_to_outlast_a_report() {
         (AccountAction::Delete, ""),
     ] {
         let result = Box::pin(admin.apply(&ADA, &AccountOperation::new(action, value))).await;
-        assert_eq!(result.refusal(), RequestRefusal::OWN_ACCOUNT.into(), "{action:?}");
+        assert_eq!(result.refusal(), AdminRefusal::OwnAccount, "{action:?}");
     }
 
     assert_eq!(report(&app, &link).await.suspended.len(), 1);
@@ -244,5 +236,5 @@ async fn administrator_cannot_release_their_own_former_address() {
 
     let accounts = thief.as_admin().await.expect("an administrator").accounts();
     let refusal = accounts.release_address(&ADA.parse().expect("an address")).await.refusal();
-    assert_eq!(refusal, RequestRefusal::OWN_ACCOUNT.into());
+    assert_eq!(refusal, AdminRefusal::OwnAccount);
 }

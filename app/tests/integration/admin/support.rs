@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_admin::{AccountQuery, AccountSummary, Reason, RequestRefusal};
+use postern_admin::{AccountQuery, AccountSummary, AdminRefusal, Reason};
 use postern_core::model::{BrowserName, Language, NextAttempt, Refusal, SendLimit};
 use postern_core::rules::SignUp;
 use postern_identity::Settings;
@@ -76,7 +76,7 @@ async fn account_is_shown_with_factors_sessions_and_activity_but_no_secret() {
     app.advance(Duration::from_hours(1));
     let view = app.portal.admin.inspection().account(&address(ADA)).await.expect("an account");
     assert!(view.sessions.is_empty(), "expired sessions are hidden: {view:?}");
-    assert_eq!(app.portal.admin.inspection().account(&address(EVE)).await.refusal(), RequestRefusal::NoAccount);
+    assert_eq!(app.portal.admin.inspection().account(&address(EVE)).await.refusal(), AdminRefusal::NoAccount);
 }
 
 #[tokio::test]
@@ -236,10 +236,10 @@ async fn changes_to_unknown_account_are_rejected() {
     let app = TestApp::open().await;
     let portal = &app.portal;
     let eve = address(EVE);
-    assert_eq!(portal.admin.accounts().unblock(&eve).await.refusal(), RequestRefusal::NoAccount.into());
-    assert_eq!(portal.admin.accounts().reset_factors(&eve).await.refusal(), RequestRefusal::NoAccount.into());
-    assert_eq!(portal.admin.accounts().end_all_sessions(&eve).await.refusal(), RequestRefusal::NoAccount.into());
-    assert_eq!(portal.admin.accounts().delete(&eve).await.refusal(), RequestRefusal::NoAccount.into());
+    assert_eq!(portal.admin.accounts().unblock(&eve).await.refusal(), AdminRefusal::NoAccount);
+    assert_eq!(portal.admin.accounts().reset_factors(&eve).await.refusal(), AdminRefusal::NoAccount);
+    assert_eq!(portal.admin.accounts().end_all_sessions(&eve).await.refusal(), AdminRefusal::NoAccount);
+    assert_eq!(portal.admin.accounts().delete(&eve).await.refusal(), AdminRefusal::NoAccount);
     assert!(app.take_emails().await.is_empty());
 }
 

@@ -1,6 +1,6 @@
 //! Entries that get a new account.
 
-use postern_admin::{DirectoryRequest, RequestRefusal};
+use postern_admin::{AdminRefusal, DirectoryRequest};
 use postern_core::model::Refusal;
 use postern_directory::{ChangeKind, DirectorySettings, Entry, EntryProblemKind, Health, Hold, Outcome};
 use postern_identity::people::LifecycleState;
@@ -112,7 +112,7 @@ async fn bad_entry_is_reported_and_keeps_no_other_from_joining() {
     let report = app.sync_directory().await;
     assert_eq!(problems(&report), [(EntryProblemKind::NoAddress, "printer")]);
     assert_eq!(kinds(&report.changes), [(ChangeKind::Create, "zoe")]);
-    assert_eq!(app.portal.admin.inspection().account(&"printer").await.refusal(), RequestRefusal::NoAccount);
+    assert_eq!(app.portal.admin.inspection().account(&"printer").await.refusal(), AdminRefusal::NoAccount);
 }
 
 #[tokio::test]

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use postern_admin::AccountRefusal;
+use postern_admin::AdminRefusal;
 use postern_core::model::{Network, Refusal, Role};
 use postern_directory::{ChangeKind, EntryProblemKind};
 use postern_identity::people::LifecycleState;
@@ -148,7 +148,7 @@ async fn admin_does_not_lift_the_mark_of_the_directory() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let directory = set_both_marks(&app).await;
-    assert_eq!(admin.accounts().enable(&BOB).await.refusal(), AccountRefusal::DisabledByDirectory);
+    assert_eq!(admin.accounts().enable(&BOB).await.refusal(), AdminRefusal::DisabledByDirectory);
     admin.accounts().enable(&ADA).await.done();
     assert_eq!(count_disabled(&app).await, 2);
     set_disabled(&app, &directory, "ada", false).await;
@@ -174,7 +174,7 @@ async fn both_marks_survive_a_restore() {
     restore_over(&*store, &back_up(&original.portal, original.now()).await, original.now()).await.expect("a restore");
     let app = original.over(store).await;
     app.portal.maintenance.rebuild_if_needed().await.done();
-    assert_eq!(app.portal.admin.accounts().enable(&BOB).await.refusal(), AccountRefusal::DisabledByDirectory);
+    assert_eq!(app.portal.admin.accounts().enable(&BOB).await.refusal(), AdminRefusal::DisabledByDirectory);
 
     directory.connect(&app, FakeDirectory::settings(&GROUPS));
     set_disabled(&app, &directory, "ada", false).await;

@@ -1,6 +1,6 @@
 //! What the directory decides about an account that follows it, and what it does not.
 
-use postern_admin::{AccountRefusal, AuditQuery, DirectoryRefusal, GroupFields, GroupRefusal};
+use postern_admin::{AdminRefusal, AuditQuery, GroupFields};
 use postern_core::model::{GroupName, Refusal};
 use postern_identity::Settings;
 
@@ -71,7 +71,7 @@ async fn name_is_read_only_while_the_entry_has_one() {
     admin.accounts().set_display_name(&ADA, "Ada").await.done();
     directory.edit("ada", |entry| entry.display_name = Some("Ada Lovelace".to_owned()));
     app.sync_directory().await;
-    assert_eq!(admin.accounts().set_display_name(&ADA, "Ada").await.refusal(), AccountRefusal::NameFromDirectory);
+    assert_eq!(admin.accounts().set_display_name(&ADA, "Ada").await.refusal(), AdminRefusal::NameFromDirectory);
     assert_eq!(app.portal.accounts.set_display_name(&ada.context, "Ada").await.refusal(), Refusal::AdminOnly);
     assert_eq!(account(&app, ADA).await.display_name.as_deref(), Some("Ada Lovelace"));
 }
@@ -82,10 +82,13 @@ async fn admins_cannot_take_away_rename_or_delete_a_group_from_the_directory() {
     let admin = &app.portal.admin;
     follow_ada_and_bob(&app).await;
     let staff = group("staff");
-    assert_eq!(admin.groups().remove_member(&ADA, &staff).await.refusal(), GroupRefusal::FromDirectory(group("staff")));
+    assert_eq!(
+        admin.groups().remove_member(&ADA, &staff).await.refusal(),
+        AdminRefusal::GroupFromDirectory(group("staff"))
+    );
     let renamed = GroupFields { name: Some("crew".to_owned()), description: None };
-    assert_eq!(admin.groups().change(&staff, &renamed).await.refusal(), GroupRefusal::InFile(group("staff")));
-    assert_eq!(admin.groups().delete(&staff).await.refusal(), GroupRefusal::InFile(group("staff")));
+    assert_eq!(admin.groups().change(&staff, &renamed).await.refusal(), AdminRefusal::GroupInFile(group("staff")));
+    assert_eq!(admin.groups().delete(&staff).await.refusal(), AdminRefusal::GroupInFile(group("staff")));
 
     admin.groups().add_member(&ADA, &group("finance")).await.done();
     admin.groups().remove_member(&ADA, &group("finance")).await.done();
@@ -98,7 +101,7 @@ async fn account_can_be_deleted_only_by_an_admin_and_after_its_entry_has_gone() 
     let ada = email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
     assert_eq!(app.portal.accounts.delete(&ada.context, ADA, false).await.refusal(), Refusal::AdminOnly);
-    assert_eq!(admin.accounts().delete(&ADA).await.refusal(), AccountRefusal::StillInDirectory);
+    assert_eq!(admin.accounts().delete(&ADA).await.refusal(), AdminRefusal::StillInDirectory);
     directory.edit("ada", |entry| entry.is_disabled = true);
     app.sync_directory().await;
     admin.accounts().delete(&ADA).await.done();
@@ -113,7 +116,7 @@ async fn unlinked_account_keeps_its_groups_and_stays_disabled_until_an_admin_ena
     follow_ada_and_bob(&app).await.remove("ada");
     app.sync_directory().await;
     admin.directory().unlink(&ADA).await.done();
-    assert_eq!(admin.directory().unlink(&ADA).await.refusal(), DirectoryRefusal::NotLinked);
+    assert_eq!(admin.directory().unlink(&ADA).await.refusal(), AdminRefusal::NotLinked);
     assert!(is_disabled(&app, ADA).await);
     assert_eq!(groups_of(&app, ADA).await, ["staff"]);
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use futures::FutureExt as _;
 use futures::future::LocalBoxFuture;
-use postern_admin::{DirectoryRefusal, DirectoryRequest, RunResult};
+use postern_admin::{AdminRefusal, DirectoryRequest, RunResult};
 use postern_core::engine::InternalError;
 use postern_core::model::Role;
 use postern_directory::{EntryProblemKind, Outcome, Report};
@@ -64,7 +64,7 @@ async fn run_keeps_out_those_of_every_instance_until_it_ends() {
     let (app, directory, run) = during_first_run().await;
     let other = app.second_instance().await;
     directory.connect(&other, FakeDirectory::settings(&GROUPS));
-    assert_eq!(other.portal.admin.directory().run(DirectoryRequest::Sync).await.refusal(), DirectoryRefusal::Busy);
+    assert_eq!(other.portal.admin.directory().run(DirectoryRequest::Sync).await.refusal(), AdminRefusal::DirectoryBusy);
     let during = status(&other).await;
     assert!(during.running.is_some() && during.consecutive_failures == 0, "{during:?}");
     assert_eq!(during.runs.len(), 1, "only the preview has ended");
@@ -79,7 +79,7 @@ async fn run_that_has_crashed_is_completed_once_its_lease_has_expired() {
     assert_eq!(status(&app).await.hold, None, "it was confirmed");
     drop(run);
     app.advance_to_just_before(LEASE_DURATION);
-    assert_eq!(app.portal.admin.directory().run(DirectoryRequest::Sync).await.refusal(), DirectoryRefusal::Busy);
+    assert_eq!(app.portal.admin.directory().run(DirectoryRequest::Sync).await.refusal(), AdminRefusal::DirectoryBusy);
     app.advance(MILLISECOND);
     assert_next_run_completes(&app).await;
 }

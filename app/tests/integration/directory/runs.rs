@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use postern_admin::{DirectoryRefusal, DirectoryRequest};
+use postern_admin::{AdminRefusal, DirectoryRequest};
 use postern_core::port::Key;
 use postern_directory::{Entry, EntryProblemKind, Failure, Health, Outcome};
 use postern_identity::accounts::tables;
@@ -24,7 +24,7 @@ async fn portal_without_a_directory_has_no_runs() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     assert_eq!(admin.directory().status().await.done(), None);
-    assert_eq!(admin.directory().run(DirectoryRequest::Test).await.refusal(), DirectoryRefusal::NotConfigured);
+    assert_eq!(admin.directory().run(DirectoryRequest::Test).await.refusal(), AdminRefusal::NoDirectory);
     assert!(!run_if_due(&app).await);
 }
 

@@ -1,6 +1,6 @@
 //! Who gets a short user name, and who may choose one.
 
-use postern_admin::{Administration, InvitationRefusal, RequestRefusal};
+use postern_admin::{AdminRefusal, Administration};
 use postern_core::model::{Language, Role};
 use postern_core::rules::{AllowListEntry, SignUp};
 use postern_identity::Settings;
@@ -83,7 +83,7 @@ async fn help_desk_cannot_choose_a_user_name() {
     let app = portal_with_domains(&["example.net"]).await;
     let help_desk = help_desk(&app).await;
     let named = Invitee { user_name: "admin".parse().ok(), ..invitee(GRACE) };
-    assert_eq!(help_desk.invitations().invite(named).await.refusal(), RequestRefusal::Forbidden.into());
+    assert_eq!(help_desk.invitations().invite(named).await.refusal(), AdminRefusal::Forbidden);
 
     help_desk.invitations().invite(invitee(BOB)).await.done();
     assert_eq!(sign_up(&app, BOB).await, "bob");
@@ -109,8 +109,8 @@ async fn help_desk_can_resend_an_administrators_invitation_but_not_alter_it() {
         .done();
 
     let renamed = Invitee { display_name: Some("The director".into()), ..invitee(GRACE) };
-    assert_eq!(help_desk.invitations().invite(renamed).await.refusal(), InvitationRefusal::FromAdministrator);
-    assert_eq!(help_desk.invitations().revoke(&address).await.refusal(), InvitationRefusal::FromAdministrator);
+    assert_eq!(help_desk.invitations().invite(renamed).await.refusal(), AdminRefusal::AdministratorsInvitation);
+    assert_eq!(help_desk.invitations().revoke(&address).await.refusal(), AdminRefusal::AdministratorsInvitation);
     assert_eq!(help_desk.invitations().resend(&address).await.done().display_name.as_deref(), Some("Grace"));
     assert_eq!(help_desk.invitations().invite(invitee(GRACE)).await.done().display_name.as_deref(), Some("Grace"));
     assert_eq!(sign_up(&app, GRACE).await, "grace");
@@ -122,7 +122,7 @@ async fn user_name_is_never_reused() {
     app.visitor().await.sign_in(BOB).await;
     app.portal.admin.accounts().delete(&"bob").await.done();
     assert_eq!(sign_up(&app, "bob@example.com").await, "bob2");
-    assert_eq!(app.portal.admin.inspection().account(&"bob").await.refusal(), RequestRefusal::NoAccount);
+    assert_eq!(app.portal.admin.inspection().account(&"bob").await.refusal(), AdminRefusal::NoAccount);
     let named = Invitee { user_name: "bob".parse().ok(), ..invitee("robert@example.org") };
-    assert_eq!(app.portal.admin.invitations().invite(named).await.refusal(), InvitationRefusal::UserNameTaken);
+    assert_eq!(app.portal.admin.invitations().invite(named).await.refusal(), AdminRefusal::UserNameTaken);
 }

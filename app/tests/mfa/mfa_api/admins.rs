@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use postern_admin::{ApiKeyFilter, ApiKeyRefusal, PAGE_SIZE};
+use postern_admin::{AdminRefusal, ApiKeyFilter, PAGE_SIZE};
 use postern_core::model::{ApiKeyRecord, Language};
 use postern_core::rules::limits::MAX_API_KEYS;
 use postern_identity::ApiKeys as _;
@@ -226,7 +226,7 @@ async fn key_is_not_handed_to_an_invited_or_a_disabled_account() {
 
     for account in [invited, BOB] {
         let refusal = admin.api_keys().hand_over(&handle(&shop), &account).await.refusal();
-        assert_eq!(refusal, ApiKeyRefusal::InactiveRecipient);
+        assert_eq!(refusal, AdminRefusal::InactiveRecipient);
     }
 }
 
@@ -236,7 +236,7 @@ async fn key_is_not_handed_to_its_owner() {
 
     let refusal = app.portal.admin.api_keys().hand_over(&handle(&shop), &ADA).await.refusal();
 
-    assert_eq!(refusal, ApiKeyRefusal::SameOwner);
+    assert_eq!(refusal, AdminRefusal::SameOwner);
 }
 
 #[tokio::test]
@@ -259,7 +259,10 @@ async fn key_stays_with_its_owner_if_the_new_one_has_too_many() {
         create(&app, BOB).await;
     }
 
-    assert_eq!(app.portal.admin.api_keys().hand_over(&handle(&shop), &BOB).await.refusal(), ApiKeyRefusal::TooMany);
+    assert_eq!(
+        app.portal.admin.api_keys().hand_over(&handle(&shop), &BOB).await.refusal(),
+        AdminRefusal::TooManyApiKeys
+    );
     assert_eq!(app.portal.mfa_api.list_owned(&address(ADA)).await.expect("a list").len(), 1);
 }
 

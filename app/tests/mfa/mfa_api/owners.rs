@@ -1,6 +1,6 @@
 //! What happens to API keys when their owner's account is reported, disabled or deleted.
 
-use postern_admin::{AdminError, ApiKeyRefusal, ApiKeyStatus};
+use postern_admin::{AdminError, AdminRefusal, ApiKeyStatus};
 use postern_core::factor::totp::KIND as TOTP;
 use postern_core::model::{ApiKey, ApiKeyOptions, Network, Refusal, SuspensionCause};
 use postern_identity::audit::Actor;
@@ -35,7 +35,7 @@ impl<'a> Service<'a> {
         self.app.portal.mfa_api.keep_owned(&owner.context, &self.id).await
     }
 
-    async fn resume(&self) -> Result<(), AdminError<ApiKeyRefusal>> {
+    async fn resume(&self) -> Result<(), AdminError> {
         let keys = self.app.portal.admin.api_keys();
         keys.resume(&keys.handle(&self.key.parse().expect("a key"))).await
     }
@@ -133,7 +133,7 @@ async fn no_key_is_activated_imported_or_resumed_for_a_disabled_account() {
         mfa_api.import(credentials, Some(&portable), Vec::new(), false, &Actor::ANONYMOUS).await.refusal(),
     ];
     assert!(refusals.iter().all(|it| *it == MfaApiRefusal::Shared(Refusal::AccountDisabled)), "{refusals:?}");
-    assert_eq!(service.resume().await.refusal(), ApiKeyRefusal::OwnerDisabled);
+    assert_eq!(service.resume().await.refusal(), AdminRefusal::OwnerDisabled);
     assert!(!service.works().await);
 }
 

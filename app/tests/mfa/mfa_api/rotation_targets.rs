@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use postern_admin::{ApiKeyRefusal, ApiKeyStatus};
+use postern_admin::{AdminRefusal, ApiKeyStatus};
 use postern_core::model::{NextAttempt, Refusal};
 use postern_identity::audit::Actor;
 use postern_mfa_api::{Initiator, MfaApiRefusal, Result, Rotation, UseCaseError};
@@ -195,9 +195,9 @@ async fn unfinished_rotation_blocks_hand_overs_and_the_email_settings_of_its_sou
 
     let keys = old.app.portal.admin.api_keys();
     for api_key in [&old, &new] {
-        assert_eq!(keys.hand_over(&handle(api_key), &BOB).await.refusal(), ApiKeyRefusal::Rotating);
+        assert_eq!(keys.hand_over(&handle(api_key), &BOB).await.refusal(), AdminRefusal::ApiKeyRotating);
     }
-    assert_eq!(keys.allow_email(&handle(&old), "Shop", 0).await.refusal(), ApiKeyRefusal::Rotating);
+    assert_eq!(keys.allow_email(&handle(&old), "Shop", 0).await.refusal(), AdminRefusal::ApiKeyRotating);
 }
 
 #[tokio::test]

@@ -18,10 +18,9 @@ use postern_web::api::header::bearer_token;
 use postern_web::session::Notes;
 use strum::VariantArray as _;
 
-use super::error::{AccessRefusal, Result};
 use crate::admin::{Identity, step_up};
 use crate::administration::Administration;
-use crate::error::RequestRefusal;
+use crate::error::{AdminRefusal, Result};
 use crate::targets::has_console_passkey;
 
 /// How often the use of an admin token is written.
@@ -42,11 +41,11 @@ impl Authorizer {
     /// # Errors
     ///
     /// `Forbidden` without a role, `KeyNotConfirmed` without a console passkey, and otherwise a step-up with that key.
-    pub fn for_session(&self, context: &SessionContext, state: &SessionState) -> Result<Administration, AccessRefusal> {
+    pub fn for_session(&self, context: &SessionContext, state: &SessionState) -> Result<Administration, AdminRefusal> {
         let user = state.user();
-        let grant = user.role().ok_or(RequestRefusal::Forbidden)?;
+        let grant = user.role().ok_or(AdminRefusal::Forbidden)?;
         let Some(proof) = assurance::role_proof(user, context.session.handle) else {
-            return Err(if has_console_passkey(user) { step_up().into() } else { AccessRefusal::KeyNotConfirmed });
+            return Err(if has_console_passkey(user) { step_up() } else { AdminRefusal::KeyNotConfirmed });
         };
         Ok(self.0.acting_as(Identity {
             actor: Actor::account(ActorKind::Session, context.session.user, user),
@@ -91,9 +90,9 @@ impl Authorizer {
 
         let id = value.map(|value| value.0.id.to_string()).unwrap_or_default();
         let count = backend.count_auth_failure(network, "admin-token-refusals", &id, backend.now()).await?;
-        count.or_refuse(|until| AccessRefusal::TooManyInvalidTokens { until })?;
+        count.or_refuse(|until| AdminRefusal::TooManyInvalidTokens { until })?;
         tracing::info!(target: "postern::auth", result = "refused", %network, "admin token");
-        Err(AccessRefusal::InvalidToken.into())
+        Err(AdminRefusal::InvalidToken.into())
     }
 
     /// Notes that a token is in use, so that its owner is told before it expires.
@@ -134,7 +133,7 @@ impl FromRequestParts<Authorizer> for Administration {
         let network = request.extensions.get().copied().unwrap_or(Network::LOCAL);
         let admin = match bearer_token(&request.headers) {
             Some(token) => authorizer.for_token(token, network).await,
-            None => Err(AccessRefusal::InvalidToken.into()),
+            None => Err(AdminRefusal::InvalidToken.into()),
         };
         let admin =
             admin.map_err(|error| ([(header::WWW_AUTHENTICATE, "Bearer")], error.to_problem()).into_response())?;

@@ -19,8 +19,7 @@ use super::row::{ReviewedApplication, Row};
 use super::sections::sections;
 use crate::admin::Admin;
 use crate::administration::Administration;
-use crate::applications::ApplicationRefusal;
-use crate::error::AdminError;
+use crate::error::{AdminRefusal, Result};
 
 /// The maximum number of accounts in a batch.
 const BATCH_ACCOUNTS: usize = 250;
@@ -64,18 +63,14 @@ impl AccessReviewService {
     ///
     /// Fails if the admin may not read both accounts and the audit log, there is no such application, or the list of
     /// people is being rebuilt.
-    pub async fn export(
-        &self,
-        application: Option<&str>,
-        format: ReviewFormat,
-    ) -> Result<AccessReview, AdminError<ApplicationRefusal>> {
+    pub async fn export(&self, application: Option<&str>, format: ReviewFormat) -> Result<AccessReview> {
         self.admin.require(ReadAccounts)?;
         self.admin.require(ReadAuditLog)?;
         let catalog = self.registry.refresh().await?;
         let mut event = self.admin.event(Action::AccessReviewExported);
         let mut selected: Vec<&Application> = catalog.applications().collect();
         if let Some(name) = application {
-            let application = catalog.find(name).ok_or(ApplicationRefusal::NotFound)?;
+            let application = catalog.find(name).ok_or(AdminRefusal::NoApplication)?;
             event = event.application(application.audited());
             selected = vec![application];
         }

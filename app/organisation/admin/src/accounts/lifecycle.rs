@@ -9,11 +9,10 @@ use postern_identity::email::AccountChange;
 use postern_identity::people::LifecycleState;
 use postern_identity::{DeletionReason, Suspension};
 
-use super::error::{AccountRefusal, Result};
 use super::service::AccountService;
 use crate::account_action::AccountAction;
 use crate::end_date::{EndDateChange, disable_if_ended};
-use crate::error::RequestRefusal;
+use crate::error::{AdminRefusal, Result};
 use crate::privileges::permissions_to_enable;
 use crate::targets::{AccountRef, account_mut, has_console_passkey};
 
@@ -56,13 +55,13 @@ impl AccountService {
             let mut edit = self.targets.edit(&mut tx, id).await?;
             self.check_may_enable(&edit).await?;
             if edit.user.has_ended(tx.now) {
-                return Err(AccountRefusal::EndDatePassed.into());
+                return Err(AdminRefusal::EndDatePassed.into());
             }
 
             let account = account_mut(&mut edit.user)?;
             account.accept_return();
             if account.disabled_at.take().is_none() && account.disabled_by_directory_at().is_some() {
-                return Err(AccountRefusal::DisabledByDirectory.into());
+                return Err(AdminRefusal::DisabledByDirectory.into());
             }
             self.resume_if_enabled(&mut tx, &edit).await?;
 
@@ -111,7 +110,7 @@ impl AccountService {
 
     async fn check_may_extend(&self, edit: &UserEdit<'_>) -> Result<()> {
         if self.admin.actor().id == Some(edit.id) {
-            return Err(self.admin.refuse(AccountRefusal::OwnEndDate, "own end date").into());
+            return Err(self.admin.refuse(AdminRefusal::OwnEndDate, "own end date").into());
         }
         self.check_may_enable(edit).await
     }
@@ -134,7 +133,7 @@ impl AccountService {
             return Ok(());
         }
         // A restore can leave two accounts with one address.
-        let address = address_of(&edit.user)?.ok_or(RequestRefusal::NoAccount)?;
+        let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
         if self.repository.address_owner(tx, &address).await? != Some(edit.id) {
             return Err(Refusal::AddressTaken.into());
         }
@@ -156,7 +155,7 @@ impl AccountService {
             let mut edit = self.targets.edit(&mut tx, id).await?;
             self.require_successor(&mut tx, &edit).await?;
             if account_mut(&mut edit.user)?.source_entry().is_some_and(SourceEntry::is_enabled) {
-                return Err(AccountRefusal::StillInDirectory.into());
+                return Err(AdminRefusal::StillInDirectory.into());
             }
             edit.effects.notify_of_admin(&edit.user, &AccountChange::Deleted)?;
             let reason = DeletionReason::Requested { releases_address: false };
@@ -191,5 +190,5 @@ pub(crate) async fn require_other_administrator(tx: &mut Transaction<'_>, leaver
             return Ok(());
         }
     }
-    Err(AccountRefusal::LastAdministrator.into())
+    Err(AdminRefusal::LastAdministrator.into())
 }

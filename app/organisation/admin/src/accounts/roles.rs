@@ -4,11 +4,10 @@ use postern_core::model::{Role, RoleGrant};
 use postern_identity::audit::Action;
 use postern_identity::email::AccountChange;
 
-use super::error::Result;
 use super::lifecycle::require_other_administrator;
 use super::service::AccountService;
 use crate::account_action::AccountAction;
-use crate::error::RequestRefusal;
+use crate::error::{AdminRefusal, Result};
 use crate::targets::{AccountRef, Change, account_mut};
 
 impl AccountService {
@@ -17,7 +16,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `NotWithToken`, `UnknownApprovalCode`, `OWN_ACCOUNT` for a key of the admin's own, or `LastAdministrator` if no
+    /// `NotWithToken`, `UnknownApprovalCode`, `OwnAccount` for a key of the admin's own, or `LastAdministrator` if no
     /// other would remain. A session needs a step-up for this request.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn grant_role(&self, account: AccountRef<'_>, role: Role, approval_code: Option<&str>) -> Result<()> {
@@ -80,7 +79,7 @@ impl AccountService {
             self.require_successor(&mut tx, &edit).await?;
 
             let account = account_mut(&mut edit.user)?;
-            let grant = account.role.take().ok_or_else(|| RequestRefusal::invalid("role"))?;
+            let grant = account.role.take().ok_or_else(|| AdminRefusal::invalid("role"))?;
             account.changes.withdraw_all(tx.now);
 
             let event = self.admin.event(Action::RoleRevoked).detail(grant.role.name());

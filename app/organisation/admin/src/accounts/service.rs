@@ -28,12 +28,11 @@ use postern_sso::radius;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::error::{AccountRefusal, Result};
 use crate::account_action::AccountAction;
 use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::email::EmailService;
-use crate::error::RequestRefusal;
+use crate::error::{AdminRefusal, Result};
 use crate::invitations::InvitationService;
 use crate::targets::{AccountRef, Change, Targets, account_mut, record_change};
 
@@ -112,7 +111,7 @@ impl AccountService {
     fn unlock(&self, edit: &mut UserEdit<'_>) -> Result<Change> {
         if !self.admin.has(ManageAccounts) {
             let unlocks = &mut account_mut(&mut edit.user)?.help_desk_unlocks;
-            let refuse = |until| self.admin.refuse(AccountRefusal::TooManyUnlocks { until }, ManageAccounts.scope());
+            let refuse = |until| self.admin.refuse(AdminRefusal::TooManyUnlocks { until }, ManageAccounts.scope());
             unlocks.count(self.backend.now()).map_err(refuse)?;
         }
 
@@ -126,7 +125,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `OWN_ACCOUNT` for the admin's own.
+    /// `OwnAccount` for the admin's own.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn reset_factors(&self, account: AccountRef<'_>) -> Result<()> {
         let found = self.targets.find_for(AccountAction::ResetFactors, account).await?;
@@ -147,7 +146,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// An unknown factor, or `OWN_ACCOUNT` for the admin's own.
+    /// An unknown factor, or `OwnAccount` for the admin's own.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn remove_factor(&self, account: AccountRef<'_>, id: FactorId) -> Result<()> {
         let account = self.targets.find_for(AccountAction::RemoveFactor, account).await?.id;
@@ -156,7 +155,7 @@ impl AccountService {
 
     fn revoke_factor(&self, user: &mut User, id: FactorId) -> Result<Change> {
         let factor = user.any_factor(id).filter(|factor| factor.kind != email_code::KIND);
-        let factor = factor.ok_or_else(|| RequestRefusal::invalid("factor"))?.clone();
+        let factor = factor.ok_or_else(|| AdminRefusal::invalid("factor"))?.clone();
         assurance::revoke_factors(user, None, |factor| factor.id == id);
         let mut change = self.targets.notified_change(AccountChange::FactorRemoved(FactorSummary::new(user, &factor)));
         change.event.factor = Some(factor.kind);
@@ -168,7 +167,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `UnknownApprovalCode`, `OWN_ACCOUNT` for the admin's own, or for an account with a role `NotWithToken` or a
+    /// `UnknownApprovalCode`, `OwnAccount` for the admin's own, or for an account with a role `NotWithToken` or a
     /// step-up.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn approve_key(&self, account: AccountRef<'_>, approval_code: &str) -> Result<()> {
@@ -187,7 +186,7 @@ impl AccountService {
         }
 
         let key = security_key::find_by_approval_code(user.all_factors(), approval_code);
-        let key = key.ok_or(AccountRefusal::UnknownApprovalCode)?.clone();
+        let key = key.ok_or(AdminRefusal::UnknownApprovalCode)?.clone();
         if user.role().is_some() {
             self.admin.require_assertion()?;
         }
@@ -230,7 +229,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// A disabled account, or `OWN_ACCOUNT` for the admin's own.
+    /// A disabled account, or `OwnAccount` for the admin's own.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn issue_recovery_link(&self, account: AccountRef<'_>) -> Result<IssuedRecoveryLink> {
         self.recover(account, &[]).await
@@ -240,7 +239,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// A disabled account, an unknown factor, or `OWN_ACCOUNT` for the admin's own.
+    /// A disabled account, an unknown factor, or `OwnAccount` for the admin's own.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn recover(&self, account: AccountRef<'_>, lost: &[FactorId]) -> Result<IssuedRecoveryLink> {
         let found = self.targets.find_for(AccountAction::RecoveryLink, account).await?;
@@ -293,7 +292,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// An address that is taken or reserved, `OWN_ACCOUNT`, or `TooManyEmails` for an invited account.
+    /// An address that is taken or reserved, `OwnAccount`, or `TooManyEmails` for an invited account.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn set_address(&self, account: AccountRef<'_>, new: &EmailAddress) -> Result<()> {
         self.set_address_and_name(account, new, None).await
@@ -365,7 +364,7 @@ impl AccountService {
     /// # Errors
     ///
     /// [`Refusal::AddressNotReserved`] if the address is free or is the current address of an account.
-    /// `OWN_ACCOUNT` for a former address of the admin, which its owner may need to restore.
+    /// `OwnAccount` for a former address of the admin, which its owner may need to restore.
     pub async fn release_address(&self, address: &EmailAddress) -> Result<()> {
         self.admin.require(ManageAccounts)?;
 
@@ -406,7 +405,7 @@ impl AccountService {
     pub async fn sign_out_device(&self, account: AccountRef<'_>, device: DeviceHandle) -> Result<()> {
         let id = self.targets.find_for(AccountAction::SignOutDevice, account).await?.id;
         if !self.repository.is_signed_in_on(id, device).await? {
-            return Err(RequestRefusal::invalid("device").into());
+            return Err(AdminRefusal::invalid("device").into());
         }
         self.targets
             .update_account(id, |UserEdit { user, .. }| {
@@ -431,7 +430,7 @@ impl AccountService {
         let name = checked_display_name(name)?;
         let account = account_mut(user)?;
         if account.has_name_from_directory() {
-            return Err(AccountRefusal::NameFromDirectory.into());
+            return Err(AdminRefusal::NameFromDirectory.into());
         }
 
         let old_name = std::mem::replace(&mut account.display_name, name.clone());

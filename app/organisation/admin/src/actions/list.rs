@@ -14,8 +14,7 @@ use crate::accounts::IssuedRecoveryLink;
 use crate::administration::Administration;
 use crate::email::Reminder;
 use crate::end_date::parse_end_date_or_never;
-use crate::error::{RequestRefusal, parse};
-use crate::refusal::{AdminRefusal, Result};
+use crate::error::{AdminRefusal, Result, parse};
 use crate::targets::AccountRef;
 
 /// A change to an account.
@@ -136,7 +135,7 @@ impl Administration {
     async fn invited_address(&self, account: AccountRef<'_>) -> Result<EmailAddress> {
         self.caller().require(SupportAccounts)?;
         let found = self.targets().find_account(account).await?;
-        Ok(address_of(&found.user)?.ok_or(RequestRefusal::NoAccount)?)
+        Ok(address_of(&found.user)?.ok_or(AdminRefusal::NoAccount)?)
     }
 
     /// Returns why an action on several people makes no sense for one of them.
@@ -154,7 +153,7 @@ impl Administration {
             }
             AccountAction::Remind => {
                 let refusal = self.email().check_reminder(user, &Reminder::SECOND_FACTOR).err()?;
-                Some(Skip::Refused(refusal.into()))
+                Some(Skip::Refused(refusal))
             }
             AccountAction::OpenEnrolment if user.is_disabled() => Some(Skip::AlreadyDisabled),
             AccountAction::OpenEnrolment if user.is_invited() => Some(Skip::NotAccepted),

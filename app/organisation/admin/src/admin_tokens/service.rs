@@ -13,10 +13,9 @@ use postern_identity::audit::{Action, AuditValue};
 use postern_identity::email::AccountChange;
 use strum::VariantArray as _;
 
-use super::error::{AdminTokenRefusal, Result};
 use crate::admin::{Admin, step_up};
 use crate::administration::Administration;
-use crate::error::RequestRefusal;
+use crate::error::{AdminRefusal, Result};
 use crate::targets::account_mut;
 
 /// The maximum number of admin tokens of an account.
@@ -60,9 +59,9 @@ impl AdminTokenService {
     /// # Errors
     ///
     /// `Forbidden` unless the admin is a session, and a step-up unless it is fresh.
-    pub fn owner(&self) -> Result<(&SessionContext, FactorId), RequestRefusal> {
+    pub fn owner(&self) -> Result<(&SessionContext, FactorId), AdminRefusal> {
         let identity = &self.admin.identity;
-        let owner = identity.session.as_ref().zip(identity.key).ok_or(RequestRefusal::Forbidden)?;
+        let owner = identity.session.as_ref().zip(identity.key).ok_or(AdminRefusal::Forbidden)?;
         if identity.is_stale { Err(step_up()) } else { Ok(owner) }
     }
 
@@ -76,10 +75,10 @@ impl AdminTokenService {
         let id = context.session.user;
         let name = checked_name(new.name)?;
         if new.scopes.is_empty() || !new.scopes.iter().all(|scope| self.admin.has(*scope)) {
-            return Err(RequestRefusal::invalid("scope").into());
+            return Err(AdminRefusal::invalid("scope").into());
         }
         if !(1..=MAX_TOKEN_DAYS).contains(&new.days) {
-            return Err(RequestRefusal::invalid("days").into());
+            return Err(AdminRefusal::invalid("days").into());
         }
         let entropy = &*self.backend.entropy;
         let value = AdminTokenValue(AppPasswordValue::new(id, entropy.id(), entropy.id()));
@@ -87,16 +86,16 @@ impl AdminTokenService {
 
         let mut tx = self.backend.begin();
         loop {
-            let mut edit = self.editor.edit(&mut tx, id).await?.ok_or(RequestRefusal::Forbidden)?;
+            let mut edit = self.editor.edit(&mut tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
             // The session may have been ended since it was authorised, and the token must not outlive that.
             let is_current = self.admin.is_still_authorised(&edit.user);
             let grant = account_mut(&mut edit.user)?.role.as_mut().filter(|_| is_current);
-            let tokens = &mut grant.ok_or(RequestRefusal::Forbidden)?.tokens;
+            let tokens = &mut grant.ok_or(AdminRefusal::Forbidden)?.tokens;
 
             let time = tx.time_bounds();
             tokens.retain(|token| token.is_live(time.earliest) || token.is_live(time.latest));
             if tokens.len() >= MAX_TOKENS {
-                return Err(AdminTokenRefusal::TooMany.into());
+                return Err(AdminRefusal::TooManyAdminTokens.into());
             }
 
             let expires_at = tx.now + Duration::from_hours(24 * new.days);

@@ -12,10 +12,10 @@ use postern_identity::audit::{Action, AuditEvent, AuditLog};
 use postern_identity::email::AccountChange;
 use postern_identity::{ApiKeys, Backend, HandOver};
 
-use super::error::{ApiKeyRefusal, Result};
 use super::views::{ApiKeyFilter, ApiKeyStatus, ApiKeyView};
 use crate::admin::Admin;
 use crate::administration::Administration;
+use crate::error::{AdminRefusal, Result};
 use crate::targets::{AccountRef, Change, Targets, account_mut};
 use crate::views::PAGE_SIZE;
 
@@ -84,7 +84,7 @@ impl ApiKeyService {
     ///
     /// # Errors
     ///
-    /// `NotFound` or `Ended`. Also fails if the admin may not read accounts.
+    /// `NoApiKey` or `ApiKeyEnded`. Also fails if the admin may not read accounts.
     pub async fn get(&self, handle: &str) -> Result<ApiKeyView> {
         self.admin.require(ReadAccounts)?;
         let api_key = self.load(&mut self.backend.begin(), handle).await?;
@@ -114,7 +114,7 @@ impl ApiKeyService {
     ///
     /// # Errors
     ///
-    /// `NotFound` or `Ended`. Also fails if the admin may not manage applications.
+    /// `NoApiKey` or `ApiKeyEnded`. Also fails if the admin may not manage applications.
     pub async fn suspend(&self, handle: &str) -> Result<()> {
         self.admin.require(ManageApplications)?;
 
@@ -135,7 +135,7 @@ impl ApiKeyService {
     ///
     /// # Errors
     ///
-    /// `NotFound`, `Ended` or `OwnerDisabled`. Also fails if the admin may not manage applications.
+    /// `NoApiKey`, `ApiKeyEnded` or `OwnerDisabled`. Also fails if the admin may not manage applications.
     pub async fn resume(&self, handle: &str) -> Result<()> {
         self.admin.require(ManageApplications)?;
 
@@ -150,7 +150,7 @@ impl ApiKeyService {
                 None => None,
             };
             if owner.as_ref().is_some_and(|user| user.is_disabled_or_ended(tx.now)) {
-                return Err(ApiKeyRefusal::OwnerDisabled.into());
+                return Err(AdminRefusal::OwnerDisabled.into());
             }
 
             api_key.is_owner_disabled = false;
@@ -167,17 +167,18 @@ impl ApiKeyService {
     ///
     /// # Errors
     ///
-    /// `EmailPermission`, `NotFound`, `Ended` or `Rotating`. Also fails if the admin may not manage applications.
+    /// `EmailPermission`, `NoApiKey`, `ApiKeyEnded` or `ApiKeyRotating`. Also fails if the admin may not manage
+    /// applications.
     pub async fn allow_email(&self, handle: &str, service: &str, per_day: u32) -> Result<()> {
         self.admin.require(ManageApplications)?;
-        let permission = EmailPermission::new(service, per_day).map_err(ApiKeyRefusal::EmailPermission)?;
+        let permission = EmailPermission::new(service, per_day).map_err(AdminRefusal::EmailPermission)?;
 
         let mut tx = self.backend.begin();
         loop {
             let mut api_key = self.load(&mut tx, handle).await?;
             // The rotation has taken the permission from this key, so a change here would have no effect.
             if api_key.rotated.is_some() {
-                return Err(ApiKeyRefusal::Rotating.into());
+                return Err(AdminRefusal::ApiKeyRotating.into());
             }
             if api_key.email_permission == permission {
                 return Ok(());
@@ -200,7 +201,7 @@ impl ApiKeyService {
     ///
     /// # Errors
     ///
-    /// `NotFound`, `Ended`, `Rotating`, `InactiveRecipient`, `SameOwner` or `TooMany`.
+    /// `NoApiKey`, `ApiKeyEnded`, `ApiKeyRotating`, `InactiveRecipient`, `SameOwner` or `TooManyApiKeys`.
     /// Also fails if the account is not found, or the admin may not manage applications.
     pub async fn hand_over(&self, handle: &str, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_target(ManageApplications, account).await?.id;
@@ -210,14 +211,14 @@ impl ApiKeyService {
             let mut api_key = self.load(&mut tx, handle).await?;
             let mut edit = self.targets.edit(&mut tx, id).await?;
             let is_active = edit.user.has_proved_address() && !edit.user.is_disabled_or_ended(tx.now);
-            let address = address_of(&edit.user)?.filter(|_| is_active).ok_or(ApiKeyRefusal::InactiveRecipient)?;
+            let address = address_of(&edit.user)?.filter(|_| is_active).ok_or(AdminRefusal::InactiveRecipient)?;
 
             // An account can still reserve an address that it has forgotten, and whose keys it has thereby lost.
             let history = account_mut(&mut edit.user)?.address_history();
             let is_remembered =
                 api_key.is_owned_by(&address) || history.iter().any(|former| api_key.is_owned_by(former));
             if is_remembered && self.repository.address_owner(&mut tx, &api_key.address).await? == Some(id) {
-                return Err(ApiKeyRefusal::SameOwner.into());
+                return Err(AdminRefusal::SameOwner.into());
             }
 
             let event = self.event(Action::ApiKeyHandedOver, &api_key);
@@ -230,8 +231,8 @@ impl ApiKeyService {
             api_key.hand_over(address, Some(Issuer { account: id, change, token: None }));
             match self.keys.hand_over(&mut tx, &api_key, &former).await? {
                 HandOver::Staged => self.targets.save(&mut tx, edit, Change { event, notification }).await?,
-                HandOver::Rotating => return Err(ApiKeyRefusal::Rotating.into()),
-                HandOver::TooManyKeys => return Err(ApiKeyRefusal::TooMany.into()),
+                HandOver::Rotating => return Err(AdminRefusal::ApiKeyRotating.into()),
+                HandOver::TooManyKeys => return Err(AdminRefusal::TooManyApiKeys.into()),
             }
 
             if tx.commit().await?.is_done() {
@@ -242,8 +243,8 @@ impl ApiKeyService {
 
     async fn load(&self, tx: &mut Transaction<'_>, handle: &str) -> Result<ApiKeyRecord> {
         let found = self.keys.get(tx, handle).await?.filter(|api_key| api_key.activated.is_some());
-        let api_key = found.ok_or(ApiKeyRefusal::NotFound)?;
-        if ApiKeyStatus::of(&api_key).has_ended() { Err(ApiKeyRefusal::Ended.into()) } else { Ok(api_key) }
+        let api_key = found.ok_or(AdminRefusal::NoApiKey)?;
+        if ApiKeyStatus::of(&api_key).has_ended() { Err(AdminRefusal::ApiKeyEnded.into()) } else { Ok(api_key) }
     }
 
     async fn save(&self, tx: &mut Transaction<'_>, api_key: &ApiKeyRecord, event: AuditEvent) -> Result<()> {

@@ -7,7 +7,7 @@ use postern_core::model::GroupName;
 use postern_core::rules::gate::Member;
 use postern_identity::applications::{ApplicationFields, Catalog, Groups, InvalidField, SentGroup, SentGroups};
 
-use super::error::{ApplicationRefusal, Result};
+use crate::error::{AdminRefusal, Result};
 use crate::groups::GroupService;
 
 /// Who administers an application that is added with a recipe. They get no role in the portal.
@@ -29,8 +29,8 @@ impl ApplicationAdmins {
         catalog: &Catalog,
         fields: &mut ApplicationFields,
     ) -> Result<(GroupName, Arc<Groups>)> {
-        let recipe = fields.recipe.as_ref().ok_or(ApplicationRefusal::NoAdminRole)?;
-        let role = recipe.admin_role.clone().ok_or(ApplicationRefusal::NoAdminRole)?;
+        let recipe = fields.recipe.as_ref().ok_or(AdminRefusal::NoAdminRole)?;
+        let role = recipe.admin_role.clone().ok_or(AdminRefusal::NoAdminRole)?;
 
         let (group, all) = match self {
             Self::Group(group) => (group.clone(), Arc::clone(catalog.groups())),
@@ -41,7 +41,7 @@ impl ApplicationAdmins {
             }
         };
 
-        send_as(fields, &group, role).map_err(ApplicationRefusal::Invalid)?;
+        send_as(fields, &group, role).map_err(AdminRefusal::InvalidApplication)?;
         admit(fields, &group);
         Ok((group, all))
     }

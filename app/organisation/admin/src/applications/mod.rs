@@ -3,7 +3,6 @@
 mod administrators;
 pub(crate) mod api;
 mod cohorts;
-mod error;
 mod impact;
 mod named_accounts;
 mod profile;
@@ -12,7 +11,6 @@ mod service;
 mod views;
 
 pub use administrators::ApplicationAdmins;
-pub use error::ApplicationRefusal;
 pub use impact::LevelCoverage;
 pub use profile::{
     AdmittedPeople, AdmittedPerson, ApplicationProfile, ConnectionSettings, PortalAddress, RadiusServer,

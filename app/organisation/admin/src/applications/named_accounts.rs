@@ -10,7 +10,7 @@ use postern_core::rules::gate::Member;
 use postern_identity::accounts::{UserRepository, address_of};
 use postern_identity::applications::{Application, ApplicationFields, InvalidField};
 
-use super::error::{ApplicationRefusal, Result};
+use crate::error::{AdminRefusal, Result};
 
 const ACCOUNTS_PER_READ: usize = 500;
 
@@ -27,9 +27,9 @@ pub(super) async fn resolve_addresses(
 
     for entry in entries {
         let Ok(Member::Listed(AllowListEntry::Address(text))) = entry.parse::<Member>() else { continue };
-        let address: EmailAddress = text.parse().map_err(|_| ApplicationRefusal::Invalid(InvalidField::Who))?;
+        let address: EmailAddress = text.parse().map_err(|_| AdminRefusal::InvalidApplication(InvalidField::Who))?;
         let found = repository.find_by_address(&address, now).await?;
-        let account: Member = Member::Account(found.ok_or(ApplicationRefusal::UnknownAddress(text))?.id);
+        let account: Member = Member::Account(found.ok_or(AdminRefusal::UnknownAddress(text))?.id);
         *entry = account.to_string();
     }
     Ok(fields)

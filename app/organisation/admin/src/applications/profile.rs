@@ -12,11 +12,10 @@ use postern_identity::settings::Settings;
 use url::Url;
 
 use super::cohorts::Cohorts;
-use super::error::{ApplicationRefusal, Result};
 use super::impact::LevelCoverage;
 use super::service::ApplicationService;
 use super::views::{ApplicationDetails, ApplicationView, RefusalView};
-use crate::error::AdminError;
+use crate::error::{AdminError, AdminRefusal, Result};
 use crate::views::{NamedPerson, PAGE_SIZE};
 
 /// An application, with what all of its pages show.
@@ -137,7 +136,7 @@ impl ApplicationService {
     pub async fn profile(&self, application: &str) -> Result<ApplicationProfile> {
         let ApplicationDetails { application, refusals } = self.get(application).await?;
         let catalog = self.registry.current().await?;
-        let stored = catalog.find(&application.id).ok_or(ApplicationRefusal::NotFound)?;
+        let stored = catalog.find(&application.id).ok_or(AdminRefusal::NoApplication)?;
         let coverage = self.level_coverage(&stored.requirement, catalog.groups()).await?;
         let start_url = stored.start_page().map(|url| self.backend.relocate(url));
         Ok(ApplicationProfile { application, refusals, start_url, coverage })
@@ -156,7 +155,7 @@ impl ApplicationService {
     ) -> Result<AdmittedPeople> {
         self.admin.require(ReadAccounts)?;
         let catalog = self.registry.current().await?;
-        let application = catalog.find(application).ok_or(ApplicationRefusal::NotFound)?;
+        let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
 
         let now = self.backend.now();
         let filter = AccountFilter { search, ..AccountFilter::default() };
@@ -206,7 +205,7 @@ impl ApplicationService {
         match self.targets.find_account(user_name).await {
             Ok(found) => Ok(NamedPerson::of(&found)),
             Err(AdminError::Refused(_)) => Ok(None),
-            Err(error) => Err(error.into()),
+            Err(error) => Err(error),
         }
     }
 

@@ -4,11 +4,10 @@ use postern_core::metrics;
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{ApplicationFields, InvalidField, UpcomingLevel};
 
-use super::error::{ApplicationRefusal, Result};
 use super::service::ApplicationService;
 use super::views::{AffectedPerson, ApplicationView, Impact};
 use crate::email::Reminder;
-use crate::error::AdminError;
+use crate::error::{AdminError, AdminRefusal, Result};
 
 /// A change to an application, and what the admin has chosen in its review.
 pub struct ReviewedChange<'a> {
@@ -53,7 +52,7 @@ impl ApplicationService {
     ///
     /// # Errors
     /// As [`Self::change_version`], `ChangedSincePreview` if the change would admit other groups or accounts than in
-    /// the preview, and `Invalid` if a stricter level has no start.
+    /// the preview, and `InvalidApplication` if a stricter level has no start.
     pub async fn save_reviewed_change(&self, application: &str, change: ReviewedChange<'_>) -> Result<ChangeReport> {
         self.admin.require(ManageApplications)?;
         let ReviewedChange { mut settings, version, digest, start, sends_reminders, opens_enrolment } = change;
@@ -67,7 +66,7 @@ impl ApplicationService {
 
         let raises_level = settings.level.is_some_and(|level| level > before.level);
         if raises_level {
-            let start = start.ok_or(ApplicationRefusal::Invalid(InvalidField::LevelFrom))?;
+            let start = start.ok_or(AdminRefusal::InvalidApplication(InvalidField::LevelFrom))?;
             settings.level_from = match start {
                 LevelStart::Now => None,
                 LevelStart::On(day) => Some(day.to_owned()),
@@ -105,7 +104,7 @@ impl ApplicationService {
 
 /// Runs an action for each person, skips refusals, and stops at an internal error. That is only logged as `step`, because
 /// it must not hide that the application is saved.
-async fn count_successes<'p, R, F: Future<Output = Result<(), AdminError<R>>>>(
+async fn count_successes<'p, F: Future<Output = Result<()>>>(
     step: &'static str,
     people: &'p [AffectedPerson],
     action: impl Fn(&'p AffectedPerson) -> F,

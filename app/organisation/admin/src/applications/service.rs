@@ -19,7 +19,6 @@ use postern_sso::oidc::{Claims, Provider};
 use serde_json::json;
 
 use super::administrators::ApplicationAdmins;
-use super::error::{ApplicationRefusal, MAX_APPLICATIONS, Result};
 use super::named_accounts::{Addresses, load_named_account_addresses, named_addresses, resolve_addresses};
 use super::views::{ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView, ConnectionKind};
 use crate::accounts::AccountService;
@@ -27,8 +26,9 @@ use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::digest::plan_digest;
 use crate::email::EmailService;
-use crate::error::RequestRefusal;
+use crate::error::{AdminRefusal, Result};
 use crate::groups::GroupService;
+use crate::limits::MAX_APPLICATIONS;
 use crate::recipes::{Recipe, RegisteredClient, apply_recipe};
 use crate::targets::{AccountRef, Targets};
 
@@ -93,7 +93,7 @@ impl ApplicationService {
     pub async fn get(&self, application: &str) -> Result<ApplicationDetails> {
         self.admin.require(ReadAccounts)?;
         let catalog = self.registry.refresh().await?;
-        let application = catalog.find(application).ok_or(ApplicationRefusal::NotFound)?;
+        let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
         let refusals = self.monitor.refusals(&application.id).await?.into_iter().map(Into::into).collect();
         Ok(ApplicationDetails { application: self.load_view(&catalog, application).await?, refusals })
     }
@@ -106,7 +106,7 @@ impl ApplicationService {
     pub async fn preview_claims(&self, application: &str, account: AccountRef<'_>) -> Result<(AccessVerdict, Claims)> {
         self.admin.require(ReadAccounts)?;
         let catalog = self.registry.refresh().await?;
-        let application = catalog.find(application).ok_or(ApplicationRefusal::NotFound)?;
+        let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
         let found = self.targets.find_account(account).await?;
         let verdict = self.targets.principal(&found, &catalog)?.explain_application(application, self.backend.now());
         let claims = match application.connection {
@@ -137,7 +137,7 @@ impl ApplicationService {
         self.admin.require(ManageApplications)?;
         let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
         let fields = apply_recipe(fields, &self.backend.settings.name, self.admin.is_command_line())
-            .map_err(ApplicationRefusal::Invalid)?;
+            .map_err(AdminRefusal::InvalidApplication)?;
         let id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
         let secret = if fields.radius_clients.is_some() {
             Some(self.new_shared_secret())
@@ -149,7 +149,7 @@ impl ApplicationService {
         loop {
             let catalog = self.registry.read(&mut tx).await?;
             if catalog.applications().filter(|other| other.source == Source::Store).count() >= MAX_APPLICATIONS {
-                return Err(ApplicationRefusal::TooMany.into());
+                return Err(AdminRefusal::TooManyApplications.into());
             }
 
             let mut fields = fields.clone();
@@ -162,7 +162,7 @@ impl ApplicationService {
             };
 
             let application = fields.create(id.clone(), Source::Store, secret.as_ref().map(|it| it.expose().as_str()));
-            let application = application.map_err(ApplicationRefusal::Invalid)?;
+            let application = application.map_err(AdminRefusal::InvalidApplication)?;
             let stored = self.check_application(&catalog, &groups, &application, None)?;
             let need_passkey = self.need_passkey(&application, &groups).await?;
 
@@ -186,7 +186,7 @@ impl ApplicationService {
         let current = find_stored(&catalog, application)?;
         let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
         let zone = &self.backend.settings.time_zone;
-        let changed = fields.change(current, self.backend.now(), zone).map_err(ApplicationRefusal::Invalid)?;
+        let changed = fields.change(current, self.backend.now(), zone).map_err(AdminRefusal::InvalidApplication)?;
         self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;
         self.describe_change(&catalog, current, &changed).await
     }
@@ -204,7 +204,7 @@ impl ApplicationService {
     /// settings, and would undo a later one.
     ///
     /// # Errors
-    /// Also `ChangedMeanwhile`, if the settings have another version.
+    /// Also `ApplicationChanged`, if the settings have another version.
     pub async fn change_version(
         &self,
         application: &str,
@@ -233,17 +233,17 @@ impl ApplicationService {
             let catalog = self.registry.read(&mut tx).await?;
             let current = find_stored(&catalog, application)?;
             if version.is_some_and(|shown| shown != ApplicationFields::from(current).version()) {
-                return Err(ApplicationRefusal::ChangedMeanwhile.into());
+                return Err(AdminRefusal::ApplicationChanged.into());
             }
 
             let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
             let zone = &self.backend.settings.time_zone;
-            let changed = fields.change(current, tx.now, zone).map_err(ApplicationRefusal::Invalid)?;
+            let changed = fields.change(current, tx.now, zone).map_err(AdminRefusal::InvalidApplication)?;
             let stored = self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;
 
             let change = ApplicationChange { saved: true, ..self.describe_change(&catalog, current, &changed).await? };
             if digest.is_some_and(|shown| shown != change.digest) {
-                return Err(ApplicationRefusal::ChangedSincePreview.into());
+                return Err(AdminRefusal::ChangedSincePreview.into());
             }
             if changed == *current {
                 return Ok(change);
@@ -265,7 +265,7 @@ impl ApplicationService {
     /// store.
     pub async fn set_icon(&self, application: &str, file: Option<Vec<u8>>) -> Result<()> {
         self.admin.require(ManageApplications)?;
-        let image = file.map(IconImage::new).transpose().map_err(ApplicationRefusal::InvalidIcon)?;
+        let image = file.map(IconImage::new).transpose().map_err(AdminRefusal::InvalidIcon)?;
         let icon_id = image.is_some().then(|| HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>()));
 
         let mut tx = self.backend.begin();
@@ -309,7 +309,7 @@ impl ApplicationService {
                 radius.previous_secret = Some(std::mem::replace(&mut radius.secret, secret.clone()));
                 Ok(secret)
             }
-            _ => Err(ApplicationRefusal::PreviousSecretExists),
+            _ => Err(AdminRefusal::PreviousSecretExists),
         };
 
         let (changed, secret) = self.change_secrets(application, Action::ApplicationSecretReplaced, replace).await?;
@@ -327,7 +327,7 @@ impl ApplicationService {
                 Connection::Radius(radius) => radius.previous_secret.take().map(drop),
                 Connection::ReverseProxy(_) => None,
             };
-            removed.ok_or(ApplicationRefusal::NoPreviousSecret)
+            removed.ok_or(AdminRefusal::NoPreviousSecret)
         };
         self.change_secrets(application, Action::ApplicationSecretRemoved, remove).await.map(drop)
     }
@@ -336,7 +336,7 @@ impl ApplicationService {
         &self,
         application: &str,
         action: Action,
-        change: impl Fn(&mut Connection) -> Result<T, ApplicationRefusal>,
+        change: impl Fn(&mut Connection) -> Result<T, AdminRefusal>,
     ) -> Result<(Application, T)> {
         self.admin.require(ManageApplications)?;
 
@@ -345,7 +345,7 @@ impl ApplicationService {
             let catalog = self.registry.read(&mut tx).await?;
             let mut changed = find_stored(&catalog, application)?.clone();
             if !changed.connection.has_secret() {
-                return Err(ApplicationRefusal::NoSecret.into());
+                return Err(AdminRefusal::NoSecret.into());
             }
             let outcome = change(&mut changed.connection)?;
             let event = self.application_event(action, &changed);
@@ -396,37 +396,37 @@ impl ApplicationService {
         groups: &Groups,
         application: &Application,
         current: Option<&Application>,
-    ) -> Result<Application<GroupId>, ApplicationRefusal> {
+    ) -> Result<Application<GroupId>, AdminRefusal> {
         let name = application.audit_name();
         let keeps_name = current.is_some_and(|current| current.audit_name() == name);
         if !keeps_name && catalog.applications().any(|other| other.audit_name() == name) {
-            return Err(ApplicationRefusal::NameTaken);
+            return Err(AdminRefusal::ApplicationNameTaken);
         }
 
         let known_problems = current.map(|current| catalog.host_problems(current)).unwrap_or_default();
         if let Some((host, problem)) =
             catalog.host_problems(application).into_iter().find(|it| !known_problems.contains(it))
         {
-            return Err(ApplicationRefusal::InvalidHost { host, problem });
+            return Err(AdminRefusal::InvalidHost { host, problem });
         }
 
         let was_contested = current.and_then(|current| catalog.contested_radius_client(current));
         if let Some((client, name)) =
             catalog.contested_radius_client(application).filter(|it| Some(it) != was_contested.as_ref())
         {
-            return Err(ApplicationRefusal::RadiusClientTaken { client, name });
+            return Err(AdminRefusal::RadiusClientTaken { client, name });
         }
 
         if current.is_none() && application.proxy().is_some() && !self.backend.settings.origin.starts_with("https:") {
-            return Err(ApplicationRefusal::GateNeedsHttps);
+            return Err(AdminRefusal::GateNeedsHttps);
         }
         // Otherwise an admin could make the portal post to a service that trusts this machine.
         let new_uri = logout_uri(application).filter(|uri| Some(*uri) != current.and_then(logout_uri));
         if new_uri.is_some_and(is_local_url) && !self.admin.is_command_line() {
-            return Err(ApplicationRefusal::Invalid(InvalidField::LocalBackchannelLogoutUri));
+            return Err(AdminRefusal::InvalidApplication(InvalidField::LocalBackchannelLogoutUri));
         }
 
-        Ok(with_group_ids(groups, application)?)
+        with_group_ids(groups, application)
     }
 
     async fn stage_application(
@@ -532,17 +532,17 @@ fn logout_uri(application: &Application) -> Option<&str> {
     application.openid()?.backchannel_logout_uri.as_deref()
 }
 
-fn find_stored<'c>(catalog: &'c Catalog, text: &str) -> Result<&'c Application, ApplicationRefusal> {
-    let application = catalog.find(text).ok_or(ApplicationRefusal::NotFound)?;
-    if application.source == Source::Store { Ok(application) } else { Err(ApplicationRefusal::ReadOnly) }
+fn find_stored<'c>(catalog: &'c Catalog, text: &str) -> Result<&'c Application, AdminRefusal> {
+    let application = catalog.find(text).ok_or(AdminRefusal::NoApplication)?;
+    if application.source == Source::Store { Ok(application) } else { Err(AdminRefusal::ApplicationReadOnly) }
 }
 
-fn with_group_ids(groups: &Groups, application: &Application) -> Result<Application<GroupId>, RequestRefusal> {
+fn with_group_ids(groups: &Groups, application: &Application) -> Result<Application<GroupId>, AdminRefusal> {
     let id = |name: &GroupName| groups.find(name).map(|group| group.id);
     match application.groups().into_iter().find(|name| id(name).is_none()) {
         Some(name) => {
             let field = if application.admits_group(&name) { "who" } else { "send_groups" };
-            Err(RequestRefusal::UnknownGroup { field: field.into(), name })
+            Err(AdminRefusal::UnknownGroup { field: field.into(), name })
         }
         None => Ok(application.map_groups(&id)),
     }

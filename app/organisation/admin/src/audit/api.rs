@@ -7,12 +7,12 @@ use postern_core::engine::Paged;
 use postern_identity::audit::{AuditRecord, Verification};
 use postern_web::api::prelude::*;
 
-use super::error::Result;
 use super::export::ExportFormat;
 use super::service::AuditQuery;
 use crate::access::Authorizer;
 use crate::administration::Administration;
 use crate::api::Cursor;
+use crate::error::Result;
 use crate::problems::{NamedAccount, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {

@@ -1,11 +1,9 @@
 //! Reads, exports and verifies the audit log.
 
 pub(crate) mod api;
-mod error;
 mod export;
 mod service;
 
 pub use api::{ExportQuery, export_response};
-pub use error::AuditRefusal;
 pub use export::ExportFormat;
 pub use service::{AuditChoices, AuditEntry, AuditQuery, AuditService, NamedApplication};

@@ -22,11 +22,10 @@ use serde::{Deserialize, Serialize};
 use url::Url;
 use utoipa::IntoParams;
 
-use super::error::Result;
 use super::export::ExportFormat;
 use crate::admin::Admin;
 use crate::administration::Administration;
-use crate::error::{RequestRefusal, read_optional};
+use crate::error::{AdminRefusal, Result, read_optional};
 use crate::targets::Targets;
 use crate::upkeep::Upkeep;
 use crate::views::{NamedPerson, PAGE_SIZE};
@@ -240,7 +239,7 @@ impl AuditService {
 
     async fn prepare_search(&self, text: &str, catalog: &Catalog) -> Result<TextSearch> {
         if text.chars().count() > MAX_SEARCH_LENGTH {
-            return Err(RequestRefusal::invalid("search").into());
+            return Err(AdminRefusal::invalid("search").into());
         }
         let text = fold(text.trim()).into_owned();
         let mut accounts = HashSet::new();

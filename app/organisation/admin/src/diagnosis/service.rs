@@ -32,7 +32,7 @@ use postern_sso::radius;
 use super::views::{Diagnosis, Reason, SignInMethod};
 use crate::admin::Admin;
 use crate::administration::Administration;
-use crate::error::{AdminError, RequestRefusal, Result};
+use crate::error::{AdminError, AdminRefusal, Result};
 use crate::groups::GroupService;
 use crate::inspection::{DisabledBy, EmailStatus, InspectionService, LastEmail};
 use crate::targets::{AccountRef, Targets, has_console_passkey, second_factors};
@@ -117,7 +117,7 @@ impl DiagnosisService {
 
         let (address, Findings { methods, reasons }, applications) = match self.targets.find_account(account).await {
             Ok(found) => {
-                let address = address_of(&found.user)?.ok_or(RequestRefusal::NoAccount)?;
+                let address = address_of(&found.user)?.ok_or(AdminRefusal::NoAccount)?;
                 let mut findings = self.examine_account(&found, &circumstances).await?;
                 if let Some(former) = given.filter(|given| given.normalized() != address.normalized())
                     && self.repository.is_reserved(&former).await?
@@ -128,8 +128,8 @@ impl DiagnosisService {
                 applications_without_logout = self.provider.applications_without_logout(found.id, &found.user).await?;
                 (address, findings, catalog.verdicts(&self.targets.principal(&found, &catalog)?, self.backend.now()))
             }
-            Err(AdminError::Refused(RequestRefusal::NoAccount)) => {
-                let address = given.ok_or(RequestRefusal::NoAccount)?;
+            Err(AdminError::Refused(AdminRefusal::NoAccount)) => {
+                let address = given.ok_or(AdminRefusal::NoAccount)?;
                 let findings = self.examine_sign_up(&address, &circumstances).await?;
                 (address, findings, Vec::new())
             }
@@ -189,7 +189,7 @@ impl DiagnosisService {
             None => self.examine_factors(found).await?,
         };
 
-        let address = address_of(user)?.ok_or(RequestRefusal::NoAccount)?;
+        let address = address_of(user)?.ok_or(AdminRefusal::NoAccount)?;
         let record = self.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
         // The demo shows every code in its outbox, whatever became of another email.
         let record = record.filter(|it| !it.is_outdated && !self.backend.settings.is_demo);
@@ -387,7 +387,7 @@ impl DiagnosisService {
         let (scheme, rest) = url.trim().split_once("://").unwrap_or(("https", url.trim()));
         let (host, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
         let path = format!("/{}", path.split('#').next().unwrap_or_default().strip_prefix('/').unwrap_or(path));
-        let target = Target::new(scheme, host, &path).map_err(|_| RequestRefusal::invalid("url"))?;
+        let target = Target::new(scheme, host, &path).map_err(|_| AdminRefusal::invalid("url"))?;
         let catalog = self.registry.refresh().await?;
         let principal = self.targets.principal(&self.targets.find_account(account).await?, &catalog)?;
         Ok(catalog.explain_url(&principal, &target, self.backend.now()))

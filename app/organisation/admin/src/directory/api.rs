@@ -11,7 +11,7 @@ use super::service::DirectoryDetails;
 use crate::access::Authorizer;
 use crate::administration::Administration;
 use crate::api::{AccountPath, NoParameters, PREFIX};
-use crate::error::{RequestRefusal, parse};
+use crate::error::{AdminRefusal, parse};
 use crate::problems::{DirectoryLookup, LinkRemoval, RunStart, TargetAccount, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
@@ -48,9 +48,9 @@ struct DirectoryRunFields {
 
 impl DirectoryRunFields {
     /// Refuses a field that the action lacks, or that it would ignore.
-    fn into_request(mut self) -> Result<DirectoryRequest, RequestRefusal> {
+    fn into_request(mut self) -> Result<DirectoryRequest, AdminRefusal> {
         let take = |value: &mut Option<String>, field| {
-            non_blank(value.take().as_ref()).map(str::to_owned).ok_or_else(|| RequestRefusal::invalid(field))
+            non_blank(value.take().as_ref()).map(str::to_owned).ok_or_else(|| AdminRefusal::invalid(field))
         };
         let request = match self.action {
             DirectoryAction::Test => DirectoryRequest::Test,
@@ -64,7 +64,7 @@ impl DirectoryRunFields {
         };
         let rest = [("digest", self.digest), ("entry", self.entry), ("address", self.address)];
         match rest.iter().find(|(_, value)| value.is_some()) {
-            Some((field, _)) => Err(RequestRefusal::invalid(field)),
+            Some((field, _)) => Err(AdminRefusal::invalid(field)),
             None => Ok(request),
         }
     }

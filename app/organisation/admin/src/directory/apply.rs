@@ -18,28 +18,14 @@ use postern_identity::audit::{Action, AuditEvent};
 use postern_identity::people::{PersonRow, has_unverified_address};
 use postern_identity::{ApiKeys, Backend, Suspension};
 
-use crate::accounts::{AccountRefusal, AccountService, require_other_administrator};
+use crate::accounts::{AccountService, require_other_administrator};
 use crate::admin::Admin;
 use crate::administration::Administration;
-use crate::error::{AdminError, RequestRefusal, wraps};
-use crate::groups::{GroupRefusal, GroupService};
+use crate::error::{AdminError, AdminRefusal, Result};
+use crate::groups::GroupService;
 use crate::invitations::InvitationService;
 use crate::privileges;
 use crate::targets::{Targets, account_mut, record_change};
-
-/// Why a change is not applied. The run reports it, and goes on.
-#[derive(PartialEq, Eq)]
-enum ApplyRefusal {
-    Request(RequestRefusal),
-    Account(AccountRefusal),
-    Group(GroupRefusal),
-    /// The account is no longer the one for which the change was planned.
-    Outdated,
-}
-
-wraps!(ApplyRefusal, Account(AccountRefusal), Group(GroupRefusal));
-
-type Result<T, E = AdminError<ApplyRefusal>> = std::result::Result<T, E>;
 
 /// Applies the changes of a plan, as one actor.
 #[derive(Clone)]
@@ -95,7 +81,7 @@ impl Applier {
     }
 
     /// Checks that the admin may let an entry decide about this account, which includes enabling it.
-    pub(super) fn check_may_link(&self, user: &User) -> Result<(), RequestRefusal> {
+    pub(super) fn check_may_link(&self, user: &User) -> Result<(), AdminRefusal> {
         self.admin.check_target(user)?;
         if user.role().is_some() { self.admin.require_assertion() } else { Ok(()) }
     }
@@ -108,7 +94,7 @@ impl Applier {
     ) -> Result<Option<EntryProblemKind>, InternalError> {
         match self.commit_directory_change(change, invites).await {
             Ok(()) => Ok(None),
-            Err(AdminError::Refused(ApplyRefusal::Account(AccountRefusal::LastAdministrator))) => {
+            Err(AdminError::Refused(AdminRefusal::LastAdministrator)) => {
                 self.apply_without_disabling(change).await?;
                 Ok(Some(EntryProblemKind::LastAdministrator))
             }
@@ -165,7 +151,7 @@ impl Applier {
 
     async fn commit_login_name(&self, change: &LoginNameChange) -> Result<()> {
         let LoginNameChange { person, name, is_dropped, .. } = change;
-        let account = person.account.as_ref().or(person.address.as_ref()).ok_or(RequestRefusal::NoAccount)?;
+        let account = person.account.as_ref().or(person.address.as_ref()).ok_or(AdminRefusal::NoAccount)?;
         let id = self.targets.find_id(account).await?;
 
         let mut tx = self.backend.begin();
@@ -180,7 +166,7 @@ impl Applier {
 
             let mut edit = self.targets.edit(&mut tx, id).await?;
             if account_mut(&mut edit.user)?.source_entry().is_none_or(|entry| entry.id != person.entry) {
-                return Err(ApplyRefusal::Outdated.into());
+                return Err(AdminRefusal::ChangedSincePreview.into());
             }
             if *is_dropped {
                 self.drop_login_name(&mut tx, edit, name).await?;
@@ -194,25 +180,25 @@ impl Applier {
     }
 
     async fn give_login_name(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, name: &str) -> Result<()> {
-        let link = account_mut(&mut edit.user)?.directory.as_mut().ok_or(ApplyRefusal::Outdated)?;
+        let link = account_mut(&mut edit.user)?.directory.as_mut().ok_or(AdminRefusal::ChangedSincePreview)?;
         link.give_login_name(name);
 
         let event = self.admin.event(Action::DirectoryNameGiven).detail(name);
-        Ok(self.targets.save(tx, edit, event.into()).await?)
+        self.targets.save(tx, edit, event.into()).await
     }
 
     async fn drop_login_name(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, name: &str) -> Result<()> {
-        let link = account_mut(&mut edit.user)?.directory.as_mut().ok_or(ApplyRefusal::Outdated)?;
+        let link = account_mut(&mut edit.user)?.directory.as_mut().ok_or(AdminRefusal::ChangedSincePreview)?;
         link.drop_login_name(name);
 
         let event = self.admin.event(Action::DirectoryNameDropped).detail(name);
-        Ok(self.targets.save(tx, edit, event.into()).await?)
+        self.targets.save(tx, edit, event.into()).await
     }
 
     /// Begins the account of a joiner. Nobody can sign in to it until its invitation is sent.
     async fn create_joiner(&self, tx: &mut Transaction<'_>, change: &Change<'_>) -> Result<UserEdit<'_>> {
         self.admin.authorise_again(tx).await?;
-        let address = change.after.address.as_ref().ok_or_else(|| RequestRefusal::invalid("address"))?;
+        let address = change.after.address.as_ref().ok_or_else(|| AdminRefusal::invalid("address"))?;
         let id = self.backend.entropy.id();
         let user_name = user_names::generate_from(&self.backend, tx, id, change.user_name.as_deref()).await?;
         let mut account = Account::new(user_name, change.language.unwrap_or_default(), tx.now);
@@ -239,7 +225,7 @@ impl Applier {
             _ => true,
         };
         let follows_same_entry = followed.as_ref() == change.before();
-        if follows_same_entry && is_adoptable { Ok(()) } else { Err(ApplyRefusal::Outdated.into()) }
+        if follows_same_entry && is_adoptable { Ok(()) } else { Err(AdminRefusal::ChangedSincePreview.into()) }
     }
 
     /// Gives an account the name, the groups and the status of `entry`, each with its audit event.
@@ -252,7 +238,7 @@ impl Applier {
         groups: &Groups,
     ) -> Result<()> {
         let enables = self.enables(edit, change).await?;
-        let address = address_of(&edit.user)?.ok_or(RequestRefusal::NoAccount)?;
+        let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
         let account = account_mut(&mut edit.user)?;
 
         let mut events = Vec::new();
@@ -339,9 +325,9 @@ impl Applier {
         }
 
         let catalog = self.registry.refresh().await?;
-        let row = PersonRow::of(&edit.user).ok_or(RequestRefusal::NoAccount)?;
+        let row = PersonRow::of(&edit.user).ok_or(AdminRefusal::NoAccount)?;
         if privileges::exceed_directory(&catalog, edit.id, &row) {
-            return Err(ApplyRefusal::Outdated.into());
+            return Err(AdminRefusal::ChangedSincePreview.into());
         }
         Ok(true)
     }
@@ -353,7 +339,7 @@ fn follow_groups<'g>(
     account: &mut Account,
     wanted: &[GroupId],
     groups: &'g Groups,
-) -> Result<Vec<(Action, &'g GroupName)>, GroupRefusal> {
+) -> Result<Vec<(Action, &'g GroupName)>, AdminRefusal> {
     let is_lost = |id: &GroupId| account.has_group_from_directory(*id) && !wanted.contains(id);
     let left: Vec<GroupId> = account.groups.iter().copied().filter(is_lost).collect();
     let joined: Vec<GroupId> = wanted.iter().copied().filter(|id| !account.groups.contains(id)).collect();
@@ -361,7 +347,7 @@ fn follow_groups<'g>(
     account.groups.extend(&joined);
     account.groups.sort();
     if !joined.is_empty() && account.groups.len() > MAX_MEMBERSHIPS {
-        return Err(GroupRefusal::TooManyMemberships);
+        return Err(AdminRefusal::TooManyMemberships);
     }
     let left = left.into_iter().map(|id| (Action::GroupLeft, id));
     let joined = joined.into_iter().map(|id| (Action::GroupJoined, id));
@@ -369,7 +355,7 @@ fn follow_groups<'g>(
 }
 
 /// Lets a run go on after an error that concerns one account. An outage of the store ends it.
-fn skip_account(error: AdminError<ApplyRefusal>) -> Result<(), InternalError> {
+fn skip_account(error: AdminError) -> Result<(), InternalError> {
     match error {
         AdminError::Refused(_) => Ok(()),
         AdminError::InternalError(error @ InternalError::Store(_)) => Err(error),

@@ -2,10 +2,8 @@
 
 pub(crate) mod api;
 mod apply;
-mod error;
 mod run;
 mod service;
 
-pub use error::DirectoryRefusal;
 pub use run::{DirectoryRequest, DirectoryRun, RunResult};
 pub use service::{DirectoryDetails, DirectoryService};

@@ -14,10 +14,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::apply::Applier;
-use super::error::{DirectoryRefusal, Result};
 use crate::account_action::AccountAction;
 use crate::admin::{Admin, Identity};
 use crate::administration::Administration;
+use crate::error::{AdminRefusal, Result};
 use crate::targets::{AccountRef, Targets, account_mut};
 
 /// The state of the directory runs, and their latest plan.
@@ -90,9 +90,9 @@ impl DirectoryService {
     /// Returns both the status and the report.
     ///
     /// # Errors
-    /// `NotConfigured`. Fails if the admin may not read accounts.
+    /// `NoDirectory`. Fails if the admin may not read accounts.
     pub async fn details(&self) -> Result<DirectoryDetails> {
-        let status = self.status().await?.ok_or(DirectoryRefusal::NotConfigured)?;
+        let status = self.status().await?.ok_or(AdminRefusal::NoDirectory)?;
         Ok(DirectoryDetails { status, report: self.report().await? })
     }
 
@@ -131,7 +131,7 @@ impl DirectoryService {
     /// it stays disabled until an admin enables it. An entry that still exists can adopt it again.
     ///
     /// # Errors
-    /// `NotLinked` or `OWN_ACCOUNT`. For an account with a role, which then outlasts its entry, `NotWithToken` or a step-up.
+    /// `NotLinked` or `OwnAccount`. For an account with a role, which then outlasts its entry, `NotWithToken` or a step-up.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn unlink(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_for(AccountAction::Unlink, account).await?.id;
@@ -139,7 +139,7 @@ impl DirectoryService {
             .update_account(id, |edit| {
                 let account = account_mut(&mut edit.user)?;
                 account.disabled_at = account.disabled_since();
-                let link = account.directory.take().ok_or(DirectoryRefusal::NotLinked)?;
+                let link = account.directory.take().ok_or(AdminRefusal::NotLinked)?;
                 if account.role.is_some() {
                     self.admin.require_assertion()?;
                 }

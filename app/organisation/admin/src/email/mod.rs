@@ -1,10 +1,8 @@
 //! Sends test emails and reminders, and limits the emails to a mailbox.
 
-mod error;
 mod reminders;
 mod service;
 mod tables;
 
-pub use error::EmailRefusal;
 pub use reminders::Reminder;
 pub use service::{EmailService, MailStatus};

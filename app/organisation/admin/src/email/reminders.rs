@@ -7,10 +7,9 @@ use postern_identity::audit::Action;
 use postern_identity::people::strongest_factor;
 use postern_identity::{email, i18n};
 
-use super::error::{EmailRefusal, Result};
 use super::service::EmailService;
 use crate::account_action::AccountAction;
-use crate::error::RequestRefusal;
+use crate::error::{AdminRefusal, Result};
 use crate::targets::{AccountRef, account_mut};
 
 /// What a person is asked to add, and why.
@@ -38,18 +37,18 @@ impl EmailService {
     ///
     /// # Errors
     /// Fails if the account is disabled, has never signed in, has missed its enrolment window, or needs no reminder.
-    pub(crate) fn check_reminder(&self, user: &User, reminder: &Reminder) -> Result<(), EmailRefusal> {
+    pub(crate) fn check_reminder(&self, user: &User, reminder: &Reminder) -> Result<(), AdminRefusal> {
         if user.is_disabled_or_ended(self.backend.now()) {
             return Err(Refusal::AccountDisabled.into());
         }
         if user.is_invited() {
-            return Err(EmailRefusal::NeverSignedIn);
+            return Err(AdminRefusal::NeverSignedIn);
         }
         if strongest_factor(user).number() >= reminder.level {
-            return Err(EmailRefusal::NoReminderNeeded);
+            return Err(AdminRefusal::NoReminderNeeded);
         }
         if self.policy.has_missed_enrolment(user, self.backend.now()) {
-            return Err(EmailRefusal::EnrolmentMissed);
+            return Err(AdminRefusal::EnrolmentMissed);
         }
         Ok(())
     }
@@ -69,7 +68,7 @@ impl EmailService {
         loop {
             let mut edit = self.targets.edit(&mut tx, id).await?;
             self.check_reminder(&edit.user, reminder)?;
-            let address = address_of(&edit.user)?.ok_or(RequestRefusal::NoAccount)?;
+            let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
 
             if !tx.is_retry() {
                 self.count_email_to(&address).await?;

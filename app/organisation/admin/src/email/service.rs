@@ -15,10 +15,10 @@ use postern_identity::audit::{Action, AuditEvent, AuditLog, Subject};
 use postern_identity::email::EmailQueue;
 use postern_identity::{Backend, i18n};
 
-use super::error::{EmailRefusal, Result};
 use super::tables;
 use crate::admin::Admin;
 use crate::administration::Administration;
+use crate::error::{AdminRefusal, Result};
 use crate::targets::Targets;
 
 /// The rate limit on the test emails of one admin.
@@ -87,7 +87,7 @@ impl EmailService {
         let now = self.backend.now();
         let counter = tables::test_emails(self.admin.actor().id);
         let count = self.backend.count(&counter, &TEST_EMAILS, now).await?;
-        count.or_refuse(|until| EmailRefusal::TooManyTestEmails { until })?;
+        count.or_refuse(|until| AdminRefusal::TooManyTestEmails { until })?;
         let found = self.repository.find_by_address(to, now).await?;
         let stored_spelling = found.as_ref().and_then(|found| address_of(&found.user).ok().flatten());
         let to = stored_spelling.as_ref().unwrap_or(to);
@@ -104,14 +104,14 @@ impl EmailService {
         let result = mailer.deliver(&email, &id).await;
         // The admin learns the result even if it cannot be stored.
         metrics::best_effort("last email", self.editor.record_delivery(&email, result.as_ref().copied()).await);
-        result.map_err(|error| EmailRefusal::TestEmailFailed { reply: error.reason().to_owned() })?;
+        result.map_err(|error| AdminRefusal::TestEmailFailed { reply: error.reason().to_owned() })?;
         metrics::best_effort("passed test email", self.record_passed_test(now).await);
         Ok(())
     }
 
     /// Counts an invitation or a reminder. Call it before the first commit, and not again after a conflict.
     pub(crate) async fn count_email_to(&self, to: &EmailAddress) -> Result<()> {
-        self.emails.count_invitation(to).await?.or_refuse(|until| EmailRefusal::TooManyEmails { until })?;
+        self.emails.count_invitation(to).await?.or_refuse(|until| AdminRefusal::TooManyEmails { until })?;
         Ok(())
     }
 

@@ -8,16 +8,16 @@ use postern_core::model::{Account, Group, GroupName, MAX_MEMBERSHIPS, UserId};
 use postern_identity::applications::Groups;
 use postern_identity::audit::Action;
 
-use super::error::{GroupRefusal, Result};
 use super::service::{GroupService, StagedGroups, find_group};
 use crate::account_action::AccountAction;
+use crate::error::{AdminRefusal, Result};
 use crate::targets::{AccountRef, account_mut, record_change};
 
 impl GroupService {
     /// Adds an account to a group. Returns whether that has created the group, which the caller must announce.
     ///
     /// # Errors
-    /// `TooMany` if the group cannot be created, or `TooManyMemberships`.
+    /// `TooManyGroups` if the group cannot be created, or `TooManyMemberships`.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn add_member(&self, account: AccountRef<'_>, group: &GroupName) -> Result<bool> {
         let group = slice::from_ref(group);
@@ -35,7 +35,7 @@ impl GroupService {
     /// Adds an account to some groups and removes it from others, in one commit. Its other groups stay.
     ///
     /// # Errors
-    /// `NotFound` unless all these groups exist, `FromDirectory` for leaving one that the directory gives, and
+    /// `NoGroup` unless all these groups exist, `GroupFromDirectory` for leaving one that the directory gives, and
     /// `TooManyMemberships`
     /// if the account would be in more than 32.
     /// Also fails if the account is not found, or the admin may not change it.
@@ -114,10 +114,10 @@ struct MembershipChange<'a> {
 
 impl MembershipChange<'_> {
     /// Changes an account's groups, and returns those that it has left and joined.
-    fn apply<'g>(self, account: &mut Account, groups: &'g Groups) -> Result<Vec<(Action, &'g Group)>, GroupRefusal> {
+    fn apply<'g>(self, account: &mut Account, groups: &'g Groups) -> Result<Vec<(Action, &'g Group)>, AdminRefusal> {
         let mut leaving = self.leave.iter().filter_map(|name| groups.find(name));
         if let Some(group) = leaving.find(|group| account.has_group_from_directory(group.id)) {
-            return Err(GroupRefusal::FromDirectory(group.name.clone()));
+            return Err(AdminRefusal::GroupFromDirectory(group.name.clone()));
         }
 
         let ids = &mut account.groups;
@@ -138,7 +138,7 @@ impl MembershipChange<'_> {
                 continue;
             }
             if ids.len() >= MAX_MEMBERSHIPS {
-                return Err(GroupRefusal::TooManyMemberships);
+                return Err(AdminRefusal::TooManyMemberships);
             }
             ids.push(group.id);
             changes.push((Action::GroupJoined, group));

@@ -14,11 +14,11 @@ use postern_identity::applications::{Application, Catalog, Groups, Registry, Sou
 use postern_identity::audit::{Action, AuditLog, detail};
 use postern_identity::people::People;
 
-use super::error::{GroupRefusal, MAX_GROUPS, Result};
 use super::views::{GroupApplication, GroupDetails, GroupFields, GroupView};
 use crate::admin::Admin;
 use crate::administration::Administration;
-use crate::error::{AdminError, RequestRefusal};
+use crate::error::{AdminRefusal, Result};
+use crate::limits::MAX_GROUPS;
 use crate::targets::Targets;
 
 /// The groups that a transaction gives to an account.
@@ -65,7 +65,7 @@ impl GroupService {
     ///
     /// # Errors
     /// Fails if the admin may not read accounts.
-    pub async fn list(&self) -> Result<Vec<GroupView>, AdminError<RequestRefusal>> {
+    pub async fn list(&self) -> Result<Vec<GroupView>> {
         self.admin.require(ReadAccounts)?;
         let catalog = self.registry.refresh().await?;
         let members = self.people.group_sizes().await?;
@@ -81,7 +81,7 @@ impl GroupService {
     ///
     /// # Errors
     /// Fails if the admin may not read accounts.
-    pub async fn names(&self) -> Result<Vec<String>, AdminError<RequestRefusal>> {
+    pub async fn names(&self) -> Result<Vec<String>> {
         self.admin.require(ReadAccounts)?;
         let catalog = self.registry.current().await?;
         Ok(catalog.groups().iter().map(|group| group.name.to_string()).collect())
@@ -95,7 +95,7 @@ impl GroupService {
         self.admin.require(ReadAccounts)?;
         let catalog = self.registry.refresh().await?;
         let id = id.parse::<GroupId>().ok();
-        let group = catalog.groups().iter().find(|group| Some(group.id) == id).ok_or(GroupRefusal::UnknownId)?;
+        let group = catalog.groups().iter().find(|group| Some(group.id) == id).ok_or(AdminRefusal::UnknownGroupId)?;
         let applications = applications_by_group(&catalog).remove(&group.name).unwrap_or_default();
         let applications = applications.into_iter().map(|it| GroupApplication::new(it, &group.name)).collect();
         Ok(GroupDetails {
@@ -112,7 +112,7 @@ impl GroupService {
     /// Fails if the admin may not manage accounts, a field is invalid, or the name is taken.
     pub async fn create(&self, fields: &GroupFields) -> Result<GroupView> {
         self.admin.require(ManageAccounts)?;
-        let name = fields.name()?.ok_or_else(|| RequestRefusal::invalid("name"))?;
+        let name = fields.name()?.ok_or_else(|| AdminRefusal::invalid("name"))?;
         let group = Group { id: self.backend.entropy.id(), name, description: fields.description(None)? };
 
         let mut tx = self.backend.begin();
@@ -183,7 +183,7 @@ impl GroupService {
             let view = self.group_view(&catalog, group).await?;
             self.check_not_in_file(&catalog, &group.name)?;
             if !view.applications.is_empty() {
-                return Err(GroupRefusal::InUse(view.applications.into_iter().take(10).collect()).into());
+                return Err(AdminRefusal::GroupInUse(view.applications.into_iter().take(10).collect()).into());
             }
 
             self.registry.delete_group(&mut tx, group.id)?;
@@ -219,31 +219,31 @@ impl GroupService {
 
     /// Returns `wanted`, with a number if a group or a file has that name. Such a name would bring members or access
     /// with it.
-    pub(crate) fn unused_name(&self, catalog: &Catalog, wanted: &str) -> Result<GroupName, GroupRefusal> {
+    pub(crate) fn unused_name(&self, catalog: &Catalog, wanted: &str) -> Result<GroupName, AdminRefusal> {
         let numbered = (2..=MAX_GROUPS).map(|number| format!("{wanted}-{number}"));
         let mut names = std::iter::once(wanted.to_owned()).chain(numbered).filter_map(|name| name.parse().ok());
         let is_unused =
             |name: &GroupName| catalog.groups().find(name).is_none() && self.check_not_in_file(catalog, name).is_ok();
 
-        names.find(is_unused).ok_or(GroupRefusal::TooMany)
+        names.find(is_unused).ok_or(AdminRefusal::TooManyGroups)
     }
 
     fn stage_new_group(&self, tx: &mut Transaction<'_>, others: &Groups, group: &Group) -> Result<()> {
         check_available(others, &group.name)?;
         if others.count() >= MAX_GROUPS {
-            return Err(GroupRefusal::TooMany.into());
+            return Err(AdminRefusal::TooManyGroups.into());
         }
         self.registry.put_group(tx, group)?;
         Ok(self.audit.stage(tx, self.admin.event(Action::GroupCreated).detail(&group.name))?)
     }
 
     /// Files name groups, so a change of name would change whom they admit, or which group the directory fills.
-    fn check_not_in_file(&self, catalog: &Catalog, name: &GroupName) -> Result<(), GroupRefusal> {
+    fn check_not_in_file(&self, catalog: &Catalog, name: &GroupName) -> Result<(), AdminRefusal> {
         let in_rules = catalog.gate().rules.iter().filter_map(Rule::requirement).flat_map(Requirement::groups);
         let declared = catalog.applications().filter(|application| application.source != Source::Store);
         let is_named = in_rules.cloned().chain(declared.flat_map(Application::groups)).any(|group| group == *name);
         let is_mapped = self.directory.mapping(name).is_some();
-        if is_named || is_mapped { Err(GroupRefusal::InFile(name.clone())) } else { Ok(()) }
+        if is_named || is_mapped { Err(AdminRefusal::GroupInFile(name.clone())) } else { Ok(()) }
     }
 
     async fn group_view(&self, catalog: &Catalog, group: &Group) -> Result<GroupView> {
@@ -278,10 +278,10 @@ fn applications_by_group(catalog: &Catalog) -> BTreeMap<GroupName, Vec<&Applicat
     applications
 }
 
-pub(super) fn find_group<'g>(groups: &'g Groups, name: &GroupName) -> Result<&'g Group, GroupRefusal> {
-    groups.find(name).ok_or_else(|| GroupRefusal::NotFound(name.clone()))
+pub(super) fn find_group<'g>(groups: &'g Groups, name: &GroupName) -> Result<&'g Group, AdminRefusal> {
+    groups.find(name).ok_or_else(|| AdminRefusal::NoGroup(name.clone()))
 }
 
-fn check_available(groups: &Groups, name: &GroupName) -> Result<(), GroupRefusal> {
-    groups.find(name).map_or(Ok(()), |other| Err(GroupRefusal::NameTaken(other.name.clone())))
+fn check_available(groups: &Groups, name: &GroupName) -> Result<(), AdminRefusal> {
+    groups.find(name).map_or(Ok(()), |other| Err(AdminRefusal::GroupNameTaken(other.name.clone())))
 }

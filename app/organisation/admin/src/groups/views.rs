@@ -7,7 +7,7 @@ use postern_identity::import::quoted;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::error::RequestRefusal;
+use crate::error::AdminRefusal;
 
 /// A group.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
@@ -77,17 +77,17 @@ pub struct GroupFields {
 }
 
 impl GroupFields {
-    pub(super) fn name(&self) -> Result<Option<GroupName>, RequestRefusal> {
-        let parse = |name: &str| name.trim().parse().map_err(|_| RequestRefusal::InvalidGroup(quoted(name)));
+    pub(super) fn name(&self) -> Result<Option<GroupName>, AdminRefusal> {
+        let parse = |name: &str| name.trim().parse().map_err(|_| AdminRefusal::InvalidGroup(quoted(name)));
         self.name.as_deref().map(parse).transpose()
     }
 
     /// Returns the description, or `current` if none is given.
-    pub(super) fn description(&self, current: Option<String>) -> Result<Option<String>, RequestRefusal> {
+    pub(super) fn description(&self, current: Option<String>) -> Result<Option<String>, AdminRefusal> {
         match self.description.as_deref().map(str::trim) {
             None => Ok(current),
             Some("") => Ok(None),
-            Some(text) => checked_description(text).map(Some).ok_or_else(|| RequestRefusal::invalid("description")),
+            Some(text) => checked_description(text).map(Some).ok_or_else(|| AdminRefusal::invalid("description")),
         }
     }
 }

@@ -16,11 +16,11 @@ use postern_identity::hardware_tokens::{
 use postern_identity::import::FileProblem;
 use postern_identity::{Backend, i18n};
 
-use super::error::{HardwareTokenRefusal, Result};
 use super::views::{HardwareTokenView, InventoryToken, TokenImportReport};
 use crate::account_action::AccountAction;
 use crate::admin::Admin;
 use crate::administration::Administration;
+use crate::error::{AdminRefusal, Result};
 use crate::targets::{AccountRef, Change, Targets, account_mut};
 
 /// The number of tokens on a page.
@@ -86,7 +86,7 @@ impl HardwareTokenService {
         let now = self.backend.now();
         let read = move || i18n::with_language(language, || read_seed_file(file.expose(), password.expose(), now));
         let order = WorkOrder::new(WorkPriority::Creation, Network::LOCAL);
-        self.add_tokens(self.backend.blocking_pool.execute(order, read).await?.map_err(HardwareTokenRefusal::from)?)
+        self.add_tokens(self.backend.blocking_pool.execute(order, read).await?.map_err(AdminRefusal::invalid_file)?)
             .await
     }
 
@@ -133,7 +133,7 @@ impl HardwareTokenService {
         }
 
         if !problems.is_empty() {
-            return Err(HardwareTokenRefusal::from(problems).into());
+            return Err(AdminRefusal::invalid_file(problems).into());
         }
 
         for token in new_tokens {
@@ -165,7 +165,7 @@ impl HardwareTokenService {
     ///
     /// # Errors
     ///
-    /// `NotFound`, or if the account is not found, or the admin may not change it or the previous one.
+    /// `NoHardwareToken`, or if the account is not found, or the admin may not change it or the previous one.
     pub async fn assign(&self, serial: &str, account: Option<AccountRef<'_>>) -> Result<()> {
         self.admin.require(SupportAccounts)?;
         let target = match account {
@@ -179,10 +179,10 @@ impl HardwareTokenService {
     ///
     /// # Errors
     ///
-    /// Also `Assigned`.
+    /// Also `HardwareTokenAssigned`.
     pub async fn assign_free(&self, serial: &str, account: AccountRef<'_>) -> Result<()> {
         let target = self.targets.find_for(AccountAction::AssignToken, account).await?.id;
-        let check = |assignee: Option<UserId>| assignee.map_or(Ok(()), |_| Err(HardwareTokenRefusal::Assigned));
+        let check = |assignee: Option<UserId>| assignee.map_or(Ok(()), |_| Err(AdminRefusal::HardwareTokenAssigned));
         self.move_token(serial, Some(target), check).await
     }
 
@@ -193,7 +193,7 @@ impl HardwareTokenService {
     /// `NotAssignee`, or as [`Self::assign`].
     pub async fn take_back(&self, serial: &str, account: AccountRef<'_>) -> Result<()> {
         let expected = self.targets.find_target(SupportAccounts, account).await?.id;
-        let check = |assignee| if assignee == Some(expected) { Ok(()) } else { Err(HardwareTokenRefusal::NotAssignee) };
+        let check = |assignee| if assignee == Some(expected) { Ok(()) } else { Err(AdminRefusal::NotAssignee) };
         self.move_token(serial, None, check).await
     }
 
@@ -202,14 +202,14 @@ impl HardwareTokenService {
         &self,
         serial: &str,
         target: Option<UserId>,
-        check: impl Fn(Option<UserId>) -> Result<(), HardwareTokenRefusal> + Sync,
+        check: impl Fn(Option<UserId>) -> Result<(), AdminRefusal> + Sync,
     ) -> Result<()> {
         let key = tables::token(serial);
 
         let mut tx = self.backend.begin();
         loop {
             self.admin.authorise_again(&mut tx).await?;
-            let record = tx.get(&key).await?.ok_or(HardwareTokenRefusal::NotFound)?;
+            let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
             check(assignee(&mut tx, &record).await?)?;
 
             if let Some(previous) = record.user.filter(|previous| Some(*previous) != target) {
@@ -220,7 +220,7 @@ impl HardwareTokenService {
             }
 
             // Read again, because taking the token back has updated its state.
-            let record = tx.get(&key).await?.ok_or(HardwareTokenRefusal::NotFound)?;
+            let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
             tx.put(&key, &InventoryRecord { user: target, ..record }, None)?;
             if tx.commit().await?.is_done() {
                 return Ok(());
@@ -239,7 +239,7 @@ impl HardwareTokenService {
         }
 
         let event = self.admin.event(Action::HardwareTokenWithdrawn).detail(serial);
-        Ok(self.targets.save(tx, edit, Change { event, notification }).await?)
+        self.targets.save(tx, edit, Change { event, notification }).await
     }
 
     async fn give_token_to(&self, tx: &mut Transaction<'_>, id: UserId, serial: &str) -> Result<()> {
@@ -247,15 +247,12 @@ impl HardwareTokenService {
         let tokens = &mut account_mut(&mut edit.user)?.hardware_tokens;
         if tokens.iter().all(|token| token.serial != serial) {
             if tokens.len() >= MAX_ASSIGNED {
-                return Err(HardwareTokenRefusal::TooMany.into());
+                return Err(AdminRefusal::TooManyHardwareTokens.into());
             }
             let factor = self.backend.entropy.id();
             tokens.push(AssignedToken { serial: serial.to_owned(), factor, last_state: Secret::new(Vec::new()) });
         }
-        Ok(self
-            .targets
-            .save(tx, edit, self.targets.notified_change(AccountChange::TokenAssigned(serial.to_owned())))
-            .await?)
+        self.targets.save(tx, edit, self.targets.notified_change(AccountChange::TokenAssigned(serial.to_owned()))).await
     }
 
     /// Deletes a token that nobody has, with its seed. If it was used, a hash of the seed is kept, because importing it
@@ -271,9 +268,9 @@ impl HardwareTokenService {
         let mut tx = self.backend.begin();
         loop {
             self.admin.authorise_again(&mut tx).await?;
-            let record = tx.get(&key).await?.ok_or(HardwareTokenRefusal::NotFound)?;
+            let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
             if assignee(&mut tx, &record).await?.is_some() {
-                return Err(HardwareTokenRefusal::Assigned.into());
+                return Err(AdminRefusal::HardwareTokenAssigned.into());
             }
 
             let seed_key = tables::seed(&self.backend.lookup, &record.state);
@@ -298,7 +295,7 @@ impl HardwareTokenService {
     /// Fails if the admin may not read accounts, or there is no such token.
     pub async fn get(&self, serial: &str) -> Result<InventoryToken> {
         self.admin.require(ReadAccounts)?;
-        let record = self.hardware_tokens.load(serial).await?.ok_or(HardwareTokenRefusal::NotFound)?;
+        let record = self.hardware_tokens.load(serial).await?.ok_or(AdminRefusal::NoHardwareToken)?;
         let accounts = self.repository.load_accounts(record.user.as_slice()).await?;
         Ok(InventoryToken::new(record, &accounts))
     }

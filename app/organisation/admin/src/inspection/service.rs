@@ -26,7 +26,7 @@ use super::last_email::LastEmail;
 use super::views::{AccountPage, AccountSummary, AccountView, DisabledBy, EventView, FactorView, SessionView};
 use crate::admin::Admin;
 use crate::administration::Administration;
-use crate::error::{RequestRefusal, Result, read_optional};
+use crate::error::{AdminRefusal, Result, read_optional};
 use crate::targets::{AccountRef, Targets, second_factors};
 use crate::views::PAGE_SIZE;
 
@@ -54,16 +54,16 @@ pub struct AccountQuery {
 }
 
 impl AccountQuery {
-    fn parse(&self, groups: &Groups) -> Result<AccountFilter, RequestRefusal> {
+    fn parse(&self, groups: &Groups) -> Result<AccountFilter, AdminRefusal> {
         let group = read_optional(self.group.as_ref(), "group", |name| name.parse().ok())?;
         if self.search.as_ref().is_some_and(|text| text.split_whitespace().count() > MAX_SEARCH_WORDS) {
-            return Err(RequestRefusal::invalid("search"));
+            return Err(AdminRefusal::invalid("search"));
         }
 
         let level = |text: &str| text.parse().ok().filter(|level| (level::EMAIL_CODE..=level::PASSKEY).contains(level));
         let status = |name: &str| StatusFilter::ALL.into_iter().find(|status| status.name() == name);
         let group_id = |name| {
-            groups.find(&name).map(|group| group.id).ok_or(RequestRefusal::UnknownGroup { field: "group".into(), name })
+            groups.find(&name).map(|group| group.id).ok_or(AdminRefusal::UnknownGroup { field: "group".into(), name })
         };
         Ok(AccountFilter {
             level: read_optional(self.level.as_ref(), "level", level)?,
@@ -74,7 +74,7 @@ impl AccountQuery {
         })
     }
 
-    pub(crate) fn parse_sort(&self) -> Result<AccountSort, RequestRefusal> {
+    pub(crate) fn parse_sort(&self) -> Result<AccountSort, AdminRefusal> {
         Ok(read_optional(self.sort.as_ref(), "sort", AccountSort::parse)?.unwrap_or_default())
     }
 }
@@ -244,7 +244,7 @@ impl InspectionService {
         let now = self.backend.now();
         let catalog = self.registry.refresh().await?;
         let last_email = self.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
-        let summary = self.summarize(found, last_email, catalog.groups())?.ok_or(RequestRefusal::NoAccount)?;
+        let summary = self.summarize(found, last_email, catalog.groups())?.ok_or(AdminRefusal::NoAccount)?;
         let user = &found.user;
 
         let factors = second_factors(user)

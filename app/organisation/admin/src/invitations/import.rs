@@ -10,14 +10,12 @@ use postern_identity::applications::Groups;
 use postern_identity::import::FileProblem;
 use serde_json::json;
 
-use super::error::{InvitationRefusal, Result};
 use super::invitees::InviteeFile;
 use super::service::{EarlierGroups, InvitationService, PlannedInvitation};
 use super::views::{Invitation, InvitationReport};
 use crate::digest::plan_digest;
-use crate::email::EmailRefusal;
-use crate::error::{AdminError, RequestRefusal};
-use crate::groups::{GroupRefusal, MAX_GROUPS};
+use crate::error::{AdminError, AdminRefusal, Result};
+use crate::limits::MAX_GROUPS;
 
 /// A file or a list that has been checked.
 struct ImportPlan {
@@ -73,7 +71,7 @@ impl InvitationService {
     ) -> Result<InvitationReport> {
         let plan = self.try_import(csv, groups, language, None).await?;
         if plan.digest != digest {
-            return Err(InvitationRefusal::ChangedSincePreview.into());
+            return Err(AdminRefusal::ChangedSincePreview.into());
         }
         self.commit_import(plan).await
     }
@@ -132,7 +130,7 @@ impl InvitationService {
         self.admin.require(SupportAccounts)?;
         let InviteeFile { mut rows, skipped, ignored_columns } =
             InviteeFile::read(csv, groups, language, &self.backend.settings.time_zone)
-                .map_err(InvitationRefusal::from)?;
+                .map_err(AdminRefusal::invalid_file)?;
         for (_, invitee) in &mut rows {
             invitee.ends_at = invitee.ends_at.or(ends_at);
         }
@@ -171,15 +169,12 @@ impl InvitationService {
                 Ok(staged) => {
                     let planned = emails_per_mailbox.entry(address.without_subaddress()).or_default();
                     if let Some(until) = self.emails.next_invitation_at(address, *planned).await? {
-                        let problem = EmailRefusal::TooManyEmails { until }.problem();
-                        problems.push(FileProblem::new(&place, problem.detail));
+                        problems.push(FileProblem::new(&place, AdminRefusal::TooManyEmails { until }.message()));
                     }
                     *planned += 1;
                     trials.push((invitee, staged));
                 }
-                Err(AdminError::Refused(InvitationRefusal::Request(RequestRefusal::Shared(
-                    Refusal::AddressTaken | Refusal::AccountDisabled,
-                )))) => {
+                Err(AdminError::Refused(AdminRefusal::Shared(Refusal::AddressTaken | Refusal::AccountDisabled))) => {
                     report.have_account += 1;
                     report.skipped.push(FileProblem::new(&address.to_string(), t!("import-skipped-has-account")));
                 }
@@ -189,14 +184,14 @@ impl InvitationService {
         }
 
         if !problems.is_empty() {
-            return Err(InvitationRefusal::from(problems).into());
+            return Err(AdminRefusal::invalid_file(problems).into());
         }
 
         let existing = Arc::clone(self.registry.refresh().await?.groups());
         let named = trials.iter().flat_map(|(invitee, _)| &invitee.groups);
         let new_groups: BTreeSet<&GroupName> = named.filter(|name| existing.find(name).is_none()).collect();
         if existing.count() + new_groups.len() > MAX_GROUPS {
-            return Err(GroupRefusal::TooMany.into());
+            return Err(AdminRefusal::TooManyGroups.into());
         }
 
         let external = trials.iter().filter(|(invitee, _)| self.is_external(&invitee.address));

@@ -11,9 +11,8 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::address_list;
-use super::error::{InvitationRefusal, Result};
 use crate::end_date::parse_end_date;
-use crate::error::{RequestRefusal, read_optional};
+use crate::error::{AdminRefusal, Result, read_optional};
 
 /// Beside one of the other names, `address` is a postal address.
 const ADDRESS: Field = &["email", "emailaddress", "mail", "primarysmtpaddress", "address"];
@@ -79,8 +78,8 @@ impl InviteeFields {
         groups: &[GroupName],
         default_language: Language,
         zone: &TimeZone,
-    ) -> Result<Invitee, RequestRefusal> {
-        let invalid = RequestRefusal::invalid;
+    ) -> Result<Invitee, AdminRefusal> {
+        let invalid = AdminRefusal::invalid;
         let name = self.name.as_deref().unwrap_or_default();
 
         Ok(Invitee {
@@ -101,15 +100,15 @@ impl InviteeFields {
     ///
     /// Also `InvalidFile` if the list is unreadable or too long, or if several people would get the same name.
     pub fn parse_list(&self, default_language: Language, zone: &TimeZone) -> Result<Vec<Invitee>> {
-        let entries = address_list::read(without_header(&self.address)).map_err(InvitationRefusal::from)?;
+        let entries = address_list::read(without_header(&self.address)).map_err(AdminRefusal::invalid_file)?;
         if entries.is_empty() {
-            return Err(RequestRefusal::invalid("address").into());
+            return Err(AdminRefusal::invalid("address").into());
         }
 
         let has_name = non_blank(self.name.as_ref()).is_some() || non_blank(self.username.as_ref()).is_some();
         if has_name && entries.len() > 1 {
             let problem = FileProblem::new("", t!("address-list-with-name"));
-            return Err(InvitationRefusal::from(vec![problem]).into());
+            return Err(AdminRefusal::invalid_file(vec![problem]).into());
         }
 
         let mut invitees = Vec::new();
@@ -139,13 +138,13 @@ fn without_header(list: &str) -> &str {
 /// # Errors
 ///
 /// Fails for an invalid name, or for more than 32 groups.
-pub fn parse_groups(text: &str, others: &[GroupName]) -> Result<Vec<GroupName>, RequestRefusal> {
+pub fn parse_groups(text: &str, others: &[GroupName]) -> Result<Vec<GroupName>, AdminRefusal> {
     let mut groups: BTreeSet<GroupName> = others.iter().cloned().collect();
     for name in text.split([',', ';']).map(str::trim).filter(|name| !name.is_empty()) {
-        groups.insert(name.parse().map_err(|_| RequestRefusal::InvalidGroup(quoted(name)))?);
+        groups.insert(name.parse().map_err(|_| AdminRefusal::InvalidGroup(quoted(name)))?);
     }
     if groups.len() > MAX_MEMBERSHIPS {
-        return Err(RequestRefusal::invalid("groups"));
+        return Err(AdminRefusal::invalid("groups"));
     }
     Ok(groups.into_iter().collect())
 }
@@ -267,11 +266,7 @@ mod tests {
             assert_eq!(groups.iter().map(GroupName::as_str).collect::<Vec<_>>(), ["admins", "staff"]);
         }
         for list in ["former admins", "former admins, staff", "staff; former admins"] {
-            assert_eq!(
-                parse_groups(list, &[]),
-                Err(RequestRefusal::InvalidGroup("former admins".to_owned())),
-                "{list}"
-            );
+            assert_eq!(parse_groups(list, &[]), Err(AdminRefusal::InvalidGroup("former admins".to_owned())), "{list}");
         }
     }
 

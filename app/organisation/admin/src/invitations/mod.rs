@@ -2,13 +2,11 @@
 
 mod address_list;
 pub(crate) mod api;
-mod error;
 mod import;
 mod invitees;
 mod service;
 mod views;
 
-pub use error::InvitationRefusal;
 pub use import::ImportPreview;
 pub use invitees::{InviteeFields, parse_groups};
 pub(crate) use service::has_administrators_grants;

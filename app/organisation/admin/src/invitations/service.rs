@@ -21,15 +21,14 @@ use postern_identity::email::{EmailQueue, InvitationEmail, Person};
 use postern_identity::people::{AccountFilter, AccountOrder, People};
 use postern_identity::{Backend, i18n};
 
-use super::error::{InvitationRefusal, Result};
 use super::views::Invitation;
 use crate::account_action::AccountAction;
 use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::email::EmailService;
 use crate::end_date::EndDateChange;
-use crate::error::{AdminError, RequestRefusal};
-use crate::groups::{GroupRefusal, GroupService};
+use crate::error::{AdminError, AdminRefusal, Result};
+use crate::groups::GroupService;
 use crate::privileges::{is_outside, permissions_to_enable};
 use crate::targets::{AccountRef, Targets, account_mut};
 
@@ -149,7 +148,7 @@ impl InvitationService {
     ///
     /// # Errors
     ///
-    /// `NotFound` if the address has none, or it was accepted or revoked, `OutsideAddress` and `TooManyEmails`.
+    /// `NoInvitation` if the address has none, or it was accepted or revoked, `OutsideAddress` and `TooManyEmails`.
     pub async fn resend(&self, address: &EmailAddress) -> Result<Invitation> {
         self.admin.require(SupportAccounts)?;
 
@@ -188,7 +187,7 @@ impl InvitationService {
             self.admin.authorise_again(&mut tx).await?;
             let (mut edit, _) = self.edit_invitation(&mut tx, address).await?;
             if has_administrators_grants(&edit.user) && !self.admin.has(ManageAccounts) {
-                return Err(self.admin.refuse(InvitationRefusal::FromAdministrator, ManageAccounts.scope()).into());
+                return Err(self.admin.refuse(AdminRefusal::AdministratorsInvitation, ManageAccounts.scope()).into());
             }
 
             revoke_invitation(&self.backend, &mut tx, &mut edit).await?;
@@ -220,14 +219,14 @@ impl InvitationService {
         Ok(Paged { items, next: page.next })
     }
 
-    pub(super) fn require_for(&self, invitee: &Invitee) -> Result<(), RequestRefusal> {
+    pub(super) fn require_for(&self, invitee: &Invitee) -> Result<(), AdminRefusal> {
         self.admin.require(SupportAccounts)?;
         if invitee.needs_administrator() { self.admin.require(ManageAccounts) } else { Ok(()) }
     }
 
-    fn check_may_invite(&self, address: &EmailAddress) -> Result<(), InvitationRefusal> {
+    fn check_may_invite(&self, address: &EmailAddress) -> Result<(), AdminRefusal> {
         if is_outside(&self.backend, address) && !self.admin.has(ManageAccounts) {
-            return Err(self.admin.refuse(InvitationRefusal::OutsideAddress, ManageAccounts.scope()));
+            return Err(self.admin.refuse(AdminRefusal::OutsideAddress, ManageAccounts.scope()));
         }
         Ok(())
     }
@@ -295,7 +294,7 @@ impl InvitationService {
             let changes_name = invitee.display_name.is_some() && invitee.display_name != earlier.display_name;
             let is_unchanged = !changes_name && new_end_date.is_none();
             let Some(invitation) = earlier.invitation.filter(|it| !it.is_revoked && is_unchanged) else {
-                return Err(self.admin.refuse(InvitationRefusal::FromAdministrator, ManageAccounts.scope()).into());
+                return Err(self.admin.refuse(AdminRefusal::AdministratorsInvitation, ManageAccounts.scope()).into());
             };
             PendingInvitation { resent_by: issuer, ..invitation }
         };
@@ -322,7 +321,7 @@ impl InvitationService {
         let account = account_mut(&mut edit.user)?;
         let changes_name = invitee.display_name.is_some() && invitee.display_name != account.display_name;
         if changes_name && account.has_name_from_directory() {
-            return Err(InvitationRefusal::NameFromDirectory.into());
+            return Err(AdminRefusal::NameFromDirectory.into());
         }
         account.display_name = invitee.display_name.clone().or(account.display_name.take());
         account.language = invitee.language.unwrap_or(account.language);
@@ -337,7 +336,7 @@ impl InvitationService {
         let change = EndDateChange { old: edit.user.ends_at(), new: Some(ends_at) };
         change.check_in_future(edit.effects.now)?;
         if edit.user.role().is_some() {
-            return Err(InvitationRefusal::EndDateWithRole.into());
+            return Err(AdminRefusal::EndDateWithRole.into());
         }
         if change.is_extension() {
             let catalog = self.registry.refresh().await?;
@@ -365,7 +364,7 @@ impl InvitationService {
     async fn user_name_for(&self, tx: &mut Transaction<'_>, id: UserId, invitee: &Invitee) -> Result<UserName> {
         match &invitee.user_name {
             Some(name) if user_names::is_available(&self.backend, tx, name, id).await? => Ok(name.clone()),
-            Some(_) => Err(InvitationRefusal::UserNameTaken.into()),
+            Some(_) => Err(AdminRefusal::UserNameTaken.into()),
             None => Ok(user_names::generate(&self.backend, tx, id, &invitee.address).await?),
         }
     }
@@ -392,11 +391,11 @@ impl InvitationService {
         address: &EmailAddress,
     ) -> Result<(UserEdit<'_>, PendingInvitation)> {
         let edit = match self.edit_invited(tx, address).await {
-            Err(AdminError::Refused(InvitationRefusal::Request(RequestRefusal::Shared(Refusal::AddressTaken)))) => None,
+            Err(AdminError::Refused(AdminRefusal::Shared(Refusal::AddressTaken))) => None,
             edit => edit?,
         };
         let invitation = edit.as_ref().and_then(|edit| edit.user.invitation().copied()).filter(|it| !it.is_revoked);
-        Ok(edit.zip(invitation).ok_or(InvitationRefusal::NotFound)?)
+        Ok(edit.zip(invitation).ok_or(AdminRefusal::NoInvitation)?)
     }
 
     /// Gives an account an invitation and an enrolment window that last from now on, with the email and the audit event.
@@ -408,10 +407,10 @@ impl InvitationService {
         invitation: PendingInvitation,
         groups: &Groups,
         note: Option<&str>,
-    ) -> Result<Invitation, AdminError<RequestRefusal>> {
+    ) -> Result<Invitation> {
         let now = tx.now;
         let expires_at = now + limits::INVITATION_LIFETIME;
-        let address = address_of(&edit.user)?.ok_or(RequestRefusal::NoAccount)?;
+        let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
         let ticket = InvitationTicket { user: edit.id, nonce: self.backend.entropy.id() };
         let link = self.backend.seal_link(INVITATION, &tables::invitation_ticket(), &ticket)?;
 
@@ -440,7 +439,7 @@ impl InvitationService {
 
         tx.put(&tables::last_invitation(), &expires_at, Some(expires_at))?;
         edit.effects.audit.push(event.about(edit.id, &edit.user));
-        Ok(Invitation::of(&edit.user, groups, now).ok_or(RequestRefusal::NoAccount)?)
+        Ok(Invitation::of(&edit.user, groups, now).ok_or(AdminRefusal::NoAccount)?)
     }
 
     /// Returns the names of the applications that admit an account.
@@ -458,14 +457,14 @@ impl InvitationService {
     /// As [`Self::invite`], or if the account is not found.
     pub async fn invite_again(&self, account: AccountRef<'_>) -> Result<Invitation> {
         let mut user = self.targets.find_for(AccountAction::InviteAgain, account).await?.user;
-        let address = address_of(&user)?.ok_or(RequestRefusal::NoAccount)?;
+        let address = address_of(&user)?.ok_or(AdminRefusal::NoAccount)?;
         self.invite(Invitee::new(address, account_mut(&mut user)?.language)).await
     }
 }
 
-fn replace_groups(account: &mut Account, groups: &[GroupId]) -> Result<(), GroupRefusal> {
+fn replace_groups(account: &mut Account, groups: &[GroupId]) -> Result<(), AdminRefusal> {
     account.replace_admin_groups(groups);
-    if account.groups.len() > MAX_MEMBERSHIPS { Err(GroupRefusal::TooManyMemberships) } else { Ok(()) }
+    if account.groups.len() > MAX_MEMBERSHIPS { Err(AdminRefusal::TooManyMemberships) } else { Ok(()) }
 }
 
 /// Returns whether an invited account has something that only an administrator can give.

@@ -12,11 +12,9 @@ use postern_identity::accounts::{FoundAccount, address_of};
 use super::service::PeopleService;
 use crate::account_action::AccountAction;
 use crate::actions::{AccountOperation, Skip};
-use crate::error::{AdminError, RequestRefusal};
-use crate::groups::GroupRefusal;
+use crate::error::{AdminError, AdminRefusal, Result};
 use crate::inspection::AccountQuery;
-use crate::invitations::{InvitationRefusal, has_administrators_grants};
-use crate::refusal::Result;
+use crate::invitations::has_administrators_grants;
 use crate::views::NamedPerson;
 
 /// The most people whom one request changes. A form has a field for each, and a flash message a result.
@@ -99,7 +97,7 @@ impl PeopleService {
             let found = accounts.get(&id);
             let skip = match found {
                 Some(found) => self.predict_skip(action, group.as_ref(), found),
-                None => Some(Skip::Refused(RequestRefusal::NoAccount.into())),
+                None => Some(Skip::Refused(AdminRefusal::NoAccount)),
             };
             preview.entries.push(BulkEntry::new(id, found, skip));
         }
@@ -121,7 +119,7 @@ impl PeopleService {
         self.require_bulk_action(action)?;
         let group = self.existing_group(group).await?;
         if action.needs_group() && group.is_none() {
-            return Err(GroupRefusal::NoneChosen.into());
+            return Err(AdminRefusal::NoGroupChosen.into());
         }
 
         let ids = distinct(people)?;
@@ -152,9 +150,9 @@ impl PeopleService {
     }
 
     /// Checks that the action is one for several people, and that the admin may use it now.
-    fn require_bulk_action(&self, action: AccountAction) -> Result<(), RequestRefusal> {
+    fn require_bulk_action(&self, action: AccountAction) -> Result<(), AdminRefusal> {
         if !AccountAction::BULK.contains(&action) {
-            return Err(RequestRefusal::invalid("action"));
+            return Err(AdminRefusal::invalid("action"));
         }
         self.admin.require(action.permission())
     }
@@ -165,7 +163,7 @@ impl PeopleService {
         group: Option<&Group>,
         found: Option<&FoundAccount>,
     ) -> Result<Option<Skip>> {
-        let found = found.ok_or(RequestRefusal::NoAccount)?;
+        let found = found.ok_or(AdminRefusal::NoAccount)?;
         if let Some(skip) = self.administration.skip(action, group, found) {
             return Ok(Some(skip));
         }
@@ -192,13 +190,13 @@ impl PeopleService {
         }
         let revokes = action == AccountAction::RevokeInvitation && user.invitation().is_some_and(|it| !it.is_revoked);
         let is_forbidden = revokes && has_administrators_grants(user) && !self.admin.has(ManageAccounts);
-        is_forbidden.then_some(Skip::Refused(InvitationRefusal::FromAdministrator.into()))
+        is_forbidden.then_some(Skip::Refused(AdminRefusal::AdministratorsInvitation))
     }
 
     async fn existing_group(&self, name: Option<&GroupName>) -> Result<Option<Group>> {
         let Some(name) = name else { return Ok(None) };
         let catalog = self.registry.refresh().await?;
-        Ok(Some(catalog.groups().find(name).ok_or_else(|| GroupRefusal::NotFound(name.clone()))?.clone()))
+        Ok(Some(catalog.groups().find(name).ok_or_else(|| AdminRefusal::NoGroup(name.clone()))?.clone()))
     }
 
     async fn load_accounts(&self, ids: &[UserId]) -> Result<HashMap<UserId, FoundAccount>, InternalError> {
@@ -208,9 +206,9 @@ impl PeopleService {
 }
 
 /// Removes repetitions and keeps the order. Fails for more than [`MAX_BULK`] people.
-fn distinct(ids: &[UserId]) -> Result<Vec<UserId>, RequestRefusal> {
+fn distinct(ids: &[UserId]) -> Result<Vec<UserId>, AdminRefusal> {
     if ids.len() > MAX_BULK {
-        return Err(RequestRefusal::invalid("person"));
+        return Err(AdminRefusal::invalid("person"));
     }
     Ok(ids.iter().copied().unique().collect())
 }

@@ -11,8 +11,8 @@ use postern_identity::people::{AccountOrder, StatusCounts, strongest_factor};
 
 use super::service::PeopleService;
 use crate::account_action::AccountAction;
+use crate::error::Result;
 use crate::inspection::{AccountQuery, AccountSummary};
-use crate::refusal::Result;
 use crate::spreadsheet::csv_lines;
 use crate::views::PAGE_SIZE;
 

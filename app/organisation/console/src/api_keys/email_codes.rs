@@ -1,6 +1,6 @@
 //! Allowing a key to send email codes.
 
-use postern_admin::{AdminRefusal, Administration, ApiKeyRefusal, ApiKeyView, Result};
+use postern_admin::{AdminRefusal, Administration, ApiKeyView, Result};
 use postern_core::model::EmailPermissionError::{Name, PerDay};
 use postern_core::model::Permission::ManageApplications;
 use postern_web::ui::Site;
@@ -29,7 +29,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 #[server(prefix = "/forms", endpoint = "admin/api-keys/email-codes", protocol = HtmlForm)]
 async fn allow_email(console: Service<Console>, id: Input, name: Input, per_day: Input) -> UiResult {
     let keys = console.authorize().await?.api_keys();
-    let per_day = per_day.text().trim().parse().map_err(|_| ApiKeyRefusal::EmailPermission(PerDay))?;
+    let per_day = per_day.text().trim().parse().map_err(|_| AdminRefusal::EmailPermission(PerDay))?;
     keys.allow_email(id.text(), name.text(), per_day).await?;
 
     let name = keys.get(id.text()).await?.label();
@@ -53,8 +53,8 @@ pub fn view(frame: Frame, key: ApiKeyView) -> AnyView {
     let (name, per_day) = key.email_permission.map(|it| (it.service, it.per_day.to_string())).unwrap_or_default();
     let name = frame.entered(AllowEmail::PATH, field!(AllowEmail.name), &name);
     let per_day = frame.entered(AllowEmail::PATH, field!(AllowEmail.per_day), &per_day);
-    let [is_name_refused, is_limit_refused] = [Name, PerDay]
-        .map(|error| frame.flash.refusal_as() == Some(AdminRefusal::ApiKey(ApiKeyRefusal::EmailPermission(error))));
+    let [is_name_refused, is_limit_refused] =
+        [Name, PerDay].map(|error| frame.flash.refusal_as() == Some(AdminRefusal::EmailPermission(error)));
 
     view! {
         <ConsolePage frame title=t!("console-key-email")>

@@ -1,6 +1,6 @@
 //! Handing a key to another account.
 
-use postern_admin::{AccountPage, Administration, ApiKeyRefusal, ApiKeyView, Result};
+use postern_admin::{AccountPage, AdminRefusal, Administration, ApiKeyView, Result};
 use postern_core::model::Permission::ManageApplications;
 use postern_web::ui::prelude::*;
 
@@ -36,7 +36,7 @@ async fn hand_over_key(console: Service<Console>, id: Input, account: Input) -> 
     let admin = console.authorize().await?;
     admin.caller().require(ManageApplications)?;
 
-    let account = account.optional().ok_or(ApiKeyRefusal::InactiveRecipient)?;
+    let account = account.optional().ok_or(AdminRefusal::InactiveRecipient)?;
     let keys = admin.api_keys();
     keys.hand_over(id.text(), &account).await?;
 

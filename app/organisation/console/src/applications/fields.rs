@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use postern_admin::{AdminRefusal, ApplicationRefusal};
+use postern_admin::AdminRefusal;
 use postern_identity::applications::{Algorithm, ApplicationFields, InvalidField, MAX_ENTRIES, MAX_URI_LEN, Scope};
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
@@ -32,12 +32,10 @@ impl<'a> Fields<'a> {
     pub fn new(saved: &'a ApplicationFields, flash: &'a FlashMessage) -> Self {
         let refusal = flash.refusal_as::<AdminRefusal>();
         let invalid = match refusal {
-            Some(AdminRefusal::Application(ApplicationRefusal::Invalid(field))) => Some(field),
-            Some(AdminRefusal::Application(ApplicationRefusal::NameTaken)) => Some(InvalidField::Name),
-            Some(AdminRefusal::Application(ApplicationRefusal::InvalidHost { .. })) => Some(InvalidField::Hosts),
-            Some(AdminRefusal::Application(ApplicationRefusal::RadiusClientTaken { .. })) => {
-                Some(InvalidField::RadiusClients)
-            }
+            Some(AdminRefusal::InvalidApplication(field)) => Some(field),
+            Some(AdminRefusal::ApplicationNameTaken) => Some(InvalidField::Name),
+            Some(AdminRefusal::InvalidHost { .. }) => Some(InvalidField::Hosts),
+            Some(AdminRefusal::RadiusClientTaken { .. }) => Some(InvalidField::RadiusClients),
             _ => None,
         };
         Self { saved, entered: flash.echoed("name").is_some().then_some(flash), baseline: None, invalid }

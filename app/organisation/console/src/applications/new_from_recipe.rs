@@ -1,7 +1,7 @@
 //! `/admin/applications/new/recipe`: adds an application with a recipe.
 
 use postern_admin::recipes::Recipe;
-use postern_admin::{Administration, ApplicationAdmins, ApplicationRefusal, GroupView, Result, parse};
+use postern_admin::{AdminRefusal, Administration, ApplicationAdmins, GroupView, Result, parse};
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{ApplicationFields, InvalidField, RecipeChoice};
 use postern_web::ui::prelude::*;
@@ -52,7 +52,7 @@ async fn add_from_recipe(
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
     let admin = console.authorize().await?;
-    let recipe = Recipe::find(id.text()).ok_or(ApplicationRefusal::Invalid(InvalidField::Recipe))?;
+    let recipe = Recipe::find(id.text()).ok_or(AdminRefusal::InvalidApplication(InvalidField::Recipe))?;
 
     let name = name.text().trim().to_owned();
     let administrators = match administrators.optional() {

@@ -1,7 +1,7 @@
 //! The panel of the groups that an application receives, and its form.
 
 use itertools::Itertools;
-use postern_admin::{AdminRefusal, ApplicationRefusal, ApplicationView, ConnectionKind, Result};
+use postern_admin::{AdminRefusal, ApplicationView, ConnectionKind, Result};
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{ApplicationFields, GroupAttribute, InvalidField, SentGroup, SentGroups};
 use postern_identity::i18n::SLOT;
@@ -56,10 +56,10 @@ async fn send_groups(
 
 impl SendGroups {
     /// Returns what the form makes of the saved list. Only `send_all` ends a list: removing its last row does not.
-    fn apply(&self, saved: &ApplicationFields) -> Result<SentGroups, ApplicationRefusal> {
-        let invalid = || ApplicationRefusal::Invalid(InvalidField::SendGroups);
+    fn apply(&self, saved: &ApplicationFields) -> Result<SentGroups, AdminRefusal> {
+        let invalid = || AdminRefusal::InvalidApplication(InvalidField::SendGroups);
         if self.baseline.optional().is_some_and(|shown| shown != baseline_of(saved).0) {
-            return Err(ApplicationRefusal::ChangedMeanwhile);
+            return Err(AdminRefusal::ApplicationChanged);
         }
 
         let list = saved_list(saved);

@@ -2,7 +2,7 @@
 
 use std::iter;
 
-use postern_admin::{Administration, ApplicationRefusal, ApplicationView, ConnectionKind, Result};
+use postern_admin::{AdminRefusal, Administration, ApplicationView, ConnectionKind, Result};
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{ApplicationFields, InvalidField, Source};
 use postern_web::ui::prelude::*;
@@ -89,7 +89,7 @@ async fn change(
     let saved = admin.applications().get(id.text()).await?.application;
     // The form sends every setting, so an old one would undo what somebody else has changed.
     if baseline.optional().is_some_and(|shown| shown != baseline_of(&saved.settings).0) {
-        return Err(ApplicationRefusal::ChangedMeanwhile.into());
+        return Err(AdminRefusal::ApplicationChanged.into());
     }
 
     let text = |input: &Input| Some(input.text().to_owned());
@@ -128,8 +128,12 @@ async fn change(
 }
 
 /// Parses the lifetime of refresh tokens, in seconds.
-fn parse_lifetime(input: &Input) -> Result<Option<u64>, ApplicationRefusal> {
-    input.optional().map(str::parse).transpose().map_err(|_| ApplicationRefusal::Invalid(InvalidField::RefreshLifetime))
+fn parse_lifetime(input: &Input) -> Result<Option<u64>, AdminRefusal> {
+    input
+        .optional()
+        .map(str::parse)
+        .transpose()
+        .map_err(|_| AdminRefusal::InvalidApplication(InvalidField::RefreshLifetime))
 }
 
 async fn summarize_change(form: Change) -> UiResult<ActionSummary> {

@@ -2,7 +2,7 @@
 
 use jiff::ToSpan as _;
 use jiff::civil::Date;
-use postern_admin::{AuditChoices, AuditQuery, RequestRefusal};
+use postern_admin::{AdminRefusal, AuditChoices, AuditQuery};
 use postern_core::model::Timestamp;
 use postern_identity::i18n;
 use postern_web::ui::prelude::*;
@@ -83,14 +83,14 @@ impl AuditFilters {
     }
 
     /// Fails if the period is unknown.
-    pub fn to_query(&self, now: Timestamp) -> Result<AuditQuery, RequestRefusal> {
+    pub fn to_query(&self, now: Timestamp) -> Result<AuditQuery, AdminRefusal> {
         let [since, until] = match self.period() {
             "" | DATES => self.dates().map(str::to_owned),
             name => {
                 let today = i18n::time_zone().date(now);
                 let period = name.parse::<Period>().ok();
                 let days =
-                    period.and_then(|period| period.days(today)).ok_or_else(|| RequestRefusal::invalid("period"))?;
+                    period.and_then(|period| period.days(today)).ok_or_else(|| AdminRefusal::invalid("period"))?;
                 days.map(|day| day.to_string())
             }
         };

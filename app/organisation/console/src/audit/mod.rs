@@ -25,7 +25,7 @@ use super::download::download;
 use crate::components::{ConsolePage, Menu, NavLink, Pager, no_results, page_reply};
 use crate::{Console, ConsoleRoutes, Frame, done, paths};
 use postern_admin::{
-    Administration, AuditChoices, AuditEntry, AuditRefusal, Authorizer, ExportQuery, PAGE_SIZE, Result, export_response,
+    AdminRefusal, Administration, AuditChoices, AuditEntry, Authorizer, ExportQuery, PAGE_SIZE, Result, export_response,
 };
 use postern_identity::audit::time_of_id;
 use postern_identity::i18n;
@@ -70,7 +70,7 @@ async fn find_events(
     cursor: Option<String>,
     now: Timestamp,
 ) -> Result<Paged<AuditEntry>> {
-    Ok(admin.audit().entries(&filters.to_query(now)?, cursor).await?)
+    admin.audit().entries(&filters.to_query(now)?, cursor).await
 }
 
 async fn export(
@@ -82,7 +82,7 @@ async fn export(
 ) -> Response {
     let page = filters.url("");
     let now = site.now();
-    let file = |admin| async move { Ok(export_response(&admin, &filters.to_query(now)?, format).await?) };
+    let file = |admin| async move { export_response(&admin, &filters.to_query(now)?, format).await };
     download(&authorizer, &site, &request, &page, file).await
 }
 
@@ -90,7 +90,7 @@ async fn export(
 async fn verify(console: Service<Console>) -> UiResult {
     let result = console.authorize().await?.audit().verify().await?;
     if !result.problems.is_empty() {
-        return Err(AuditRefusal::Modified(result.problems).into());
+        return Err(AdminRefusal::AuditLogModified(result.problems).into());
     }
     let count = i18n::number(result.events);
     Ok(done(PAGE, t!("console-audit-intact", count = count)))

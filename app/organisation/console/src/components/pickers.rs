@@ -84,10 +84,10 @@ fn more_groups(chips: Vec<AnyView>) -> AnyView {
 /// Fails if the admin may not read accounts.
 pub async fn find_people(admin: &Administration, search: &str) -> Result<AccountPage> {
     let sort = Some(AccountOrder::Name.name().to_owned());
-    Ok(admin
+    admin
         .inspection()
         .accounts(&AccountQuery { search: Some(search.to_owned()), sort, ..AccountQuery::default() }, None)
-        .await?)
+        .await
 }
 
 /// Radio buttons or checkboxes whose values are the ids of people.

@@ -1,6 +1,6 @@
 //! Resolves a conflict: an entry gets the account with its address, or a new one.
 
-use postern_admin::{AccountSummary, Administration, DirectoryRequest, RequestRefusal, Result, parse};
+use postern_admin::{AccountSummary, AdminRefusal, Administration, DirectoryRequest, Result, parse};
 use postern_core::model::Permission::ManageAccounts;
 use postern_directory::Conflict;
 use postern_identity::i18n;
@@ -79,7 +79,7 @@ async fn link_entry(console: Service<Console>, entry: Input, address: Input) -> 
 
 async fn summarize(form: LinkEntry) -> UiResult<ActionSummary> {
     let candidate = Candidate::find(&form.console.authorize().await?, form.entry.text(), form.address.text()).await?;
-    let candidate = candidate.ok_or_else(|| RequestRefusal::invalid("entry"))?;
+    let candidate = candidate.ok_or_else(|| AdminRefusal::invalid("entry"))?;
     Ok(ActionSummary::new(t!("console-directory-link"))
         .detail(t!("console-directory-link", "entry"), &candidate.conflict.person.dn)
         .detail(t!("console-directory-link", "account"), candidate.describe_account()))

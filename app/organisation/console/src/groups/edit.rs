@@ -1,6 +1,6 @@
 //! Creating a group, and changing its name or description.
 
-use postern_admin::{AdminRefusal, Administration, GroupDetails, GroupFields, GroupRefusal, RequestRefusal, Result};
+use postern_admin::{AdminRefusal, Administration, GroupDetails, GroupFields, Result};
 use postern_core::model::Permission::ManageAccounts;
 use postern_web::ui::prelude::*;
 
@@ -107,10 +107,7 @@ fn name_field(frame: &Frame, form: &str, current: &str) -> AnyView {
     let value = frame.entered(form, name, current);
     let refused = matches!(
         frame.flash.refusal_as::<AdminRefusal>(),
-        Some(
-            AdminRefusal::Request(RequestRefusal::InvalidGroup(_))
-                | AdminRefusal::Group(GroupRefusal::NameTaken(_) | GroupRefusal::InFile(_))
-        )
+        Some(AdminRefusal::InvalidGroup(_) | AdminRefusal::GroupNameTaken(_) | AdminRefusal::GroupInFile(_))
     );
     let hint = t!("console-group-name-hint");
     view! { <TextField label=t!("console-name") name value hint refused autocomplete="off" /> }.into_any()
@@ -119,8 +116,7 @@ fn name_field(frame: &Frame, form: &str, current: &str) -> AnyView {
 fn description_field(frame: &Frame, form: &str, current: &str) -> AnyView {
     let name = field!(ChangeGroup.description);
     let value = frame.entered(form, name, current);
-    let refused =
-        frame.flash.refusal_as::<AdminRefusal>() == Some(AdminRefusal::Request(RequestRefusal::invalid(name)));
+    let refused = frame.flash.refusal_as::<AdminRefusal>() == Some(AdminRefusal::invalid(name));
     let label = t!("console-group-description", "optional");
     view! { <TextField label name value refused maxlength=200 autocomplete="off" presence=Presence::Optional /> }
         .into_any()

@@ -22,7 +22,7 @@ pub fn routes() -> Routes {
 
 /// Returns the group that the URL of the page names.
 async fn requested_group(admin: &Administration) -> Result<GroupDetails> {
-    Ok(admin.groups().get(&requested_id()).await?)
+    admin.groups().get(&requested_id()).await
 }
 
 /// Returns a page of the members of a group, by name.
@@ -38,7 +38,7 @@ async fn members_of(
         sort: Some(AccountOrder::Name.name().to_owned()),
         ..AccountQuery::default()
     };
-    Ok(admin.inspection().accounts(&filter, cursor).await?)
+    admin.inspection().accounts(&filter, cursor).await
 }
 
 /// Returns the breadcrumb of a page that changes a group.

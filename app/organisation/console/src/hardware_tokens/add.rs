@@ -1,6 +1,6 @@
 //! Adding tokens to the inventory: from a key file, or one at a time.
 
-use postern_admin::{Administration, HardwareTokenRefusal, Result};
+use postern_admin::{AdminRefusal, Administration, Result};
 use postern_core::model::Permission::ManageAccounts;
 use postern_identity::hardware_tokens::{SeedEncoding, SeedFields, SeedFile};
 use postern_identity::import::FileProblem;
@@ -68,12 +68,12 @@ async fn add(
     };
     let token = fields
         .validate_with(invalid_field)
-        .map_err(|reason| HardwareTokenRefusal::from(vec![FileProblem::new("", reason)]))?;
+        .map_err(|reason| AdminRefusal::invalid_file(vec![FileProblem::new("", reason)]))?;
 
     let serial = token.serial.clone();
     let report = admin.hardware_tokens().add_tokens(SeedFile { tokens: vec![token], ..SeedFile::default() }).await?;
     if !report.skipped.is_empty() {
-        return Err(HardwareTokenRefusal::from(report.skipped).into());
+        return Err(AdminRefusal::invalid_file(report.skipped).into());
     }
 
     let outcome = if report.imported == 0 {

@@ -2,7 +2,7 @@
 //! has begun to match the list's filters since.
 
 use postern_admin::{
-    AccountAction, AdminError, Administration, ApiKeyView, BulkEntry, BulkPreview, GroupView, RequestRefusal, Result,
+    AccountAction, AdminError, AdminRefusal, Administration, ApiKeyView, BulkEntry, BulkPreview, GroupView, Result,
     Selection, parse,
 };
 use postern_core::model::{GroupName, UserId};
@@ -76,7 +76,7 @@ async fn propose(admin: &Administration, list_query: &ListQuery) -> Result<Optio
     Ok((!preview.entries.is_empty()).then(|| Proposal { action, group, groups, preview, keys, query: query_string() }))
 }
 
-fn parse_group(action: AccountAction, name: &str) -> Result<Option<GroupName>, RequestRefusal> {
+fn parse_group(action: AccountAction, name: &str) -> Result<Option<GroupName>, AdminRefusal> {
     (action.needs_group() && !name.is_empty()).then(|| parse(name, "to")).transpose()
 }
 

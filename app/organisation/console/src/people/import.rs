@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use postern_admin::{
-    AdminError, AdminRefusal, Administration, GroupView, ImportPreview, InvitationRefusal, InvitationReport,
-    PlannedInvitation, Result, first_entries, parse_groups,
+    AdminError, AdminRefusal, Administration, GroupView, ImportPreview, InvitationReport, PlannedInvitation, Result,
+    first_entries, parse_groups,
 };
 use postern_core::model::GroupName;
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
@@ -59,7 +59,7 @@ async fn import(
             Ok(report) => {
                 return Ok(done(paths::PEOPLE, report.describe(IMPORT_SUMMARY_LIMIT)).with_query("status=invited"));
             }
-            Err(AdminError::Refused(refusal @ InvitationRefusal::ChangedSincePreview)) => AdminRefusal::from(refusal),
+            Err(AdminError::Refused(refusal @ AdminRefusal::ChangedSincePreview)) => refusal,
             Err(error) => return Err(error.into()),
         };
     show_preview(&console, &admin, file.text(), &groups, refusal.into()).await

@@ -3,10 +3,7 @@
 //! If somebody would get a random user name, the form comes back with a proposal, which the administrator confirms by
 //! submitting it again.
 
-use postern_admin::{
-    AdminRefusal, Administration, GroupView, Invitation, InvitationRefusal, InviteeFields, RequestRefusal, Result,
-    parse,
-};
+use postern_admin::{AdminRefusal, Administration, GroupView, Invitation, InviteeFields, Result, parse};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::{EmailAddress, Language, Refusal, UserName};
 use postern_identity::admission::Invitee;
@@ -191,8 +188,8 @@ fn proposal_fields(frame: &Frame) -> Option<AnyView> {
         let label = t!("console-invite-user-name", "of", address = address);
         let value = values.next().unwrap_or_default().trim().to_owned();
         let refused = match frame.flash.refusal_as() {
-            Some(AdminRefusal::Invitation(InvitationRefusal::UserNameTaken)) => true,
-            Some(AdminRefusal::Invitation(refusal)) => refusal.details().iter().any(|line| line.starts_with(address)),
+            Some(AdminRefusal::UserNameTaken) => true,
+            Some(AdminRefusal::InvalidFile(problems)) => problems.lines().iter().any(|line| line.starts_with(address)),
             _ => value.parse::<UserName>().is_err(),
         };
         view! { <TextField name id label value refused autocomplete="off" /> }.into_any()
@@ -207,11 +204,12 @@ fn proposal_fields(frame: &Frame) -> Option<AnyView> {
 /// Returns whether the form was refused because of a field.
 fn is_refused(frame: &Frame, name: &str) -> bool {
     match frame.flash.refusal_as() {
-        Some(AdminRefusal::Request(RequestRefusal::Invalid(field))) => field == name,
-        Some(AdminRefusal::Invitation(InvitationRefusal::UserNameTaken)) => name == field!(Invite.username),
+        Some(AdminRefusal::Invalid(field)) => field == name,
+        Some(AdminRefusal::UserNameTaken) => name == field!(Invite.username),
         Some(
-            AdminRefusal::Invitation(InvitationRefusal::OutsideAddress | InvitationRefusal::InvalidFile(_))
-            | AdminRefusal::Request(RequestRefusal::Shared(Refusal::AddressTaken | Refusal::AddressReserved)),
+            AdminRefusal::OutsideAddress
+            | AdminRefusal::InvalidFile(_)
+            | AdminRefusal::Shared(Refusal::AddressTaken | Refusal::AddressReserved),
         ) => name == field!(Invite.address),
         _ => false,
     }

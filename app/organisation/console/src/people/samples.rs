@@ -49,7 +49,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     });
     add("-release", paths::RELEASE_ADDRESS, admin, &release::view);
     add("-import-refused", paths::IMPORT, admin, &|frame| {
-        let flash = AdminRefusal::Invitation(vec![FileProblem::new("7", invalid("address"))].into()).into();
+        let flash = AdminRefusal::invalid_file(vec![FileProblem::new("7", invalid("address"))]).into();
         import::view(Frame { flash, ..frame }, groups())
     });
     add("-import-preview", paths::IMPORT, admin, &|frame| {

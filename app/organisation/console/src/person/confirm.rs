@@ -1,8 +1,6 @@
 //! The page that asks before a change to a person, and says what it would do to them.
 
-use postern_admin::{
-    AccountAction, AccountRefusal, AdminRefusal, Administration, ApiKeyView, RequestRefusal, Result, parse,
-};
+use postern_admin::{AccountAction, AdminRefusal, Administration, ApiKeyView, Result, parse};
 use postern_directory::LinkStatus;
 use postern_web::ui::prelude::*;
 
@@ -22,7 +20,7 @@ pub fn routes() -> Routes {
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let action = query("action").as_deref().and_then(change::parse_action);
-    let action = action.ok_or_else(|| RequestRefusal::invalid("action"))?;
+    let action = action.ok_or_else(|| AdminRefusal::invalid("action"))?;
     let context = PersonContext::load_to_change(&admin, frame, action.permission()).await?;
     let keys = if matches!(action, AccountAction::Disable | AccountAction::Delete) {
         let id = parse(&context.account().id, "id")?;
@@ -72,7 +70,7 @@ fn deletion_obstacle(context: &PersonContext) -> Subpage {
     let href = context.back();
     let content = view! {
         <Panel is_narrow=true>
-            {warning_banner(AdminRefusal::from(AccountRefusal::StillInDirectory).message())}
+            {warning_banner(AdminRefusal::StillInDirectory.message())}
             <div class="actions">{disable}{cancel_link(href)}</div>
         </Panel>
     };

@@ -2,8 +2,7 @@
 
 use itertools::Itertools;
 use postern_admin::{
-    AccountAction, AccountView, AdminRefusal, Administration, DisabledBy, FactorView, Person, Reason, RequestRefusal,
-    Result,
+    AccountAction, AccountView, AdminRefusal, Administration, DisabledBy, FactorView, Person, Reason, Result,
 };
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{DisplayAddress, Permission};
@@ -22,7 +21,7 @@ pub struct PersonContext {
 impl PersonContext {
     /// Loads the person whom the parameter `id` names.
     pub async fn load(admin: &Administration, frame: Frame) -> Result<Self> {
-        let id = query("id").ok_or(RequestRefusal::NoAccount)?;
+        let id = query("id").ok_or(AdminRefusal::NoAccount)?;
         let mail_failure = frame.process.mail_failure();
         Ok(Self { frame, person: admin.diagnosis().person(&id, mail_failure).await? })
     }

@@ -1,6 +1,6 @@
 //! Changes a person's name and email address.
 
-use postern_admin::{AccountAction, AccountRefusal, AdminRefusal, Administration, RequestRefusal, Result, parse};
+use postern_admin::{AccountAction, AdminRefusal, Administration, Result, parse};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::Refusal;
 use postern_identity::people::LifecycleState;
@@ -43,7 +43,7 @@ fn synced_name(context: &PersonContext) -> AnyView {
     let name = context.name().to_owned();
     view! {
         <Facts><Fact name=t!("console-name")><bdi>{name}</bdi></Fact></Facts>
-        {hint_line(AdminRefusal::from(AccountRefusal::NameFromDirectory).message())}
+        {hint_line(AdminRefusal::NameFromDirectory.message())}
     }
     .into_any()
 }
@@ -79,8 +79,8 @@ fn address_field(context: &PersonContext) -> AnyView {
 
 fn is_name_refused(context: &PersonContext) -> bool {
     match context.frame.flash.refusal_as::<AdminRefusal>() {
-        Some(AdminRefusal::Request(RequestRefusal::Shared(Refusal::BadSetting(field)))) => field == "display_name",
-        refusal => refusal == Some(AdminRefusal::Account(AccountRefusal::NameFromDirectory)),
+        Some(AdminRefusal::Shared(Refusal::BadSetting(field))) => field == "display_name",
+        refusal => refusal == Some(AdminRefusal::NameFromDirectory),
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_admin::{AdminError, ApplicationRefusal, GroupFields, GroupRefusal, RequestRefusal, Result};
+use postern_admin::{AdminError, AdminRefusal, GroupFields, Result};
 use postern_core::model::{GroupId, GroupName, Timestamp, UserId};
 use postern_core::port::Revision;
 use postern_core::rules::level;
@@ -97,7 +97,7 @@ impl<'a> Creation<'a> {
         let catalog = self.registry.refresh().await?;
         let mut names = numbered(group.name, "-").filter_map(|name| name.parse::<GroupName>().ok());
         let name = names.find(|name| catalog.groups().find(name).is_none_or(|other| kept.contains(&other.id)));
-        let name = name.ok_or(GroupRefusal::TooMany)?;
+        let name = name.ok_or(AdminRefusal::TooManyGroups)?;
         if catalog.groups().find(&name).is_none() {
             let fields = GroupFields { name: Some(name.to_string()), description: Some(group.description.to_owned()) };
             simulation.use_cases.admin.groups().create(&fields).await?;
@@ -111,10 +111,9 @@ impl<'a> Creation<'a> {
         for (application, connection) in [(&MONITORING, proxy), (&VPN, connections::radius())] {
             match register(simulation, application, connection, registrations).await {
                 Ok(_)
-                | Err(AdminError::Refused(
-                    ApplicationRefusal::InvalidHost { .. } | ApplicationRefusal::RadiusClientTaken { .. },
-                )) => {}
-                Err(error) => return Err(error.into()),
+                | Err(AdminError::Refused(AdminRefusal::InvalidHost { .. } | AdminRefusal::RadiusClientTaken { .. })) =>
+                    {}
+                Err(error) => return Err(error),
             }
         }
         Ok(())
@@ -132,12 +131,12 @@ impl<'a> Creation<'a> {
             histories.spawn(async move { history.await.map(|id| (person.name, id)) });
         }
         let accounts: Result<BTreeMap<_, _>> = histories.join_all().await.into_iter().collect();
-        Ok(accounts?.remove(EMPLOYEE).ok_or(RequestRefusal::NoAccount)?)
+        Ok(accounts?.remove(EMPLOYEE).ok_or(AdminRefusal::NoAccount)?)
     }
 
     /// Schedules the change after which [`REPORTS`] needs a passkey.
     async fn announce_passkeys(&self, simulation: &Simulation, applications: &BTreeMap<String, String>) -> Result<()> {
-        let id = applications.get(REPORTS).ok_or(ApplicationRefusal::NotFound)?;
+        let id = applications.get(REPORTS).ok_or(AdminRefusal::NoApplication)?;
         let level_from = Some(self.portal.settings.time_zone.iso_day(self.now + PASSKEY_NOTICE));
         let fields = ApplicationFields { level: Some(level::PASSKEY), level_from, ..ApplicationFields::default() };
         simulation.use_cases.admin.applications().change(id, &fields).await?;
@@ -151,7 +150,7 @@ async fn register(
     application: &Application,
     connection: ApplicationFields,
     registrations: &Registrations,
-) -> Result<String, AdminError<ApplicationRefusal>> {
+) -> Result<String> {
     let who = match application.groups {
         [] => vec!["everyone".to_owned()],
         groups => registrations.group_names(groups).iter().map(|name| format!("group:{name}")).collect(),
@@ -167,11 +166,11 @@ async fn register(
     for name in numbered(application.name, " ") {
         fields.name = Some(name);
         match simulation.use_cases.admin.applications().register(&fields).await {
-            Err(AdminError::Refused(ApplicationRefusal::NameTaken)) => {}
+            Err(AdminError::Refused(AdminRefusal::ApplicationNameTaken)) => {}
             registered => return Ok(registered?.id),
         }
     }
-    Err(ApplicationRefusal::NameTaken.into())
+    Err(AdminRefusal::ApplicationNameTaken.into())
 }
 
 /// Stores when each application was opened last. `events` are ordered by time.

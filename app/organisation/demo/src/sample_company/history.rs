@@ -4,7 +4,7 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_admin::{ApplicationRefusal, RequestRefusal, Result};
+use postern_admin::{AdminRefusal, Result};
 use postern_core::engine::{UseCaseError, none_if_refused};
 use postern_core::factor::{security_key, totp};
 use postern_core::model::{
@@ -84,7 +84,7 @@ impl History {
         }
 
         let found = identity.repository.find_by_address(&address, now).await?;
-        Ok(found.ok_or(RequestRefusal::NoAccount)?.id)
+        Ok(found.ok_or(AdminRefusal::NoAccount)?.id)
     }
 
     /// Invites the person, and returns their address.
@@ -221,11 +221,11 @@ impl History {
     async fn open(&self, context: &SessionContext, application: &Application) -> Result<()> {
         self.clock.advance(STEP);
         let UseCases { identity, provider, .. } = &self.simulation.use_cases;
-        let id = self.registrations.applications.get(application.slug).ok_or(ApplicationRefusal::NotFound)?;
+        let id = self.registrations.applications.get(application.slug).ok_or(AdminRefusal::NoApplication)?;
         // The code is never redeemed, so the verifier does not matter.
         let client = Client::new(provider.issuer(), application.slug, id, String::new());
         let parameters = Parameters::from_iter(client.authorization_parameters());
-        let as_missing = |error: oidc::UseCaseError| error.map_refusal(|_| ApplicationRefusal::NotFound);
+        let as_missing = |error: oidc::UseCaseError| error.map_refusal(|_| AdminRefusal::NoApplication);
         let (registered, callback) = provider.find_callback(&parameters, context.network).await.map_err(as_missing)?;
         let request = provider.read_request(&parameters, &registered, &callback).await.map_err(as_missing)?;
         let state = identity.sessions.load_state(context).await?;

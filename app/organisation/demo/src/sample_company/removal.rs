@@ -1,7 +1,7 @@
 //! Removes the records of a sample company, by their ids. Each step can be repeated.
 
 use futures::future::try_join_all;
-use postern_admin::{AdminError, ApplicationRefusal, GroupDetails, GroupRefusal, HardwareTokenRefusal, Result};
+use postern_admin::{AdminError, AdminRefusal, GroupDetails, Result};
 use postern_core::engine::none_if_refused;
 use postern_core::model::{EmailAddress, GroupId, UserId, UserName};
 use postern_identity::audit::Action;
@@ -98,16 +98,16 @@ async fn remove_api_keys(simulation: &Simulation, address: &EmailAddress) -> Res
 
 async fn remove_application(simulation: &Simulation, id: &str) -> Result<()> {
     match simulation.use_cases.admin.applications().remove(id).await {
-        Err(AdminError::Refused(ApplicationRefusal::NotFound)) => Ok(()),
-        removed => Ok(removed?),
+        Err(AdminError::Refused(AdminRefusal::NoApplication)) => Ok(()),
+        removed => removed,
     }
 }
 
 /// A token that a visitor's own account has is theirs from now on.
 async fn remove_token_unless_assigned(simulation: &Simulation, serial: &str) -> Result<()> {
     match simulation.use_cases.admin.hardware_tokens().delete(serial).await {
-        Err(AdminError::Refused(HardwareTokenRefusal::NotFound | HardwareTokenRefusal::Assigned)) => Ok(()),
-        removed => Ok(removed?),
+        Err(AdminError::Refused(AdminRefusal::NoHardwareToken | AdminRefusal::HardwareTokenAssigned)) => Ok(()),
+        removed => removed,
     }
 }
 
@@ -115,7 +115,7 @@ async fn remove_token_unless_assigned(simulation: &Simulation, serial: &str) -> 
 async fn remove_group_unless_used(simulation: &Simulation, id: GroupId) -> Result<bool> {
     let admin = &simulation.use_cases.admin;
     let GroupDetails { name, group, applications, is_in_file } = match admin.groups().get(&id.to_string()).await {
-        Err(AdminError::Refused(GroupRefusal::UnknownId)) => return Ok(true),
+        Err(AdminError::Refused(AdminRefusal::UnknownGroupId)) => return Ok(true),
         details => details?,
     };
     if group.members > 0 || !applications.is_empty() || is_in_file {

@@ -1,6 +1,6 @@
 //! Changes to stored applications: who may make them, their audit events, and how they reach other instances.
 
-use postern_admin::{AdminRefusal, ApplicationRefusal, AuditQuery, RequestRefusal};
+use postern_admin::{AdminRefusal, AuditQuery};
 use postern_core::model::{Permission, Role};
 use postern_identity::applications::InvalidField;
 use postern_sso::gate::UseCaseError;
@@ -21,7 +21,7 @@ async fn token_changes_applications_only_with_their_own_scope() {
     let redirect = fields(json!({ "redirect_uris": ["https://elsewhere.test/callback"] }));
 
     for (scope, expected) in
-        [(Permission::ManageAccounts, Some(RequestRefusal::Forbidden.into())), (Permission::ManageApplications, None)]
+        [(Permission::ManageAccounts, Some(AdminRefusal::Forbidden)), (Permission::ManageApplications, None)]
     {
         let applications = with_scopes(&ada, &[scope]).await.applications();
         assert_eq!(applications.register(&forge).await.or_refusal().err(), expected);
@@ -49,18 +49,18 @@ async fn every_role_reads_and_previews_and_only_administrators_change() {
         let forge = fields(json!({ "name": "Forge", "redirect_uris": ["https://forge.example.org/callback"] }));
         let staff = group("staff");
         let refusals = [
-            admin.groups().create(&named("it")).await.or_refusal().err().map(AdminRefusal::from),
-            admin.groups().change(&staff, &named("Staff")).await.or_refusal().err().map(AdminRefusal::from),
-            admin.groups().add_member(&CAROL, &staff).await.or_refusal().err().map(AdminRefusal::from),
-            admin.groups().remove_member(&CAROL, &staff).await.or_refusal().err().map(AdminRefusal::from),
-            admin.groups().delete(&staff).await.or_refusal().err().map(AdminRefusal::from),
-            admin.applications().register(&forge).await.or_refusal().err().map(AdminRefusal::from),
-            admin.applications().replace_secret("Forge").await.or_refusal().err().map(AdminRefusal::from),
-            admin.applications().remove_previous_secret("Forge").await.or_refusal().err().map(AdminRefusal::from),
-            admin.applications().change("Wiki", &stricter).await.or_refusal().err().map(AdminRefusal::from),
-            admin.applications().remove("Wiki").await.or_refusal().err().map(AdminRefusal::from),
+            admin.groups().create(&named("it")).await.or_refusal().err(),
+            admin.groups().change(&staff, &named("Staff")).await.or_refusal().err(),
+            admin.groups().add_member(&CAROL, &staff).await.or_refusal().err(),
+            admin.groups().remove_member(&CAROL, &staff).await.or_refusal().err(),
+            admin.groups().delete(&staff).await.or_refusal().err(),
+            admin.applications().register(&forge).await.or_refusal().err(),
+            admin.applications().replace_secret("Forge").await.or_refusal().err(),
+            admin.applications().remove_previous_secret("Forge").await.or_refusal().err(),
+            admin.applications().change("Wiki", &stricter).await.or_refusal().err(),
+            admin.applications().remove("Wiki").await.or_refusal().err(),
         ];
-        let expected = (role != Role::Administrator).then_some(AdminRefusal::Request(RequestRefusal::Forbidden));
+        let expected = (role != Role::Administrator).then_some(AdminRefusal::Forbidden);
         for (index, refusal) in refusals.into_iter().enumerate() {
             assert_eq!(refusal, expected, "{role:?}, change {index}");
         }
@@ -75,7 +75,7 @@ async fn only_the_command_line_names_a_local_logout_uri() {
         fields(json!({ "name": "Forge", "redirect_uris": ["https://example.org/"], "backchannel_logout_uri": uri }))
     };
     let local = forge("http://localhost:3000/logout");
-    let refused = ApplicationRefusal::Invalid(InvalidField::LocalBackchannelLogoutUri);
+    let refused = AdminRefusal::InvalidApplication(InvalidField::LocalBackchannelLogoutUri);
 
     assert_eq!(admin.applications().register(&local).await.refusal(), refused);
     app.portal.admin.applications().register(&local).await.done();

@@ -1,6 +1,6 @@
 //! Applications of the configuration files, beside stored ones.
 
-use postern_admin::{ApplicationRefusal, ConnectionKind};
+use postern_admin::{AdminRefusal, ConnectionKind};
 use postern_identity::applications::{HostProblem, ReloadError, Source, Warning};
 use serde_json::json;
 
@@ -25,8 +25,8 @@ async fn applications_of_files_are_in_the_same_list_and_read_only() {
     assert_eq!(list, expected);
     for name in ["forge", "notes.example.org"] {
         let changed = admin.applications().change(name, &fields(json!({ "level": 2 }))).await;
-        assert_eq!(changed.refusal(), ApplicationRefusal::ReadOnly);
-        assert_eq!(admin.applications().remove(name).await.refusal(), ApplicationRefusal::ReadOnly);
+        assert_eq!(changed.refusal(), AdminRefusal::ApplicationReadOnly);
+        assert_eq!(admin.applications().remove(name).await.refusal(), AdminRefusal::ApplicationReadOnly);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use postern_admin::{GroupRefusal, RequestRefusal};
+use postern_admin::AdminRefusal;
 use postern_core::port::{Key, Store as _};
 use postern_identity::accounts::tables;
 use postern_sso::gate::UseCaseError;
@@ -28,7 +28,7 @@ async fn name_keeps_its_case_and_is_unique_without_it() {
     let admin = &app.portal.admin;
     admin.groups().create(&named("GrafanaAdmin")).await.done();
     admin.groups().create(&named("staff")).await.done();
-    let taken = GroupRefusal::NameTaken(group("GrafanaAdmin"));
+    let taken = AdminRefusal::GroupNameTaken(group("GrafanaAdmin"));
     assert_eq!(admin.groups().create(&named("grafanaadmin")).await.refusal(), taken);
     assert_eq!(admin.groups().change(&group("staff"), &named("GRAFANAADMIN")).await.refusal(), taken);
     member(&app, CAROL, &["grafanaadmin"]).await;
@@ -45,19 +45,16 @@ async fn adding_a_member_reports_that_it_created_the_group_and_removing_one_crea
     assert!(!admin.groups().add_member(&CAROL, &group("staff")).await.done());
     assert_eq!(
         admin.groups().remove_member(&CAROL, &group("staf")).await.refusal(),
-        GroupRefusal::NotFound(group("staf"))
+        AdminRefusal::NoGroup(group("staf"))
     );
-    assert_eq!(
-        admin.groups().add_member(&"nobody@example.org", &group("it")).await.refusal(),
-        RequestRefusal::NoAccount.into()
-    );
+    assert_eq!(admin.groups().add_member(&"nobody@example.org", &group("it")).await.refusal(), AdminRefusal::NoAccount);
     assert_eq!(groups(&app).await, [("staff".to_owned(), 1)]);
 }
 
 #[tokio::test]
 async fn application_cannot_name_an_unknown_group() {
     let app = portal().await;
-    let unknown = RequestRefusal::UnknownGroup { field: "who".into(), name: group("staf") }.into();
+    let unknown = AdminRefusal::UnknownGroup { field: "who".into(), name: group("staf") };
     assert_eq!(add(&app, json!({ "who": ["group:staf"] })).await.refusal(), unknown);
     add(&app, json!({})).await.done();
     let in_path = json!({ "paths": [{ "path": "/admin", "who": ["group:staf"] }] });
@@ -72,7 +69,10 @@ async fn group_cannot_be_deleted_while_an_application_or_a_path_rule_uses_it() {
     member(&app, CAROL, &["staff", "it"]).await;
     add(&app, json!({ "who": ["group:staff"], "paths": [{ "path": "/admin", "who": ["group:it"] }] })).await.done();
     for name in ["staff", "it"] {
-        assert_eq!(admin.groups().delete(&group(name)).await.refusal(), GroupRefusal::InUse(vec!["Wiki".to_owned()]));
+        assert_eq!(
+            admin.groups().delete(&group(name)).await.refusal(),
+            AdminRefusal::GroupInUse(vec!["Wiki".to_owned()])
+        );
     }
     change_wiki(&app, json!({ "paths": [] })).await.done();
     admin.groups().delete(&group("it")).await.done();
@@ -86,7 +86,7 @@ async fn name_in_a_rules_file_is_neither_given_up_nor_given_by_a_rename() {
     let app = with_file(TestApp::open().await, &[("a.example.org", "group:staff"), ("b.example.org", "group:finance")]);
     let admin = &app.portal.admin;
     member(&app, CAROL, &["staff", "interns"]).await;
-    let in_file = |name| GroupRefusal::InFile(group(name));
+    let in_file = |name| AdminRefusal::GroupInFile(group(name));
     assert_eq!(admin.groups().delete(&group("staff")).await.refusal(), in_file("staff"));
     assert_eq!(admin.groups().change(&group("staff"), &named("employees")).await.refusal(), in_file("staff"));
     assert_eq!(admin.groups().change(&group("interns"), &named("Finance")).await.refusal(), in_file("finance"));
@@ -98,7 +98,7 @@ async fn group_of_an_application_in_the_configuration_file_cannot_be_renamed() {
     register(&app, &[Client { id: "forge", level: 1, who: Some("group:staff") }]).await;
     app.portal.admin.groups().create(&named("staff")).await.done();
     let renamed = app.portal.admin.groups().change(&group("staff"), &named("employees")).await;
-    assert_eq!(renamed.refusal(), GroupRefusal::InFile(group("staff")));
+    assert_eq!(renamed.refusal(), AdminRefusal::GroupInFile(group("staff")));
 }
 
 #[tokio::test]

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use postern_admin::ApplicationRefusal;
+use postern_admin::AdminRefusal;
 use postern_identity::applications::{IconImage, InvalidIcon, tables};
 use postern_testing::MemoryStore;
 use serde_json::json;
@@ -54,7 +54,7 @@ async fn icon_survives_a_refused_upload_a_new_name_and_a_restore() {
     let icon_id = upload(&app).await;
 
     let refusal = app.portal.admin.applications().set_icon("Wiki", Some(b"<svg/>".to_vec())).await.refusal();
-    assert_eq!(refusal, ApplicationRefusal::InvalidIcon(InvalidIcon::Format));
+    assert_eq!(refusal, AdminRefusal::InvalidIcon(InvalidIcon::Format));
     change_wiki(&app, json!({ "name": "Handbook" })).await.done();
 
     let store = Arc::new(MemoryStore::default());

@@ -1,6 +1,6 @@
 //! Whom a change to an application affects, as a dry run says before it is made.
 
-use postern_admin::{AffectedPeople, ApplicationRefusal, Impact, RequestRefusal};
+use postern_admin::{AdminRefusal, AffectedPeople, Impact};
 use postern_core::model::Language;
 use postern_core::rules::limits::INVITATION_LIFETIME;
 use postern_identity::admission::Invitee;
@@ -109,7 +109,7 @@ async fn second_change_to_the_same_version_is_refused() {
     let version = admin.applications().get("Wiki").await.done().application.settings.version();
     admin.applications().change_version("Wiki", &version, &fields(json!({ "level": 3 }))).await.done();
     let second = admin.applications().change_version("Wiki", &version, &fields(json!({ "level": 1 }))).await;
-    assert_eq!(second.refusal(), ApplicationRefusal::ChangedMeanwhile);
+    assert_eq!(second.refusal(), AdminRefusal::ApplicationChanged);
     assert_eq!(admin.applications().get("Wiki").await.done().application.level, 3);
 }
 
@@ -149,7 +149,7 @@ async fn dry_run_writes_nothing_and_refuses_what_the_change_would() {
     let change = admin.applications().preview_change("Wiki", &fields(json!({ "who": [], "level": 3 }))).await.done();
     assert_eq!((change.saved, change.application.level), (false, 3));
     let misspelt = admin.applications().preview_change("Wiki", &fields(json!({ "who": ["group:staf"] }))).await;
-    assert_eq!(misspelt.refusal(), RequestRefusal::UnknownGroup { field: "who".into(), name: group("staf") }.into());
+    assert_eq!(misspelt.refusal(), AdminRefusal::UnknownGroup { field: "who".into(), name: group("staf") });
     assert_eq!(app.store.records(), before);
     assert_eq!(admin.applications().get("Wiki").await.done().application.level, 1);
 }

@@ -1,6 +1,6 @@
 //! A stricter level that starts at a later time.
 
-use postern_admin::ApplicationRefusal;
+use postern_admin::AdminRefusal;
 use postern_core::model::Timestamp;
 use postern_identity::applications::InvalidField;
 use postern_testing::Authenticator;
@@ -98,7 +98,7 @@ async fn start_needs_a_stricter_level_and_a_time_in_the_future() {
     add(&app, json!({ "level": 2 })).await.done();
     for (level, from) in [(1, "2002-01-01"), (2, "2002-01-01"), (3, "2001-01-01"), (3, "next week")] {
         let refusal = change_wiki(&app, json!({ "level": level, "level_from": from })).await.refusal();
-        assert_eq!(refusal, ApplicationRefusal::Invalid(InvalidField::LevelFrom), "level {level} from {from}");
+        assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::LevelFrom), "level {level} from {from}");
     }
 }
 

@@ -1,6 +1,6 @@
 //! A stored rule admits a person, and not whoever has their address.
 
-use postern_admin::ApplicationRefusal;
+use postern_admin::AdminRefusal;
 use serde_json::json;
 
 use super::setup::{ADMITTED, CAROL, NOT_LISTED, WIKI, add, change_wiki, fields, member, open, portal};
@@ -27,7 +27,7 @@ async fn next_owner_of_an_address_inherits_nothing() {
 async fn address_without_an_account_is_refused() {
     let refusal = add(&portal().await, json!({ "who": [CAROL] })).await.refusal();
 
-    assert_eq!(refusal, ApplicationRefusal::UnknownAddress(CAROL.to_owned()));
+    assert_eq!(refusal, AdminRefusal::UnknownAddress(CAROL.to_owned()));
 }
 
 #[tokio::test]

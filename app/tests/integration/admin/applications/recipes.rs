@@ -1,9 +1,7 @@
 //! Applications that are added with a recipe.
 
 use postern_admin::recipes::{Recipe, RecipeStep, RegisteredClient};
-use postern_admin::{
-    AdminError, Administration, ApplicationAdmins, ApplicationCredentials, ApplicationRefusal, RequestRefusal,
-};
+use postern_admin::{AdminError, AdminRefusal, Administration, ApplicationAdmins, ApplicationCredentials};
 use postern_core::model::Permission::ManageApplications;
 use postern_core::model::Role;
 use postern_identity::applications::{ApplicationFields, InvalidField};
@@ -14,7 +12,7 @@ use crate::admin::roles::with_scopes;
 use crate::harness::accounts::BOB;
 use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
 
-async fn add(app: &TestApp, settings: Value) -> Result<ApplicationCredentials, AdminError<ApplicationRefusal>> {
+async fn add(app: &TestApp, settings: Value) -> Result<ApplicationCredentials, AdminError> {
     app.portal.admin.applications().register(&fields(settings)).await
 }
 
@@ -65,7 +63,7 @@ async fn unknown_recipe_and_missing_or_unsafe_address_are_refused() {
         (nextcloud("https://example.org/$(reboot)"), InvalidField::RecipeUrl),
         (nextcloud("http://192.168.1.5"), InvalidField::RecipeUrl),
     ] {
-        assert_eq!(add(&app, settings).await.refusal(), ApplicationRefusal::Invalid(field));
+        assert_eq!(add(&app, settings).await.refusal(), AdminRefusal::InvalidApplication(field));
     }
 }
 
@@ -86,7 +84,7 @@ async fn recipe_cannot_be_changed_and_stays_until_the_application_moves() {
     add(&app, nextcloud("https://example.org")).await.expect("an application");
 
     let refusal = applications.change("Nextcloud", &fields(nextcloud("https://example.com"))).await.refusal();
-    assert_eq!(refusal, ApplicationRefusal::Invalid(InvalidField::Recipe));
+    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::Recipe));
 
     for (uri, has_recipe) in [("https://example.org/other", true), ("https://example.org.uk/other", false)] {
         let settings = ApplicationFields { redirect_uris: Some(vec![uri.into()]), ..saved(&app, "Nextcloud").await };
@@ -114,11 +112,7 @@ async fn admitted_group_with_the_name_of_the_admin_role_is_sent_only_if_it_is_li
     }
 }
 
-async fn add_for(
-    admin: &Administration,
-    account: &str,
-    settings: Value,
-) -> Result<ApplicationCredentials, AdminError<ApplicationRefusal>> {
+async fn add_for(admin: &Administration, account: &str, settings: Value) -> Result<ApplicationCredentials, AdminError> {
     let administrators = ApplicationAdmins::Account(account.to_owned());
     admin.applications().register_with(&fields(settings), Some(&administrators)).await
 }
@@ -152,10 +146,10 @@ async fn refused_application_with_an_administrator_leaves_nothing_behind() {
     add(&app, nextcloud("example.org")).await.expect("an application");
 
     for (caller, account, recipe, refusal) in [
-        (admin, ADA, "nextcloud", ApplicationRefusal::NameTaken),
-        (admin, ADA, "outline", ApplicationRefusal::NoAdminRole),
-        (admin, BOB, "grafana", RequestRefusal::NoAccount.into()),
-        (&token, ADA, "grafana", RequestRefusal::Forbidden.into()),
+        (admin, ADA, "nextcloud", AdminRefusal::ApplicationNameTaken),
+        (admin, ADA, "outline", AdminRefusal::NoAdminRole),
+        (admin, BOB, "grafana", AdminRefusal::NoAccount),
+        (&token, ADA, "grafana", AdminRefusal::Forbidden),
     ] {
         let settings = json!({ "recipe": { "id": recipe, "url": "example.com" } });
         assert_eq!(add_for(caller, account, settings).await.refusal(), refusal);

@@ -1,6 +1,6 @@
 //! The groups that an application receives.
 
-use postern_admin::{GroupRefusal, RequestRefusal};
+use postern_admin::AdminRefusal;
 use postern_core::rules::gate::HostPattern;
 use postern_identity::applications::{SentGroups, Warning};
 use serde_json::json;
@@ -74,14 +74,14 @@ async fn listed_group_must_exist_and_cannot_be_deleted() {
     let app = portal().await;
     let groups = app.portal.admin.groups();
     let settings = json!({ "send_groups": ["it=admin"] });
-    let unknown = RequestRefusal::UnknownGroup { field: "send_groups".into(), name: group("it") };
-    assert_eq!(add(&app, settings.clone()).await.refusal(), unknown.into());
+    let unknown = AdminRefusal::UnknownGroup { field: "send_groups".into(), name: group("it") };
+    assert_eq!(add(&app, settings.clone()).await.refusal(), unknown);
 
     groups.create(&named("it")).await.done();
     add(&app, settings).await.done();
     change_wiki(&app, json!({ "description": "Keeps the list" })).await.done();
 
-    assert_eq!(groups.delete(&group("it")).await.refusal(), GroupRefusal::InUse(vec!["Wiki".to_owned()]));
+    assert_eq!(groups.delete(&group("it")).await.refusal(), AdminRefusal::GroupInUse(vec!["Wiki".to_owned()]));
 }
 
 #[tokio::test]
@@ -95,7 +95,7 @@ async fn list_of_a_rules_file_covers_the_hosts_of_its_wildcard_and_reserves_its_
 
     assert_eq!(received(&carol).await, "admin");
     let renamed = app.portal.admin.groups().change(&group("union"), &named("board")).await;
-    assert_eq!(renamed.refusal(), GroupRefusal::InFile(group("board")));
+    assert_eq!(renamed.refusal(), AdminRefusal::GroupInFile(group("board")));
 }
 
 #[tokio::test]

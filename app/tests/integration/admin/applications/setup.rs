@@ -2,9 +2,7 @@
 
 use std::time::Duration;
 
-use postern_admin::{
-    AdminError, ApplicationChange, ApplicationCredentials, ApplicationRefusal, AuditQuery, GroupFields,
-};
+use postern_admin::{AdminError, ApplicationChange, ApplicationCredentials, AuditQuery, GroupFields};
 use postern_core::model::{GroupName, Network};
 use postern_core::rules::gate::{Access, HostPattern, Method, Requirement, Rule, Rules, Shortfall, Target};
 use postern_identity::applications::{ApplicationFields, Declarations, GateSettings};
@@ -53,7 +51,7 @@ pub fn fields(settings: Value) -> ApplicationFields {
 }
 
 /// Stores an application. What `settings` leave out is that of "Wiki", which admits everyone at level 1.
-pub async fn add(app: &TestApp, mut settings: Value) -> Result<ApplicationCredentials, AdminError<ApplicationRefusal>> {
+pub async fn add(app: &TestApp, mut settings: Value) -> Result<ApplicationCredentials, AdminError> {
     let defaults = [
         ("name", json!("Wiki")),
         ("hosts", json!(["wiki.example.org"])),
@@ -66,7 +64,7 @@ pub async fn add(app: &TestApp, mut settings: Value) -> Result<ApplicationCreden
     app.portal.admin.applications().register(&fields(settings)).await
 }
 
-pub async fn change_wiki(app: &TestApp, settings: Value) -> Result<ApplicationChange, AdminError<ApplicationRefusal>> {
+pub async fn change_wiki(app: &TestApp, settings: Value) -> Result<ApplicationChange, AdminError> {
     app.portal.admin.applications().change("Wiki", &fields(settings)).await
 }
 

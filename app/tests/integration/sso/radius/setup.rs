@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use postern_admin::{AdminError, ApplicationCredentials, ApplicationRefusal};
+use postern_admin::{AdminError, ApplicationCredentials};
 use postern_core::model::RadiusRefusal;
 use postern_identity::applications::ApplicationFields;
 use serde_json::{Value, json};
@@ -50,11 +50,7 @@ pub struct Client {
 }
 
 /// Stores an application that admits everyone, unless `settings` say otherwise.
-pub async fn register(
-    app: &TestApp,
-    name: &str,
-    mut settings: Value,
-) -> Result<ApplicationCredentials, AdminError<ApplicationRefusal>> {
+pub async fn register(app: &TestApp, name: &str, mut settings: Value) -> Result<ApplicationCredentials, AdminError> {
     settings["name"] = json!(name);
     settings.as_object_mut().expect("an object").entry("who").or_insert(json!(["everyone"]));
     let fields: ApplicationFields = serde_json::from_value(settings).expect("settings");

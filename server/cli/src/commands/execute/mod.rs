@@ -12,8 +12,7 @@ use futures::stream::BoxStream;
 use postern_admin::status_api::Process;
 use postern_admin::{
     AccountAction, AccountOperation, AccountQuery, ActionOutcome, AdminError, AdminRefusal, Administration,
-    ApplicationAdmins, ApplicationCredentials, AuditQuery, ExportFormat, GroupFields, RequestRefusal, ReviewFormat,
-    parse_end_date,
+    ApplicationAdmins, ApplicationCredentials, AuditQuery, ExportFormat, GroupFields, ReviewFormat, parse_end_date,
 };
 use postern_backup_files::Export;
 use postern_core::engine::{InternalError, Paged, UseCaseError};
@@ -506,13 +505,13 @@ impl From<InternalError> for CommandError {
     }
 }
 
-impl<R: Into<AdminRefusal>> From<AdminError<R>> for CommandError {
-    fn from(error: AdminError<R>) -> Self {
-        match error.map_refusal(R::into) {
+impl From<AdminError> for CommandError {
+    fn from(error: AdminError) -> Self {
+        match error {
             AdminError::InternalError(error) => error.into(),
             AdminError::Refused(refusal) => {
                 let mut lines = text::lines([vec![refusal.message()], refusal.details()].concat());
-                if let AdminRefusal::Request(RequestRefusal::Invalid(field)) = &refusal {
+                if let AdminRefusal::Invalid(field) = &refusal {
                     lines.extend(text::example_value(field));
                 }
                 Self::Refused { code: refusal.to_problem().code(), message: lines.trim_end().to_owned() }
@@ -523,7 +522,7 @@ impl<R: Into<AdminRefusal>> From<AdminError<R>> for CommandError {
 
 impl From<UseCaseError> for CommandError {
     fn from(error: UseCaseError) -> Self {
-        AdminError::<AdminRefusal>::from(error).into()
+        AdminError::from(error).into()
     }
 }
 

@@ -1,6 +1,6 @@
 //! The settings that an application has for itself: scopes, lifetime, http, secrets, and the start of a level.
 
-use postern_admin::{AdminError, ApplicationRefusal};
+use postern_admin::{AdminError, AdminRefusal};
 use postern_core::model::Timestamp;
 use postern_identity::applications::{ApplicationFields, InvalidField};
 use serde_json::{Value, json};
@@ -40,7 +40,7 @@ async fn http_redirect_uri_works_only_on_a_private_address_and_with_the_switch()
         admin.applications().change("Photos", &fields(json!({ "allow_http": false }))).await.map(drop),
     ] {
         let is_refused =
-            matches!(result, Err(AdminError::Refused(ApplicationRefusal::Invalid(InvalidField::RedirectUris))));
+            matches!(result, Err(AdminError::Refused(AdminRefusal::InvalidApplication(InvalidField::RedirectUris))));
         assert!(is_refused, "{result:?}");
     }
 }
@@ -91,7 +91,7 @@ async fn previous_secret_works_beside_the_new_one_until_it_is_removed() {
     let new = Client { secret: secret.expose().clone(), ..old.clone() };
     change_wiki(&app, json!({ "description": "Both secrets outlast another change" })).await;
     let third = admin.applications().replace_secret("Wiki").await;
-    assert!(matches!(third, Err(AdminError::Refused(ApplicationRefusal::PreviousSecretExists))), "{third:?}");
+    assert!(matches!(third, Err(AdminError::Refused(AdminRefusal::PreviousSecretExists))), "{third:?}");
     old.renew(&tokens).await;
     new.renew(&tokens).await;
 

@@ -5,9 +5,8 @@ use postern_directory::plan::Plan;
 use postern_identity::audit::Action;
 
 use super::{DirectoryRequest, DirectoryRun};
-use crate::directory::error::Result;
 use crate::directory::service::DirectoryService;
-use crate::error::AdminError;
+use crate::error::{AdminError, Result};
 
 /// What a request means for the changes that wait.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -18,8 +18,8 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 
 use self::confirmation::Confirmation;
-use super::error::{DirectoryRefusal, Result};
 use super::service::DirectoryService;
+use crate::error::{AdminRefusal, Result};
 
 /// What an admin wants of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,18 +70,18 @@ impl DirectoryService {
     /// Begins a run.
     ///
     /// # Errors
-    /// `NotConfigured`, or `Busy` during another run. Fails if the admin may not manage accounts, or may not
+    /// `NoDirectory`, or `DirectoryBusy` during another run. Fails if the admin may not manage accounts, or may not
     /// change the account that is to be linked.
     pub async fn begin_run(&self, request: DirectoryRequest) -> Result<DirectoryRun> {
         self.admin.require(ManageAccounts)?;
-        self.directory.settings().ok_or(DirectoryRefusal::NotConfigured)?;
+        self.directory.settings().ok_or(AdminRefusal::NoDirectory)?;
         if let DirectoryRequest::Link { address, .. } = &request
             && let Some(found) = self.repository.find_by_address(address, self.backend.now()).await?
         {
             self.as_admin.check_may_link(&found.user)?;
         }
         let active = self.directory.begin(request.kind(), self.admin.actor().name.clone()).await?;
-        Ok(DirectoryRun { service: self.clone(), request, active: active.ok_or(DirectoryRefusal::Busy)? })
+        Ok(DirectoryRun { service: self.clone(), request, active: active.ok_or(AdminRefusal::DirectoryBusy)? })
     }
 
     /// Begins and finishes a run.

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_admin::{Administration, ApplicationRefusal, ApplicationView, RequestRefusal, Result};
+use postern_admin::{AdminRefusal, Administration, ApplicationView, Result};
 use postern_core::rules::AllowListEntry;
 use postern_core::rules::gate::{Member, PathPrefix};
 use postern_identity::applications::{ApplicationFields, InvalidField, MAX_MEMBERS, PathRuleFields};
@@ -210,7 +210,7 @@ impl Draft {
     /// contradicts another is refused, because a default could open something.
     pub async fn settings(&self, admin: &Administration, application: &ApplicationView) -> Result<ApplicationFields> {
         if self.version != application.settings.version() {
-            return Err(ApplicationRefusal::ChangedMeanwhile.into());
+            return Err(AdminRefusal::ApplicationChanged.into());
         }
 
         let unchanged = ApplicationFields::default();
@@ -228,7 +228,7 @@ impl Draft {
                 let mut rules = self.other_rules(application)?;
                 let position = self.position.or(self.rule).unwrap_or_else(|| position_for(&rule, &rules));
                 if position > rules.len() {
-                    return Err(RequestRefusal::invalid("position").into());
+                    return Err(AdminRefusal::invalid("position").into());
                 }
                 rules.insert(position, rule);
                 ApplicationFields { paths: Some(rules), ..unchanged }
@@ -238,12 +238,12 @@ impl Draft {
         })
     }
 
-    fn level(&self) -> Result<u8, ApplicationRefusal> {
-        self.level.ok_or(ApplicationRefusal::Invalid(InvalidField::Level))
+    fn level(&self) -> Result<u8, AdminRefusal> {
+        self.level.ok_or(AdminRefusal::InvalidApplication(InvalidField::Level))
     }
 
-    fn fresh(&self) -> Result<u64, ApplicationRefusal> {
-        self.fresh.ok_or(ApplicationRefusal::Invalid(InvalidField::Fresh))
+    fn fresh(&self) -> Result<u64, AdminRefusal> {
+        self.fresh.ok_or(AdminRefusal::InvalidApplication(InvalidField::Fresh))
     }
 
     /// Returns the freshness that the form shows.
@@ -259,19 +259,19 @@ impl Draft {
 
         let mut who: Vec<String> = members.iter().map(ToString::to_string).collect();
         for position in &self.keep {
-            who.push(saved.get(*position).ok_or_else(|| RequestRefusal::invalid("keep"))?.clone());
+            who.push(saved.get(*position).ok_or_else(|| AdminRefusal::invalid("keep"))?.clone());
         }
         let people = admin.inspection().account_summaries(&self.person).await?;
         if people.len() < self.person.len() {
-            return Err(RequestRefusal::NoAccount.into());
+            return Err(AdminRefusal::NoAccount.into());
         }
         for person in people {
-            let account: Member = Member::Account(person.id.parse().map_err(|_| RequestRefusal::NoAccount)?);
+            let account: Member = Member::Account(person.id.parse().map_err(|_| AdminRefusal::NoAccount)?);
             who.push(account.to_string());
         }
 
         if who.len() > MAX_MEMBERS {
-            return Err(ApplicationRefusal::Invalid(InvalidField::Who).into());
+            return Err(AdminRefusal::InvalidApplication(InvalidField::Who).into());
         }
         // The order of the checkboxes is no change.
         who.sort_by_key(|entry| saved.iter().position(|it| it == entry).unwrap_or(usize::MAX));
@@ -279,7 +279,7 @@ impl Draft {
     }
 
     fn path_rule(&self, who: Vec<String>) -> Result<PathRuleFields> {
-        let path = PathPrefix::parse(self.path.trim()).map_err(|_| RequestRefusal::invalid("path"))?;
+        let path = PathPrefix::parse(self.path.trim()).map_err(|_| AdminRefusal::invalid("path"))?;
         let level = Some(self.level()?).filter(|level| *level != INHERITED_LEVEL);
         let fresh = Some(self.fresh()?).filter(|secs| *secs != NO_FRESHNESS_LIMIT);
 
@@ -297,19 +297,19 @@ impl Draft {
             Some(RuleAudience::Anyone) if who.is_empty() && level.is_none() && fresh.is_none() => {
                 Ok(PathRuleFields { public: true, ..rule })
             }
-            _ => Err(RequestRefusal::invalid("admits").into()),
+            _ => Err(AdminRefusal::invalid("admits").into()),
         }
     }
 
     /// Returns the saved rules, without the one that this draft is about.
-    fn other_rules(&self, application: &ApplicationView) -> Result<Vec<PathRuleFields>, RequestRefusal> {
+    fn other_rules(&self, application: &ApplicationView) -> Result<Vec<PathRuleFields>, AdminRefusal> {
         let mut rules = application.settings.paths.clone().unwrap_or_default();
         match self.rule {
             Some(position) if position < rules.len() => {
                 rules.remove(position);
             }
             None if self.change == ChangeKind::Rule => {}
-            _ => return Err(RequestRefusal::invalid("rule")),
+            _ => return Err(AdminRefusal::invalid("rule")),
         }
         Ok(rules)
     }

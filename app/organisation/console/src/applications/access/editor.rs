@@ -1,9 +1,7 @@
 //! A draft's form on a page of its own: always for a path rule, and for the application after a search or a mistake.
 
 use http::StatusCode;
-use postern_admin::{
-    AdminRefusal, Administration, ApplicationRefusal, ApplicationView, ConnectionKind, RequestRefusal, Result,
-};
+use postern_admin::{AdminRefusal, Administration, ApplicationView, ConnectionKind, Result};
 use postern_core::model::Permission::ManageApplications;
 use postern_web::ui::prelude::*;
 
@@ -28,15 +26,15 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.caller().require(ManageApplications)?;
     let (link, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
-        return Ok(back_to(&application, ApplicationRefusal::ReadOnly));
+        return Ok(back_to(&application, AdminRefusal::ApplicationReadOnly));
     }
     if application.connection != ConnectionKind::ReverseProxy {
-        return Err(ApplicationRefusal::NotFound.into());
+        return Err(AdminRefusal::NoApplication.into());
     }
     let draft = Draft::of_rule(&application, link.rule);
     // Another rule may have taken this position.
     if link.rule.is_some() && (link.version != draft.version || draft.saved_rule(&application).is_none()) {
-        return Ok(back_to(&application, ApplicationRefusal::ChangedMeanwhile));
+        return Ok(back_to(&application, AdminRefusal::ApplicationChanged));
     }
     reply(&admin, frame, &application, draft, None).await
 }
@@ -88,7 +86,7 @@ pub fn view(frame: Frame, application: &ApplicationView, draft: Draft, candidate
 }
 
 fn rule_form(frame: &Frame, application: &ApplicationView, draft: Draft, candidates: Candidates) -> AnyView {
-    let refused = frame.flash.refusal_as() == Some(AdminRefusal::Request(RequestRefusal::invalid("path")));
+    let refused = frame.flash.refusal_as() == Some(AdminRefusal::invalid("path"));
     let label = t!("console-access-path");
     let hint = t!("console-access-path", "hint");
     let path = view! {

@@ -2,9 +2,7 @@
 
 use std::time::Duration;
 
-use postern_admin::{
-    AccountPage, AccountSummary, Administration, ApplicationRefusal, ApplicationView, GroupView, Result,
-};
+use postern_admin::{AccountPage, AccountSummary, AdminRefusal, Administration, ApplicationView, GroupView, Result};
 use postern_core::model::EnrolmentWindow;
 use postern_core::rules::gate::Member;
 use postern_core::rules::{AllowListEntry, level};
@@ -71,8 +69,8 @@ pub fn parse_initial_fields(
     everyone: &Input,
     groups: &[String],
     level: &Input,
-) -> Result<ApplicationFields, ApplicationRefusal> {
-    let level = level.text().parse().map_err(|_| ApplicationRefusal::Invalid(InvalidField::Level))?;
+) -> Result<ApplicationFields, AdminRefusal> {
+    let level = level.text().parse().map_err(|_| AdminRefusal::InvalidApplication(InvalidField::Level))?;
     let everyone = everyone.is_checked().then_some(Member::Everyone);
     let who = everyone.into_iter().chain(groups.iter().map(Member::Group));
     let who = who.map(|entry| entry.to_string()).collect();

@@ -2,10 +2,7 @@
 
 use std::time::Duration;
 
-use postern_admin::{
-    AdminError, AdminRefusal, Administration, ApplicationRefusal, ChangeReport, LevelStart, RequestRefusal, Result,
-    ReviewedChange,
-};
+use postern_admin::{AdminError, AdminRefusal, Administration, ChangeReport, LevelStart, Result, ReviewedChange};
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::InvalidField;
 use postern_identity::i18n;
@@ -71,16 +68,16 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
     admin.caller().require(ManageApplications)?;
     let (draft, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
-        return Ok(back_to(&application, ApplicationRefusal::ReadOnly));
+        return Ok(back_to(&application, AdminRefusal::ApplicationReadOnly));
     }
 
     let has_form = matches!(draft.change, ChangeKind::Application | ChangeKind::Rule);
     if draft.version != application.settings.version() {
-        let refusal = ApplicationRefusal::ChangedMeanwhile;
+        let refusal = AdminRefusal::ApplicationChanged;
         if !has_form {
             return Ok(back_to(&application, refusal));
         }
-        return editor::reply(&admin, frame, &application, draft.rebase(&application), Some(refusal.into())).await;
+        return editor::reply(&admin, frame, &application, draft.rebase(&application), Some(refusal)).await;
     }
     // An error stays for a while, and may be that of another review.
     if frame.flash.is_from(SaveAccess::PATH) && frame.flash.echoed("version") != Some(&draft.version) {
@@ -153,8 +150,7 @@ fn start_fields(frame: &Frame, review: &Review) -> AnyView {
     let suggested = announced.map_or(frame.now + NOTICE, |upcoming| upcoming.from);
     let date = frame.entered(SaveAccess::PATH, field!(SaveAccess.date), &zone.iso_day(suggested));
     let label = t!("console-access-date", zone = zone.name());
-    let refused = frame.flash.refusal_as()
-        == Some(AdminRefusal::Application(ApplicationRefusal::Invalid(InvalidField::LevelFrom)));
+    let refused = frame.flash.refusal_as() == Some(AdminRefusal::InvalidApplication(InvalidField::LevelFrom));
     let date = view! {
         <TextField name=field!(SaveAccess.date) label kind="date" value=date refused />
     };
@@ -215,16 +211,13 @@ async fn save_access(
         match save(&console, &draft, digest.text(), level_start, remind.is_checked(), enrol.is_checked()).await {
             Ok(report) => return Ok(done(paths::APPLICATION, describe_report(&report, draft.change)).for_id(&draft.id)),
             // The page reports the conflict and rebases the draft. These fields wait for the review of the result.
-            Err(AdminError::Refused(AdminRefusal::Application(ApplicationRefusal::ChangedMeanwhile))) => {
+            Err(AdminError::Refused(AdminRefusal::ApplicationChanged)) => {
                 let saved = console.authorize().await?.applications().get(&draft.id).await?.application;
                 let mut flash = FlashMessage::new(FlashContent::Empty, echo(&saved.settings.version()));
                 flash.form = Some(SaveAccess::PATH.to_owned());
                 return Ok(Reply::flash(flash, PAGE).with_query(&draft.query()));
             }
-            Err(AdminError::Refused(
-                refusal @ (AdminRefusal::Request(RequestRefusal::Forbidden)
-                | AdminRefusal::Application(ApplicationRefusal::NotFound)),
-            )) => {
+            Err(AdminError::Refused(refusal @ (AdminRefusal::Forbidden | AdminRefusal::NoApplication))) => {
                 return Err(refusal.into());
             }
             Err(AdminError::Refused(refusal)) => refusal,
@@ -252,7 +245,7 @@ async fn save(
     let application = admin.applications().get(&draft.id).await?.application;
     let settings = draft.settings(&admin, &application).await?;
     let change = ReviewedChange { settings, version: &draft.version, digest, start, sends_reminders, opens_enrolment };
-    Ok(Box::pin(admin.applications().save_reviewed_change(&application.id, change)).await?)
+    Box::pin(admin.applications().save_reviewed_change(&application.id, change)).await
 }
 
 fn describe_report(report: &ChangeReport, kind: ChangeKind) -> String {
