@@ -12,6 +12,7 @@ use postern_web::api::{Problem, ToProblem};
 use postern_web::ui::FlashRefusal;
 use serde::{Deserialize, Serialize};
 
+use crate::field::Field;
 use crate::import_report::FileProblems;
 use crate::limits::{MAX_APPLICATIONS, MAX_GROUPS};
 use crate::problems;
@@ -38,8 +39,8 @@ pub enum AdminRefusal {
     AmbiguousAccount,
     /// No account has the address now, and the change is not one for which a former address finds an account.
     FormerAddress,
-    /// The field of this name is missing or invalid.
-    Invalid(String),
+    /// The field is missing or invalid.
+    Invalid(Field),
     /// This text in a list of groups is not a group name.
     InvalidGroup(String),
     /// This text is not an end date.
@@ -47,7 +48,7 @@ pub enum AdminRefusal {
     EndDateInPast,
     /// A setting names a group that does not exist.
     UnknownGroup {
-        field: String,
+        field: Field,
         name: GroupName,
     },
     /// Nothing was imported.
@@ -207,11 +208,6 @@ pub enum AdminRefusal {
 }
 
 impl AdminRefusal {
-    /// Returns the refusal for a field that is missing or invalid.
-    pub fn invalid(field: &str) -> Self {
-        Self::Invalid(field.to_owned())
-    }
-
     /// Returns the refusal for a file with these problems. It lists the first ones, and counts the rest.
     pub fn invalid_file(problems: Vec<FileProblem>) -> Self {
         Self::InvalidFile(FileProblems::new(problems))
@@ -251,17 +247,18 @@ impl AdminRefusal {
             }
             Self::AmbiguousAccount => (problems::AMBIGUOUS_ACCOUNT, t!("admin-refusal-ambiguous")),
             Self::FormerAddress => (problems::FORMER_ADDRESS, t!("admin-refusal-former-address")),
-            Self::Invalid(field) | Self::Shared(Refusal::BadSetting(field)) => (BAD_SETTING, invalid(field)),
+            Self::Invalid(field) => (BAD_SETTING, invalid(field.name())),
             Self::InvalidGroup(name) => (BAD_SETTING, t!("import-invalid-group", name = name)),
             Self::InvalidEndDate(text) if text.is_empty() => (BAD_SETTING, t!("admin-refusal-end-date", "missing")),
             Self::InvalidEndDate(text) => (BAD_SETTING, t!("admin-refusal-end-date", value = text.as_str())),
             Self::EndDateInPast => (BAD_SETTING, t!("admin-refusal-end-date", "in-past")),
             Self::UnknownGroup { field, name } => {
-                (BAD_SETTING, invalid_because(field, &t!("admin-refusal-no-group", name = name.as_str())))
+                (BAD_SETTING, invalid_because(field.name(), &t!("admin-refusal-no-group", name = name.as_str())))
             }
             Self::InvalidFile(_) => (BAD_SETTING, t!("admin-refusal-invalid-file")),
             Self::ChangedSincePreview => (problems::CHANGED_SINCE_PREVIEW, t!("admin-refusal-changed-since-preview")),
 
+            Self::Shared(Refusal::BadSetting(name)) => (BAD_SETTING, invalid(name)),
             Self::Shared(Refusal::AddressTaken) => (ADDRESS_TAKEN, t!("admin-refusal-address-taken")),
             Self::Shared(Refusal::AddressReserved | Refusal::AddressReplaced { .. }) => {
                 (problems::ADDRESS_RESERVED, t!("import-address-reserved"))
@@ -429,18 +426,18 @@ impl From<AdminRefusal> for AdminError {
 ///
 /// # Errors
 ///
-/// `Invalid` with the name of the field.
-pub fn parse<T: FromStr>(text: &str, field: &str) -> Result<T, AdminRefusal> {
-    text.trim().parse().map_err(|_| AdminRefusal::invalid(field))
+/// `Invalid` if the trimmed text is not a `T`.
+pub fn parse<T: FromStr>(text: &str, field: Field) -> Result<T, AdminRefusal> {
+    text.trim().parse().map_err(|_| AdminRefusal::Invalid(field))
 }
 
 /// Reads a field that may be missing or blank. Fails with `Invalid` if `read` rejects its trimmed text.
 pub(crate) fn read_optional<T>(
     text: Option<&String>,
-    field: &str,
+    field: Field,
     read: impl FnOnce(&str) -> Option<T>,
 ) -> Result<Option<T>, AdminRefusal> {
-    non_blank(text).map(|text| read(text).ok_or_else(|| AdminRefusal::invalid(field))).transpose()
+    non_blank(text).map(|text| read(text).ok_or(AdminRefusal::Invalid(field))).transpose()
 }
 
 fn invalid_because(field: &str, reason: &str) -> String {

@@ -58,6 +58,7 @@ mod directory;
 mod email;
 mod end_date;
 mod error;
+mod field;
 mod groups;
 mod hardware_tokens;
 mod import_report;
@@ -100,6 +101,7 @@ pub use directory::{DirectoryDetails, DirectoryRequest, DirectoryRun, DirectoryS
 pub use email::{EmailService, MailStatus, Reminder};
 pub use end_date::{parse_end_date, parse_end_date_or_never};
 pub use error::{AdminError, AdminRefusal, Result, parse};
+pub use field::Field;
 pub use groups::{GroupApplication, GroupDetails, GroupFields, GroupService, GroupView};
 pub use hardware_tokens::{
     HardwareTokenService, HardwareTokenView, InventoryToken, TokenAssignee, TokenFilter, TokenImportReport,

@@ -18,6 +18,7 @@ use super::admin::Admin;
 use super::administration::Administration;
 use crate::account_action::AccountAction;
 use crate::error::{AdminRefusal, Result};
+use crate::field::Field;
 
 /// Names an account: by its id, its user name or its address. A former address finds it only to show, disable or delete
 /// it.
@@ -60,7 +61,7 @@ impl Administration {
 
 impl Targets {
     pub(crate) fn open_cursor(&self, cursor: Option<String>) -> Result<Option<PeopleCursor>, AdminRefusal> {
-        let open = |text: String| self.people.open_cursor(&text).ok_or_else(|| AdminRefusal::invalid("cursor"));
+        let open = |text: String| self.people.open_cursor(&text).ok_or(AdminRefusal::Invalid(Field::Cursor));
         cursor.filter(|text| !text.is_empty()).map(open).transpose()
     }
 

@@ -1,6 +1,6 @@
 //! `/admin/api-tokens`: the admin's own tokens for the admin API.
 
-use postern_admin::{AdminRefusal, Administration, NewAdminToken, Result, parse};
+use postern_admin::{AdminRefusal, Administration, Field, NewAdminToken, Result, parse};
 use postern_core::model::{AdminToken, Permission};
 use postern_web::ui::path::API_REFERENCE;
 use postern_web::ui::prelude::*;
@@ -65,8 +65,8 @@ async fn create(
 ) -> UiResult {
     let admin = console.authorize().await?;
     let find = |name: &String| Permission::VARIANTS.iter().copied().find(|permission| permission.scope() == name);
-    let scopes: Vec<_> = scope.iter().map(find).collect::<Option<_>>().ok_or_else(|| AdminRefusal::invalid("scope"))?;
-    let new = NewAdminToken { name: name.text(), scopes: &scopes, days: parse(days.text(), "days")? };
+    let scopes: Vec<_> = scope.iter().map(find).collect::<Option<_>>().ok_or(AdminRefusal::Invalid(Field::Scope))?;
+    let new = NewAdminToken { name: name.text(), scopes: &scopes, days: parse(days.text(), Field::Days)? };
     // Loaded first, so that no error comes between creating the token and showing it.
     let frame = Frame::load(&console, &admin, NEW).await?;
     let token = admin.admin_tokens().create(new).await?;
@@ -75,7 +75,7 @@ async fn create(
 }
 
 async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
-    let days: u64 = parse(form.days.text(), "days")?;
+    let days: u64 = parse(form.days.text(), Field::Days)?;
     Ok(ActionSummary::new(t!("console-create-admin-token"))
         .detail(t!("console-name"), form.name.text())
         .detail(t!("console-admin-token-scopes"), form.scope.join("\n"))

@@ -1,6 +1,6 @@
 //! What became of a person's last email, and the forms that send a test email.
 
-use postern_admin::{Administration, EmailStatus, LastEmail, parse};
+use postern_admin::{Administration, EmailStatus, Field, LastEmail, parse};
 use postern_core::model::{EmailAddress, EmailKind, Permission, Timestamp};
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
@@ -18,11 +18,11 @@ pub fn routes() -> Routes {
 async fn test_address(console: Service<Console>, address: Input) -> UiResult {
     let admin = console.authorize().await?;
     admin.caller().require(Permission::SupportAccounts)?;
-    send_test(&console, &admin, &parse(address.text(), "address")?, paths::SETTINGS).await
+    send_test(&console, &admin, &parse(address.text(), Field::Address)?, paths::SETTINGS).await
 }
 
 async fn summarize_test_address(form: TestAddress) -> UiResult<ActionSummary> {
-    let to: EmailAddress = parse(form.address.text(), "address")?;
+    let to: EmailAddress = parse(form.address.text(), Field::Address)?;
     Ok(ActionSummary::new(t!("console-test-email-send")).detail(t!("console-email-address"), to.to_punycode()))
 }
 
@@ -31,7 +31,7 @@ async fn test_person(console: Service<Console>, id: Input) -> UiResult {
     let admin = console.authorize().await?;
     admin.caller().require(Permission::SupportAccounts)?;
     let account = admin.inspection().account(&id.text()).await?;
-    let reply = send_test(&console, &admin, &parse(&account.address.address, "address")?, paths::PERSON).await?;
+    let reply = send_test(&console, &admin, &parse(&account.address.address, Field::Address)?, paths::PERSON).await?;
     Ok(reply.for_id(&account.id))
 }
 

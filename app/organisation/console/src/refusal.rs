@@ -1,22 +1,16 @@
 //! Refusals in the words of the console.
 
-use postern_admin::AdminRefusal;
+use postern_admin::{AdminRefusal, Field};
 use postern_core::model::Refusal;
 use postern_identity::applications::{InvalidField, MAX_MEMBERS, SentGroup, SentGroups};
+use postern_identity::import::invalid;
 
 /// Explains a refusal. It names fields by their labels, rather than as the admin API does.
 pub fn explain(refusal: &AdminRefusal) -> String {
     let field = match refusal {
         AdminRefusal::InvalidApplication(field) => field,
-        AdminRefusal::Invalid(field) if field == "path" => {
-            return t!("console-access-invalid-path");
-        }
-        AdminRefusal::Invalid(field) if field == "admits" => {
-            return t!("console-access-contradiction");
-        }
-        AdminRefusal::Invalid(field) | AdminRefusal::Shared(Refusal::BadSetting(field)) => {
-            return invalid_field(field);
-        }
+        AdminRefusal::Invalid(field) => return invalid_field(*field),
+        AdminRefusal::Shared(Refusal::BadSetting(name)) => return invalid_setting(name),
         AdminRefusal::UnknownGroup { name, .. } => {
             return t!("admin-refusal-no-group", name = name.as_str());
         }
@@ -48,7 +42,7 @@ pub fn explain(refusal: &AdminRefusal) -> String {
             return t!("console-sent-groups", "invalid", count = count, length = SentGroup::MAX_NAME_LEN);
         }
         InvalidField::RadiusLevel => return t!("console-radius-level"),
-        InvalidField::Level => return invalid_field("level"),
+        InvalidField::Level => return invalid_field(Field::Level),
         InvalidField::Paths => t!("console-access-rules"),
         InvalidField::Who => return t!("console-access-too-many", count = MAX_MEMBERS),
         InvalidField::LevelFrom => return t!("console-access-invalid-date"),
@@ -68,30 +62,37 @@ pub fn explain(refusal: &AdminRefusal) -> String {
     t!("console-app-invalid", label = label, expectation = expectation)
 }
 
-/// Says that the field with this name is missing or invalid. A hidden field has no label, and keeps its name.
-pub fn invalid_field(name: &str) -> String {
-    let label = match name {
-        "address" => t!("console-email-address"),
-        "note" => return t!("console-invite-note", "invalid"),
-        "days" => t!("console-admin-token-lifetime"),
-        "description" => t!("console-description"),
-        "group" | "to" => t!("console-group"),
-        "groups" => t!("console-groups"),
-        "language" => t!("console-invite-language"),
-        "level" => t!("console-level"),
-        "name" | "display_name" => t!("console-name"),
-        "period" => t!("console-audit-period"),
-        "position" => t!("console-access-position"),
-        "role" => t!("console-person-role"),
-        "scope" => t!("console-admin-token-scopes"),
-        "search" => t!("console-search"),
-        "seed" => return t!("console-token-seed-invalid"),
-        "serial" => t!("console-token-serial"),
-        "since" => t!("console-audit-since"),
-        "until" => t!("console-audit-until"),
-        "url" => t!("console-app-check", "url"),
-        "username" => return t!("console-invite-user-name", "invalid"),
-        _ => name.to_owned(),
+/// Like [`invalid_field`], for a value that `postern-identity` has refused by its name.
+pub fn invalid_setting(name: &str) -> String {
+    name.parse().map_or_else(|_| invalid(name), invalid_field)
+}
+
+/// Says that a field is missing or invalid. A hidden field has no label, and keeps its name.
+fn invalid_field(field: Field) -> String {
+    let label = match field {
+        Field::Address => t!("console-email-address"),
+        Field::Note => return t!("console-invite-note", "invalid"),
+        Field::Admits => return t!("console-access-contradiction"),
+        Field::Days => t!("console-admin-token-lifetime"),
+        Field::Description => t!("console-description"),
+        Field::Group | Field::To => t!("console-group"),
+        Field::Groups => t!("console-groups"),
+        Field::Language => t!("console-invite-language"),
+        Field::Level => t!("console-level"),
+        Field::Name | Field::DisplayName => t!("console-name"),
+        Field::Path => return t!("console-access-invalid-path"),
+        Field::Period => t!("console-audit-period"),
+        Field::Position => t!("console-access-position"),
+        Field::Role => t!("console-person-role"),
+        Field::Scope => t!("console-admin-token-scopes"),
+        Field::Search => t!("console-search"),
+        Field::Seed => return t!("console-token-seed-invalid"),
+        Field::Serial => t!("console-token-serial"),
+        Field::Since => t!("console-audit-since"),
+        Field::Until => t!("console-audit-until"),
+        Field::Url => t!("console-app-check", "url"),
+        Field::Username => return t!("console-invite-user-name", "invalid"),
+        _ => field.name().to_owned(),
     };
-    postern_identity::import::invalid(&label)
+    invalid(&label)
 }

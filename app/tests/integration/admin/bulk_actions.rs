@@ -1,6 +1,6 @@
 //! Actions on several people, and reminders.
 
-use postern_admin::{AccountAction, AccountQuery, AdminRefusal, MAX_BULK, Reminder, Selection, Skip};
+use postern_admin::{AccountAction, AccountQuery, AdminRefusal, Field, MAX_BULK, Reminder, Selection, Skip};
 use postern_core::model::{GroupName, Language, Refusal, UserId};
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
@@ -57,7 +57,7 @@ async fn action_that_is_not_for_several_people_is_refused() {
 
     let refused = app.portal.admin.people().apply_bulk_action(AccountAction::Delete, None, &[bob]).await;
 
-    assert_eq!(refused.refusal(), AdminRefusal::invalid("action"));
+    assert_eq!(refused.refusal(), AdminRefusal::Invalid(Field::Action));
 }
 
 #[tokio::test]
@@ -189,6 +189,6 @@ mod slow {
 
         let too_many = vec![UserId::from([1; 16]); MAX_BULK + 1];
         let refused = admin.people().apply_bulk_action(AccountAction::Disable, None, &too_many).await;
-        assert_eq!(refused.refusal(), AdminRefusal::Invalid("person".to_owned()));
+        assert_eq!(refused.refusal(), AdminRefusal::Invalid(Field::Person));
     }
 }

@@ -2,7 +2,7 @@
 
 use std::net::IpAddr;
 
-use postern_admin::{AccountQuery, AdminError, AdminRefusal, InvitationReport, InviteeFields};
+use postern_admin::{AccountQuery, AdminError, AdminRefusal, Field, InvitationReport, InviteeFields};
 use postern_core::model::{Language, Refusal, TimeZone};
 use postern_core::rules::{AllowListEntry, SignUp};
 use postern_identity::Settings;
@@ -135,7 +135,7 @@ fn one_name_for_several_people_is_rejected() {
 fn note_with_a_link_a_line_break_or_too_many_characters_is_rejected() {
     for note in ["Sign in at evil\u{200b}.example", "Hello\nAccept invitation:", &"x".repeat(201)] {
         let refusal = parse_list(json!({ "address": ADA, "note": note })).refusal();
-        assert_eq!(refusal, AdminRefusal::Invalid("note".to_owned()), "{note}");
+        assert_eq!(refusal, AdminRefusal::Invalid(Field::Note), "{note}");
     }
 }
 

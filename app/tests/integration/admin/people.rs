@@ -1,7 +1,7 @@
 //! The list of people: complete, searchable, sorted and counted.
 
 use futures::TryStreamExt as _;
-use postern_admin::{AccountPage, AccountQuery, AdminRefusal, ListedPerson};
+use postern_admin::{AccountPage, AccountQuery, AdminRefusal, Field, ListedPerson};
 use postern_core::model::Language;
 use postern_identity::admission::Invitee;
 use postern_identity::people::StatusFilter;
@@ -120,9 +120,9 @@ async fn unknown_order_and_forged_cursor_are_refused_by_name() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let query = AccountQuery { sort: Some("age".to_owned()), ..AccountQuery::default() };
-    assert_eq!(admin.inspection().accounts(&query, None).await.refusal(), AdminRefusal::Invalid("sort".to_owned()));
+    assert_eq!(admin.inspection().accounts(&query, None).await.refusal(), AdminRefusal::Invalid(Field::Sort));
     let forged = admin.inspection().accounts(&AccountQuery::default(), Some("AAAA".to_owned())).await;
-    assert_eq!(forged.refusal(), AdminRefusal::Invalid("cursor".to_owned()));
+    assert_eq!(forged.refusal(), AdminRefusal::Invalid(Field::Cursor));
 }
 
 #[tokio::test]
@@ -130,7 +130,7 @@ async fn search_with_too_many_words_is_refused() {
     let app = TestApp::open().await;
     assert_eq!(first_page(&app, &search(&"a ".repeat(6))).await.total, 0);
     let refused = app.portal.admin.inspection().accounts(&search(&"a ".repeat(7)), None).await;
-    assert_eq!(refused.refusal(), AdminRefusal::Invalid("search".to_owned()));
+    assert_eq!(refused.refusal(), AdminRefusal::Invalid(Field::Search));
 }
 
 #[tokio::test]

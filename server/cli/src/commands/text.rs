@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use itertools::Itertools;
 use postern_admin::{
-    AccountSummary, AccountView, AdminTokenView, DisabledBy, EventView, FactorView, HardwareTokenView, Invitation,
-    IssuedRecoveryLink,
+    AccountSummary, AccountView, AdminTokenView, DisabledBy, EventView, FactorView, Field, HardwareTokenView,
+    Invitation, IssuedRecoveryLink,
 };
 use postern_backup::{OLD_KEY_GRACE_PERIOD, RotationCounts};
 use postern_core::factor::security_key;
@@ -104,16 +104,16 @@ this portal already has an administrator. Use one of these commands instead:
   postern accounts role grant ACCOUNT administrator   appoints another administrator";
 
 /// Returns a sentence with a valid value for an argument that the portal has refused.
-pub fn example_value(field: &str) -> Option<&'static str> {
+pub const fn example_value(field: Field) -> Option<&'static str> {
     Some(match field {
-        "status" => "Use a status such as active, invited or disabled. --help lists all of them.",
-        "sort" => "Use an order such as name, newest or last-sign-in. --help lists all of them.",
-        "search" => "Use fewer words, such as a name.",
-        "group" => "Use the name of a group, such as staff.",
-        "action" => "Use an action such as session or session.signed_in.",
-        "since" | "until" => "Use a day such as 2027-01-15, or a time such as 2027-01-15T08:00:00Z.",
-        "url" => "Use a URL such as https://wiki.example.org/admin.",
-        "factor" | "device" => "Use an id that `postern accounts show ACCOUNT` lists.",
+        Field::Status => "Use a status such as active, invited or disabled. --help lists all of them.",
+        Field::Sort => "Use an order such as name, newest or last-sign-in. --help lists all of them.",
+        Field::Search => "Use fewer words, such as a name.",
+        Field::Group => "Use the name of a group, such as staff.",
+        Field::Action => "Use an action such as session or session.signed_in.",
+        Field::Since | Field::Until => "Use a day such as 2027-01-15, or a time such as 2027-01-15T08:00:00Z.",
+        Field::Url => "Use a URL such as https://wiki.example.org/admin.",
+        Field::Factor | Field::Device => "Use an id that `postern accounts show ACCOUNT` lists.",
         _ => return None,
     })
 }

@@ -6,6 +6,7 @@ use crate::access::Authorizer;
 use crate::administration::Administration;
 use crate::api::AddressPath;
 use crate::error::parse;
+use crate::field::Field;
 use crate::problems::{AddressRelease, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
@@ -27,6 +28,6 @@ pub(crate) fn routes() -> ApiRouter<Authorizer> {
     ),
 )]
 async fn release_address(admin: Administration, Path(path): Path<AddressPath>) -> ApiResult<StatusCode> {
-    admin.accounts().release_address(&parse(&path.address, "address")?).await?;
+    admin.accounts().release_address(&parse(&path.address, Field::Address)?).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -8,6 +8,7 @@ use super::lifecycle::require_other_administrator;
 use super::service::AccountService;
 use crate::account_action::AccountAction;
 use crate::error::{AdminRefusal, Result};
+use crate::field::Field;
 use crate::targets::{AccountRef, Change, account_mut};
 
 impl AccountService {
@@ -79,7 +80,7 @@ impl AccountService {
             self.require_successor(&mut tx, &edit).await?;
 
             let account = account_mut(&mut edit.user)?;
-            let grant = account.role.take().ok_or_else(|| AdminRefusal::invalid("role"))?;
+            let grant = account.role.take().ok_or(AdminRefusal::Invalid(Field::Role))?;
             account.changes.withdraw_all(tx.now);
 
             let event = self.admin.event(Action::RoleRevoked).detail(grant.role.name());

@@ -33,6 +33,7 @@ use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::email::EmailService;
 use crate::error::{AdminRefusal, Result};
+use crate::field::Field;
 use crate::invitations::InvitationService;
 use crate::targets::{AccountRef, Change, Targets, account_mut, record_change};
 
@@ -155,7 +156,7 @@ impl AccountService {
 
     fn revoke_factor(&self, user: &mut User, id: FactorId) -> Result<Change> {
         let factor = user.any_factor(id).filter(|factor| factor.kind != email_code::KIND);
-        let factor = factor.ok_or_else(|| AdminRefusal::invalid("factor"))?.clone();
+        let factor = factor.ok_or(AdminRefusal::Invalid(Field::Factor))?.clone();
         assurance::revoke_factors(user, None, |factor| factor.id == id);
         let mut change = self.targets.notified_change(AccountChange::FactorRemoved(FactorSummary::new(user, &factor)));
         change.event.factor = Some(factor.kind);
@@ -405,7 +406,7 @@ impl AccountService {
     pub async fn sign_out_device(&self, account: AccountRef<'_>, device: DeviceHandle) -> Result<()> {
         let id = self.targets.find_for(AccountAction::SignOutDevice, account).await?.id;
         if !self.repository.is_signed_in_on(id, device).await? {
-            return Err(AdminRefusal::invalid("device").into());
+            return Err(AdminRefusal::Invalid(Field::Device).into());
         }
         self.targets
             .update_account(id, |UserEdit { user, .. }| {

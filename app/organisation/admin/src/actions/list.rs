@@ -15,6 +15,7 @@ use crate::administration::Administration;
 use crate::email::Reminder;
 use crate::end_date::parse_end_date_or_never;
 use crate::error::{AdminRefusal, Result, parse};
+use crate::field::Field;
 use crate::targets::AccountRef;
 
 /// A change to an account.
@@ -91,9 +92,9 @@ impl Administration {
         match operation.action {
             AccountAction::Unblock => accounts.unblock(account).await?,
             AccountAction::EndSessions => accounts.end_all_sessions(account).await?,
-            AccountAction::SignOutDevice => accounts.sign_out_device(account, parse(value, "device")?).await?,
+            AccountAction::SignOutDevice => accounts.sign_out_device(account, parse(value, Field::Device)?).await?,
             AccountAction::ResetFactors => accounts.reset_factors(account).await?,
-            AccountAction::RemoveFactor => accounts.remove_factor(account, parse(value, "factor")?).await?,
+            AccountAction::RemoveFactor => accounts.remove_factor(account, parse(value, Field::Factor)?).await?,
             AccountAction::ApproveKey => accounts.approve_key(account, value).await?,
             AccountAction::OpenEnrolment => accounts.open_enrolment_window(account).await?,
             AccountAction::RecoveryLink => {
@@ -102,18 +103,18 @@ impl Administration {
             AccountAction::AssignToken => self.hardware_tokens().assign(value, Some(account)).await?,
             AccountAction::SetName => accounts.set_display_name(account, value).await?,
             AccountAction::SetAddress | AccountAction::ConfirmAddress => {
-                accounts.set_address(account, &parse(value, "address")?).await?;
+                accounts.set_address(account, &parse(value, Field::Address)?).await?;
             }
             AccountAction::SetEndDate => {
                 let ends_at = parse_end_date_or_never(value, self.time_zone())?;
                 return Ok(ActionOutcome::State(accounts.set_end_date(account, ends_at).await?));
             }
             AccountAction::AddGroup => {
-                self.groups().change_memberships(account, &[parse(value, "group")?], &[]).await?;
+                self.groups().change_memberships(account, &[parse(value, Field::Group)?], &[]).await?;
             }
-            AccountAction::RemoveGroup => self.groups().remove_member(account, &parse(value, "group")?).await?,
+            AccountAction::RemoveGroup => self.groups().remove_member(account, &parse(value, Field::Group)?).await?,
             AccountAction::GrantRole => {
-                accounts.grant_role(account, parse(value, "role")?, approval_code).await?;
+                accounts.grant_role(account, parse(value, Field::Role)?, approval_code).await?;
             }
             AccountAction::RevokeRole => accounts.revoke_role(account).await?,
             AccountAction::Disable => accounts.disable(account).await?,

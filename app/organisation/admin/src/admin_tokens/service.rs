@@ -16,6 +16,7 @@ use strum::VariantArray as _;
 use crate::admin::{Admin, step_up};
 use crate::administration::Administration;
 use crate::error::{AdminRefusal, Result};
+use crate::field::Field;
 use crate::targets::account_mut;
 
 /// The maximum number of admin tokens of an account.
@@ -75,10 +76,10 @@ impl AdminTokenService {
         let id = context.session.user;
         let name = checked_name(new.name)?;
         if new.scopes.is_empty() || !new.scopes.iter().all(|scope| self.admin.has(*scope)) {
-            return Err(AdminRefusal::invalid("scope").into());
+            return Err(AdminRefusal::Invalid(Field::Scope).into());
         }
         if !(1..=MAX_TOKEN_DAYS).contains(&new.days) {
-            return Err(AdminRefusal::invalid("days").into());
+            return Err(AdminRefusal::Invalid(Field::Days).into());
         }
         let entropy = &*self.backend.entropy;
         let value = AdminTokenValue(AppPasswordValue::new(id, entropy.id(), entropy.id()));

@@ -27,6 +27,7 @@ use crate::administration::Administration;
 use crate::digest::plan_digest;
 use crate::email::EmailService;
 use crate::error::{AdminRefusal, Result};
+use crate::field::Field;
 use crate::groups::GroupService;
 use crate::limits::MAX_APPLICATIONS;
 use crate::recipes::{Recipe, RegisteredClient, apply_recipe};
@@ -541,8 +542,8 @@ fn with_group_ids(groups: &Groups, application: &Application) -> Result<Applicat
     let id = |name: &GroupName| groups.find(name).map(|group| group.id);
     match application.groups().into_iter().find(|name| id(name).is_none()) {
         Some(name) => {
-            let field = if application.admits_group(&name) { "who" } else { "send_groups" };
-            Err(AdminRefusal::UnknownGroup { field: field.into(), name })
+            let field = if application.admits_group(&name) { Field::Who } else { Field::SendGroups };
+            Err(AdminRefusal::UnknownGroup { field, name })
         }
         None => Ok(application.map_groups(&id)),
     }

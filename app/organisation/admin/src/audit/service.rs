@@ -26,6 +26,7 @@ use super::export::ExportFormat;
 use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::error::{AdminRefusal, Result, read_optional};
+use crate::field::Field;
 use crate::targets::Targets;
 use crate::upkeep::Upkeep;
 use crate::views::{NamedPerson, PAGE_SIZE};
@@ -230,16 +231,16 @@ impl AuditService {
         Ok(AuditFilter {
             account,
             application: non_blank(query.application.as_ref()).map(|text| application_filter(text, &catalog)),
-            actions: read_optional(query.action.as_ref(), "action", parse_actions)?,
+            actions: read_optional(query.action.as_ref(), Field::Action, parse_actions)?,
             search,
-            since: read_optional(query.since.as_ref(), "since", |text| self.time_zone.parse_start(text).ok())?,
-            until: read_optional(query.until.as_ref(), "until", |text| self.time_zone.parse_end(text).ok())?,
+            since: read_optional(query.since.as_ref(), Field::Since, |text| self.time_zone.parse_start(text).ok())?,
+            until: read_optional(query.until.as_ref(), Field::Until, |text| self.time_zone.parse_end(text).ok())?,
         })
     }
 
     async fn prepare_search(&self, text: &str, catalog: &Catalog) -> Result<TextSearch> {
         if text.chars().count() > MAX_SEARCH_LENGTH {
-            return Err(AdminRefusal::invalid("search").into());
+            return Err(AdminRefusal::Invalid(Field::Search).into());
         }
         let text = fold(text.trim()).into_owned();
         let mut accounts = HashSet::new();

@@ -33,6 +33,7 @@ use super::views::{Diagnosis, Reason, SignInMethod};
 use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::error::{AdminError, AdminRefusal, Result};
+use crate::field::Field;
 use crate::groups::GroupService;
 use crate::inspection::{DisabledBy, EmailStatus, InspectionService, LastEmail};
 use crate::targets::{AccountRef, Targets, has_console_passkey, second_factors};
@@ -387,7 +388,7 @@ impl DiagnosisService {
         let (scheme, rest) = url.trim().split_once("://").unwrap_or(("https", url.trim()));
         let (host, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
         let path = format!("/{}", path.split('#').next().unwrap_or_default().strip_prefix('/').unwrap_or(path));
-        let target = Target::new(scheme, host, &path).map_err(|_| AdminRefusal::invalid("url"))?;
+        let target = Target::new(scheme, host, &path).map_err(|_| AdminRefusal::Invalid(Field::Url))?;
         let catalog = self.registry.refresh().await?;
         let principal = self.targets.principal(&self.targets.find_account(account).await?, &catalog)?;
         Ok(catalog.explain_url(&principal, &target, self.backend.now()))

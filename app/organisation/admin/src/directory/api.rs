@@ -12,6 +12,7 @@ use crate::access::Authorizer;
 use crate::administration::Administration;
 use crate::api::{AccountPath, NoParameters, PREFIX};
 use crate::error::{AdminRefusal, parse};
+use crate::field::Field;
 use crate::problems::{DirectoryLookup, LinkRemoval, RunStart, TargetAccount, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
@@ -50,21 +51,21 @@ impl DirectoryRunFields {
     /// Refuses a field that the action lacks, or that it would ignore.
     fn into_request(mut self) -> Result<DirectoryRequest, AdminRefusal> {
         let take = |value: &mut Option<String>, field| {
-            non_blank(value.take().as_ref()).map(str::to_owned).ok_or_else(|| AdminRefusal::invalid(field))
+            non_blank(value.take().as_ref()).map(str::to_owned).ok_or(AdminRefusal::Invalid(field))
         };
         let request = match self.action {
             DirectoryAction::Test => DirectoryRequest::Test,
             DirectoryAction::Preview => DirectoryRequest::Preview,
             DirectoryAction::Sync => DirectoryRequest::Sync,
-            DirectoryAction::Confirm => DirectoryRequest::Confirm(take(&mut self.digest, "digest")?),
+            DirectoryAction::Confirm => DirectoryRequest::Confirm(take(&mut self.digest, Field::Digest)?),
             DirectoryAction::Link => DirectoryRequest::Link {
-                entry: take(&mut self.entry, "entry")?,
-                address: parse(&take(&mut self.address, "address")?, "address")?,
+                entry: take(&mut self.entry, Field::Entry)?,
+                address: parse(&take(&mut self.address, Field::Address)?, Field::Address)?,
             },
         };
-        let rest = [("digest", self.digest), ("entry", self.entry), ("address", self.address)];
+        let rest = [(Field::Digest, self.digest), (Field::Entry, self.entry), (Field::Address, self.address)];
         match rest.iter().find(|(_, value)| value.is_some()) {
-            Some((field, _)) => Err(AdminRefusal::invalid(field)),
+            Some((field, _)) => Err(AdminRefusal::Invalid(*field)),
             None => Ok(request),
         }
     }

@@ -22,6 +22,7 @@ use crate::accounts::{AccountService, require_other_administrator};
 use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::error::{AdminError, AdminRefusal, Result};
+use crate::field::Field;
 use crate::groups::GroupService;
 use crate::invitations::InvitationService;
 use crate::privileges;
@@ -198,7 +199,7 @@ impl Applier {
     /// Begins the account of a joiner. Nobody can sign in to it until its invitation is sent.
     async fn create_joiner(&self, tx: &mut Transaction<'_>, change: &Change<'_>) -> Result<UserEdit<'_>> {
         self.admin.authorise_again(tx).await?;
-        let address = change.after.address.as_ref().ok_or_else(|| AdminRefusal::invalid("address"))?;
+        let address = change.after.address.as_ref().ok_or(AdminRefusal::Invalid(Field::Address))?;
         let id = self.backend.entropy.id();
         let user_name = user_names::generate_from(&self.backend, tx, id, change.user_name.as_deref()).await?;
         let mut account = Account::new(user_name, change.language.unwrap_or_default(), tx.now);

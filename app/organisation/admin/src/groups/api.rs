@@ -8,6 +8,7 @@ use crate::access::Authorizer;
 use crate::administration::Administration;
 use crate::api::NoParameters;
 use crate::error::parse;
+use crate::field::Field;
 use crate::problems::{GroupCreation, GroupDeletion, GroupUpdate, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
@@ -87,7 +88,7 @@ async fn change_group(
     Path(path): Path<GroupPath>,
     Json(fields): Json<GroupFields>,
 ) -> ApiResult<Json<GroupView>> {
-    Ok(Json(admin.groups().change(&parse(&path.group, "group")?, &fields).await?))
+    Ok(Json(admin.groups().change(&parse(&path.group, Field::Group)?, &fields).await?))
 }
 
 /// Delete a group
@@ -109,6 +110,6 @@ async fn delete_group(
     _: Query<NoParameters>,
     Path(path): Path<GroupPath>,
 ) -> ApiResult<StatusCode> {
-    admin.groups().delete(&parse(&path.group, "group")?).await?;
+    admin.groups().delete(&parse(&path.group, Field::Group)?).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -18,6 +18,7 @@ use super::views::{GroupApplication, GroupDetails, GroupFields, GroupView};
 use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::error::{AdminRefusal, Result};
+use crate::field::Field;
 use crate::limits::MAX_GROUPS;
 use crate::targets::Targets;
 
@@ -112,7 +113,7 @@ impl GroupService {
     /// Fails if the admin may not manage accounts, a field is invalid, or the name is taken.
     pub async fn create(&self, fields: &GroupFields) -> Result<GroupView> {
         self.admin.require(ManageAccounts)?;
-        let name = fields.name()?.ok_or_else(|| AdminRefusal::invalid("name"))?;
+        let name = fields.name()?.ok_or(AdminRefusal::Invalid(Field::Name))?;
         let group = Group { id: self.backend.entropy.id(), name, description: fields.description(None)? };
 
         let mut tx = self.backend.begin();

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::error::AdminRefusal;
+use crate::field::Field;
 
 /// A group.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
@@ -87,7 +88,7 @@ impl GroupFields {
         match self.description.as_deref().map(str::trim) {
             None => Ok(current),
             Some("") => Ok(None),
-            Some(text) => checked_description(text).map(Some).ok_or_else(|| AdminRefusal::invalid("description")),
+            Some(text) => checked_description(text).map(Some).ok_or(AdminRefusal::Invalid(Field::Description)),
         }
     }
 }

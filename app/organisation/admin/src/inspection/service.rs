@@ -27,6 +27,7 @@ use super::views::{AccountPage, AccountSummary, AccountView, DisabledBy, EventVi
 use crate::admin::Admin;
 use crate::administration::Administration;
 use crate::error::{AdminRefusal, Result, read_optional};
+use crate::field::Field;
 use crate::targets::{AccountRef, Targets, second_factors};
 use crate::views::PAGE_SIZE;
 
@@ -55,27 +56,27 @@ pub struct AccountQuery {
 
 impl AccountQuery {
     fn parse(&self, groups: &Groups) -> Result<AccountFilter, AdminRefusal> {
-        let group = read_optional(self.group.as_ref(), "group", |name| name.parse().ok())?;
+        let group = read_optional(self.group.as_ref(), Field::Group, |name| name.parse().ok())?;
         if self.search.as_ref().is_some_and(|text| text.split_whitespace().count() > MAX_SEARCH_WORDS) {
-            return Err(AdminRefusal::invalid("search"));
+            return Err(AdminRefusal::Invalid(Field::Search));
         }
 
         let level = |text: &str| text.parse().ok().filter(|level| (level::EMAIL_CODE..=level::PASSKEY).contains(level));
         let status = |name: &str| StatusFilter::ALL.into_iter().find(|status| status.name() == name);
         let group_id = |name| {
-            groups.find(&name).map(|group| group.id).ok_or(AdminRefusal::UnknownGroup { field: "group".into(), name })
+            groups.find(&name).map(|group| group.id).ok_or(AdminRefusal::UnknownGroup { field: Field::Group, name })
         };
         Ok(AccountFilter {
-            level: read_optional(self.level.as_ref(), "level", level)?,
+            level: read_optional(self.level.as_ref(), Field::Level, level)?,
             search: self.search.clone(),
             group: group.map(group_id).transpose()?,
-            status: read_optional(self.status.as_ref(), "status", status)?,
+            status: read_optional(self.status.as_ref(), Field::Status, status)?,
             has_invitation: false,
         })
     }
 
     pub(crate) fn parse_sort(&self) -> Result<AccountSort, AdminRefusal> {
-        Ok(read_optional(self.sort.as_ref(), "sort", AccountSort::parse)?.unwrap_or_default())
+        Ok(read_optional(self.sort.as_ref(), Field::Sort, AccountSort::parse)?.unwrap_or_default())
     }
 }
 

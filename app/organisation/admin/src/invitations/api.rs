@@ -11,6 +11,7 @@ use crate::access::Authorizer;
 use crate::administration::Administration;
 use crate::api::{AddressPath, Cursor};
 use crate::error::parse;
+use crate::field::Field;
 use crate::problems::{InvitationRevocation, InvitationSending, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
@@ -113,6 +114,6 @@ async fn import_invitations(
     ),
 )]
 async fn revoke_invitation(admin: Administration, Path(path): Path<AddressPath>) -> ApiResult<StatusCode> {
-    admin.invitations().revoke(&parse(&path.address, "address")?).await?;
+    admin.invitations().revoke(&parse(&path.address, Field::Address)?).await?;
     Ok(StatusCode::NO_CONTENT)
 }

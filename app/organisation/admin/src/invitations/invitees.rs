@@ -6,36 +6,37 @@ use std::collections::BTreeSet;
 use postern_core::model::{EmailAddress, GroupName, Language, MAX_MEMBERSHIPS, TimeZone};
 use postern_identity::accounts::{checked_display_name, checked_note};
 use postern_identity::admission::Invitee;
-use postern_identity::import::{Csv, Field, FileProblem, Row, column_key, non_blank, quoted};
+use postern_identity::import::{Csv, Field as ColumnNames, FileProblem, Row, column_key, non_blank, quoted};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::address_list;
 use crate::end_date::parse_end_date;
 use crate::error::{AdminRefusal, Result, read_optional};
+use crate::field::Field;
 
 /// Beside one of the other names, `address` is a postal address.
-const ADDRESS: Field = &["email", "emailaddress", "mail", "primarysmtpaddress", "address"];
+const ADDRESS: ColumnNames = &["email", "emailaddress", "mail", "primarysmtpaddress", "address"];
 
-const NAME: Field = &["displayname", "name"];
+const NAME: ColumnNames = &["displayname", "name"];
 
-const FIRST_NAME: Field = &["firstname", "givenname"];
+const FIRST_NAME: ColumnNames = &["firstname", "givenname"];
 
-const LAST_NAME: Field = &["lastname", "surname"];
+const LAST_NAME: ColumnNames = &["lastname", "surname"];
 
-const USER_NAME: Field = &["username"];
+const USER_NAME: ColumnNames = &["username"];
 
-const GROUPS: Field = &["groups", "group"];
+const GROUPS: ColumnNames = &["groups", "group"];
 
-const LANGUAGE: Field = &["language"];
+const LANGUAGE: ColumnNames = &["language"];
 
-const END_DATE: Field = &["enddate", "until", "endsat"];
+const END_DATE: ColumnNames = &["enddate", "until", "endsat"];
 
-const STATUS: Field = &["accountenabled", "status", "enabled"];
+const STATUS: ColumnNames = &["accountenabled", "status", "enabled"];
 
-const SUSPENDED: Field = &["suspended", "disabled", "accountdisabled"];
+const SUSPENDED: ColumnNames = &["suspended", "disabled", "accountdisabled"];
 
-const FIELDS: [Field; 10] =
+const FIELDS: [ColumnNames; 10] =
     [ADDRESS, NAME, FIRST_NAME, LAST_NAME, USER_NAME, GROUPS, LANGUAGE, END_DATE, STATUS, SUSPENDED];
 
 /// A person to invite.
@@ -79,18 +80,17 @@ impl InviteeFields {
         default_language: Language,
         zone: &TimeZone,
     ) -> Result<Invitee, AdminRefusal> {
-        let invalid = AdminRefusal::invalid;
         let name = self.name.as_deref().unwrap_or_default();
 
         Ok(Invitee {
-            address: self.address.parse().map_err(|_| invalid("address"))?,
-            display_name: checked_display_name(name).map_err(|_| invalid("name"))?,
-            user_name: read_optional(self.username.as_ref(), "username", |text| text.parse().ok())?,
+            address: self.address.parse().map_err(|_| AdminRefusal::Invalid(Field::Address))?,
+            display_name: checked_display_name(name).map_err(|_| AdminRefusal::Invalid(Field::Name))?,
+            user_name: read_optional(self.username.as_ref(), Field::Username, |text| text.parse().ok())?,
             groups: parse_groups(self.groups.as_deref().unwrap_or_default(), groups)?,
-            language: read_optional(self.language.as_ref(), "language", |text| text.parse().ok())?,
+            language: read_optional(self.language.as_ref(), Field::Language, |text| text.parse().ok())?,
             default_language,
             ends_at: non_blank(self.end_date.as_ref()).map(|text| parse_end_date(text, zone)).transpose()?,
-            note: read_optional(self.note.as_ref(), "note", |text| checked_note(text).ok())?,
+            note: read_optional(self.note.as_ref(), Field::Note, |text| checked_note(text).ok())?,
         })
     }
 
@@ -102,7 +102,7 @@ impl InviteeFields {
     pub fn parse_list(&self, default_language: Language, zone: &TimeZone) -> Result<Vec<Invitee>> {
         let entries = address_list::read(without_header(&self.address)).map_err(AdminRefusal::invalid_file)?;
         if entries.is_empty() {
-            return Err(AdminRefusal::invalid("address").into());
+            return Err(AdminRefusal::Invalid(Field::Address).into());
         }
 
         let has_name = non_blank(self.name.as_ref()).is_some() || non_blank(self.username.as_ref()).is_some();
@@ -144,7 +144,7 @@ pub fn parse_groups(text: &str, others: &[GroupName]) -> Result<Vec<GroupName>, 
         groups.insert(name.parse().map_err(|_| AdminRefusal::InvalidGroup(quoted(name)))?);
     }
     if groups.len() > MAX_MEMBERSHIPS {
-        return Err(AdminRefusal::invalid("groups"));
+        return Err(AdminRefusal::Invalid(Field::Groups));
     }
     Ok(groups.into_iter().collect())
 }

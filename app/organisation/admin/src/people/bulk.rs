@@ -13,6 +13,7 @@ use super::service::PeopleService;
 use crate::account_action::AccountAction;
 use crate::actions::{AccountOperation, Skip};
 use crate::error::{AdminError, AdminRefusal, Result};
+use crate::field::Field;
 use crate::inspection::AccountQuery;
 use crate::invitations::has_administrators_grants;
 use crate::views::NamedPerson;
@@ -152,7 +153,7 @@ impl PeopleService {
     /// Checks that the action is one for several people, and that the admin may use it now.
     fn require_bulk_action(&self, action: AccountAction) -> Result<(), AdminRefusal> {
         if !AccountAction::BULK.contains(&action) {
-            return Err(AdminRefusal::invalid("action"));
+            return Err(AdminRefusal::Invalid(Field::Action));
         }
         self.admin.require(action.permission())
     }
@@ -208,7 +209,7 @@ impl PeopleService {
 /// Removes repetitions and keeps the order. Fails for more than [`MAX_BULK`] people.
 fn distinct(ids: &[UserId]) -> Result<Vec<UserId>, AdminRefusal> {
     if ids.len() > MAX_BULK {
-        return Err(AdminRefusal::invalid("person"));
+        return Err(AdminRefusal::Invalid(Field::Person));
     }
     Ok(ids.iter().copied().unique().collect())
 }

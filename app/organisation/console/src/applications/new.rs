@@ -2,7 +2,7 @@
 
 use itertools::Itertools;
 use postern_admin::{
-    Administration, ApplicationAdmins, ApplicationCredentials, ConnectionSettings, GroupView, Result, parse,
+    Administration, ApplicationAdmins, ApplicationCredentials, ConnectionSettings, Field, GroupView, Result, parse,
 };
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::ApplicationFields;
@@ -70,7 +70,7 @@ pub fn summarize(name: &Input, everyone: &Input, groups: &[String], level: &Inpu
     Ok(ActionSummary::new(t!("console-app-add"))
         .detail(t!("console-name"), name.text())
         .detail(t!("console-who"), who)
-        .detail(t!("console-level"), level_name(parse(level.text(), "level")?)))
+        .detail(t!("console-level"), level_name(parse(level.text(), Field::Level)?)))
 }
 
 pub fn client_type(is_public: bool) -> String {

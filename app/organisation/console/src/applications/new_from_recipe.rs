@@ -1,7 +1,7 @@
 //! `/admin/applications/new/recipe`: adds an application with a recipe.
 
 use postern_admin::recipes::Recipe;
-use postern_admin::{AdminRefusal, Administration, ApplicationAdmins, GroupView, Result, parse};
+use postern_admin::{AdminRefusal, Administration, ApplicationAdmins, Field, GroupView, Result, parse};
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{ApplicationFields, InvalidField, RecipeChoice};
 use postern_web::ui::prelude::*;
@@ -57,7 +57,7 @@ async fn add_from_recipe(
     let name = name.text().trim().to_owned();
     let administrators = match administrators.optional() {
         Some(ME) => Some(ApplicationAdmins::Account(admin.caller().actor().id.ok_or(UiError::BadRequest)?.to_string())),
-        Some(group) => Some(ApplicationAdmins::Group(parse(group, "administrators")?)),
+        Some(group) => Some(ApplicationAdmins::Group(parse(group, Field::Administrators)?)),
         None => None,
     };
     let fields = ApplicationFields {

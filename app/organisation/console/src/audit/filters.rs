@@ -2,7 +2,7 @@
 
 use jiff::ToSpan as _;
 use jiff::civil::Date;
-use postern_admin::{AdminRefusal, AuditChoices, AuditQuery};
+use postern_admin::{AdminRefusal, AuditChoices, AuditQuery, Field};
 use postern_core::model::Timestamp;
 use postern_identity::i18n;
 use postern_web::ui::prelude::*;
@@ -89,8 +89,7 @@ impl AuditFilters {
             name => {
                 let today = i18n::time_zone().date(now);
                 let period = name.parse::<Period>().ok();
-                let days =
-                    period.and_then(|period| period.days(today)).ok_or_else(|| AdminRefusal::invalid("period"))?;
+                let days = period.and_then(|period| period.days(today)).ok_or(AdminRefusal::Invalid(Field::Period))?;
                 days.map(|day| day.to_string())
             }
         };

@@ -1,6 +1,6 @@
 //! The forms that start a run: test, preview, run now, and the confirmation of what waits.
 
-use postern_admin::{AdminRefusal, Administration, DirectoryRequest};
+use postern_admin::{AdminRefusal, Administration, DirectoryRequest, Field};
 use postern_core::model::Permission::ManageAccounts;
 use postern_directory::{Health, Hold, Outcome, Report, Run, RunKind};
 use postern_web::ui::prelude::*;
@@ -29,7 +29,7 @@ enum Action {
 
 impl Action {
     fn parse(name: &str) -> Result<Self, AdminRefusal> {
-        name.parse().map_err(|_| AdminRefusal::invalid("action"))
+        name.parse().map_err(|_| AdminRefusal::Invalid(Field::Action))
     }
 
     fn name(self) -> &'static str {
@@ -74,7 +74,7 @@ async fn summarize_confirmation(form: ConfirmChanges) -> UiResult<ActionSummary>
     let admin = form.console.authorize().await?;
     let report =
         admin.directory().report().await?.filter(|report| report.digest.as_deref() == Some(form.digest.text()));
-    let report = report.ok_or_else(|| AdminRefusal::invalid("digest"))?;
+    let report = report.ok_or(AdminRefusal::Invalid(Field::Digest))?;
     let summary = directory_summary(&admin, confirmation_label(&report))?
         .detail(t!("console-directory-changes"), counts_in_words(report.counts.waiting));
     Ok(if takes_access_away(&report) { summary.destructive() } else { summary })

@@ -1,6 +1,6 @@
 //! Resolves a conflict: an entry gets the account with its address, or a new one.
 
-use postern_admin::{AccountSummary, AdminRefusal, Administration, DirectoryRequest, Result, parse};
+use postern_admin::{AccountSummary, AdminRefusal, Administration, DirectoryRequest, Field, Result, parse};
 use postern_core::model::Permission::ManageAccounts;
 use postern_directory::Conflict;
 use postern_identity::i18n;
@@ -73,13 +73,13 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 async fn link_entry(console: Service<Console>, entry: Input, address: Input) -> UiResult {
     let admin = console.authorize().await?;
     admin.caller().require(ManageAccounts)?;
-    let address = parse(address.text(), "address")?;
+    let address = parse(address.text(), Field::Address)?;
     start(&admin, DirectoryRequest::Link { entry: entry.text().to_owned(), address }).await
 }
 
 async fn summarize(form: LinkEntry) -> UiResult<ActionSummary> {
     let candidate = Candidate::find(&form.console.authorize().await?, form.entry.text(), form.address.text()).await?;
-    let candidate = candidate.ok_or_else(|| AdminRefusal::invalid("entry"))?;
+    let candidate = candidate.ok_or(AdminRefusal::Invalid(Field::Entry))?;
     Ok(ActionSummary::new(t!("console-directory-link"))
         .detail(t!("console-directory-link", "entry"), &candidate.conflict.person.dn)
         .detail(t!("console-directory-link", "account"), candidate.describe_account()))

@@ -1,6 +1,6 @@
 //! Creating a group, and changing its name or description.
 
-use postern_admin::{AdminRefusal, Administration, GroupDetails, GroupFields, Result};
+use postern_admin::{AdminRefusal, Administration, Field, GroupDetails, GroupFields, Result};
 use postern_core::model::Permission::ManageAccounts;
 use postern_web::ui::prelude::*;
 
@@ -116,7 +116,7 @@ fn name_field(frame: &Frame, form: &str, current: &str) -> AnyView {
 fn description_field(frame: &Frame, form: &str, current: &str) -> AnyView {
     let name = field!(ChangeGroup.description);
     let value = frame.entered(form, name, current);
-    let refused = frame.flash.refusal_as::<AdminRefusal>() == Some(AdminRefusal::invalid(name));
+    let refused = frame.flash.refusal_as::<AdminRefusal>() == Some(AdminRefusal::Invalid(Field::Description));
     let label = t!("console-group-description", "optional");
     view! { <TextField label name value refused maxlength=200 autocomplete="off" presence=Presence::Optional /> }
         .into_any()

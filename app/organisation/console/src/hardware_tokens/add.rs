@@ -7,7 +7,7 @@ use postern_identity::import::FileProblem;
 use postern_web::ui::prelude::*;
 
 use crate::components::{ConsolePage, FileField, Form, Select, page_reply};
-use crate::refusal::invalid_field;
+use crate::refusal::invalid_setting;
 use crate::{Console, ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, done, paths};
 
 const LIST: Page = paths::HARDWARE_TOKENS;
@@ -67,7 +67,7 @@ async fn add(
         counter: None,
     };
     let token = fields
-        .validate_with(invalid_field)
+        .validate_with(invalid_setting)
         .map_err(|reason| AdminRefusal::invalid_file(vec![FileProblem::new("", reason)]))?;
 
     let serial = token.serial.clone();

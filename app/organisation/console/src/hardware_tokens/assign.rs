@@ -1,6 +1,6 @@
 //! Assigning a token to a person. The URL can name the token (`id`) or the person (`person`).
 
-use postern_admin::{AccountPage, AdminRefusal, Administration, InventoryToken, Result, TokenFilter};
+use postern_admin::{AccountPage, AdminRefusal, Administration, Field, InventoryToken, Result, TokenFilter};
 use postern_core::engine::Paged;
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_web::ui::prelude::*;
@@ -53,7 +53,7 @@ async fn assign(console: Service<Console>, serial: Input, account: Input, search
 
     admin.caller().require(SupportAccounts)?;
     let person = admin.inspection().account(&account.optional().ok_or(AdminRefusal::NobodyChosen)?).await?;
-    let serial = serial.optional().ok_or_else(|| AdminRefusal::invalid("serial"))?;
+    let serial = serial.optional().ok_or(AdminRefusal::Invalid(Field::Serial))?;
     admin.hardware_tokens().assign_free(serial, &person.id).await?;
     let name = person.name();
     Ok(done(paths::HARDWARE_TOKENS, t!("console-assign-token", "done", serial = serial, name = name)))

@@ -2,8 +2,8 @@
 //! has begun to match the list's filters since.
 
 use postern_admin::{
-    AccountAction, AdminError, AdminRefusal, Administration, ApiKeyView, BulkEntry, BulkPreview, GroupView, Result,
-    Selection, parse,
+    AccountAction, AdminError, AdminRefusal, Administration, ApiKeyView, BulkEntry, BulkPreview, Field, GroupView,
+    Result, Selection, parse,
 };
 use postern_core::model::{GroupName, UserId};
 use postern_identity::i18n;
@@ -55,13 +55,15 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
 /// Returns `None` if nobody is selected.
 async fn propose(admin: &Administration, list_query: &ListQuery) -> Result<Option<Proposal>> {
     let Some(action) = query("action") else { return Ok(None) };
-    let action = parse(&action, "action")?;
+    let action = parse(&action, Field::Action)?;
     let group = parse_group(action, &query("to").unwrap_or_default())?;
 
     let selection = if query("all").is_some() {
         Selection::Matching { query: list_query.to_account_query(), cursor: query("cursor") }
     } else {
-        Selection::People(ticked_ids(&query_string()).iter().map(|id| parse(id, "person")).collect::<Result<_, _>>()?)
+        Selection::People(
+            ticked_ids(&query_string()).iter().map(|id| parse(id, Field::Person)).collect::<Result<_, _>>()?,
+        )
     };
 
     let preview = admin.people().preview_bulk_action(action, group.as_ref(), selection).await?;
@@ -77,7 +79,7 @@ async fn propose(admin: &Administration, list_query: &ListQuery) -> Result<Optio
 }
 
 fn parse_group(action: AccountAction, name: &str) -> Result<Option<GroupName>, AdminRefusal> {
-    (action.needs_group() && !name.is_empty()).then(|| parse(name, "to")).transpose()
+    (action.needs_group() && !name.is_empty()).then(|| parse(name, Field::To)).transpose()
 }
 
 /// `page` is the query string of the confirmation, and `next` the cursor of the people who did not fit on it.
@@ -111,9 +113,9 @@ async fn change_people(
 }
 
 async fn apply(admin: &Administration, action: &str, group: &str, people: &[String]) -> Result<BulkReport> {
-    let action = parse(action, "action")?;
+    let action = parse(action, Field::Action)?;
     let group = parse_group(action, group)?;
-    let people: Vec<UserId> = people.iter().map(|id| parse(id, "person")).collect::<Result<_, _>>()?;
+    let people: Vec<UserId> = people.iter().map(|id| parse(id, Field::Person)).collect::<Result<_, _>>()?;
     let results = admin.people().apply_bulk_action(action, group.as_ref(), &people).await?;
     Ok(BulkReport { action: action.name().to_owned(), group: group.map(String::from).unwrap_or_default(), results })
 }

@@ -1,6 +1,6 @@
 //! What an action has done to each of several people.
 
-use postern_admin::{AccountAction, Administration, BulkEntry, BulkResults, Result, parse};
+use postern_admin::{AccountAction, Administration, BulkEntry, BulkResults, Field, Result, parse};
 use postern_identity::i18n::Message;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
@@ -37,7 +37,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let Some(BulkReport { action, group, results }) = frame.flash.get() else {
         return Ok(Reply::redirect_to(&list_query.back_url()));
     };
-    let action = parse(&action, "action")?;
+    let action = parse(&action, Field::Action)?;
     let entries = admin.people().name_bulk_results(results).await?;
     let next = query("cursor").map(|cursor| next_url(&list_query, action, &group, &cursor));
     let view = view(frame, action, &group, entries, onward_links(&list_query, next));

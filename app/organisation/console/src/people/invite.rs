@@ -3,7 +3,7 @@
 //! If somebody would get a random user name, the form comes back with a proposal, which the administrator confirms by
 //! submitting it again.
 
-use postern_admin::{AdminRefusal, Administration, GroupView, Invitation, InviteeFields, Result, parse};
+use postern_admin::{AdminRefusal, Administration, Field, GroupView, Invitation, InviteeFields, Result, parse};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::{EmailAddress, Language, Refusal, UserName};
 use postern_identity::admission::Invitee;
@@ -73,7 +73,7 @@ async fn invite(
     let mut invitees = fields.parse_list(i18n::current(), admin.time_zone())?;
     for (address, user_name) in confirmed_names(&named_addresses, &user_names) {
         if let Some(invitee) = invitees.iter_mut().find(|invitee| invitee.address.to_punycode() == address) {
-            invitee.user_name = Some(parse(user_name, "username")?);
+            invitee.user_name = Some(parse(user_name, Field::Username)?);
         }
     }
 
@@ -204,7 +204,7 @@ fn proposal_fields(frame: &Frame) -> Option<AnyView> {
 /// Returns whether the form was refused because of a field.
 fn is_refused(frame: &Frame, name: &str) -> bool {
     match frame.flash.refusal_as() {
-        Some(AdminRefusal::Invalid(field)) => field == name,
+        Some(AdminRefusal::Invalid(field)) => field.name() == name,
         Some(AdminRefusal::UserNameTaken) => name == field!(Invite.username),
         Some(
             AdminRefusal::OutsideAddress

@@ -1,6 +1,6 @@
 //! Releases an address that is reserved for a former account.
 
-use postern_admin::{Administration, Result, parse};
+use postern_admin::{Administration, Field, Result, parse};
 use postern_core::model::Permission::ManageAccounts;
 use postern_web::ui::prelude::*;
 
@@ -24,7 +24,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 
 #[server(prefix = "/forms", endpoint = "admin/release-address", protocol = HtmlForm)]
 async fn release(console: Service<Console>, address: Input) -> UiResult {
-    console.authorize().await?.accounts().release_address(&parse(address.text(), "address")?).await?;
+    console.authorize().await?.accounts().release_address(&parse(address.text(), Field::Address)?).await?;
     Ok(done(paths::INVITE, t!("console-release", "done", address = address.text().trim())))
 }
 

@@ -1,6 +1,6 @@
 //! The page that asks before a change to a person, and says what it would do to them.
 
-use postern_admin::{AccountAction, AdminRefusal, Administration, ApiKeyView, Result, parse};
+use postern_admin::{AccountAction, AdminRefusal, Administration, ApiKeyView, Field, Result, parse};
 use postern_directory::LinkStatus;
 use postern_web::ui::prelude::*;
 
@@ -20,10 +20,10 @@ pub fn routes() -> Routes {
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let action = query("action").as_deref().and_then(change::parse_action);
-    let action = action.ok_or_else(|| AdminRefusal::invalid("action"))?;
+    let action = action.ok_or(AdminRefusal::Invalid(Field::Action))?;
     let context = PersonContext::load_to_change(&admin, frame, action.permission()).await?;
     let keys = if matches!(action, AccountAction::Disable | AccountAction::Delete) {
-        let id = parse(&context.account().id, "id")?;
+        let id = parse(&context.account().id, Field::Id)?;
         admin.api_keys().depending_on(&[id]).await?
     } else {
         Vec::new()

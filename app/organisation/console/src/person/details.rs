@@ -1,6 +1,6 @@
 //! Changes a person's name and email address.
 
-use postern_admin::{AccountAction, AdminRefusal, Administration, Result, parse};
+use postern_admin::{AccountAction, AdminRefusal, Administration, Field, Result, parse};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::Refusal;
 use postern_identity::people::LifecycleState;
@@ -79,7 +79,7 @@ fn address_field(context: &PersonContext) -> AnyView {
 
 fn is_name_refused(context: &PersonContext) -> bool {
     match context.frame.flash.refusal_as::<AdminRefusal>() {
-        Some(AdminRefusal::Shared(Refusal::BadSetting(field))) => field == "display_name",
+        Some(AdminRefusal::Shared(Refusal::BadSetting(field))) => field == Field::DisplayName.name(),
         refusal => refusal == Some(AdminRefusal::NameFromDirectory),
     }
 }
@@ -93,7 +93,7 @@ async fn set_details(console: Service<Console>, id: Input, name: Input, shown_na
     admin.caller().require(if address.is_some() { ManageAccounts } else { SupportAccounts })?;
 
     if let Some(address) = address {
-        admin.accounts().set_address_and_name(&id.text(), &parse(address, "address")?, name).await?;
+        admin.accounts().set_address_and_name(&id.text(), &parse(address, Field::Address)?, name).await?;
     } else if let Some(name) = name {
         admin.accounts().set_display_name(&id.text(), name).await?;
     }

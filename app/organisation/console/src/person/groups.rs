@@ -1,7 +1,7 @@
 //! Changes a person's groups.
 
 use itertools::Itertools;
-use postern_admin::{AdminRefusal, Administration, GroupView, Result, parse};
+use postern_admin::{AdminRefusal, Administration, Field, GroupView, Result, parse};
 use postern_core::model::GroupName;
 use postern_core::model::Permission::ManageAccounts;
 use postern_web::ui::prelude::*;
@@ -85,7 +85,7 @@ async fn summarize_groups(form: SetGroups) -> UiResult<ActionSummary> {
 
 /// Returns the groups that are not among `others`.
 fn difference(names: &[String], others: &[String]) -> Result<Vec<GroupName>, AdminRefusal> {
-    names.iter().filter(|name| !others.contains(name)).map(|name| parse(name, "group")).collect()
+    names.iter().filter(|name| !others.contains(name)).map(|name| parse(name, Field::Group)).collect()
 }
 
 fn list(groups: &[GroupName]) -> String {

@@ -1,6 +1,6 @@
 //! Helps somebody who has lost a device: removes what was on it, and issues a recovery link.
 
-use postern_admin::{AccountAction, Administration, FactorView, IssuedRecoveryLink, Result, parse};
+use postern_admin::{AccountAction, Administration, FactorView, Field, IssuedRecoveryLink, Result, parse};
 use postern_core::model::Permission::SupportAccounts;
 use postern_core::rules::limits::RECOVERY_LINK_LIFETIME;
 use postern_identity::people::LifecycleState;
@@ -83,7 +83,8 @@ async fn recover(console: Service<Console>, id: Input, #[server(default)] lost: 
         frame: Frame::load(&console, &admin, PAGE).await?,
         person: admin.diagnosis().person(&id.text(), None).await?,
     };
-    let ids = lost.iter().filter(|id| !id.is_empty()).map(|id| parse(id, "factor")).collect::<Result<Vec<_>, _>>()?;
+    let ids =
+        lost.iter().filter(|id| !id.is_empty()).map(|id| parse(id, Field::Factor)).collect::<Result<Vec<_>, _>>()?;
     let link = admin.accounts().recover(&id.text(), &ids).await?;
     Ok(link_view(&context, &link, &lost).into_reply())
 }

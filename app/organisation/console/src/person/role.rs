@@ -1,6 +1,6 @@
 //! Grants a role to a person. It takes the approval code of their passkey, which no page of the console shows.
 
-use postern_admin::{AccountAction, Administration, Result, parse};
+use postern_admin::{AccountAction, Administration, Field, Result, parse};
 use postern_core::model::Permission::ManageRoles;
 use postern_core::model::Role;
 use postern_identity::i18n;
@@ -66,7 +66,7 @@ async fn grant_role(console: Service<Console>, id: Input, role: Input, fingerpri
     let admin = console.authorize().await?;
     admin.caller().require(ManageRoles)?;
     let account = admin.inspection().account(&id.text()).await?;
-    let role = parse(role.text(), "role")?;
+    let role = parse(role.text(), Field::Role)?;
     admin.accounts().grant_role(&id.text(), role, fingerprint.optional()).await?;
     let report = t!("console-person-grant-role", "done", name = account.name(), role = i18n::role(role));
     Ok(changed(&account, report))
@@ -75,6 +75,6 @@ async fn grant_role(console: Service<Console>, id: Input, role: Input, fingerpri
 async fn summarize_role(form: GrantRole) -> UiResult<ActionSummary> {
     let (summary, _) = summarize(&form.console, &form.id, label(AccountAction::GrantRole)).await?;
     Ok(summary
-        .detail(t!("console-person-role"), i18n::role(parse(form.role.text(), "role")?))
+        .detail(t!("console-person-role"), i18n::role(parse(form.role.text(), Field::Role)?))
         .detail(t!("admin-approval-code"), form.fingerprint.text()))
 }

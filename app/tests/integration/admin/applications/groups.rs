@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use postern_admin::AdminRefusal;
+use postern_admin::{AdminRefusal, Field};
 use postern_core::port::{Key, Store as _};
 use postern_identity::accounts::tables;
 use postern_sso::gate::UseCaseError;
@@ -54,7 +54,7 @@ async fn adding_a_member_reports_that_it_created_the_group_and_removing_one_crea
 #[tokio::test]
 async fn application_cannot_name_an_unknown_group() {
     let app = portal().await;
-    let unknown = AdminRefusal::UnknownGroup { field: "who".into(), name: group("staf") };
+    let unknown = AdminRefusal::UnknownGroup { field: Field::Who, name: group("staf") };
     assert_eq!(add(&app, json!({ "who": ["group:staf"] })).await.refusal(), unknown);
     add(&app, json!({})).await.done();
     let in_path = json!({ "paths": [{ "path": "/admin", "who": ["group:staf"] }] });

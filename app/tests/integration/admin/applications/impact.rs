@@ -1,6 +1,6 @@
 //! Whom a change to an application affects, as a dry run says before it is made.
 
-use postern_admin::{AdminRefusal, AffectedPeople, Impact};
+use postern_admin::{AdminRefusal, AffectedPeople, Field, Impact};
 use postern_core::model::Language;
 use postern_core::rules::limits::INVITATION_LIFETIME;
 use postern_identity::admission::Invitee;
@@ -149,7 +149,7 @@ async fn dry_run_writes_nothing_and_refuses_what_the_change_would() {
     let change = admin.applications().preview_change("Wiki", &fields(json!({ "who": [], "level": 3 }))).await.done();
     assert_eq!((change.saved, change.application.level), (false, 3));
     let misspelt = admin.applications().preview_change("Wiki", &fields(json!({ "who": ["group:staf"] }))).await;
-    assert_eq!(misspelt.refusal(), AdminRefusal::UnknownGroup { field: "who".into(), name: group("staf") });
+    assert_eq!(misspelt.refusal(), AdminRefusal::UnknownGroup { field: Field::Who, name: group("staf") });
     assert_eq!(app.store.records(), before);
     assert_eq!(admin.applications().get("Wiki").await.done().application.level, 1);
 }

@@ -1,6 +1,6 @@
 //! The groups that an application receives.
 
-use postern_admin::AdminRefusal;
+use postern_admin::{AdminRefusal, Field};
 use postern_core::rules::gate::HostPattern;
 use postern_identity::applications::{SentGroups, Warning};
 use serde_json::json;
@@ -74,7 +74,7 @@ async fn listed_group_must_exist_and_cannot_be_deleted() {
     let app = portal().await;
     let groups = app.portal.admin.groups();
     let settings = json!({ "send_groups": ["it=admin"] });
-    let unknown = AdminRefusal::UnknownGroup { field: "send_groups".into(), name: group("it") };
+    let unknown = AdminRefusal::UnknownGroup { field: Field::SendGroups, name: group("it") };
     assert_eq!(add(&app, settings.clone()).await.refusal(), unknown);
 
     groups.create(&named("it")).await.done();

@@ -511,7 +511,7 @@ impl From<AdminError> for CommandError {
             AdminError::InternalError(error) => error.into(),
             AdminError::Refused(refusal) => {
                 let mut lines = text::lines([vec![refusal.message()], refusal.details()].concat());
-                if let AdminRefusal::Invalid(field) = &refusal {
+                if let AdminRefusal::Invalid(field) = refusal {
                     lines.extend(text::example_value(field));
                 }
                 Self::Refused { code: refusal.to_problem().code(), message: lines.trim_end().to_owned() }

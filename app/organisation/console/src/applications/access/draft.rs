@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_admin::{AdminRefusal, Administration, ApplicationView, Result};
+use postern_admin::{AdminRefusal, Administration, ApplicationView, Field, Result};
 use postern_core::rules::AllowListEntry;
 use postern_core::rules::gate::{Member, PathPrefix};
 use postern_identity::applications::{ApplicationFields, InvalidField, MAX_MEMBERS, PathRuleFields};
@@ -228,7 +228,7 @@ impl Draft {
                 let mut rules = self.other_rules(application)?;
                 let position = self.position.or(self.rule).unwrap_or_else(|| position_for(&rule, &rules));
                 if position > rules.len() {
-                    return Err(AdminRefusal::invalid("position").into());
+                    return Err(AdminRefusal::Invalid(Field::Position).into());
                 }
                 rules.insert(position, rule);
                 ApplicationFields { paths: Some(rules), ..unchanged }
@@ -259,7 +259,7 @@ impl Draft {
 
         let mut who: Vec<String> = members.iter().map(ToString::to_string).collect();
         for position in &self.keep {
-            who.push(saved.get(*position).ok_or_else(|| AdminRefusal::invalid("keep"))?.clone());
+            who.push(saved.get(*position).ok_or(AdminRefusal::Invalid(Field::Keep))?.clone());
         }
         let people = admin.inspection().account_summaries(&self.person).await?;
         if people.len() < self.person.len() {
@@ -279,7 +279,7 @@ impl Draft {
     }
 
     fn path_rule(&self, who: Vec<String>) -> Result<PathRuleFields> {
-        let path = PathPrefix::parse(self.path.trim()).map_err(|_| AdminRefusal::invalid("path"))?;
+        let path = PathPrefix::parse(self.path.trim()).map_err(|_| AdminRefusal::Invalid(Field::Path))?;
         let level = Some(self.level()?).filter(|level| *level != INHERITED_LEVEL);
         let fresh = Some(self.fresh()?).filter(|secs| *secs != NO_FRESHNESS_LIMIT);
 
@@ -297,7 +297,7 @@ impl Draft {
             Some(RuleAudience::Anyone) if who.is_empty() && level.is_none() && fresh.is_none() => {
                 Ok(PathRuleFields { public: true, ..rule })
             }
-            _ => Err(AdminRefusal::invalid("admits").into()),
+            _ => Err(AdminRefusal::Invalid(Field::Admits).into()),
         }
     }
 
@@ -309,7 +309,7 @@ impl Draft {
                 rules.remove(position);
             }
             None if self.change == ChangeKind::Rule => {}
-            _ => return Err(AdminRefusal::invalid("rule")),
+            _ => return Err(AdminRefusal::Invalid(Field::Rule)),
         }
         Ok(rules)
     }

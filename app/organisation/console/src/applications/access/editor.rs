@@ -1,7 +1,7 @@
 //! A draft's form on a page of its own: always for a path rule, and for the application after a search or a mistake.
 
 use http::StatusCode;
-use postern_admin::{AdminRefusal, Administration, ApplicationView, ConnectionKind, Result};
+use postern_admin::{AdminRefusal, Administration, ApplicationView, ConnectionKind, Field, Result};
 use postern_core::model::Permission::ManageApplications;
 use postern_web::ui::prelude::*;
 
@@ -86,7 +86,7 @@ pub fn view(frame: Frame, application: &ApplicationView, draft: Draft, candidate
 }
 
 fn rule_form(frame: &Frame, application: &ApplicationView, draft: Draft, candidates: Candidates) -> AnyView {
-    let refused = frame.flash.refusal_as() == Some(AdminRefusal::invalid("path"));
+    let refused = frame.flash.refusal_as() == Some(AdminRefusal::Invalid(Field::Path));
     let label = t!("console-access-path");
     let hint = t!("console-access-path", "hint");
     let path = view! {

@@ -26,7 +26,7 @@ pub(super) use fields::{initial_fields, initial_radius_fields, parse_initial_fie
 pub(super) use samples::samples;
 pub(super) use words::who_tags;
 
-use postern_admin::{AdminRefusal, Administration, ApplicationView, Result};
+use postern_admin::{AdminRefusal, Administration, ApplicationView, Field, Result};
 use postern_web::ui::prelude::*;
 
 use self::draft::Draft;
@@ -38,7 +38,7 @@ pub(super) fn routes() -> Routes {
 
 /// Returns the draft in the URL of the page that is being loaded, and its application.
 async fn load_draft(admin: &Administration) -> Result<(Draft, ApplicationView)> {
-    let draft = Draft::parse(&query_string()).ok_or_else(|| AdminRefusal::invalid("query"))?;
+    let draft = Draft::parse(&query_string()).ok_or(AdminRefusal::Invalid(Field::Query))?;
     let application = admin.applications().get(&draft.id).await?.application;
     Ok((draft, application))
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use postern_admin::{
     AccountPage, AccountSummary, AdminRefusal, AffectedPeople, AffectedPerson, ApplicationProfile, ApplicationView,
-    ConnectionKind, GroupView, Impact, LevelCoverage,
+    ConnectionKind, Field, GroupView, Impact, LevelCoverage,
 };
 use postern_core::model::EmailAddress;
 use postern_identity::applications::{ApplicationFields, PathRuleFields, Source};
@@ -37,7 +37,7 @@ pub fn samples(samples: &mut Samples, frame: &Frame) {
         view! { <ConsolePage frame title="Wiki">{column}</ConsolePage> }.into_any()
     });
     add("rule", paths::PATH_RULE, &|frame| {
-        let frame = Frame { flash: AdminRefusal::invalid("path").into(), ..frame };
+        let frame = Frame { flash: AdminRefusal::Invalid(Field::Path).into(), ..frame };
         editor::view(frame, &wiki, Draft::of_rule(&wiki, Some(1)), candidates())
     });
     add("search", paths::REVIEW_ACCESS, &|frame| {
