@@ -35,7 +35,7 @@ export const reportedFirstKey: Scenario = async (visitor, checkpoint, portal) =>
   const app = await visitor.enrolTotp();
   await SecurityKey.plugIn(page);
   await visitor.addKey();
-  await visitor.at(await reportLink(visitor, /method was added|Anmeldemethode hinzugefügt/)).open();
+  await visitor.at(await reportLink(visitor, /method was added|wurde eine Anmeldemethode hinzugefügt/)).open();
   await expect(page.locator(".points")).toContainText(/suspended passkey|ausgesetzten Passkey/);
   await checkpoint("not-me-first-key");
   await submit(visitor, "/forms/not-me");
