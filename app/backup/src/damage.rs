@@ -49,22 +49,15 @@ impl Maintenance {
         keys.extend(placeholders(&*scan).into_iter().map(|value| value.key));
         drop(scan);
 
-        let mut records: Vec<_> = keys.into_iter().map(|key| DamagedRecord { key, address: None }).collect();
-        if !records.is_empty() {
-            self.add_addresses(&mut records).await;
-        }
-        Ok(records)
-    }
-
-    async fn add_addresses(&self, records: &mut [DamagedRecord]) {
-        let people = People::new(Arc::clone(&self.backend));
         let mut addresses = HashMap::new();
-        // The list may be what is damaged. The key then has to name the record.
-        let _ = people.for_each(|id, row| drop(addresses.insert(id, row.address.clone()))).await;
-
-        for record in records {
-            record.address = tables::owner(&record.key).and_then(|id| addresses.get(&id).cloned());
+        if !keys.is_empty() {
+            let people = People::new(Arc::clone(&self.backend));
+            // The list may be what is damaged. The key then has to name the record.
+            let _ = people.for_each(|id, row| drop(addresses.insert(id, row.address.clone()))).await;
         }
+
+        let address_of = |key: &Key| addresses.get(&tables::owner(key)?).cloned();
+        Ok(keys.into_iter().map(|key| DamagedRecord { address: address_of(&key), key }).collect())
     }
 }
 

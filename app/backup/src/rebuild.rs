@@ -1,6 +1,6 @@
 //! Rebuilds the records that are derived from accounts, after a restore.
 
-use futures::stream::{self, StreamExt as _, TryStreamExt as _};
+use futures::stream::{self, StreamExt as _};
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::model::UserId;
 use postern_identity::accounts::rebuild_derived;
@@ -28,26 +28,22 @@ impl Maintenance {
     }
 
     pub(super) async fn rebuild_accounts(&self, ids: &[UserId], on_progress: impl Fn(u64)) -> Result<()> {
-        let rebuilds = stream::iter(ids.iter().copied()).map(|id| self.rebuild_unless_corrupt(id));
+        let rebuilds = stream::iter(ids.iter().copied()).map(|id| async move { (id, self.rebuild_account(id).await) });
         let mut rebuilds = rebuilds.buffer_unordered(CONCURRENCY);
         let mut done = 0;
-        while rebuilds.try_next().await?.is_some() {
+        while let Some((id, result)) = rebuilds.next().await {
+            match result {
+                Err(UseCaseError::InternalError(error)) if error.is_corruption() => {
+                    tracing::error!(%error, user = %id, "skipped an unreadable account in a rebuild");
+                }
+                result => result?,
+            }
             done += 1;
             on_progress(done);
         }
 
         self.backend.remove(&tables::rebuild_marker()).await?;
         Ok(())
-    }
-
-    async fn rebuild_unless_corrupt(&self, id: UserId) -> Result<()> {
-        match self.rebuild_account(id).await {
-            Err(UseCaseError::InternalError(error)) if error.is_corruption() => {
-                tracing::error!(%error, user = %id, "skipped an unreadable account in a rebuild");
-                Ok(())
-            }
-            result => result,
-        }
     }
 
     async fn rebuild_account(&self, id: UserId) -> Result<()> {

@@ -358,11 +358,6 @@ impl User {
         }
     }
 
-    /// Returns whether the record lists a session of this device.
-    pub fn has_session_on(&self, device: DeviceHandle) -> bool {
-        self.sessions.iter().any(|session| session.is_on(device))
-    }
-
     /// Returns whether a device has been signed out, and its grants are not deleted yet.
     pub fn is_signed_out(&self, device: DeviceHandle) -> bool {
         self.account.as_ref().is_some_and(|account| account.signed_out_devices.contains(&device))

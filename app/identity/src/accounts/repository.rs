@@ -100,7 +100,8 @@ impl UserRepository {
     pub async fn is_signed_in_on(&self, id: UserId, device: DeviceHandle) -> Result<bool, InternalError> {
         // The account is read first: without a session in it, the device can get no further grant.
         let user = self.load_or_default(id, self.backend.now()).await?;
-        Ok(user.has_session_on(device) || self.has_grants_on(id, &user, device).await?)
+        let has_session = user.sessions.iter().any(|session| session.is_on(device));
+        Ok(has_session || self.has_grants_on(id, &user, device).await?)
     }
 
     pub(crate) async fn has_grants_on(
