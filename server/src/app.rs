@@ -501,9 +501,7 @@ pub(crate) fn command_services(config: &Config, services: &Services) -> CommandS
     CommandServices {
         backend: services.backend.clone(),
         admin: services.admin.clone(),
-        audit: services.audit.clone(),
         mfa_api: services.mfa_api.clone(),
-        directory: services.directory.clone(),
         maintenance: services.maintenance.clone(),
         setup: services.setup.clone(),
         upkeep: services.upkeep.clone(),

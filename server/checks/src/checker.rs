@@ -23,7 +23,6 @@ use postern_core::port::Revision;
 use postern_directory::Report;
 use postern_edge::health::Health;
 use postern_identity::Backend;
-use postern_identity::audit::AuditLog;
 use postern_identity::schedule::{self, Fingerprint, Schedule};
 use postern_listener::CertificateResolver;
 use postern_platform::telemetry::format_error_chain;
@@ -49,7 +48,6 @@ const DAMAGED_SCRUB_INTERVAL: Duration = Duration::from_mins(10);
 pub struct Sources {
     pub backend: Arc<Backend>,
     pub admin: Administration,
-    pub audit: AuditLog,
     pub maintenance: Maintenance,
     pub store: OpenStore,
     pub backups: Option<BackupSettings>,
@@ -253,7 +251,7 @@ impl Sources {
     }
 
     async fn check_audit_log(&self) -> Result<Vec<Finding>> {
-        let usage = self.audit.usage().await?;
+        let usage = self.admin.audit().usage().await.map_err(admin_error)?;
         let (severity, text) = match usage.warning(self.store.identity_memory().await?) {
             Some(warning) => (Advice, warning),
             None => (Good, format!("takes {} of {} bytes (audit.max_bytes)", usage.bytes, usage.max_bytes)),

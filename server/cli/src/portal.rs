@@ -12,9 +12,7 @@ use postern_checks::{Checker, Serving, Sources};
 use postern_config::{Config, ConfigSources};
 use postern_core::model::Timestamp;
 use postern_core::seal::MasterBytes;
-use postern_directory::DirectorySync;
 use postern_identity::Backend;
-use postern_identity::audit::AuditLog;
 use postern_mfa_api::MfaApi;
 use postern_platform::telemetry::Logger;
 use postern_setup::Setup;
@@ -48,13 +46,11 @@ pub trait Portal {
     fn restorer(&self, config: &Config, keys: &[MasterBytes], now: Timestamp) -> Option<Restorer>;
 }
 
-/// The services that commands use.
+/// The services that commands use. Whatever the console can do too goes through `admin`.
 pub struct CommandServices {
     pub backend: Arc<Backend>,
     pub admin: Administration,
-    pub audit: AuditLog,
     pub mfa_api: MfaApi,
-    pub directory: DirectorySync,
     pub maintenance: Maintenance,
     pub setup: Setup,
     pub upkeep: Upkeep,
@@ -64,8 +60,8 @@ pub struct CommandServices {
 impl CommandServices {
     /// Returns a checker for these services. `serving` is `None` in a command.
     pub fn into_checker(self, config: &Config, store: OpenStore, serving: Option<Serving>) -> Checker {
-        let Self { backend, admin, audit, maintenance, .. } = self;
+        let Self { backend, admin, maintenance, .. } = self;
         let backups = config.backup.clone();
-        Checker::new(Sources { backend, admin, audit, maintenance, store, backups, serving })
+        Checker::new(Sources { backend, admin, maintenance, store, backups, serving })
     }
 }

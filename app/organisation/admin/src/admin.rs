@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use postern_core::assurance;
-use postern_core::engine::Transaction;
+use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::security_key;
 use postern_core::model::{FactorId, FactorLevel, Issuer, Network, Permission, Refusal, SessionContext, User, UserId};
 use postern_identity::Backend;
@@ -151,6 +151,11 @@ impl Admin {
         let mut tokens = assurance::valid_admin_tokens(user, self.backend.now());
         let has_token = actor.token.as_ref().is_some_and(|presented| tokens.any(|token| token.id == presented.id));
         has_permissions && (has_session || has_token) && !user.has_ended(self.backend.now())
+    }
+
+    /// Records an action of this admin that has no commit to add its event to, such as a backup.
+    pub async fn record(&self, action: Action, detail: &str) -> Result<(), InternalError> {
+        self.audit.record(self.event(action).detail(detail)).await
     }
 
     /// Returns an audit event by this admin.

@@ -302,8 +302,8 @@ impl Restore<'_> {
             (false, true) => "backup and newer store",
             (false, false) => "backup",
         };
-        let event = services.admin.for_command(&process::current_actor_name()).caller().event(Action::StoreRestored);
-        services.audit.record(event.detail(format!("{source}, as of {}", as_of.rfc3339()))).await?;
+        let admin = services.admin.for_command(&process::current_actor_name());
+        admin.caller().record(Action::StoreRestored, &format!("{source}, as of {}", as_of.rfc3339())).await?;
 
         services.maintenance.complete_restore(&report, as_of, progress::steps("Updating indexes")).await?;
         Ok((report, services.maintenance.store_identity().to_owned()))

@@ -12,7 +12,7 @@ use postern_core::port::Order;
 use postern_identity::accounts::UserRepository;
 use postern_identity::applications::{Application, ApplicationFields, Catalog, Registry, Source};
 use postern_identity::audit::{
-    Action, ApplicationFilter, AuditEvent, AuditFilter, AuditLog, AuditRecord, AuditedApplication, TextSearch,
+    Action, ApplicationFilter, AuditEvent, AuditFilter, AuditLog, AuditRecord, AuditedApplication, TextSearch, Usage,
     Verification,
 };
 use postern_identity::import::non_blank;
@@ -202,6 +202,12 @@ impl AuditService {
             }
         });
         Ok(stream::iter([Ok(format.header())]).chain(batches).boxed())
+    }
+
+    /// Returns how much of its size limit the audit log takes. Fails if the admin may not read it.
+    pub async fn usage(&self) -> Result<Usage> {
+        self.admin.require(ReadAuditLog)?;
+        Ok(self.audit.usage().await?)
     }
 
     /// Checks the hash chains of the whole audit log.

@@ -8,14 +8,12 @@ use tokio::sync::mpsc::Sender;
 use tokio::time::sleep;
 
 use crate::commands::protocol::{DirectoryCommand, DirectorySummary, FinishedRun, Output, Reply, sync_request};
-use crate::portal::CommandServices;
 
 /// How often a run reports its progress, which also keeps the connection alive while it waits for the directory.
 const PROGRESS_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The result of a run is sent to `replies`. A run goes on if the caller disconnects.
 pub async fn execute(
-    services: &CommandServices,
     admin: &Administration,
     command: DirectoryCommand,
     replies: &Sender<Reply>,
@@ -35,7 +33,7 @@ pub async fn execute(
 
     let result = finish_with_progress(admin.directory().begin_run(request).await?, replies).await?;
 
-    let invites = services.directory.settings().is_some_and(|settings| settings.invites);
+    let invites = admin.directory().settings().is_some_and(|settings| settings.invites);
     // The caller may have disconnected.
     let _ = replies.send(Reply::DirectoryRun(Box::new(FinishedRun { result, invites }))).await;
     Ok(Output::done())
