@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use postern_admin::checks::{Check, CheckReport, Severity};
 use postern_admin::status_api::HealthyProcess;
-use postern_admin::{AccountSummary, ApiKeyStatus, ApiKeyView, MailStatus};
+use postern_admin::{AccountSummary, ApiKeyStatus, ApiKeyView, GroupView, MailStatus, NamedPerson};
 use postern_core::model::{
     AdminToken, AdminTokenValue, AppPasswordValue, DisplayAddress, EmailAddress, Permission, Role,
 };
@@ -26,7 +26,23 @@ use super::{
 use crate::paths;
 
 pub fn samples(samples: &mut Samples, factors: &FactorCatalog) {
-    let frame = |page: Page, role: Role| Frame {
+    applications::samples(samples);
+    overview::samples::samples(samples);
+    people::samples::samples(samples);
+    groups::samples::samples(samples);
+    directory::samples::samples(samples);
+    hardware_tokens::samples::samples(samples);
+    api_keys::samples::samples(samples);
+    admin_token_samples(samples);
+    no_access_samples(samples);
+    settings_samples(samples, &frame(paths::SETTINGS, Role::Administrator));
+    guide_sample(samples, frame(paths::GUIDES, Role::Auditor));
+    audit::samples(samples, &frame(paths::AUDIT, Role::Auditor));
+    person::samples(samples, factors);
+}
+
+pub(super) fn frame(page: Page, role: Role) -> Frame {
+    Frame {
         page,
         permissions: role.permissions().into(),
         flash: FlashMessage::default(),
@@ -36,20 +52,24 @@ pub fn samples(samples: &mut Samples, factors: &FactorCatalog) {
         has_directory: false,
         process: Arc::new(HealthyProcess),
         has_mfa_api: page.path().starts_with(paths::API_KEYS.path()),
-    };
-    applications::samples(samples, &frame);
-    overview::samples::samples(samples, &frame);
-    people::samples::samples(samples, &frame);
-    groups::samples::samples(samples, &frame);
-    directory::samples::samples(samples, &frame);
-    hardware_tokens::samples::samples(samples, &frame);
-    api_keys::samples::samples(samples, &frame);
-    admin_token_samples(samples, &frame);
-    no_access_samples(samples, &frame);
-    settings_samples(samples, &frame(paths::SETTINGS, Role::Administrator));
-    guide_sample(samples, frame(paths::GUIDES, Role::Auditor));
-    audit::samples(samples, &frame(paths::AUDIT, Role::Auditor));
-    person::samples(samples, factors, &frame);
+    }
+}
+
+/// Adds samples of the console's pages, whose names start with `prefix`.
+pub(super) struct Pages<'a> {
+    pub samples: &'a mut Samples,
+    pub prefix: &'a str,
+}
+
+impl Pages<'_> {
+    /// Adds a page as an administrator sees it.
+    pub(super) fn add(&mut self, name: &str, page: Page, view: &dyn Fn(Frame) -> AnyView) {
+        self.add_as(Role::Administrator, name, page, view);
+    }
+
+    pub(super) fn add_as(&mut self, role: Role, name: &str, page: Page, view: &dyn Fn(Frame) -> AnyView) {
+        self.samples.add(format!("{}{name}", self.prefix), page, || view(frame(page, role)));
+    }
 }
 
 fn guide_sample(samples: &mut Samples, frame: Frame) {
@@ -58,36 +78,27 @@ fn guide_sample(samples: &mut Samples, frame: Frame) {
     samples.add("console-guide", paths::GUIDES, || guides::view(frame, guide));
 }
 
-fn admin_token_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
-    let frame = |page| frame(page, Role::Administrator);
+fn admin_token_samples(samples: &mut Samples) {
     let value = AdminTokenValue(AppPasswordValue::new([1; 16].into(), [2; 16].into(), [3; 16]));
-    let now = frame(Page::ADMIN_TOKENS).now;
+    let now = at();
     let token = |name: &str, expires_at| {
         AdminToken::new(&value, name.to_owned(), vec![Permission::ReadAuditLog], [4; 16].into(), now..expires_at)
     };
     let valid = token("Reports", now + Duration::from_hours(48));
     let tokens = vec![valid.clone(), token("Old script", now)];
 
-    samples.add("console-api-tokens", Page::ADMIN_TOKENS, || {
-        admin_tokens::list_view(frame(Page::ADMIN_TOKENS), Some(tokens))
+    let mut pages = Pages { samples, prefix: "console-api-" };
+    for (name, tokens) in [("tokens", Some(tokens)), ("tokens-empty", Some(Vec::new())), ("tokens-demo", None)] {
+        pages.add(name, Page::ADMIN_TOKENS, &|frame| admin_tokens::list_view(frame, tokens.clone()));
+    }
+    pages.add("token-new", paths::NEW_ADMIN_TOKEN, &admin_tokens::new_view);
+    pages.add("token-created", paths::NEW_ADMIN_TOKEN, &|frame| {
+        admin_tokens::created_view(frame, value.to_text().expose().clone())
     });
-    samples.add("console-api-tokens-empty", Page::ADMIN_TOKENS, || {
-        admin_tokens::list_view(frame(Page::ADMIN_TOKENS), Some(Vec::new()))
-    });
-    samples.add("console-api-tokens-demo", Page::ADMIN_TOKENS, || {
-        admin_tokens::list_view(frame(Page::ADMIN_TOKENS), None)
-    });
-    samples
-        .add("console-api-token-new", paths::NEW_ADMIN_TOKEN, || admin_tokens::new_view(frame(paths::NEW_ADMIN_TOKEN)));
-    samples.add("console-api-token-created", paths::NEW_ADMIN_TOKEN, || {
-        admin_tokens::created_view(frame(paths::NEW_ADMIN_TOKEN), value.to_text().expose().clone())
-    });
-    samples.add("console-api-token-revoke", paths::REVOKE_ADMIN_TOKEN, || {
-        admin_tokens::revoke_view(frame(paths::REVOKE_ADMIN_TOKEN), &valid)
-    });
+    pages.add("token-revoke", paths::REVOKE_ADMIN_TOKEN, &|frame| admin_tokens::revoke_view(frame, &valid));
 }
 
-fn no_access_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+fn no_access_samples(samples: &mut Samples) {
     let keys = || vec![("YubiKey".into(), "1A2B-3C4D".into())];
     samples.add("admin-key-needed", Page::ADMIN, || no_access::key_needed_view(keys(), None));
     samples.add("admin-no-role", Page::ADMIN, || no_access::no_role_view(None));
@@ -125,8 +136,28 @@ pub(super) fn healthy() -> Health {
     }
 }
 
-fn address() -> DisplayAddress {
-    (&"ada@example.org".parse::<EmailAddress>().expect("an address")).into()
+pub(super) fn address(mailbox: &str) -> DisplayAddress {
+    (&format!("{mailbox}@example.org").parse::<EmailAddress>().expect("an address")).into()
+}
+
+pub(super) fn ada() -> NamedPerson {
+    NamedPerson {
+        id: [1; 16].into(),
+        display_name: Some("Ada Lovelace".into()),
+        user_name: "ada".into(),
+        is_invited: false,
+    }
+}
+
+pub(super) fn group(name: &str, members: usize) -> GroupView {
+    GroupView {
+        id: name.into(),
+        name: name.into(),
+        description: None,
+        members,
+        applications: Vec::new(),
+        directory_dn: None,
+    }
 }
 
 /// Returns the entry of somebody whose name and group `staff` are from the directory.
@@ -165,7 +196,7 @@ pub(super) fn summary() -> AccountSummary {
         state: LifecycleState::Active,
         status: AccountStatus::Active,
         display_name: Some("Ada Lovelace".into()),
-        address: address(),
+        address: address("ada"),
         created_at: at().rfc3339(),
         last_used_at: Some(at().rfc3339()),
         disabled_at: None,

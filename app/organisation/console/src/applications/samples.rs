@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use postern_admin::recipes::Recipe;
 use postern_admin::{
     AccountPage, AdmittedPeople, AdmittedPerson, ApplicationCredentials, ApplicationProfile, ApplicationView,
-    ConnectionKind, ConnectionSettings, LevelCoverage, NamedPerson, PortalAddress, RadiusServer, RefusalView,
+    ConnectionKind, ConnectionSettings, LevelCoverage, PortalAddress, RadiusServer, RefusalView,
 };
 use postern_core::model::Role;
 use postern_identity::applications::{AccessVerdict, ApplicationFields, RecipeChoice, RemoteUser, Source, Warning};
@@ -23,36 +23,37 @@ use super::recipe::AppliedRecipe;
 use super::refusals::RefusedRequest;
 use super::{choice, delete, icon, new, new_from_recipe, people, secrets, sent_groups, settings, signing_keys, tabs};
 use crate::audit::sample_entries;
+use crate::samples::{Pages, ada, frame};
 use crate::{Frame, paths};
 
-pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
-    tab_samples(samples, frame);
-    access::samples(samples, &frame(paths::APPLICATION, Role::Administrator));
+pub fn samples(samples: &mut Samples) {
+    tab_samples(samples);
+    access::samples(samples);
 
-    let mut add = |name: &str, page, view: &dyn Fn(Frame) -> AnyView| {
-        samples.add(format!("admin-{name}"), page, || view(frame(page, Role::Administrator)));
-    };
+    let mut pages = Pages { samples, prefix: "admin-" };
     let all = ListQuery::default();
-    add("applications", paths::APPLICATIONS, &|frame| list::view(frame, &all, vec![forge(), wiki()]));
-    add("applications-none", paths::APPLICATIONS, &|frame| list::view(frame, &all, Vec::new()));
+    pages.add("applications", paths::APPLICATIONS, &|frame| list::view(frame, &all, vec![forge(), wiki()]));
+    pages.add("applications-none", paths::APPLICATIONS, &|frame| list::view(frame, &all, Vec::new()));
 
     let recipe = Recipe::find("nextcloud").expect("a recipe");
-    add("application-new", paths::NEW_APPLICATION, &|frame| choice::view(frame, std::slice::from_ref(recipe)));
-    add("application-new-recipe", paths::NEW_RECIPE_APPLICATION, &|frame| {
+    pages.add("application-new", paths::NEW_APPLICATION, &|frame| choice::view(frame, std::slice::from_ref(recipe)));
+    pages.add("application-new-recipe", paths::NEW_RECIPE_APPLICATION, &|frame| {
         new_from_recipe::view(frame, recipe, Vec::new())
     });
-    add("application-new-proxy", paths::NEW_PROXY_APPLICATION, &|frame| new::proxy_view(frame, Vec::new(), &portal()));
-    add("application-new-openid", paths::NEW_OPENID_APPLICATION, &|frame| new::openid_view(frame, Vec::new()));
-    add("application-new-radius", paths::NEW_RADIUS_APPLICATION, &|frame| new::radius_view(frame, Vec::new()));
+    pages.add("application-new-proxy", paths::NEW_PROXY_APPLICATION, &|frame| {
+        new::proxy_view(frame, Vec::new(), &portal())
+    });
+    pages.add("application-new-openid", paths::NEW_OPENID_APPLICATION, &|frame| new::openid_view(frame, Vec::new()));
+    pages.add("application-new-radius", paths::NEW_RADIUS_APPLICATION, &|frame| new::radius_view(frame, Vec::new()));
 
-    add("application-check", paths::CHECK_ACCESS, &|frame| check::view(frame, check()));
-    add("application-replace-secret", paths::REPLACE_SECRET, &|frame| secrets::replace_view(frame, &forge()));
-    add("application-remove-secret", paths::REMOVE_SECRET, &|frame| secrets::remove_view(frame, &forge()));
-    add("application-rotate-keys", paths::ROTATE_SIGNING_KEYS, &signing_keys::view);
-    add("application-icon", paths::APPLICATION_ICON, &|frame| icon::view(frame, &forge(), true));
-    add("application-delete", paths::DELETE_APPLICATION, &|frame| delete::view(frame, &forge(), admitted()));
+    pages.add("application-check", paths::CHECK_ACCESS, &|frame| check::view(frame, check()));
+    pages.add("application-replace-secret", paths::REPLACE_SECRET, &|frame| secrets::replace_view(frame, &forge()));
+    pages.add("application-remove-secret", paths::REMOVE_SECRET, &|frame| secrets::remove_view(frame, &forge()));
+    pages.add("application-rotate-keys", paths::ROTATE_SIGNING_KEYS, &signing_keys::view);
+    pages.add("application-icon", paths::APPLICATION_ICON, &|frame| icon::view(frame, &forge(), true));
+    pages.add("application-delete", paths::DELETE_APPLICATION, &|frame| delete::view(frame, &forge(), admitted()));
 
-    add("application-credentials", paths::NEW_OPENID_APPLICATION, &|frame| {
+    pages.add("application-credentials", paths::NEW_OPENID_APPLICATION, &|frame| {
         let credentials = ApplicationCredentials {
             id: forge().id,
             issuer: Some(portal().issuer),
@@ -66,7 +67,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         };
         secrets::credentials_view(frame, forge().name, credentials, None, &portal())
     });
-    add("application-radius-credentials", paths::NEW_RADIUS_APPLICATION, &|frame| {
+    pages.add("application-radius-credentials", paths::NEW_RADIUS_APPLICATION, &|frame| {
         let credentials = ApplicationCredentials {
             id: bastion().id,
             issuer: None,
@@ -82,7 +83,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     });
 }
 
-fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+fn tab_samples(samples: &mut Samples) {
     let mut add = |name: &str, application, tab, content: &dyn Fn(&Frame, &ApplicationProfile) -> AnyView| {
         let frame = frame(paths::APPLICATION, Role::Administrator);
         let start_url = Some("https://app.example.org/".to_owned());
@@ -95,6 +96,10 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         let main = access_column(frame, profile, Vec::new());
         tabs::overview_tab(frame, profile, main, &portal(), refusals())
     };
+    let connection = |frame: &Frame, profile: &ApplicationProfile| {
+        connection_tab(frame, profile, &portal(), Proxy::Nginx, groups(frame, profile))
+    };
+    let settings = |frame: &Frame, profile: &ApplicationProfile| settings::settings_tab(frame, &profile.application);
 
     add("application", forge(), Tab::Overview, &overview);
     add("application-behind-proxy", wiki(), Tab::Overview, &overview);
@@ -102,19 +107,13 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         let main = access_column(frame, it, Vec::new());
         tabs::overview_tab(frame, it, main, &portal(), radius_refusals())
     });
-    add("application-radius-connection", bastion(), Tab::Connection, &|frame, it| {
-        connection_tab(frame, it, &portal(), Proxy::Nginx, groups(frame, it))
-    });
-    add("application-radius-settings", bastion(), Tab::Settings, &|frame, it| {
-        settings::settings_tab(frame, &it.application)
-    });
+    add("application-radius-connection", bastion(), Tab::Connection, &connection);
+    add("application-radius-settings", bastion(), Tab::Settings, &settings);
 
     add("application-people", forge(), Tab::People, &|frame, it| {
         people::people_tab(frame, &it.application, "", admitted())
     });
-    add("application-connection", forge(), Tab::Connection, &|frame, it| {
-        connection_tab(frame, it, &portal(), Proxy::Nginx, groups(frame, it))
-    });
+    add("application-connection", forge(), Tab::Connection, &connection);
     add("application-recipe", nextcloud(), Tab::Connection, &|frame, it| {
         let secret = "9f".repeat(32).into();
         let recipe = AppliedRecipe::find(it, &portal(), Some(&secret)).expect("a recipe");
@@ -133,8 +132,8 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     add("application-activity", forge(), Tab::Activity, &|frame, it| {
         tabs::activity_tab(frame, &it.application.id, Some(sample_entries()), refusals())
     });
-    add("application-settings", forge(), Tab::Settings, &|frame, it| settings::settings_tab(frame, &it.application));
-    add("application-read-only", wiki(), Tab::Settings, &|frame, it| settings::settings_tab(frame, &it.application));
+    add("application-settings", forge(), Tab::Settings, &settings);
+    add("application-read-only", wiki(), Tab::Settings, &settings);
 }
 
 fn groups(frame: &Frame, profile: &ApplicationProfile) -> AnyView {
@@ -223,15 +222,6 @@ fn bastion() -> ApplicationView {
             ..ApplicationFields::default()
         },
         ..forge()
-    }
-}
-
-fn ada() -> NamedPerson {
-    NamedPerson {
-        id: [1; 16].into(),
-        display_name: Some("Ada Lovelace".into()),
-        user_name: "ada".into(),
-        is_invited: false,
     }
 }
 

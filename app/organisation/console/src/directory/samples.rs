@@ -7,15 +7,14 @@ use postern_directory::{
     ChangeCounts, ChangeKind, Conflict, ConflictKind, Counts, DirectoryStatus, EntryProblem, EntryProblemKind, Failure,
     Health, Hold, Outcome, Person, PlannedChange, Progress, Proposal, ReadSummary, Report, Run, RunKind,
 };
-use postern_web::ui::path::Page;
 use postern_web::ui::samples::{Samples, at};
 
 use super::link::{self, Candidate};
 use super::{Directory, PAGE, not_connected_view, view};
-use crate::samples::summary;
+use crate::samples::{frame, summary};
 use crate::{Frame, paths};
 
-pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+pub fn samples(samples: &mut Samples) {
     let connected = |page, role| Frame { has_directory: true, ..frame(page, role) };
     let states = [
         ("new", new()),

@@ -1,7 +1,7 @@
 //! The pages of groups with fixture data.
 
 use postern_admin::{AccountPage, AccountSummary, GroupApplication, GroupDetails, GroupView};
-use postern_core::model::Role::{self, Administrator, Auditor};
+use postern_core::model::Role::{Administrator, Auditor};
 use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::Samples;
@@ -9,21 +9,19 @@ use postern_web::ui::samples::Samples;
 use super::details::Members;
 use super::{delete, details, edit, list, members};
 use crate::components::{ConsolePage, GroupPicker, TickedPeople};
-use crate::samples::{link, summary};
-use crate::{Frame, paths};
+use crate::paths;
+use crate::samples::{Pages, group, link, summary};
 
-pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
-    let mut add = |name: &str, page, role, view: &dyn Fn(Frame) -> AnyView| {
-        samples.add(format!("console-{name}"), page, || view(frame(page, role)));
-    };
+pub fn samples(samples: &mut Samples) {
+    let mut pages = Pages { samples, prefix: "console-" };
 
-    add("groups", paths::GROUPS, Administrator, &|frame| list::view(frame, vec![staff().group, team(1)], "", 0));
-    add("groups-empty", paths::GROUPS, Administrator, &|frame| list::view(frame, Vec::new(), "", 0));
+    pages.add("groups", paths::GROUPS, &|frame| list::view(frame, vec![staff().group, team(1)], "", 0));
+    pages.add("groups-empty", paths::GROUPS, &|frame| list::view(frame, Vec::new(), "", 0));
     for (name, role) in [("group", Administrator), ("group-read-only", Auditor)] {
         let members = || Members { search: String::new(), is_first_page: true, people: people() };
-        add(name, paths::GROUP, role, &|frame| details::view(frame, staff(), members()));
+        pages.add_as(role, name, paths::GROUP, &|frame| details::view(frame, staff(), members()));
     }
-    add("group-mapped", paths::GROUP, Administrator, &|frame| {
+    pages.add("group-mapped", paths::GROUP, &|frame| {
         let mut details = staff();
         details.group.directory_dn = Some("cn=staff,ou=groups,dc=example,dc=org".into());
         let mut people = people();
@@ -31,20 +29,20 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         details::view(frame, details, Members { search: String::new(), is_first_page: true, people })
     });
 
-    add("group-new", paths::NEW_GROUP, Administrator, &edit::new_view);
+    pages.add("group-new", paths::NEW_GROUP, &edit::new_view);
     for (name, is_in_file) in [("group-edit", false), ("group-edit-in-file", true)] {
         let details = || GroupDetails { is_in_file, ..staff() };
-        add(name, paths::EDIT_GROUP, Administrator, &|frame| edit::edit_view(frame, details()));
+        pages.add(name, paths::EDIT_GROUP, &|frame| edit::edit_view(frame, details()));
     }
-    add("group-add-people", paths::ADD_MEMBERS, Administrator, &|frame| {
+    pages.add("group-add-people", paths::ADD_MEMBERS, &|frame| {
         let earlier = AccountSummary { id: "BAQEBAQEBAQEBAQEBAQEBA".into(), ..summary() };
         members::view(frame, staff(), String::new(), people(), &TickedPeople(vec![earlier]))
     });
     for (name, applications) in [("group-delete", Vec::new()), ("group-delete-in-use", staff().applications)] {
         let details = || GroupDetails { applications: applications.clone(), ..staff() };
-        add(name, paths::DELETE_GROUP, Administrator, &|frame| delete::view(frame, details(), people().items));
+        pages.add(name, paths::DELETE_GROUP, &|frame| delete::view(frame, details(), people().items));
     }
-    add("group-picker-many", paths::INVITE, Administrator, &|frame| {
+    pages.add("group-picker-many", paths::INVITE, &|frame| {
         let groups = (1..=13).map(team).collect();
         let chosen = vec![team(7).name];
         let picker = view! { <GroupPicker name="group" legend=t!("console-groups") groups chosen /> };
@@ -71,15 +69,7 @@ fn staff() -> GroupDetails {
 }
 
 fn team(number: usize) -> GroupView {
-    let name = format!("team-{number}");
-    GroupView {
-        id: name.clone(),
-        name,
-        description: None,
-        members: number,
-        applications: Vec::new(),
-        directory_dn: None,
-    }
+    group(&format!("team-{number}"), number)
 }
 
 fn people() -> AccountPage {

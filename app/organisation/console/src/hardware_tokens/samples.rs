@@ -1,20 +1,17 @@
 //! The pages of hardware tokens with fixture data.
 
-use postern_admin::{AccountPage, InventoryToken, NamedPerson, TokenAssignee, TokenFilter};
+use postern_admin::{AccountPage, InventoryToken, TokenAssignee, TokenFilter};
 use postern_core::engine::Paged;
-use postern_core::model::Role::{self, Administrator, Auditor};
-use postern_web::ui::prelude::*;
+use postern_core::model::Role::{Administrator, Auditor};
 use postern_web::ui::samples::Samples;
 
 use super::assign::Choices;
 use super::{add, assign, list, remove};
-use crate::samples::summary;
-use crate::{Frame, paths};
+use crate::paths;
+use crate::samples::{Pages, ada, summary};
 
-pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
-    let mut sample = |name: &str, page, role, view: &dyn Fn(Frame) -> AnyView| {
-        samples.add(format!("console-hardware-{name}"), page, || view(frame(page, role)));
-    };
+pub fn samples(samples: &mut Samples) {
+    let mut pages = Pages { samples, prefix: "console-hardware-" };
 
     let inventory = vec![token("TK1", Some(assignee(true))), token("TK2", Some(assignee(false))), token("TK3", None)];
     for (name, role, items) in [
@@ -22,24 +19,24 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         ("tokens-read-only", Auditor, inventory),
         ("tokens-empty", Administrator, Vec::new()),
     ] {
-        sample(name, paths::HARDWARE_TOKENS, role, &|frame| {
+        pages.add_as(role, name, paths::HARDWARE_TOKENS, &|frame| {
             list::view(frame, &TokenFilter::default(), Paged { items: items.clone(), next: None }, true)
         });
     }
-    sample("token-import", paths::IMPORT_TOKENS, Administrator, &add::import_view);
-    sample("token-new", paths::NEW_TOKEN, Administrator, &add::new_view);
+    pages.add("token-import", paths::IMPORT_TOKENS, &add::import_view);
+    pages.add("token-new", paths::NEW_TOKEN, &add::new_view);
 
     for (name, items) in [("token-assign", vec![token("TK3", None)]), ("token-assign-none", Vec::new())] {
-        sample(name, paths::ASSIGN_TOKEN, Administrator, &|frame| {
+        pages.add(name, paths::ASSIGN_TOKEN, &|frame| {
             let tokens = Paged { items: items.clone(), next: None };
             let people = AccountPage { items: vec![summary()], next: None, total: 1 };
             assign::view(frame, Choices { tokens, serial: "TK3".into(), search: "ada".into(), people })
         });
     }
-    sample("token-take-back", paths::TAKE_BACK_TOKEN, Administrator, &|frame| {
+    pages.add("token-take-back", paths::TAKE_BACK_TOKEN, &|frame| {
         remove::take_back_view(frame, "TK1".into(), assignee(true))
     });
-    sample("token-delete", paths::DELETE_TOKEN, Administrator, &|frame| remove::delete_view(frame, "TK3".into(), true));
+    pages.add("token-delete", paths::DELETE_TOKEN, &|frame| remove::delete_view(frame, "TK3".into(), true));
 }
 
 fn token(serial: &str, assignee: Option<TokenAssignee>) -> InventoryToken {
@@ -47,11 +44,5 @@ fn token(serial: &str, assignee: Option<TokenAssignee>) -> InventoryToken {
 }
 
 fn assignee(has_confirmed: bool) -> TokenAssignee {
-    let person = NamedPerson {
-        id: [1; 16].into(),
-        display_name: Some("Ada Lovelace".into()),
-        user_name: "ada".into(),
-        is_invited: false,
-    };
-    TokenAssignee { person, has_role: false, has_confirmed, has_other_factor: false }
+    TokenAssignee { person: ada(), has_role: false, has_confirmed, has_other_factor: false }
 }

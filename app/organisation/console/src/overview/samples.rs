@@ -8,17 +8,16 @@ use postern_admin::{Administrators, Overview};
 use postern_core::model::Role;
 use postern_identity::audit::{DailyCounts, Usage};
 use postern_identity::people::{Coverage, StatusMatches};
-use postern_web::ui::path::Page;
 use postern_web::ui::samples::{Samples, at};
 
 use super::{PAGE, Report, view};
 use crate::health::Health;
-use crate::samples::{failing, healthy};
+use crate::samples::{failing, frame, healthy};
 use crate::{Frame, Totals, directory};
 
 const DAY: Duration = Duration::from_hours(24);
 
-pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+pub fn samples(samples: &mut Samples) {
     let administrator = || frame(PAGE, Role::Administrator);
     samples.add("admin-overview", PAGE, || view(administrator(), &troubled(), false));
     samples.add("admin-overview-auditor", PAGE, || view(frame(PAGE, Role::Auditor), &troubled(), true));
@@ -75,18 +74,15 @@ fn troubled() -> Report {
         days: (0..3).rev().map(day).collect(),
         coverage: Coverage { with_key: 31, with_code: 13, not_enrolled: 4, invited: 3, disabled: 1 },
         not_enrolled: vec!["Chloé Martin".into(), "Felix Brandt".into(), "hugo".into()],
-        can_remind: true,
         ending_soon: StatusMatches { total: 1, first: vec!["Bruno Keller".into()] },
         waiting_keys: StatusMatches { total: 1, first: vec!["Carmen Ruiz".into()] },
         administrators: Administrators { with_key: 1, without_key: None },
         expired_invitations: StatusMatches { total: 2, first: vec!["Pavel Dvořák".into(), "Uma Patel".into()] },
-        rejected_invitations: nobody(),
         previous_secrets: vec![("forge".into(), "Forge".into())],
         old_signing_keys_since: Some(at() - DAY * 400),
         passkey_applications: 1,
         audit_usage: Usage { bytes: 790, change_bytes: 100, max_bytes: 1_000, ..Usage::default() },
-        is_checklist_hidden: false,
-        last_sample_day: None,
+        ..empty().overview
     };
     let backups = Some(BackupStatus { age: Some(DAY * 9) });
     let problems = [Check::Store, Check::Mail, Check::Backup].map(|check| check.finding(Severity::Problem, ""));

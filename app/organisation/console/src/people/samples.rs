@@ -6,7 +6,7 @@ use postern_admin::{
     AccountAction, AccountSummary, AdminRefusal, BulkEntry, BulkPreview, EmailStatus, GroupView, ImportPreview,
     Invitation, InvitationReport, LastEmail, ListedPerson, NamedPerson, PeopleList, PlannedInvitation, Skip,
 };
-use postern_core::model::{DisplayAddress, EmailAddress, EmailKind, Role};
+use postern_core::model::{EmailKind, Role};
 use postern_identity::import::{FileProblem, invalid};
 use postern_identity::people::{AccountStatus, LifecycleState, StatusCounts};
 use postern_web::ui::prelude::*;
@@ -17,60 +17,48 @@ use super::list_query::ListQuery;
 use super::selection::Preselection;
 use super::{bulk_result, import, invite, list, release};
 use crate::components::{ConsolePage, TickedPeople};
+use crate::samples::{Pages, address, group, summary};
 use crate::{Frame, paths};
 
-pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
-    let mut add = |name: &str, page, role, view: &dyn Fn(Frame) -> AnyView| {
-        samples.add(format!("admin-people{name}"), page, || view(frame(page, role)));
-    };
-    let admin = Role::Administrator;
+pub fn samples(samples: &mut Samples) {
+    let mut pages = Pages { samples, prefix: "admin-people" };
     let nobody = Preselection::People(TickedPeople::default());
     let everybody = ListQuery::default();
     let filtered = ListQuery::parse("search=zed&group=staff&level=2&status=disabled");
 
-    add("", paths::PEOPLE, admin, &|frame| list::view(frame, &everybody, &people(), &groups(), &nobody));
-    add("-all-selected", paths::PEOPLE, Role::HelpDesk, &|frame| {
+    pages.add("", paths::PEOPLE, &|frame| list::view(frame, &everybody, &people(), &groups(), &nobody));
+    pages.add_as(Role::HelpDesk, "-all-selected", paths::PEOPLE, &|frame| {
         list::view(frame, &everybody, &people(), &[], &Preselection::AllPages)
     });
-    add("-read-only", paths::PEOPLE, Role::Auditor, &|frame| list::view(frame, &everybody, &people(), &[], &nobody));
-    add("-no-match", paths::PEOPLE, admin, &|frame| {
+    pages.add_as(Role::Auditor, "-read-only", paths::PEOPLE, &|frame| {
+        list::view(frame, &everybody, &people(), &[], &nobody)
+    });
+    pages.add("-no-match", paths::PEOPLE, &|frame| {
         list::view(frame, &filtered, &PeopleList::default(), &groups(), &nobody)
     });
-    add("-confirm", paths::BULK_ACTION, admin, &confirmation);
-    add("-results", paths::BULK_RESULT, admin, &|frame| {
+    pages.add("-confirm", paths::BULK_ACTION, &confirmation);
+    pages.add("-results", paths::BULK_RESULT, &|frame| {
         let links = bulk_result::onward_links(&ListQuery::default(), None);
         bulk_result::view(frame, AccountAction::AddGroup, "staff", entries(), links)
     });
 
-    add("-invite", paths::INVITE, admin, &|frame| invite::view(frame, groups()));
-    add("-invite-user-names", paths::INVITE, admin, &|frame| {
+    pages.add("-invite", paths::INVITE, &|frame| invite::view(frame, groups()));
+    pages.add("-invite-user-names", paths::INVITE, &|frame| {
         let flash = FlashMessage::default().with("named_addresses", "mia@example.net").with("user_names", "mia");
         invite::view(Frame { flash, ..frame }, Vec::new())
     });
-    add("-release", paths::RELEASE_ADDRESS, admin, &release::view);
-    add("-import-refused", paths::IMPORT, admin, &|frame| {
+    pages.add("-release", paths::RELEASE_ADDRESS, &release::view);
+    pages.add("-import-refused", paths::IMPORT, &|frame| {
         let flash = AdminRefusal::invalid_file(vec![FileProblem::new("7", invalid("address"))]).into();
         import::view(Frame { flash, ..frame }, groups())
     });
-    add("-import-preview", paths::IMPORT, admin, &|frame| {
+    pages.add("-import-preview", paths::IMPORT, &|frame| {
         import::preview_view(frame, preview(), vec![("file", "bruno@example.org".to_owned())])
     });
 }
 
-fn address(mailbox: &str) -> DisplayAddress {
-    (&format!("{mailbox}@example.org").parse::<EmailAddress>().expect("an address")).into()
-}
-
 fn groups() -> Vec<GroupView> {
-    let name = "staff".to_owned();
-    vec![GroupView {
-        id: "AgICAgICAgICAgICAgICAg".into(),
-        name,
-        description: None,
-        members: 2,
-        applications: vec![],
-        directory_dn: None,
-    }]
+    vec![GroupView { id: "AgICAgICAgICAgICAgICAg".into(), ..group("staff", 2) }]
 }
 
 fn person(number: u8, name: &str, state: LifecycleState) -> ListedPerson {
@@ -87,18 +75,11 @@ fn person(number: u8, name: &str, state: LifecycleState) -> ListedPerson {
         status,
         display_name: Some(name.to_owned()),
         address: address(&name.to_lowercase()),
-        created_at: at().rfc3339(),
         last_used_at: None,
-        disabled_at: None,
-        directory: None,
-        has_unsent_invitation: false,
-        ends_at: None,
         role: None,
         factors: Vec::new(),
         sessions: 0,
-        app_passwords: 0,
-        groups: vec!["staff".parse().expect("a group")],
-        last_email: None,
+        ..summary()
     };
 
     let actions = match state {

@@ -1,11 +1,11 @@
 //! The pages about a person, with fixture data.
 
 use postern_admin::{
-    AccountAction, AccountView, AdminTokenView, DisabledBy, FactorView, Findings, GroupView, IssuedRecoveryLink,
-    Person, Reason, SignInMethod,
+    AccountAction, AccountView, AdminTokenView, DisabledBy, FactorView, Findings, IssuedRecoveryLink, Person, Reason,
+    SignInMethod,
 };
 use postern_core::factor::{email_code, recovery_codes, security_key, totp};
-use postern_core::model::{BrowserName, EmailAddress, Event, EventKind, EventSource, Role, Secret};
+use postern_core::model::{BrowserName, Event, EventKind, EventSource, Role, Secret};
 use postern_directory::{LinkStatus, LinkView};
 use postern_identity::applications::{AccessVerdict, ApplicationAccess};
 use postern_identity::people::{AccountStatus, LifecycleState};
@@ -18,12 +18,10 @@ use super::applications::CheckedUrl;
 use super::context::PersonContext;
 use super::page::{self, Tab};
 use super::{confirm, details, end_date, groups, key, recovery, role};
-use crate::samples::link;
-use crate::{Frame, paths};
+use crate::paths;
+use crate::samples::{address, frame, group, link};
 
-const PROPOSED: &str = "bruno.keller@example.org";
-
-pub fn samples(samples: &mut Samples, catalog: &FactorCatalog, frame: &dyn Fn(Page, Role) -> Frame) {
+pub fn samples(samples: &mut Samples, catalog: &FactorCatalog) {
     let mut add =
         |name: &str, page: Page, role: Role, person: fn() -> Person, view: &dyn Fn(&PersonContext) -> AnyView| {
             samples.add(format!("admin-person{name}"), page, || {
@@ -45,7 +43,7 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog, frame: &dyn Fn(Pa
         groups::view(it, bruno().groups).view
     });
     for (name, action, item) in [
-        ("-synced-address", AccountAction::ConfirmAddress, PROPOSED),
+        ("-synced-address", AccountAction::ConfirmAddress, "bruno.keller@example.org"),
         ("-synced-unlink", AccountAction::Unlink, ""),
         ("-synced-delete", AccountAction::Delete, ""),
     ] {
@@ -117,7 +115,7 @@ fn account() -> AccountView {
         state: LifecycleState::Active,
         status: AccountStatus::Active,
         display_name: Some("Bruno Keller".into()),
-        address: (&"bruno@example.org".parse::<EmailAddress>().expect("an address")).into(),
+        address: address("bruno"),
         former_addresses: vec!["keller@example.org".into()],
         created_at: at().rfc3339(),
         last_used_at: Some(at().rfc3339()),
@@ -158,14 +156,6 @@ fn bruno() -> Person {
         last_used_at: at(),
         applications: vec!["Wiki".into()],
     };
-    let staff = GroupView {
-        id: "staff".into(),
-        name: "staff".into(),
-        description: None,
-        members: 34,
-        directory_dn: None,
-        applications: Vec::new(),
-    };
 
     Person {
         account: account(),
@@ -184,7 +174,7 @@ fn bruno() -> Person {
             Event::new(at(), EventKind::WrongAnswers, totp::KIND, EventSource::Network("192.0.2.7".into())),
             Event::new(at(), EventKind::Removed, email_code::KIND, EventSource::Admin),
         ],
-        groups: vec![staff],
+        groups: vec![group("staff", 34)],
         token_factors: Vec::new(),
         inviter: None,
         has_administrators_grants: true,
@@ -197,8 +187,7 @@ fn bruno() -> Person {
 
 fn synced() -> Person {
     let mut person = bruno();
-    let proposed: EmailAddress = PROPOSED.parse().expect("an address");
-    person.account.directory = Some(LinkView { proposed_address: Some((&proposed).into()), ..link() });
+    person.account.directory = Some(LinkView { proposed_address: Some(address("bruno.keller")), ..link() });
     person
 }
 

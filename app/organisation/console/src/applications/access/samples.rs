@@ -4,13 +4,11 @@ use std::collections::BTreeMap;
 
 use postern_admin::{
     AccountPage, AccountSummary, AdminRefusal, AffectedPeople, AffectedPerson, ApplicationProfile, ApplicationView,
-    ConnectionKind, Field, GroupView, Impact, LevelCoverage,
+    ConnectionKind, Field, Impact, LevelCoverage,
 };
-use postern_core::model::EmailAddress;
 use postern_identity::applications::{ApplicationFields, PathRuleFields, Source};
-use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_web::ui::prelude::*;
-use postern_web::ui::samples::{Samples, at};
+use postern_web::ui::samples::Samples;
 
 use super::column::access_column;
 use super::draft::{ChangeKind, Draft};
@@ -18,16 +16,14 @@ use super::effects::Review;
 use super::fields::Candidates;
 use super::{editor, review};
 use crate::components::ConsolePage;
+use crate::samples::{Pages, address, group, summary};
 use crate::{Frame, paths};
 
-/// `frame` is that of an administrator.
-pub fn samples(samples: &mut Samples, frame: &Frame) {
-    let mut add = |name: &str, page, view: &dyn Fn(Frame) -> AnyView| {
-        samples.add(format!("console-access-{name}"), page, || view(Frame { page, ..frame.clone() }));
-    };
+pub fn samples(samples: &mut Samples) {
+    let mut pages = Pages { samples, prefix: "console-access-" };
     let wiki = wiki();
 
-    add("announced", paths::APPLICATION, &|frame| {
+    pages.add("announced", paths::APPLICATION, &|frame| {
         let level_from = Some("2027-03-22T00:00:00Z".to_owned());
         let settings = ApplicationFields { level: Some(3), level_from, ..wiki.settings.clone() };
         let coverage = LevelCoverage { active: 38, by_level: [38, 35, 31], invited: 0, lapsed: 0 };
@@ -36,16 +32,16 @@ pub fn samples(samples: &mut Samples, frame: &Frame) {
         let column = access_column(&frame, &profile, candidates().groups);
         view! { <ConsolePage frame title="Wiki">{column}</ConsolePage> }.into_any()
     });
-    add("rule", paths::PATH_RULE, &|frame| {
+    pages.add("rule", paths::PATH_RULE, &|frame| {
         let frame = Frame { flash: AdminRefusal::Invalid(Field::Path).into(), ..frame };
         editor::view(frame, &wiki, Draft::of_rule(&wiki, Some(1)), candidates())
     });
-    add("search", paths::REVIEW_ACCESS, &|frame| {
+    pages.add("search", paths::REVIEW_ACCESS, &|frame| {
         let draft = Draft { search: "example.org".into(), ..Draft::of_application(&wiki) };
         let found = Some(AccountPage { items: vec![bruno()], next: None, total: 1 });
         editor::view(frame, &wiki, draft, Candidates { found, ..candidates() })
     });
-    add("stricter", paths::REVIEW_ACCESS, &|frame| {
+    pages.add("stricter", paths::REVIEW_ACCESS, &|frame| {
         let settings = ApplicationFields { level: Some(3), ..wiki.settings.clone() };
         let weaker_paths = vec!["/public".to_owned()];
         let impact = Impact { need_factor: affected(), needed_level: 3, ready: 31, weaker_paths, ..Impact::default() };
@@ -54,7 +50,7 @@ pub fn samples(samples: &mut Samples, frame: &Frame) {
         let digest = String::new();
         review::view(frame, &Review { draft, before: wiki.clone(), after, impact, digest, people: vec![bruno()] })
     });
-    add("remove-rule", paths::REVIEW_ACCESS, &|frame| {
+    pages.add("remove-rule", paths::REVIEW_ACCESS, &|frame| {
         let settings = ApplicationFields { paths: Some(vec![public_rule()]), ..wiki.settings.clone() };
         let impact = Impact { gain_access: affected(), accepts_weaker_proof: true, ..Impact::default() };
         let after = ApplicationView { settings, ..wiki.clone() };
@@ -96,15 +92,7 @@ fn wiki() -> ApplicationView {
 }
 
 fn candidates() -> Candidates {
-    let group = |(name, members): (&str, usize)| GroupView {
-        id: name.into(),
-        name: name.into(),
-        description: None,
-        members,
-        applications: Vec::new(),
-        directory_dn: None,
-    };
-    Candidates { groups: [("it", 3), ("staff", 34)].map(group).into(), ..Candidates::default() }
+    Candidates { groups: vec![group("it", 3), group("staff", 34)], ..Candidates::default() }
 }
 
 fn affected() -> AffectedPeople {
@@ -115,23 +103,11 @@ fn affected() -> AffectedPeople {
 
 fn bruno() -> AccountSummary {
     AccountSummary {
-        id: "AQEBAQEBAQEBAQEBAQEBAQ".into(),
         user_name: "bruno".into(),
-        state: LifecycleState::Active,
-        status: AccountStatus::Active,
         display_name: Some("Bruno Keller".into()),
-        address: (&"bruno@example.org".parse::<EmailAddress>().expect("an address")).into(),
-        created_at: at().rfc3339(),
-        last_used_at: Some(at().rfc3339()),
-        disabled_at: None,
-        directory: None,
-        has_unsent_invitation: false,
-        ends_at: None,
+        address: address("bruno"),
         role: None,
-        factors: vec!["totp".into()],
-        sessions: 1,
-        app_passwords: 0,
         groups: Vec::new(),
-        last_email: None,
+        ..summary()
     }
 }
