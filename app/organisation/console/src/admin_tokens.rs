@@ -1,16 +1,15 @@
 //! `/admin/api-tokens`: the admin's own tokens for the admin API.
 
-use postern_admin::{AdminRefusal, Administration, Field, NewAdminToken, Result, parse};
+use postern_admin::{AdminRefusal, Field, NewAdminToken, parse};
 use postern_core::model::{AdminToken, Permission};
 use postern_web::ui::path::API_REFERENCE;
-use postern_web::ui::prelude::*;
 use strum::VariantArray as _;
 
 use crate::components::{
-    Checkbox, Column, ConsolePage, EmptyState, Fieldset, Form, Panel, Place, Select, Table, Tags, add_link, id_url,
-    page_reply, section_link, warning_banner,
+    Checkbox, Column, EmptyState, Fieldset, Form, Panel, Place, Select, Table, Tags, add_link, id_url, section_link,
+    warning_banner,
 };
-use crate::{Console, ConsoleRoutes, Frame, done, paths, requested_id};
+use crate::prelude::*;
 
 const LIST: Page = Page::ADMIN_TOKENS;
 const NEW: Page = paths::NEW_ADMIN_TOKEN;

@@ -1,12 +1,12 @@
 //! What became of a person's last email, and the forms that send a test email.
 
-use postern_admin::{Administration, EmailStatus, Field, LastEmail, parse};
+use postern_admin::{EmailStatus, Field, LastEmail, parse};
 use postern_core::model::{EmailAddress, EmailKind, Permission, Timestamp};
 use postern_identity::i18n::time;
-use postern_web::ui::prelude::*;
 
 use super::components::{Form, Section, Status, time_or_never};
-use crate::{Console, Frame, describe_chosen_account, done, paths};
+use crate::describe_chosen_account;
+use crate::prelude::*;
 
 pub fn routes() -> Routes {
     Routes::new()

@@ -3,9 +3,8 @@
 use postern_admin::AdminRefusal;
 use postern_core::model::Timestamp;
 use postern_identity::i18n;
-use postern_web::ui::prelude::*;
 
-use crate::Frame;
+use crate::prelude::*;
 
 /// Returns the last moment of access, which falls on the day that the admin has entered. `ends_at` is RFC 3339.
 pub fn last_moment(ends_at: Option<&str>) -> Option<Timestamp> {

@@ -1,12 +1,12 @@
 //! The verdicts of the checks on this instance, and what it knows about the mail server.
 
+use postern_admin::MailStatus;
 use postern_admin::checks::{Check, CheckReport, Severity};
 use postern_admin::status_api::Process;
-use postern_admin::{Administration, MailStatus, Result};
 use postern_core::port::MailServer;
-use postern_web::ui::prelude::*;
 
 use super::components::Status;
+use crate::prelude::*;
 
 pub struct Health {
     pub checks: CheckReport,

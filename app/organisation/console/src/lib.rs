@@ -32,6 +32,7 @@ mod overview;
 pub mod paths;
 mod people;
 mod person;
+mod prelude;
 mod refusal;
 #[cfg(debug_assertions)]
 mod samples;
@@ -213,7 +214,7 @@ impl Console {
     }
 }
 
-trait ConsoleRoutes {
+pub(crate) trait ConsoleRoutes {
     /// Adds a page for admins. [`load`] runs its loader.
     fn console_page<F>(self, page: Page, loader: fn(Administration, Frame) -> F) -> Self
     where
@@ -284,7 +285,7 @@ fn is_about_another_object(flash: &FlashMessage) -> bool {
 }
 
 /// Returns the parameter `id` of the page that is being loaded.
-fn requested_id() -> String {
+pub(crate) fn requested_id() -> String {
     query("id").unwrap_or_default()
 }
 
@@ -297,7 +298,7 @@ fn query_string() -> String {
 const IMPORT_SUMMARY_LIMIT: usize = 40;
 
 /// Redirects to a page, which says what a form has done. Further lines of `text` are shown as a list.
-fn done(page: Page, text: String) -> Reply {
+pub(crate) fn done(page: Page, text: String) -> Reply {
     Reply::flash(FlashMessage::custom(&text), page)
 }
 

@@ -4,10 +4,9 @@ use postern_admin::{AdminRefusal, has_console_passkey};
 use postern_identity::i18n::Message;
 use postern_identity::sessions::SessionState;
 use postern_web::api::ToProblem as _;
-use postern_web::ui::prelude::*;
 
 use super::Frame;
-use crate::components::{ConsolePage, page_reply};
+use crate::prelude::*;
 
 /// Tells an admin why a page was refused, with the status that the admin API gives for the same reason.
 pub fn refusal_reply(frame: Frame, refusal: &AdminRefusal) -> Reply {

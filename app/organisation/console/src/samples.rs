@@ -14,7 +14,6 @@ use postern_directory::{LinkStatus, LinkView};
 use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_identity::settings::Settings;
 use postern_web::ui::factor::FactorCatalog;
-use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
 use super::guides::{self, Guide};
@@ -23,7 +22,7 @@ use super::{
     Frame, Totals, admin_tokens, api_keys, applications, audit, directory, groups, hardware_tokens, no_access,
     overview, people, person, settings,
 };
-use crate::paths;
+use crate::prelude::*;
 
 pub fn samples(samples: &mut Samples, factors: &FactorCatalog) {
     applications::samples(samples);

@@ -1,19 +1,19 @@
 //! `/admin/settings`: the settings in effect, the state of the store and the mail server, and a test email.
 
 use itertools::Itertools;
-use postern_admin::{Administration, MailStatus, Result};
+use postern_admin::MailStatus;
 use postern_core::model::{Permission, Timestamp};
 use postern_core::port::{MailServer, StoreStatus};
 use postern_core::rules::{AllowListEntry, Availability, SignUp};
 use postern_identity::accounts::address_of;
 use postern_identity::i18n::{self, time};
 use postern_identity::settings::Settings;
-use postern_web::ui::prelude::*;
 
 use super::email::{server_reply, test_email_section};
 use super::health::Health;
-use crate::components::{Columns, ConsolePage, Panel, Section, Status, page_reply, verbatim};
-use crate::{ConsoleRoutes, Frame, directory, paths};
+use crate::components::{Columns, Panel, Section, Status, verbatim};
+use crate::directory;
+use crate::prelude::*;
 
 const PAGE: Page = paths::SETTINGS;
 

@@ -1,14 +1,13 @@
 //! Allowing a key to send email codes.
 
-use postern_admin::{AdminRefusal, Administration, ApiKeyView, Result};
+use postern_admin::{AdminRefusal, ApiKeyView};
 use postern_core::model::EmailPermissionError::{Name, PerDay};
 use postern_core::model::Permission::ManageApplications;
 use postern_web::ui::Site;
-use postern_web::ui::prelude::*;
 
 use super::description::{key_summary, summarize_change};
-use crate::components::{ConsolePage, Form, page_reply};
-use crate::{Console, ConsoleRoutes, Frame, done, paths, requested_id};
+use crate::components::Form;
+use crate::prelude::*;
 
 const PAGE: Page = paths::API_KEY_EMAIL_CODES;
 

@@ -1,14 +1,12 @@
 //! Handing a key to another account.
 
-use postern_admin::{AccountPage, AdminRefusal, Administration, ApiKeyView, Result};
+use postern_admin::{AccountPage, AdminRefusal, ApiKeyView};
 use postern_core::model::Permission::ManageApplications;
-use postern_web::ui::prelude::*;
 
 use super::description::{key_summary, summarize_change};
-use crate::components::{
-    Bullets, ConsolePage, Filters, Form, Panel, PersonPicker, Search, find_people, page_reply, warning_banner,
-};
-use crate::{Console, ConsoleRoutes, Frame, describe_chosen_account, done, paths, requested_id};
+use crate::components::{Bullets, Filters, Form, Panel, PersonPicker, Search, find_people, warning_banner};
+use crate::describe_chosen_account;
+use crate::prelude::*;
 
 const PAGE: Page = paths::HAND_OVER_API_KEY;
 

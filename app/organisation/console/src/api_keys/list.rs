@@ -1,18 +1,17 @@
 //! The list of keys.
 
-use postern_admin::{Administration, ApiKeyFilter, ApiKeyStatus, ApiKeyView, Result};
+use postern_admin::{ApiKeyFilter, ApiKeyStatus, ApiKeyView};
 use postern_core::engine::Paged;
 use postern_core::model::Permission::ManageApplications;
 use postern_core::model::SuspensionCause::{Admin, Deletion, ForgottenAddress, Report};
 use postern_identity::i18n;
-use postern_web::ui::prelude::*;
 
 use super::description::{action_link, email_use, key_name, last_use};
 use crate::components::{
-    Chips, Column, ConsolePage, Filters, NavLink, Place, Search, Status, Table, cursor_pager, empty_state, hint_line,
-    linked, no_results, page_reply, person_url, url,
+    Chips, Column, Filters, NavLink, Place, Search, Status, Table, cursor_pager, empty_state, hint_line, linked,
+    no_results, person_url, url,
 };
-use crate::{ConsoleRoutes, Frame, paths};
+use crate::prelude::*;
 
 const PAGE: Page = paths::API_KEYS;
 

@@ -1,13 +1,12 @@
 //! Suspending a key, and resuming it.
 
-use postern_admin::{Administration, ApiKeyStatus, ApiKeyView, Result};
+use postern_admin::{ApiKeyStatus, ApiKeyView};
 use postern_core::model::Permission::ManageApplications;
 use postern_core::model::SuspensionCause::{Deletion, ForgottenAddress, Report};
-use postern_web::ui::prelude::*;
 
 use super::description::{key_summary, summarize_change};
-use crate::components::{ConsolePage, Form, page_reply, warning_banner};
-use crate::{Console, ConsoleRoutes, Frame, done, paths, requested_id};
+use crate::components::{Form, warning_banner};
+use crate::prelude::*;
 
 const LIST: Page = paths::API_KEYS;
 const SUSPEND: Page = paths::SUSPEND_API_KEY;

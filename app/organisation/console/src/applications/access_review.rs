@@ -6,15 +6,14 @@ use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::get;
 use http::header::{CONTENT_DISPOSITION, CONTENT_TYPE};
 use http::request::Parts;
-use postern_admin::{Administration, Authorizer, ReviewFormat};
+use postern_admin::{Authorizer, ReviewFormat};
 use postern_core::model::Permission::ReadAuditLog;
 use postern_web::ui::Site;
-use postern_web::ui::prelude::*;
 use serde::Deserialize;
 
 use crate::components::{application_url, id_url};
 use crate::download::download;
-use crate::{Frame, paths};
+use crate::prelude::*;
 
 const PATH: &str = "/admin/applications/access-review";
 

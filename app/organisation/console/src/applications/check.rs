@@ -1,17 +1,15 @@
 //! `/admin/applications/check`: whether a person can open an application, and what it learns about them.
 
-use postern_admin::{AccountPage, Administration, ApplicationView, ConnectionKind, Result};
+use postern_admin::{AccountPage, ApplicationView, ConnectionKind};
 use postern_identity::applications::AccessVerdict;
 use postern_identity::people::LifecycleState;
 use postern_sso::oidc::Claims;
-use postern_web::ui::prelude::*;
 
 use super::page::{address, parents};
 use crate::components::{
-    Banner, Columns, ConsolePage, Hidden, Panel, PeopleSearch, PersonPicker, describe_verdict, find_people, page_reply,
-    person_url, quiet_link,
+    Banner, Columns, Hidden, Panel, PeopleSearch, PersonPicker, describe_verdict, find_people, person_url, quiet_link,
 };
-use crate::{ConsoleRoutes, Frame, paths, requested_id};
+use crate::prelude::*;
 
 const PAGE: Page = paths::CHECK_ACCESS;
 

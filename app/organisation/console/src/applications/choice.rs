@@ -1,12 +1,10 @@
 //! `/admin/applications/new`: chooses a recipe, or how an application without one connects.
 
 use postern_admin::recipes::Recipe;
-use postern_admin::{Administration, Result};
 use postern_core::model::Permission::ManageApplications;
-use postern_web::ui::prelude::*;
 
-use crate::components::{ConsolePage, Item, Section, hint_line, id_url, page_reply};
-use crate::{ConsoleRoutes, Frame, paths};
+use crate::components::{Item, Section, hint_line, id_url};
+use crate::prelude::*;
 
 const PAGE: Page = paths::NEW_APPLICATION;
 

@@ -9,17 +9,16 @@ use postern_admin::{
 use postern_core::model::Timestamp;
 use postern_identity::applications::{RemoteUser, Scope};
 use postern_sso::oidc::path;
-use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;
 
 use super::page::{Tab, replace_secret_link, warnings};
 use super::proxies::{Proxy, ProxyFile};
 use super::radius;
 use super::recipe::AppliedRecipe;
-use crate::Frame;
 use crate::components::{
     Bullets, Chips, Columns, Filters, NavLink, Panel, Section, hint_line, quiet_link, warning_banner,
 };
+use crate::prelude::*;
 
 /// For how long after its last request an application counts as connected.
 const CONNECTED_FOR: Duration = Duration::from_hours(7 * 24);

@@ -1,13 +1,12 @@
 //! `/admin/applications/delete`: says whom deleting an application affects, and deletes it.
 
-use postern_admin::{Administration, AdmittedPeople, ApplicationView, ConnectionKind, Result};
+use postern_admin::{AdmittedPeople, ApplicationView, ConnectionKind};
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::Source;
-use postern_web::ui::prelude::*;
 
 use super::page::{Tab, parents, summarize};
-use crate::components::{Bullets, ConsolePage, Form, Section, Tags, application_url, page_reply, quiet_link};
-use crate::{Console, ConsoleRoutes, Frame, done, paths, requested_id};
+use crate::components::{Bullets, Form, Section, Tags, application_url, quiet_link};
+use crate::prelude::*;
 
 const PAGE: Page = paths::DELETE_APPLICATION;
 

@@ -1,13 +1,12 @@
 //! `/admin/applications/icon`: uploading and removing the icon of an application.
 
-use postern_admin::{Administration, ApplicationView, Result};
+use postern_admin::ApplicationView;
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{IconImage, Source};
-use postern_web::ui::prelude::*;
 
 use super::page::{Tab, parents, summarize};
-use crate::components::{ConsolePage, FileField, Form, application_url, page_reply};
-use crate::{Console, ConsoleRoutes, Frame, done, paths, requested_id};
+use crate::components::{FileField, Form, application_url};
+use crate::prelude::*;
 
 const PAGE: Page = paths::APPLICATION_ICON;
 

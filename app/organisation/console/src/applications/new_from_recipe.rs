@@ -1,16 +1,15 @@
 //! `/admin/applications/new/recipe`: adds an application with a recipe.
 
 use postern_admin::recipes::Recipe;
-use postern_admin::{AdminRefusal, Administration, ApplicationAdmins, Field, GroupView, Result, parse};
+use postern_admin::{AdminRefusal, ApplicationAdmins, Field, GroupView, parse};
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{ApplicationFields, InvalidField, RecipeChoice};
-use postern_web::ui::prelude::*;
 
 use super::access::{initial_fields, parse_initial_fields};
 use super::fields::{Fields, yes_if_checked};
 use super::new::{form, form_view, register_and_show_secret, summarize};
-use crate::components::{Hidden, Select, hint_line, page_reply};
-use crate::{Console, ConsoleRoutes, Frame, paths, requested_id};
+use crate::components::{Hidden, Select, hint_line};
+use crate::prelude::*;
 
 const PAGE: Page = paths::NEW_RECIPE_APPLICATION;
 

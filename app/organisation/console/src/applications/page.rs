@@ -5,13 +5,10 @@ use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{Source, Warning};
 use postern_identity::i18n::SLOT;
 use postern_web::ui::Site;
-use postern_web::ui::prelude::*;
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 
-use crate::components::{
-    Banner, ConsolePage, Menu, NavLink, application_url, id_url, quiet_link, text_banner, time_or_never, url,
-};
-use crate::{Console, Frame, paths};
+use crate::components::{Banner, Menu, NavLink, application_url, id_url, quiet_link, text_banner, time_or_never, url};
+use crate::prelude::*;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]

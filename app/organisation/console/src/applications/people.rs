@@ -2,7 +2,6 @@
 
 use postern_admin::{AdmittedPeople, AdmittedPerson, ApplicationView};
 use postern_identity::people::AccountStatus;
-use postern_web::ui::prelude::*;
 
 use super::access_review::review_link;
 use super::page::Tab;
@@ -10,7 +9,7 @@ use crate::components::{
     AccessStatus, Column, EmptyState, Filters, Place, Search, Status, Table, account_status_name, cursor_pager,
     describe_verdict, hint_line, isolated, named_link, no_results, range_summary, url,
 };
-use crate::{Frame, paths};
+use crate::prelude::*;
 
 pub fn people_tab(frame: &Frame, application: &ApplicationView, search: &str, people: AdmittedPeople) -> AnyView {
     let id = &application.id;

@@ -4,12 +4,11 @@ use postern_admin::recipes::{Recipe, RecipeSetup, RecipeStep, RegisteredClient, 
 use postern_admin::{ApplicationProfile, ApplicationView, ConnectionSettings};
 use postern_core::model::Secret;
 use postern_identity::applications::{InvalidField, RecipeChoice, is_local_url};
-use postern_web::ui::prelude::*;
 
 use super::page::{Tab, can_change, replace_secret_link};
 use super::sent_groups::{PanelOptions, groups_panel};
-use crate::Frame;
 use crate::components::{Banner, Panel, section_link, verbatim};
+use crate::prelude::*;
 
 /// A recipe as it applies to one application.
 pub struct AppliedRecipe<'a> {

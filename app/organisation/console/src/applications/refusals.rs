@@ -1,11 +1,11 @@
 //! An application's last refusals, with their reasons.
 
-use postern_admin::{Administration, NamedPerson, RefusalView, Result};
+use postern_admin::{NamedPerson, RefusalView};
 use postern_core::model::Timestamp;
 use postern_core::rules::level;
-use postern_web::ui::prelude::*;
 
 use crate::components::{Items, Panel, empty_line, person_mention, section_link, time_or_never};
+use crate::prelude::*;
 
 pub struct RefusedRequest {
     pub request: RefusalView,

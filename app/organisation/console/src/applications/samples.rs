@@ -10,7 +10,6 @@ use postern_admin::{
 use postern_core::model::Role;
 use postern_identity::applications::{AccessVerdict, ApplicationFields, RecipeChoice, RemoteUser, Source, Warning};
 use postern_identity::people::AccountStatus;
-use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
 use super::access::{self, access_column};
@@ -23,8 +22,8 @@ use super::recipe::AppliedRecipe;
 use super::refusals::RefusedRequest;
 use super::{choice, delete, icon, new, new_from_recipe, people, secrets, sent_groups, settings, signing_keys, tabs};
 use crate::audit::sample_entries;
+use crate::prelude::*;
 use crate::samples::{Pages, ada, frame};
-use crate::{Frame, paths};
 
 pub fn samples(samples: &mut Samples) {
     tab_samples(samples);

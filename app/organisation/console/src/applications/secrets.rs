@@ -1,20 +1,15 @@
 //! Showing a new secret once, replacing one, and removing the previous one.
 
-use postern_admin::{
-    Administration, ApplicationCredentials, ApplicationView, ConnectionKind, ConnectionSettings, Result,
-};
+use postern_admin::{ApplicationCredentials, ApplicationView, ConnectionKind, ConnectionSettings};
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{Source, Warning};
-use postern_web::ui::prelude::*;
 
 use super::connection::{client_values, copy, recipe_tab, scopes};
 use super::page::{self, Tab, parents, summarize};
 use super::radius;
 use super::recipe::AppliedRecipe;
-use crate::components::{
-    Bullets, ConsolePage, Form, NavLink, Panel, application_url, page_reply, text_banner, warning_banner,
-};
-use crate::{Console, ConsoleRoutes, Frame, done, paths, requested_id};
+use crate::components::{Bullets, Form, NavLink, Panel, application_url, text_banner, warning_banner};
+use crate::prelude::*;
 
 const REPLACE: Page = paths::REPLACE_SECRET;
 const REMOVE: Page = paths::REMOVE_SECRET;

@@ -1,17 +1,16 @@
 //! The panel of the groups that an application receives, and its form.
 
 use itertools::Itertools;
-use postern_admin::{AdminRefusal, ApplicationView, ConnectionKind, Result};
+use postern_admin::{AdminRefusal, ApplicationView, ConnectionKind};
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{ApplicationFields, GroupAttribute, InvalidField, SentGroup, SentGroups};
 use postern_identity::i18n::SLOT;
-use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;
 
 use super::baseline::Baseline;
 use super::page::{Tab, can_change};
 use crate::components::{Checkbox, Hidden, Panel, Select, Tags, hint_line, warning_banner};
-use crate::{Console, Frame, done, paths};
+use crate::prelude::*;
 
 pub fn routes() -> Routes {
     // The repeated fields come last, because only the first values of a refused form are echoed.

@@ -2,17 +2,16 @@
 
 use std::iter;
 
-use postern_admin::{AdminRefusal, Administration, ApplicationView, ConnectionKind, Result};
+use postern_admin::{AdminRefusal, ApplicationView, ConnectionKind};
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{ApplicationFields, InvalidField, Source};
-use postern_web::ui::prelude::*;
 
 use super::baseline::Baseline;
 use super::fields::{Fields, after_last_use, entries, host_entries, words, yes_if_checked};
 use super::new::client_type;
 use super::page::{self, Tab, can_change, summarize};
-use crate::components::{Form, Panel, fact_list, hint_line, isolated, page_reply, text_banner};
-use crate::{Console, ConsoleRoutes, Frame, done, paths, requested_id};
+use crate::components::{Form, Panel, fact_list, hint_line, isolated, text_banner};
+use crate::prelude::*;
 
 const PAGE: Page = paths::APPLICATION_SETTINGS;
 

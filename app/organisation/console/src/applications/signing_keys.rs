@@ -1,12 +1,10 @@
 //! The routine rotation of the keys that sign ID tokens. Withdrawing leaked ones is left to the command line.
 
-use postern_admin::{Administration, Result};
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::i18n::time;
-use postern_web::ui::prelude::*;
 
-use crate::components::{Bullets, ConsolePage, Form, page_reply};
-use crate::{Console, ConsoleRoutes, Frame, done, paths};
+use crate::components::{Bullets, Form};
+use crate::prelude::*;
 
 const PAGE: Page = paths::ROTATE_SIGNING_KEYS;
 

@@ -1,8 +1,7 @@
 //! `/admin/applications/application`: the tabs that only show an application.
 
-use postern_admin::{Administration, ApplicationProfile, AuditEntry, AuditQuery, ConnectionSettings, Result};
+use postern_admin::{ApplicationProfile, AuditEntry, AuditQuery, ConnectionSettings};
 use postern_core::model::Permission::ReadAuditLog;
-use postern_web::ui::prelude::*;
 
 use super::access::access_column;
 use super::connection::{connection_panel, connection_tab, recipe_tab};
@@ -13,8 +12,8 @@ use super::recipe::AppliedRecipe;
 use super::refusals::{RefusedRequest, load_refusals, refusals_panel};
 use super::sent_groups::{PanelOptions, groups_panel};
 use crate::audit::event_list;
-use crate::components::{Columns, Panel, page_reply, quiet_link, url};
-use crate::{ConsoleRoutes, Frame, paths, requested_id};
+use crate::components::{Columns, Panel, quiet_link, url};
+use crate::prelude::*;
 
 const PAGE: Page = paths::APPLICATION;
 

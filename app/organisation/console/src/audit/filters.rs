@@ -5,13 +5,12 @@ use jiff::civil::Date;
 use postern_admin::{AdminRefusal, AuditChoices, AuditQuery, Field};
 use postern_core::model::Timestamp;
 use postern_identity::i18n;
-use postern_web::ui::prelude::*;
 use serde::Deserialize;
 use strum::{EnumIter, EnumString, IntoEnumIterator as _, IntoStaticStr};
 
 use super::category::Category;
 use crate::components::{quiet_link, url};
-use crate::paths;
+use crate::prelude::*;
 
 /// The id of the form, which the buttons of the export submit too.
 pub const FORM_ID: &str = "event-filters";

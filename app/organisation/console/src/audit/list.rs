@@ -4,13 +4,12 @@ use postern_admin::AuditEntry;
 use postern_core::model::{EmailAddress, Timestamp};
 use postern_identity::audit::AuditValue;
 use postern_identity::i18n::{self, time};
-use postern_web::ui::prelude::*;
 
 use super::category::mark;
 use super::sentence::sentence;
 use crate::components::{empty_state, url};
 use crate::end_date::last_moment;
-use crate::paths;
+use crate::prelude::*;
 
 /// Returns the rows of the entries of the audit log, or an empty state.
 #[expect(clippy::needless_pass_by_value, reason = "pages hand over what they have loaded")]

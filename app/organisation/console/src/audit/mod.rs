@@ -22,15 +22,12 @@ pub use samples::{sample_entries, samples};
 
 use self::filters::{AuditFilters, FORM_ID, filter_form};
 use super::download::download;
-use crate::components::{ConsolePage, Menu, NavLink, Pager, no_results, page_reply};
-use crate::{Console, ConsoleRoutes, Frame, done, paths};
-use postern_admin::{
-    AdminRefusal, Administration, AuditChoices, AuditEntry, Authorizer, ExportQuery, PAGE_SIZE, Result, export_response,
-};
+use crate::components::{Menu, NavLink, Pager, no_results};
+use crate::prelude::*;
+use postern_admin::{AdminRefusal, AuditChoices, AuditEntry, Authorizer, ExportQuery, PAGE_SIZE, export_response};
 use postern_identity::audit::time_of_id;
 use postern_identity::i18n;
 use postern_web::ui::Site;
-use postern_web::ui::prelude::*;
 
 const PAGE: Page = paths::AUDIT;
 const EXPORT: &str = "/admin/audit/export";

@@ -1,14 +1,13 @@
 //! The forms that start a run: test, preview, run now, and the confirmation of what waits.
 
-use postern_admin::{AdminRefusal, Administration, DirectoryRequest, Field};
+use postern_admin::{AdminRefusal, DirectoryRequest, Field};
 use postern_core::model::Permission::ManageAccounts;
 use postern_directory::{Health, Hold, Outcome, Report, Run, RunKind};
-use postern_web::ui::prelude::*;
 use strum::{EnumIter, EnumString, IntoEnumIterator as _, IntoStaticStr};
 
 use super::counts::counts_in_words;
 use super::{Directory, PAGE};
-use crate::{Console, Frame, done};
+use crate::prelude::*;
 
 pub fn routes() -> Routes {
     Routes::new().form(PAGE, Guard::SESSION, form!(StartRun, echo = [action]).summary(summarize_run)).form(

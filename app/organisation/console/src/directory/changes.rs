@@ -3,14 +3,13 @@
 use postern_core::model::Permission::ManageAccounts;
 use postern_directory::{ChangeCounts, ChangeKind, Hold, PlannedChange, Report};
 use postern_identity::i18n;
-use postern_web::ui::prelude::*;
 
 use super::actions::confirmation_button;
 use super::counts::count_in_words;
 use super::lists::{collapsible, omitted, person_item, unlisted};
 use super::notices::{banner, hold_reason};
-use crate::Frame;
 use crate::components::{Panel, count_mark, distinguished_name, empty_line, in_one_line};
+use crate::prelude::*;
 
 pub fn waiting_panel(frame: &Frame, report: &Report, invites: bool) -> Option<AnyView> {
     let digest = report.digest.as_deref()?;

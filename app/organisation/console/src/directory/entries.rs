@@ -2,12 +2,11 @@
 
 use postern_core::model::Permission::ManageAccounts;
 use postern_directory::{Conflict, ConflictKind, EntryProblem, Proposal, Report};
-use postern_web::ui::prelude::*;
 
 use super::link::link_url;
 use super::lists::{MAX_OPEN_ITEMS, collapsible, omitted, person_item};
 use crate::components::{Items, Panel, count_mark, distinguished_name, section_link, url};
-use crate::{Frame, paths};
+use crate::prelude::*;
 
 pub fn conflicts_panel(frame: &Frame, report: &Report) -> Option<AnyView> {
     let item = |conflict: &Conflict| {

@@ -1,16 +1,13 @@
 //! Resolves a conflict: an entry gets the account with its address, or a new one.
 
-use postern_admin::{AccountSummary, AdminRefusal, Administration, DirectoryRequest, Field, Result, parse};
+use postern_admin::{AccountSummary, AdminRefusal, DirectoryRequest, Field, parse};
 use postern_core::model::Permission::ManageAccounts;
 use postern_directory::Conflict;
 use postern_identity::i18n;
-use postern_web::ui::prelude::*;
 
 use super::actions::start;
-use crate::components::{
-    ConsolePage, Form, distinguished_name, fact_list, isolated, linked, page_reply, person_url, url, warning_banner,
-};
-use crate::{Console, ConsoleRoutes, Frame, paths};
+use crate::components::{Form, distinguished_name, fact_list, isolated, linked, person_url, url, warning_banner};
+use crate::prelude::*;
 
 const PAGE: Page = paths::LINK_ENTRY;
 

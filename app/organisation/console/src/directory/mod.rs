@@ -16,11 +16,9 @@ use http::header;
 
 pub(super) use notices::health_problem;
 
-use crate::components::{Columns, ConsolePage, EmptyState, Panel, Section, page_reply};
-use crate::{ConsoleRoutes, Frame, paths};
-use postern_admin::{Administration, Result};
+use crate::components::{Columns, EmptyState, Panel, Section};
+use crate::prelude::*;
 use postern_directory::{DirectoryStatus, Progress, Report, RunKind};
-use postern_web::ui::prelude::*;
 
 const PAGE: Page = paths::DIRECTORY;
 

@@ -1,14 +1,11 @@
 //! Deleting a group.
 
-use postern_admin::{AccountSummary, Administration, GroupDetails, GroupView, Result};
+use postern_admin::{AccountSummary, GroupDetails, GroupView};
 use postern_core::model::Permission::ManageAccounts;
-use postern_web::ui::prelude::*;
 
 use super::{application_list, explain_in_file, members_of, parents, requested_group};
-use crate::components::{
-    ConsolePage, Form, Panel, account_link, group_url, page_reply, quiet_suffix, url, warning_banner,
-};
-use crate::{Console, ConsoleRoutes, Frame, done, paths};
+use crate::components::{Form, Panel, account_link, group_url, quiet_suffix, url, warning_banner};
+use crate::prelude::*;
 
 const PAGE: Page = paths::DELETE_GROUP;
 

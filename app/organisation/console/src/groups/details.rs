@@ -1,16 +1,15 @@
 //! A group, with its members and the applications that it opens.
 
-use postern_admin::{AccountPage, AccountSummary, Administration, GroupApplication, GroupDetails, GroupView, Result};
+use postern_admin::{AccountPage, AccountSummary, GroupApplication, GroupDetails, GroupView};
 use postern_core::model::Permission::ManageAccounts;
-use postern_web::ui::prelude::*;
 
 use super::{application_list, members_of, requested_group};
 use crate::components::{
-    AccountStatusBadge, Column, Columns, ConsolePage, Filters, Panel, Place, Search, Table, account_link, cursor_pager,
-    directory_badge, distinguished_name, empty_line, empty_state, hint_line, id_url, isolated, no_results, page_reply,
-    quiet_link, url,
+    AccountStatusBadge, Column, Columns, Filters, Panel, Place, Search, Table, account_link, cursor_pager,
+    directory_badge, distinguished_name, empty_line, empty_state, hint_line, id_url, isolated, no_results, quiet_link,
+    url,
 };
-use crate::{ConsoleRoutes, Frame, paths};
+use crate::prelude::*;
 
 const PAGE: Page = paths::GROUP;
 

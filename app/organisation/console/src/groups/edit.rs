@@ -1,12 +1,11 @@
 //! Creating a group, and changing its name or description.
 
-use postern_admin::{AdminRefusal, Administration, Field, GroupDetails, GroupFields, Result};
+use postern_admin::{AdminRefusal, Field, GroupDetails, GroupFields};
 use postern_core::model::Permission::ManageAccounts;
-use postern_web::ui::prelude::*;
 
 use super::{explain_in_file, parents, requested_group};
-use crate::components::{ConsolePage, Form, group_url, page_reply, text_banner, warning_banner};
-use crate::{Console, ConsoleRoutes, Frame, done, paths};
+use crate::components::{Form, group_url, text_banner, warning_banner};
+use crate::prelude::*;
 
 const NEW: Page = paths::NEW_GROUP;
 const EDIT: Page = paths::EDIT_GROUP;

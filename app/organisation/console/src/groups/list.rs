@@ -1,15 +1,14 @@
 //! The list of groups.
 
-use postern_admin::{Administration, GroupView, Result};
+use postern_admin::GroupView;
 use postern_core::model::Permission::ManageAccounts;
 use postern_identity::search::fold;
-use postern_web::ui::prelude::*;
 
 use crate::components::{
-    Column, ConsolePage, Filters, Place, Search, add_link, directory_badge, empty_state, group_url, names_in_cell,
-    no_results, page_reply, paged_table, requested_offset, url,
+    Column, Filters, Place, Search, add_link, directory_badge, empty_state, group_url, names_in_cell, no_results,
+    paged_table, requested_offset, url,
 };
-use crate::{ConsoleRoutes, Frame, paths};
+use crate::prelude::*;
 
 const PAGE: Page = paths::GROUPS;
 

@@ -1,15 +1,14 @@
 //! Choosing people to add to a group. The bulk action of the list of people then confirms and adds them.
 
-use postern_admin::{AccountPage, AccountSummary, Administration, GroupDetails, Result};
+use postern_admin::{AccountPage, AccountSummary, GroupDetails};
 use postern_core::model::Permission::ManageAccounts;
-use postern_web::ui::prelude::*;
 
 use super::{parents, requested_group};
 use crate::components::{
-    ConsolePage, Filters, Hidden, PERSON_FIELD, Panel, PeopleSearch, PersonPicker, TickedPeople, cancel_link,
-    find_people, group_url, page_reply,
+    Filters, Hidden, PERSON_FIELD, Panel, PeopleSearch, PersonPicker, TickedPeople, cancel_link, find_people, group_url,
 };
-use crate::{ConsoleRoutes, Frame, paths, query_string};
+use crate::prelude::*;
+use crate::query_string;
 
 const PAGE: Page = paths::ADD_MEMBERS;
 

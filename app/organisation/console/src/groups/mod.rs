@@ -8,13 +8,12 @@ mod members;
 #[cfg(debug_assertions)]
 pub mod samples;
 
-use postern_admin::{AccountPage, AccountQuery, Administration, GroupApplication, GroupDetails, GroupView, Result};
+use postern_admin::{AccountPage, AccountQuery, GroupApplication, GroupDetails, GroupView};
 use postern_core::model::GroupName;
 use postern_identity::people::AccountOrder;
-use postern_web::ui::prelude::*;
 
 use super::components::{Item, Items, NavLink, application_link, group_url};
-use crate::requested_id;
+use crate::prelude::*;
 
 pub fn routes() -> Routes {
     Routes::from_iter([list::routes(), details::routes(), edit::routes(), members::routes(), delete::routes()])

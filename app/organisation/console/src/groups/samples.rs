@@ -3,13 +3,12 @@
 use postern_admin::{AccountPage, AccountSummary, GroupApplication, GroupDetails, GroupView};
 use postern_core::model::Role::{Administrator, Auditor};
 use postern_identity::people::{AccountStatus, LifecycleState};
-use postern_web::ui::prelude::*;
 use postern_web::ui::samples::Samples;
 
 use super::details::Members;
 use super::{delete, details, edit, list, members};
-use crate::components::{ConsolePage, GroupPicker, TickedPeople};
-use crate::paths;
+use crate::components::{GroupPicker, TickedPeople};
+use crate::prelude::*;
 use crate::samples::{Pages, group, link, summary};
 
 pub fn samples(samples: &mut Samples) {

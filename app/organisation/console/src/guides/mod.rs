@@ -3,12 +3,10 @@
 mod markdown;
 
 use http::StatusCode;
-use postern_admin::Result;
-use postern_web::ui::prelude::*;
 
-use crate::components::{ConsolePage, NavLink, page_reply};
+use crate::components::NavLink;
 use crate::no_access::refused_view;
-use crate::{ConsoleRoutes, Frame, paths};
+use crate::prelude::*;
 
 pub use markdown::Guide;
 

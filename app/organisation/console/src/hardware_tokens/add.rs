@@ -1,14 +1,14 @@
 //! Adding tokens to the inventory: from a key file, or one at a time.
 
-use postern_admin::{AdminRefusal, Administration, Result};
+use postern_admin::AdminRefusal;
 use postern_core::model::Permission::ManageAccounts;
 use postern_identity::hardware_tokens::{SeedEncoding, SeedFields, SeedFile};
 use postern_identity::import::FileProblem;
-use postern_web::ui::prelude::*;
 
-use crate::components::{ConsolePage, FileField, Form, Select, page_reply};
+use crate::IMPORT_SUMMARY_LIMIT;
+use crate::components::{FileField, Form, Select};
+use crate::prelude::*;
 use crate::refusal::invalid_setting;
-use crate::{Console, ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, done, paths};
 
 const LIST: Page = paths::HARDWARE_TOKENS;
 const IMPORT: Page = paths::IMPORT_TOKENS;

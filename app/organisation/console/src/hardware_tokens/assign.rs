@@ -1,14 +1,12 @@
 //! Assigning a token to a person. The URL can name the token (`id`) or the person (`person`).
 
-use postern_admin::{AccountPage, AdminRefusal, Administration, Field, InventoryToken, Result, TokenFilter};
+use postern_admin::{AccountPage, AdminRefusal, Field, InventoryToken, TokenFilter};
 use postern_core::engine::Paged;
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
-use postern_web::ui::prelude::*;
 
-use crate::components::{
-    ConsolePage, EmptyState, Filters, Form, PeopleSearch, PersonPicker, Select, find_people, page_reply, url,
-};
-use crate::{Console, ConsoleRoutes, Frame, describe_chosen_account, done, paths};
+use crate::components::{EmptyState, Filters, Form, PeopleSearch, PersonPicker, Select, find_people, url};
+use crate::describe_chosen_account;
+use crate::prelude::*;
 
 const PAGE: Page = paths::ASSIGN_TOKEN;
 

@@ -1,15 +1,14 @@
 //! The inventory.
 
-use postern_admin::{Administration, InventoryToken, Result, TokenFilter};
+use postern_admin::{InventoryToken, TokenFilter};
 use postern_core::engine::Paged;
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
-use postern_web::ui::prelude::*;
 
 use crate::components::{
-    Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Place, Search, Status, Table, cursor_pager, id_url,
-    no_results, page_reply, person_link, section_link, url,
+    Chips, Column, EmptyState, Filters, NavLink, Place, Search, Status, Table, cursor_pager, id_url, no_results,
+    person_link, section_link, url,
 };
-use crate::{ConsoleRoutes, Frame, paths};
+use crate::prelude::*;
 
 const PAGE: Page = paths::HARDWARE_TOKENS;
 

@@ -1,11 +1,11 @@
 //! Taking a token back from its assignee, and deleting one from the inventory.
 
-use postern_admin::{Administration, Result, TokenAssignee};
+use postern_admin::TokenAssignee;
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
-use postern_web::ui::prelude::*;
 
-use crate::components::{ConsolePage, Form, page_reply, person_link, quiet_suffix, url, warning_banner};
-use crate::{Console, ConsoleRoutes, Frame, describe_chosen_account, done, paths, requested_id, require_to_change};
+use crate::components::{Form, person_link, quiet_suffix, url, warning_banner};
+use crate::prelude::*;
+use crate::{describe_chosen_account, require_to_change};
 
 const LIST: Page = paths::HARDWARE_TOKENS;
 const TAKE_BACK: Page = paths::TAKE_BACK_TOKEN;

@@ -8,7 +8,6 @@ use postern_core::model::{Permission, Timestamp};
 use postern_directory::EntryProblemKind;
 use postern_identity::i18n::{self, Message};
 use postern_identity::people::{StatusFilter, StatusMatches};
-use postern_web::ui::prelude::*;
 use strum::VariantArray as _;
 
 use super::Report;
@@ -17,7 +16,7 @@ use crate::components::{
     Item, Items, NavLink, Panel, application_url, empty_state, guide_url, id_url, names_in_sentence, person_url, url,
 };
 use crate::directory::health_problem;
-use crate::{Frame, paths};
+use crate::prelude::*;
 
 /// From this age on, the chart of a demo has a noticeable gap.
 const OLD_SAMPLE_HISTORY: Duration = Duration::from_hours(7 * 24);

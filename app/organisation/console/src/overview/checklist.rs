@@ -1,12 +1,11 @@
 //! The steps of setting up a portal.
 
 use postern_core::model::Permission;
-use postern_web::ui::prelude::*;
 
 use super::Report;
 use super::figures::add_administrator_url;
 use crate::components::linked;
-use crate::{Console, Frame, done, paths};
+use crate::prelude::*;
 
 struct Step {
     label: String,

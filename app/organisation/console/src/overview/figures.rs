@@ -6,12 +6,11 @@ use postern_core::rules::level;
 use postern_identity::audit::DailyCounts;
 use postern_identity::i18n;
 use postern_identity::people::{Coverage, StatusFilter};
-use postern_web::ui::prelude::*;
 
 use super::chart;
 use crate::audit::Category;
 use crate::components::{Panel, Share, ShareBar, empty_state, linked, url};
-use crate::{Frame, paths};
+use crate::prelude::*;
 
 struct Figure {
     label: String,

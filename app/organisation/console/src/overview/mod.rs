@@ -8,16 +8,15 @@ mod health;
 #[cfg(debug_assertions)]
 pub mod samples;
 
+use postern_admin::Overview;
 use postern_admin::status_api::BackupStatus;
-use postern_admin::{Administration, Overview, Result};
 use postern_core::model::Permission;
 use postern_core::port::StoreMemory;
-use postern_web::ui::prelude::*;
 
 use super::directory::Directory;
 use super::health::Health;
-use crate::components::{ConsolePage, add_link, page_reply};
-use crate::{ConsoleRoutes, Frame, paths};
+use crate::components::add_link;
+use crate::prelude::*;
 
 const PAGE: Page = Page::ADMIN;
 

@@ -2,23 +2,20 @@
 //! has begun to match the list's filters since.
 
 use postern_admin::{
-    AccountAction, AdminError, AdminRefusal, Administration, ApiKeyView, BulkEntry, BulkPreview, Field, GroupView,
-    Result, Selection, parse,
+    AccountAction, AdminError, AdminRefusal, ApiKeyView, BulkEntry, BulkPreview, Field, GroupView, Selection, parse,
 };
 use postern_core::model::{GroupName, UserId};
 use postern_identity::i18n;
 use postern_web::ui::path::parameter;
-use postern_web::ui::prelude::*;
 use url::form_urlencoded;
 
 use super::bulk_result::{self, BulkReport};
 use super::list_query::ListQuery;
 use crate::api_keys::stopping_services;
-use crate::components::{
-    ConsolePage, EmptyState, Form, Panel, Section, Select, hint_line, page_reply, person_details, ticked_ids,
-};
+use crate::components::{EmptyState, Form, Panel, Section, Select, hint_line, person_details, ticked_ids};
 use crate::person::actions::{bulk_texts, button_kind, label, skip_reason};
-use crate::{Console, ConsoleRoutes, Frame, paths, query_string};
+use crate::prelude::*;
+use crate::query_string;
 
 const PAGE: Page = paths::BULK_ACTION;
 

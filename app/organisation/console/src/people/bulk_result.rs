@@ -1,14 +1,14 @@
 //! What an action has done to each of several people.
 
-use postern_admin::{AccountAction, Administration, BulkEntry, BulkResults, Field, Result, parse};
+use postern_admin::{AccountAction, BulkEntry, BulkResults, Field, parse};
 use postern_identity::i18n::Message;
-use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::list_query::ListQuery;
-use crate::components::{Column, ConsolePage, Panel, Place, Status, Table, isolated, page_reply, person_link};
+use crate::components::{Column, Panel, Place, Status, Table, isolated, person_link};
 use crate::person::actions::{BulkTexts, bulk_texts, label, skip_reason};
-use crate::{ConsoleRoutes, Frame, paths, query_string};
+use crate::prelude::*;
+use crate::query_string;
 
 const PAGE: Page = paths::BULK_RESULT;
 

@@ -3,13 +3,12 @@
 use postern_admin::GroupView;
 use postern_core::rules::level;
 use postern_identity::people::{AccountOrder, AccountSort, StatusCounts, StatusFilter};
-use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;
 
 use super::export;
 use super::list_query::ListQuery;
 use crate::components::{Chips, Filters, Menu, NavLink, PeopleSearch, Trigger, account_status_name, applied_filter};
-use crate::paths;
+use crate::prelude::*;
 
 /// How many groups a menu lists. The page of each group leads to the list too.
 const MAX_GROUPS: usize = 100;

@@ -3,20 +3,20 @@
 use std::collections::BTreeMap;
 
 use postern_admin::{
-    AdminError, AdminRefusal, Administration, GroupView, ImportPreview, InvitationReport, PlannedInvitation, Result,
-    first_entries, parse_groups,
+    AdminError, AdminRefusal, GroupView, ImportPreview, InvitationReport, PlannedInvitation, first_entries,
+    parse_groups,
 };
 use postern_core::model::GroupName;
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_identity::i18n;
-use postern_web::ui::prelude::*;
 
 use crate::components::{
-    Bullets, Column, Columns, ConsolePage, FileField, GroupPicker, NavLink, Panel, Place, Section, Table, Tags,
-    cancel_link, hint_line, hint_suffix, isolated, page_reply, warning_banner,
+    Bullets, Column, Columns, FileField, GroupPicker, NavLink, Panel, Place, Section, Table, Tags, cancel_link,
+    hint_line, hint_suffix, isolated, warning_banner,
 };
 use crate::end_date::last_moment;
-use crate::{Console, ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, done, load, paths};
+use crate::prelude::*;
+use crate::{IMPORT_SUMMARY_LIMIT, load};
 
 const PAGE: Page = paths::IMPORT;
 

@@ -3,16 +3,16 @@
 //! If somebody would get a random user name, the form comes back with a proposal, which the administrator confirms by
 //! submitting it again.
 
-use postern_admin::{AdminRefusal, Administration, Field, GroupView, Invitation, InviteeFields, Result, parse};
+use postern_admin::{AdminRefusal, Field, GroupView, Invitation, InviteeFields, parse};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::{EmailAddress, Language, Refusal, UserName};
 use postern_identity::admission::Invitee;
 use postern_identity::i18n;
-use postern_web::ui::prelude::*;
 
-use crate::components::{Columns, ConsolePage, Form, GroupPicker, Hidden, Section, Select, page_reply, warning_banner};
+use crate::IMPORT_SUMMARY_LIMIT;
+use crate::components::{Columns, Form, GroupPicker, Hidden, Section, Select, warning_banner};
 use crate::end_date::{end_date_field, last_moment};
-use crate::{Console, ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, done, paths};
+use crate::prelude::*;
 
 const PAGE: Page = paths::INVITE;
 

@@ -1,26 +1,25 @@
 //! The list of people.
 
-use postern_admin::{Administration, EmailStatus, GroupView, ListedPerson, PeopleList, Result};
+use postern_admin::{EmailStatus, GroupView, ListedPerson, PeopleList};
 use postern_core::model::Permission::{ManageRoles, SupportAccounts};
 use postern_core::model::Timestamp;
 use postern_identity::i18n::{self, time};
 use postern_identity::people::{AccountOrder, AccountSort, LifecycleState};
 use postern_web::ui::path::parameter;
-use postern_web::ui::prelude::*;
 
 use super::export;
 use super::filters::{filters, sort_bar};
 use super::list_query::ListQuery;
 use super::selection::{self, Preselection};
 use crate::components::{
-    AccountStatusBadge, Column, ConsolePage, Direction, EmptyState, Menu, NavLink, Pager, Place, Status, Table,
-    TickedPeople, Trigger, VIEW_FIELD, account_link, add_link, empty_state, isolated, names_in_cell, page_reply,
-    person_url, text_banner,
+    AccountStatusBadge, Column, Direction, EmptyState, Menu, NavLink, Pager, Place, Status, Table, TickedPeople,
+    Trigger, VIEW_FIELD, account_link, add_link, empty_state, isolated, names_in_cell, person_url, text_banner,
 };
 use crate::email::last_email_status;
 use crate::end_date::last_moment;
 use crate::person::actions::label;
-use crate::{ConsoleRoutes, Frame, paths, query_string};
+use crate::prelude::*;
+use crate::query_string;
 
 const PAGE: Page = paths::PEOPLE;
 

@@ -1,11 +1,10 @@
 //! Releases an address that is reserved for a former account.
 
-use postern_admin::{Administration, Field, Result, parse};
+use postern_admin::{Field, parse};
 use postern_core::model::Permission::ManageAccounts;
-use postern_web::ui::prelude::*;
 
-use crate::components::{ConsolePage, Form, page_reply};
-use crate::{Console, ConsoleRoutes, Frame, done, paths};
+use crate::components::Form;
+use crate::prelude::*;
 
 const PAGE: Page = paths::RELEASE_ADDRESS;
 

@@ -9,16 +9,15 @@ use postern_admin::{
 use postern_core::model::{EmailKind, Role};
 use postern_identity::import::{FileProblem, invalid};
 use postern_identity::people::{AccountStatus, LifecycleState, StatusCounts};
-use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
 use super::bulk::{self, Proposal};
 use super::list_query::ListQuery;
 use super::selection::Preselection;
 use super::{bulk_result, import, invite, list, release};
-use crate::components::{ConsolePage, TickedPeople};
+use crate::components::TickedPeople;
+use crate::prelude::*;
 use crate::samples::{Pages, address, group, summary};
-use crate::{Frame, paths};
 
 pub fn samples(samples: &mut Samples) {
     let mut pages = Pages { samples, prefix: "admin-people" };

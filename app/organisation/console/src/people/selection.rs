@@ -4,12 +4,11 @@
 use postern_admin::{AccountAction, AccountSummary, ListedPerson, PeopleList};
 use postern_identity::i18n::{self, SLOT};
 use postern_identity::people::StatusFilter;
-use postern_web::ui::prelude::*;
 
 use super::list_query::ListQuery;
 use crate::components::{Hidden, Menu, NavLink, PERSON_FIELD, TickedPeople};
 use crate::person::actions::label;
-use crate::{Frame, paths};
+use crate::prelude::*;
 
 /// How many actions have a button of their own on a wide screen.
 const PROMINENT_ACTIONS: usize = 3;

@@ -5,11 +5,10 @@ use postern_core::model::{Event, summarize};
 use postern_identity::i18n::event_source;
 use postern_web::ui::activity::{describe_activity, is_suspicious};
 use postern_web::ui::factor::FactorCatalog;
-use postern_web::ui::prelude::*;
 
 use super::context::PersonContext;
 use crate::components::{Panel, Section, empty_line, in_one_line, quiet_link, section_link, url};
-use crate::paths;
+use crate::prelude::*;
 
 /// How many events the overview lists.
 const MAX_IN_OVERVIEW: usize = 3;

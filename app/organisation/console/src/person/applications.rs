@@ -2,14 +2,13 @@
 
 use postern_identity::applications::{AccessVerdict, ApplicationAccess};
 use postern_identity::i18n::time;
-use postern_web::ui::prelude::*;
 
 use super::context::PersonContext;
 use crate::components::{
     AccessStatus, Column, Hidden, Panel, Place, Status, Table, application_link, describe_verdict, empty_line,
     empty_state, quiet_link, section_link, text_banner,
 };
-use crate::paths;
+use crate::prelude::*;
 
 /// How many applications the overview lists.
 const MAX_IN_OVERVIEW: usize = 3;

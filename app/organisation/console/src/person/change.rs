@@ -1,12 +1,12 @@
 //! The form for the actions on a person that take no input, and the links and buttons that lead to it.
 
 use postern_admin::{AccountAction, AccountOperation};
-use postern_web::ui::prelude::*;
 
 use super::actions::{button_kind, describe_item, is_offered, label, report};
 use super::context::{PersonContext, changed, summarize};
 use crate::components::{NavLink, url};
-use crate::{Console, done, paths, require_to_change};
+use crate::prelude::*;
+use crate::require_to_change;
 
 pub fn routes() -> Routes {
     Routes::new().form(

@@ -1,8 +1,7 @@
 //! The page that asks before a change to a person, and says what it would do to them.
 
-use postern_admin::{AccountAction, AdminRefusal, Administration, ApiKeyView, Field, Result, parse};
+use postern_admin::{AccountAction, AdminRefusal, ApiKeyView, Field, parse};
 use postern_directory::LinkStatus;
-use postern_web::ui::prelude::*;
 
 use super::actions::{button_kind, is_offered, label, question};
 use super::change::{self, ChangePerson};
@@ -10,7 +9,7 @@ use super::consequences::{Question, lost_vaults};
 use super::context::{PersonContext, Subpage};
 use crate::api_keys::stopping_services;
 use crate::components::{Bullets, Form, Panel, cancel_link, warning_banner};
-use crate::{ConsoleRoutes, Frame, paths};
+use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_CONFIRM;
 

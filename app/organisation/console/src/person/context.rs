@@ -1,17 +1,15 @@
 //! The person whom a page is about, as its admin may see and change them.
 
 use itertools::Itertools;
-use postern_admin::{
-    AccountAction, AccountView, AdminRefusal, Administration, DisabledBy, FactorView, Person, Reason, Result,
-};
+use postern_admin::{AccountAction, AccountView, AdminRefusal, DisabledBy, FactorView, Person, Reason};
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{DisplayAddress, Permission};
 use postern_directory::LinkView;
 use postern_web::ui::activity::{method_added, method_used};
-use postern_web::ui::prelude::*;
 
-use crate::components::{ConsolePage, Form, NavLink, id_url, isolated, page_reply, person_url, url};
-use crate::{Console, Frame, describe_account, done, paths, require_to_change};
+use crate::components::{Form, NavLink, id_url, isolated, person_url, url};
+use crate::prelude::*;
+use crate::{describe_account, require_to_change};
 
 pub struct PersonContext {
     pub frame: Frame,

@@ -1,15 +1,14 @@
 //! Changes a person's name and email address.
 
-use postern_admin::{AccountAction, AdminRefusal, Administration, Field, Result, parse};
+use postern_admin::{AccountAction, AdminRefusal, Field, parse};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::Refusal;
 use postern_identity::people::LifecycleState;
-use postern_web::ui::prelude::*;
 
 use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::components::{Hidden, Panel, hint_line};
-use crate::{Console, ConsoleRoutes, Frame, paths};
+use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_DETAILS;
 

@@ -1,18 +1,17 @@
 //! Sets and removes the date on which a person's access ends. Removing has a form of its own, because browsers submit
 //! an incomplete date as an empty one.
 
-use postern_admin::{AccountAction, Administration, Result, parse_end_date};
+use postern_admin::{AccountAction, parse_end_date};
 use postern_core::model::Permission::SupportAccounts;
 use postern_core::model::Timestamp;
 use postern_identity::i18n::{self, time};
 use postern_identity::people::LifecycleState;
-use postern_web::ui::prelude::*;
 
 use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::components::Form;
 use crate::end_date::{end_date_field, last_moment};
-use crate::{Console, ConsoleRoutes, Frame, paths};
+use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_END_DATE;
 

@@ -1,14 +1,13 @@
 //! Changes a person's groups.
 
 use itertools::Itertools;
-use postern_admin::{AdminRefusal, Administration, Field, GroupView, Result, parse};
+use postern_admin::{AdminRefusal, Field, GroupView, parse};
 use postern_core::model::GroupName;
 use postern_core::model::Permission::ManageAccounts;
-use postern_web::ui::prelude::*;
 
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::components::{GroupPicker, Hidden};
-use crate::{Console, ConsoleRoutes, Frame, paths};
+use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_GROUPS;
 

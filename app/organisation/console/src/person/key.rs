@@ -1,12 +1,11 @@
 //! Approves a person's passkey by its approval code, which no page of the console shows.
 
-use postern_admin::{AccountAction, Administration, Result};
+use postern_admin::AccountAction;
 use postern_core::model::Permission::SupportAccounts;
-use postern_web::ui::prelude::*;
 
 use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, is_key, summarize};
-use crate::{Console, ConsoleRoutes, Frame, paths};
+use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_KEY;
 

@@ -1,15 +1,14 @@
 //! Grants a role to a person. It takes the approval code of their passkey, which no page of the console shows.
 
-use postern_admin::{AccountAction, Administration, Field, Result, parse};
+use postern_admin::{AccountAction, Field, parse};
 use postern_core::model::Permission::ManageRoles;
 use postern_core::model::Role;
 use postern_identity::i18n;
-use postern_web::ui::prelude::*;
 
 use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::components::{Fieldset, RadioCard};
-use crate::{Console, ConsoleRoutes, Frame, paths};
+use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_ROLE;
 

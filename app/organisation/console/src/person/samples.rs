@@ -11,14 +11,13 @@ use postern_identity::applications::{AccessVerdict, ApplicationAccess};
 use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_sso::oidc::Device;
 use postern_web::ui::factor::FactorCatalog;
-use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
 use super::applications::CheckedUrl;
 use super::context::PersonContext;
 use super::page::{self, Tab};
 use super::{confirm, details, end_date, groups, key, recovery, role};
-use crate::paths;
+use crate::prelude::*;
 use crate::samples::{address, frame, group, link};
 
 pub fn samples(samples: &mut Samples, catalog: &FactorCatalog) {

@@ -7,14 +7,13 @@ use postern_core::model::{FAILURES_FOR_LOCKOUT, SendLimit};
 use postern_core::rules::limits;
 use postern_directory::LinkStatus;
 use postern_identity::i18n::time;
-use postern_web::ui::prelude::*;
 
 use super::context::{PersonContext, factor_name, is_key};
 use super::key::offers_approval;
 use super::{change, end_date};
 use crate::components::{Banner, Bullets, quiet_link};
 use crate::end_date::last_moment;
-use crate::paths;
+use crate::prelude::*;
 
 pub fn banner(context: &PersonContext) -> AnyView {
     let name = context.name();

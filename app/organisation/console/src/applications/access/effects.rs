@@ -2,13 +2,10 @@
 
 use std::time::Duration;
 
-use postern_admin::{
-    AccountSummary, Administration, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView, Impact, Result,
-};
+use postern_admin::{AccountSummary, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView, Impact};
 use postern_core::model::Timestamp;
 use postern_identity::applications::Warning;
 use postern_identity::i18n;
-use postern_web::ui::prelude::*;
 
 use super::draft::Draft;
 use super::words::{age, announcement, rules_table, uncounted, who_tags};
@@ -16,6 +13,7 @@ use crate::components::{
     Column, EmptyState, Panel, Place, Share, ShareBar, Table, account_link, fact_list, hint_line, time_or_never,
     warning_banner,
 };
+use crate::prelude::*;
 
 /// How many people of each kind are shown.
 const MAX_SHOWN: usize = 50;

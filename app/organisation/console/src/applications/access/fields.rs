@@ -2,19 +2,18 @@
 
 use std::time::Duration;
 
-use postern_admin::{AccountPage, AccountSummary, AdminRefusal, Administration, ApplicationView, GroupView, Result};
+use postern_admin::{AccountPage, AccountSummary, AdminRefusal, ApplicationView, GroupView};
 use postern_core::model::EnrolmentWindow;
 use postern_core::rules::gate::Member;
 use postern_core::rules::{AllowListEntry, level};
 use postern_identity::applications::{ApplicationFields, DEFAULT_LEVEL, InvalidField, RADIUS_LEVEL};
-use postern_web::ui::prelude::*;
 
 use super::draft::{ChangeKind, Draft, NO_FRESHNESS_LIMIT};
 use super::words::{age, domain_label, entry_label};
 use crate::components::{
     Checkbox, CheckboxChip, Fieldset, GroupPicker, Hidden, PersonPicker, RadioCard, Section, Select, find_people,
 };
-use crate::paths;
+use crate::prelude::*;
 
 /// The freshness that is offered, besides the saved one.
 const MAX_AGES: [Duration; 5] = [

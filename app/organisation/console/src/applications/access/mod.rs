@@ -26,11 +26,11 @@ pub(super) use fields::{initial_fields, initial_radius_fields, parse_initial_fie
 pub(super) use samples::samples;
 pub(super) use words::who_tags;
 
-use postern_admin::{AdminRefusal, Administration, ApplicationView, Field, Result};
-use postern_web::ui::prelude::*;
+use postern_admin::{AdminRefusal, ApplicationView, Field};
 
 use self::draft::Draft;
-use crate::{paths, query_string};
+use crate::prelude::*;
+use crate::query_string;
 
 pub(super) fn routes() -> Routes {
     editor::routes().merge(review::routes())

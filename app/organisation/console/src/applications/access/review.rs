@@ -2,12 +2,11 @@
 
 use std::time::Duration;
 
-use postern_admin::{AdminError, AdminRefusal, Administration, ChangeReport, LevelStart, Result, ReviewedChange};
+use postern_admin::{AdminError, AdminRefusal, ChangeReport, LevelStart, ReviewedChange};
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::InvalidField;
 use postern_identity::i18n;
 use postern_web::ui::flash::{FlashContent, truncate_fields};
-use postern_web::ui::prelude::*;
 use postern_web::ui::{RefusedForm, handle_refusal};
 
 use super::draft::{ChangeKind, Draft};
@@ -16,8 +15,8 @@ use super::fields::enrolment_field;
 use super::words::announcement;
 use super::{back_to, editor, effects, load_draft};
 use crate::applications::page::{can_change, parents};
-use crate::components::{Checkbox, ConsolePage, EmptyState, Form, Panel, RadioCard, application_url, page_reply};
-use crate::{Console, ConsoleRoutes, Frame, done, paths};
+use crate::components::{Checkbox, EmptyState, Form, Panel, RadioCard, application_url};
+use crate::prelude::*;
 
 const PAGE: Page = paths::REVIEW_ACCESS;
 

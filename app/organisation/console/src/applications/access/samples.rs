@@ -7,7 +7,6 @@ use postern_admin::{
     ConnectionKind, Field, Impact, LevelCoverage,
 };
 use postern_identity::applications::{ApplicationFields, PathRuleFields, Source};
-use postern_web::ui::prelude::*;
 use postern_web::ui::samples::Samples;
 
 use super::column::access_column;
@@ -15,9 +14,8 @@ use super::draft::{ChangeKind, Draft};
 use super::effects::Review;
 use super::fields::Candidates;
 use super::{editor, review};
-use crate::components::ConsolePage;
+use crate::prelude::*;
 use crate::samples::{Pages, address, group, summary};
-use crate::{Frame, paths};
 
 pub fn samples(samples: &mut Samples) {
     let mut pages = Pages { samples, prefix: "console-access-" };

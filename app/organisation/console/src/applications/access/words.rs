@@ -7,10 +7,9 @@ use postern_core::rules::AllowListEntry;
 use postern_core::rules::gate::Member;
 use postern_identity::applications::{PathRuleFields, UpcomingLevel};
 use postern_identity::i18n::time;
-use postern_web::ui::prelude::*;
 
 use crate::components::{Column, Place, Table, Tags, hint_suffix, url};
-use crate::paths;
+use crate::prelude::*;
 
 /// Describes an entry of `who`. An account is shown by the address that it has now.
 pub fn entry_label(application: &ApplicationView, entry: &str) -> String {
