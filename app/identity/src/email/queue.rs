@@ -14,7 +14,7 @@ use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::factor::email_code::{RESEND_INTERVAL, address_of};
 use postern_core::metrics;
 use postern_core::model::{
-    ApiKey, ApiKeyId, DeviceId, Email, EmailAddress, EmailKind, EventKind, Network, Refusal, SendLimit, Timestamp,
+    ApiKey, ApiKeyId, DeviceId, Email, EmailAddress, EventKind, Network, Refusal, SendLimit, Timestamp,
 };
 use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, Window};
 use postern_core::rules::limits::NOTIFICATION_LIFETIME;
@@ -114,8 +114,7 @@ impl EmailQueue {
     /// Fails if the email exceeds its size limit.
     pub async fn enqueue_for_service(&self, key: &ApiKey, email: Email) -> Result<(), InternalError> {
         let Email { created_at: now, expires_at, .. } = email;
-        let job = EmailJob::Email(Email { kind: EmailKind::ServiceCode, ..email });
-        let job = self.job(Lane::Service, &job, self.next_due_time(key, now), expires_at)?;
+        let job = self.job(Lane::Service, &EmailJob::Email(email), self.next_due_time(key, now), expires_at)?;
 
         self.backend.enqueue_job(NewJob { expires_at, ..job }, now).await?;
         (self.on_email_queued)(Lane::Service);

@@ -62,7 +62,7 @@ pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &s
 pub fn service_code(from: Sender<'_>, envelope: Envelope, service: &str, code: &str) -> Email {
     let content = code_content(service, CodeForm::SignIn, code, envelope.ttl);
     let from = Sender { branding: &Branding::default(), ..from };
-    Content { service: Some(service.to_owned()), ..content }.render(from, envelope)
+    Content { kind: EmailKind::ServiceCode, service: Some(service.to_owned()), ..content }.render(from, envelope)
 }
 
 fn code_content(site: &str, form: CodeForm, code: &str, ttl: Duration) -> Content {
