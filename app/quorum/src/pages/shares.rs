@@ -174,9 +174,7 @@ fn ShareCard(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoVie
                     </p>
                     <div class="keeping">
                         <CopyButton of=id copy=t!("quorum-copy") copied=t!("quorum-copied") not_copied=t!("quorum-not-copied") />
-                        <p hidden=true data-download=file data-of=download_id>
-                            <button type="button" class="button outlined small">{t!("quorum-download")}</button>
-                        </p>
+                        <DownloadButton of=download_id file_name=file label=t!("quorum-download") />
                     </div>
                 </div>
             </div>

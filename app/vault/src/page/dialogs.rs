@@ -133,9 +133,7 @@ pub fn ImportExportDialog() -> impl IntoView {
                     <div class="key" id="out" translate="no" tabindex="0" role="group" aria-labelledby="out-label"></div>
                     <div class="keeping">
                         <CopyButton of="out" copy=t!("vault-copy-all") copied=t!("vault-copied") not_copied=t!("vault-not-copied") />
-                        <p hidden=true data-download=t!("vault-export-file") data-of="out">
-                            <button type="button" class="button outlined small">{t!("vault-download")}</button>
-                        </p>
+                        <DownloadButton of="out" file_name=t!("vault-export-file") label=t!("vault-download") />
                     </div>
                 </div>
             </div>

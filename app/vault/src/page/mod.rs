@@ -192,12 +192,8 @@ fn NewVaultId(title: String, origin: String, now: Timestamp) -> impl IntoView {
                         <p class="sheet-for" data-line="">{t!("vault-sheet-for")}</p>
                         <div class="keeping">
                             <CopyButton of="vault-id" copy=t!("vault-copy") copied=t!("vault-copied") not_copied=t!("vault-not-copied") />
-                            <p hidden=true data-download=t!("vault-id-file") data-of="page">
-                                <button type="button" class="button outlined small">{t!("vault-download")}</button>
-                            </p>
-                            <p hidden=true data-print="">
-                                <button type="button" class="button outlined small">{t!("vault-print")}</button>
-                            </p>
+                            <DownloadButton of="page" file_name=t!("vault-id-file") label=t!("vault-download") />
+                            <PrintButton label=t!("vault-print") />
                         </div>
                     </div>
                 </div>
@@ -282,9 +278,7 @@ fn QrCodes() -> impl IntoView {
                 <h2>{t!("vault-codes-heading")}</h2>
                 <p>{t!("vault-show-qr-text")}</p>
                 <div class="keeping">
-                    <p hidden=true data-print="">
-                        <button type="button" class="button outlined small">{t!("vault-print")}</button>
-                    </p>
+                    <PrintButton label=t!("vault-print") />
                     <p><VaultButton press="back" label=t!("vault-back") kind=Kind::Quiet /></p>
                 </div>
             </div>

@@ -148,12 +148,8 @@ pub fn RecoverySheet(set: NewRecoveryCodes, portal: String, origin: String, addr
             <p class="sheet-for" data-line="">{t!("recovery-codes-purpose")}</p>
             <div class="keeping">
                 <CopyButton of="codes" copy=t!("recovery-codes-copy") copied not_copied />
-                <p hidden=true data-download=t!("recovery-codes-file") data-of="page">
-                    <button type="button" class="button outlined small">{t!("recovery-codes-download")}</button>
-                </p>
-                <p hidden=true data-print="">
-                    <button type="button" class="button outlined small">{t!("recovery-codes-print")}</button>
-                </p>
+                <DownloadButton of="page" file_name=t!("recovery-codes-file") label=t!("recovery-codes-download") />
+                <PrintButton label=t!("recovery-codes-print") />
             </div>
         </Card>
     }

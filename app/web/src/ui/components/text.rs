@@ -89,6 +89,37 @@ pub fn CopyButton(
     }
 }
 
+/// A button that saves an element's text as a file, hidden until `public/save.js` loads.
+#[component]
+pub fn DownloadButton(
+    /// The id of the element to be saved.
+    #[prop(into)]
+    of: String,
+    /// The name that the browser suggests.
+    file_name: String,
+    /// The label of the button.
+    label: String,
+) -> impl IntoView {
+    view! {
+        <p hidden=true data-download=file_name data-of=of>
+            <button type="button" class="button outlined small">{label}</button>
+        </p>
+    }
+}
+
+/// A button that prints the page, hidden until `public/save.js` loads.
+#[component]
+pub fn PrintButton(
+    /// The label of the button.
+    label: String,
+) -> impl IntoView {
+    view! {
+        <p hidden=true data-print="">
+            <button type="button" class="button outlined small">{label}</button>
+        </p>
+    }
+}
+
 /// A labelled value with a copy button.
 #[component]
 pub fn CopyBox(
