@@ -14,13 +14,11 @@ pub struct EmailPermission {
 }
 
 /// Error returned for an invalid [`EmailPermission`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EmailPermissionError {
     /// The name of the service is invalid.
-    #[error("the name must have 1 to 40 characters, and no link, domain or control character")]
     Name,
     /// The daily limit is too high.
-    #[error("the daily limit must be at most 1,000,000")]
     PerDay,
 }
 

@@ -65,16 +65,13 @@ pub(crate) fn trim_invisible(text: &str) -> &str {
 }
 
 /// Error returned when a text cannot be used as a name.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NameError {
     /// Nothing is left after removing invisible characters.
-    #[error("it is empty")]
     Empty,
     /// The name exceeds the maximum length.
-    #[error("it is too long")]
     TooLong,
     /// The name contains a control character, line break or bidi override.
-    #[error("it contains a control character, a line break or a bidirectional override")]
     Control,
 }
 

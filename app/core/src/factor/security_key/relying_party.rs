@@ -26,13 +26,11 @@ pub struct RelyingParty {
 }
 
 /// Error returned when a relying party is not acceptable.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RelyingPartyError {
     /// The RP ID is not a lowercase domain name.
-    #[error("the RP ID must be a lowercase domain without scheme or port")]
     Id,
     /// The origin is insecure, not canonical, or outside the RP ID's domain.
-    #[error("the origin must be https://host[:port] or http://localhost[:port], on the RP ID or a subdomain of it")]
     Origin,
 }
 
