@@ -16,8 +16,7 @@ use serde_json::{Value, json};
 use super::actions::{self, ActionCommand};
 use super::apps::{AppsCommand, GroupsCommand};
 use super::arguments::{Account, Confirmed};
-use crate::examples;
-use crate::{output, pasteable};
+use crate::{examples, output, pasteable};
 
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]

@@ -14,9 +14,8 @@ use std::path::Path;
 use anyhow::{Context as _, Result, anyhow, ensure};
 use postern_config::{Config, ConfigSources, PublicOrigin};
 use postern_core::model::Secret;
-use postern_platform::SystemEntropy;
 use postern_platform::files::create_private_file;
-use postern_platform::shell;
+use postern_platform::{SystemEntropy, shell};
 use postern_quorum::api::{QuorumCode, QuorumDrill, QuorumDrillCustodian, QuorumProgress, QuorumSession};
 use postern_quorum::{Deal, DrillKey, MAX_SHARES, Share, ShareSet, is_armored, share_file_name};
 use reqwest::Method;
@@ -28,7 +27,6 @@ use self::client::{PortalClient, Problem};
 use crate::output::outln;
 
 const SHARE_PROMPT: &str = "Your share";
-const PRIVATE_KEY_PROMPT: &str = "Private key of the session";
 
 /// A command's output, as both JSON and text.
 struct CommandOutput {
@@ -180,10 +178,15 @@ fn join(args: &JoinArgs, portal: &PortalClient) -> Result<CommandOutput> {
     Ok(CommandOutput { json: json!({ "status": status }), text: text.to_owned() })
 }
 
+/// Reads the session's private key, and returns the request body that presents it.
+fn private_key_body(args: &RequesterArgs) -> Result<Value> {
+    let private = read_secret(args.private_file.as_deref(), "Private key of the session")?;
+    Ok(json!({ "private": private.expose().trim() }))
+}
+
 fn code(args: &RequesterArgs, portal: &PortalClient) -> Result<CommandOutput> {
     let id = portal.session_id(&args.session.id)?;
-    let private = read_secret(args.private_file.as_deref(), PRIVATE_KEY_PROMPT)?;
-    let body = json!({ "private": private.expose().trim() });
+    let body = private_key_body(args)?;
     let code: QuorumCode = portal.fetch(Method::POST, &format!("/sessions/{id}/totp"), Some(&body))?;
     let text = format!("{} (expires in {} s)", code.totp.expose(), code.expires_in);
     Ok(CommandOutput { json: json!(code), text })
@@ -202,8 +205,7 @@ fn status(session: &str, portal: &PortalClient) -> Result<CommandOutput> {
 
 fn end(args: &RequesterArgs, portal: &PortalClient) -> Result<CommandOutput> {
     let id = portal.session_id(&args.session.id)?;
-    let private = read_secret(args.private_file.as_deref(), PRIVATE_KEY_PROMPT)?;
-    let body = json!({ "private": private.expose().trim() });
+    let body = private_key_body(args)?;
     portal.send(Method::DELETE, &format!("/sessions/{id}"), Some(&body))?;
     let text = "The session has ended, and its shares are deleted.".to_owned();
     Ok(CommandOutput { json: json!({ "status": "ended" }), text })
