@@ -1,5 +1,6 @@
 //! The endpoints that programs call: discovery, keys, token, userinfo, introspection and revocation.
 
+use axum::Json;
 use axum::body::Bytes;
 use axum::extract::{Extension, State};
 use axum::response::{IntoResponse, Response};
@@ -30,7 +31,7 @@ pub fn routes() -> ApiRouter<Provider> {
 
 async fn discovery(State(provider): State<Provider>) -> Response {
     let metadata = provider.is_enabled().await.map(|is_enabled| is_enabled.then(|| provider.metadata()));
-    respond(metadata.map(|metadata| metadata.map(axum::Json).ok_or(StatusCode::NOT_FOUND)).map_err(Into::into), None)
+    respond(metadata.map(|metadata| metadata.map(Json).ok_or(StatusCode::NOT_FOUND)).map_err(Into::into), None)
 }
 
 async fn jwks(State(provider): State<Provider>) -> Response {
@@ -38,7 +39,7 @@ async fn jwks(State(provider): State<Provider>) -> Response {
         if !provider.is_enabled().await? {
             return Ok(Err(StatusCode::NOT_FOUND));
         }
-        Ok(Ok(axum::Json(provider.keys.load().await?.jwks(provider.backend.now()))))
+        Ok(Ok(Json(provider.keys.load().await?.jwks(provider.backend.now()))))
     };
     respond(keys.await, None)
 }
@@ -50,7 +51,7 @@ async fn token(
     body: Bytes,
 ) -> Response {
     let tokens = async { provider.issue_tokens(ClientRequest::read(&headers, &body)?.credentials(network)).await };
-    let tokens = tokens.await.map(|tokens| ([(header::PRAGMA, "no-cache")], axum::Json(tokens)));
+    let tokens = tokens.await.map(|tokens| ([(header::PRAGMA, "no-cache")], Json(tokens)));
     respond(tokens, basic_challenge(&headers))
 }
 
@@ -61,7 +62,7 @@ async fn introspect(
     body: Bytes,
 ) -> Response {
     let claims = async { provider.introspect(ClientRequest::read(&headers, &body)?.credentials(network)).await };
-    respond(claims.await.map(axum::Json), basic_challenge(&headers))
+    respond(claims.await.map(Json), basic_challenge(&headers))
 }
 
 async fn revoke(
@@ -85,7 +86,7 @@ async fn userinfo(State(provider): State<Provider>, method: Method, headers: Hea
         }
         _ => Err(InvalidRequest.because("the access token is repeated").into()),
     };
-    respond(claims.map(axum::Json), Some("Bearer error=\"invalid_token\""))
+    respond(claims.map(Json), Some("Bearer error=\"invalid_token\""))
 }
 
 /// The form of a request to the token, introspection or revocation endpoint, and its Basic credentials.
