@@ -299,7 +299,9 @@ impl Visitor {
 
     /// Returns the account's session count.
     pub async fn sessions(&self) -> usize {
-        self.app.portal.identity.sessions.load_state(&self.context).await.done().sessions().len()
+        let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
+        let origins = state.user.sessions.iter().filter_map(|session| session.origin.as_ref());
+        origins.filter(|origin| state.timeouts.is_live(origin, state.now)).count()
     }
 }
 

@@ -38,11 +38,6 @@ impl EmailAddress {
         &self.original[..self.at_index]
     }
 
-    /// Returns the domain as lower-case A-labels, the form used in DNS and SMTP (RFC 5890 §2.3.2.1).
-    pub fn domain(&self) -> &str {
-        &self.domain
-    }
-
     /// Returns the normalised address used for lookups: lower-case local part and Punycode domain.
     pub fn normalized(&self) -> String {
         format!("{}@{}", self.local().to_ascii_lowercase(), self.domain)

@@ -5,8 +5,8 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::address_of;
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{
-    Account, DeviceHandle, EmailAddress, FactorId, FactorKind, FactorLevel, FactorRecord, Refusal, Session,
-    SessionEntry, SessionOrigin, Timestamp, User,
+    Account, DeviceHandle, EmailAddress, FactorId, FactorKind, FactorLevel, FactorRecord, Refusal, Session, Timestamp,
+    User,
 };
 use postern_core::rules::SessionTimeouts;
 use postern_core::rules::level::Level;
@@ -145,13 +145,5 @@ impl SessionState {
     /// Returns the browser of a signed-in session.
     pub fn device(&self) -> Option<DeviceHandle> {
         self.user.session_origin(self.session.handle).map(|origin| origin.device)
-    }
-
-    /// Returns the account's live sessions, most recently used first.
-    pub fn sessions(&self) -> Vec<(&SessionEntry, &SessionOrigin)> {
-        let entries = self.user.sessions.iter().filter_map(|session| Some((session, session.origin.as_ref()?)));
-        let mut listed: Vec<_> = entries.filter(|(_, origin)| self.timeouts.is_live(origin, self.now)).collect();
-        listed.sort_by_key(|(_, origin)| std::cmp::Reverse(origin.seen_at));
-        listed
     }
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_core::factor::totp::Setting;
 use postern_core::factor::{hotp, recovery_codes};
-use postern_core::model::{DeviceHandle, FactorId, Refusal};
+use postern_core::model::{DeviceHandle, FactorId, Refusal, SessionContext, SessionOrigin};
 use postern_identity::email::CodeForm;
 
 use crate::harness::accounts::{BOB, HOUR, MILLISECOND, MINUTE, email_account, totp, with_key, with_totp};
@@ -45,11 +45,16 @@ async fn session_expires_after_60_idle_minutes() {
     assert_no_session(&ada).await;
 }
 
+async fn origin(app: &TestApp, context: &SessionContext) -> SessionOrigin {
+    let state = app.portal.identity.sessions.load_state(context).await.done();
+    state.user.session_origin(context.session.handle).expect("a signed-in session").clone()
+}
+
 #[tokio::test]
 async fn last_seen_time_updates_at_most_once_per_minute() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    let last_seen = async || app.portal.identity.sessions.load_state(&ada.context).await.done().sessions()[0].1.seen_at;
+    let last_seen = async || origin(&app, &ada.context).await.seen_at;
     let start = last_seen().await;
     app.advance_to_just_before(MINUTE);
     assert!(ada.has_valid_session().await);
@@ -67,10 +72,7 @@ async fn session_records_latest_network() {
     let ada = email_account(&app).await.with_ip("192.0.2.77");
     app.advance(MINUTE);
     assert!(ada.has_valid_session().await);
-    assert_eq!(
-        app.portal.identity.sessions.load_state(&ada.context).await.done().sessions()[0].1.network,
-        "192.0.2.77"
-    );
+    assert_eq!(origin(&app, &ada.context).await.network, "192.0.2.77");
 }
 
 #[tokio::test]
