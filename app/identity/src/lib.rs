@@ -31,7 +31,7 @@
 //!
 //! Tests are beside the code, and in `app/tests/integration/identity` and `app/tests/integration/state_machine`.
 
-#![warn(missing_docs)]
+#![deny(missing_docs)]
 
 // First, so that all other modules can use its macros.
 #[macro_use]

@@ -16,7 +16,7 @@
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]
-#![warn(missing_docs)]
+#![deny(missing_docs)]
 #![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
 
 #[macro_use]
