@@ -27,6 +27,7 @@ pub struct EncryptedSessionStore {
 }
 
 impl EncryptedSessionStore {
+    /// Creates a store over the backend's `session_records`.
     pub const fn new(backend: Arc<Backend>) -> Self {
         Self { backend }
     }

@@ -37,7 +37,9 @@ pub fn query(name: &str) -> Option<String> {
 /// A request with a live session.
 #[derive(Clone)]
 pub struct RequestContext {
+    /// What all pages of the portal share.
     pub app: Site,
+    /// Who is asking, as use cases need it.
     pub context: SessionContext,
     /// Signs in, replaces or ends the session, and sets cookies.
     pub control: SessionControl,

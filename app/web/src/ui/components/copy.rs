@@ -4,9 +4,16 @@ use leptos::prelude::*;
 
 use super::icon::{Icon, IconName};
 
-/// Copies the text of the element with the id `of`. `name` tells screen readers what that is.
+/// A copy button that shows only an icon.
 #[component]
-pub fn CopyIconButton(#[prop(into)] of: String, #[prop(into)] name: String) -> impl IntoView {
+pub fn CopyIconButton(
+    /// The id of the element to be copied.
+    #[prop(into)]
+    of: String,
+    /// Tells screen readers what is copied.
+    #[prop(into)]
+    name: String,
+) -> impl IntoView {
     view! {
         <span hidden=true data-copy=of data-copied=t!("layout-copied") data-not-copied=t!("layout-not-copied")>
             <span role="status"></span>
@@ -18,12 +25,18 @@ pub fn CopyIconButton(#[prop(into)] of: String, #[prop(into)] name: String) -> i
     .into_any()
 }
 
-/// A labelled value. `id` is unique on the page.
+/// A labelled value.
 #[component]
 pub fn CopyValue(
-    #[prop(into)] id: String,
-    #[prop(into)] label: String,
-    #[prop(into)] value: String,
+    /// The id of the element, which must be unique on the page.
+    #[prop(into)]
+    id: String,
+    /// Says what the value is, above it.
+    #[prop(into)]
+    label: String,
+    /// The text to show and to copy.
+    #[prop(into)]
+    value: String,
     /// A badge after the label.
     #[prop(optional)]
     children: Option<Children>,
@@ -53,12 +66,18 @@ pub fn inline_code(text: &str) -> AnyView {
     pieces.collect_view().into_any()
 }
 
-/// Shell commands below a title. `id` is unique on the page.
+/// Shell commands below a title.
 #[component]
 pub fn ShellSnippet(
-    #[prop(into)] id: String,
-    #[prop(into)] title: String,
-    #[prop(into)] commands: String,
+    /// The id of the element, which must be unique on the page.
+    #[prop(into)]
+    id: String,
+    /// The caption, which also names the copy button.
+    #[prop(into)]
+    title: String,
+    /// The text to copy. Its variables are highlighted.
+    #[prop(into)]
+    commands: String,
 ) -> impl IntoView {
     let code = mark_variables(&commands);
     let button = view! { <CopyIconButton of=id.clone() name=title.clone() /> };

@@ -52,15 +52,21 @@ impl Kind {
 /// A button that submits its form.
 #[component]
 pub fn Submit(
-    #[prop(optional)] kind: Kind,
-    #[prop(into)] label: String,
+    /// The visual weight of the button.
+    #[prop(optional)]
+    kind: Kind,
+    /// Says what the button does.
+    #[prop(into)]
+    label: String,
     /// The accessible name, if several buttons have the same `label`.
     #[prop(optional, into)]
     described: Option<String>,
     /// The name of the field that identifies this button in a form with several buttons.
     #[prop(optional, into)]
     name: Option<&'static str>,
-    #[prop(optional)] icon: Option<IconName>,
+    /// A decoration beside the text.
+    #[prop(optional)]
+    icon: Option<IconName>,
 ) -> impl IntoView {
     let value = name.map(|_| "1");
     let content = with_icon(icon, label);
@@ -70,13 +76,21 @@ pub fn Submit(
 /// A link that looks like a button.
 #[component]
 pub fn ButtonLink(
-    #[prop(optional)] kind: Kind,
-    #[prop(into)] label: String,
-    #[prop(into)] href: String,
+    /// The visual weight of the button.
+    #[prop(optional)]
+    kind: Kind,
+    /// Says what the button does.
+    #[prop(into)]
+    label: String,
+    /// The target URL. The page's return address is carried along.
+    #[prop(into)]
+    href: String,
     /// The accessible name, if several links have the same `label`.
     #[prop(optional, into)]
     described: Option<String>,
-    #[prop(optional)] icon: Option<IconName>,
+    /// A decoration beside the text.
+    #[prop(optional)]
+    icon: Option<IconName>,
 ) -> impl IntoView {
     view! { <a class=kind.class() href=with_return_address(&href) aria-label=described>{with_icon(icon, label)}</a> }
 }
@@ -99,8 +113,12 @@ pub enum ValidatedBy {
 /// A form that posts to `action`, which is usually the path of a `#[server]` function.
 #[component]
 pub fn PostForm(
-    #[prop(into)] action: String,
-    #[prop(optional, into)] class: Option<String>,
+    /// The target URL. The page's return address is carried along.
+    #[prop(into)]
+    action: String,
+    /// Further CSS classes, separated by spaces.
+    #[prop(optional, into)]
+    class: Option<String>,
     /// Whether to include an idempotency token to prevent double submission.
     #[prop(optional)]
     once: bool,
@@ -110,7 +128,9 @@ pub fn PostForm(
     /// Whether the form posts a file. Its route needs `FormRoute::upload`.
     #[prop(optional)]
     multipart: bool,
-    #[prop(optional)] validated_by: ValidatedBy,
+    /// Whether the browser checks the fields before it submits them.
+    #[prop(optional)]
+    validated_by: ValidatedBy,
     children: Children,
 ) -> impl IntoView {
     let novalidate = validated_by == ValidatedBy::Server;
@@ -135,18 +155,30 @@ pub fn submission_token() -> Option<AnyView> {
 /// A form that consists of one button and hidden fields.
 #[component]
 pub fn ButtonForm(
-    #[prop(into)] action: String,
-    #[prop(into)] label: String,
-    #[prop(optional)] kind: Kind,
-    #[prop(optional)] hidden: Vec<(&'static str, String)>,
-    #[prop(optional, into)] described: Option<String>,
+    /// The target URL. The page's return address is carried along.
+    #[prop(into)]
+    action: String,
+    /// Says what the button does.
+    #[prop(into)]
+    label: String,
+    /// The visual weight of the button.
+    #[prop(optional)]
+    kind: Kind,
+    /// The name and the value of each hidden field.
+    #[prop(optional)]
+    hidden: Vec<(&'static str, String)>,
+    /// The accessible name, if several buttons have the same `label`.
+    #[prop(optional, into)]
+    described: Option<String>,
     /// Whether to include an idempotency token to prevent double submission.
     #[prop(optional)]
     once: bool,
     /// Whether a hidden field holds a file.
     #[prop(optional)]
     multipart: bool,
-    #[prop(optional)] icon: Option<IconName>,
+    /// A decoration beside the text.
+    #[prop(optional)]
+    icon: Option<IconName>,
 ) -> impl IntoView {
     let hidden =
         hidden.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value /> }).collect_view();
@@ -161,16 +193,24 @@ pub fn ButtonForm(
 /// A one-time code input. It accepts more characters than a code has, because a code may be pasted with its text.
 #[component]
 pub fn CodeField(
-    #[prop(into)] label: String,
-    #[prop(optional, into)] id: Option<String>,
-    #[prop(default = "code")] name: &'static str,
+    /// The text above the field.
+    #[prop(into)]
+    label: String,
+    /// The id of the field, by default `code`.
+    #[prop(optional, into)]
+    id: Option<String>,
+    /// The name under which the value is submitted.
+    #[prop(default = "code")]
+    name: &'static str,
     /// Whether the code comes by email, so that password managers should not fill in a TOTP code.
     #[prop(optional)]
     emailed: bool,
     /// Whether to mark the field as invalid.
     #[prop(optional)]
     refused: bool,
-    #[prop(optional)] autofocus: bool,
+    /// Whether the field has the focus when the page loads.
+    #[prop(optional)]
+    autofocus: bool,
     /// The text below the field.
     #[prop(optional_no_strip, into)]
     hint: Option<AnyView>,
@@ -232,27 +272,51 @@ pub enum Presence {
 /// A single-line text input.
 #[component]
 pub fn TextField(
-    #[prop(into)] label: String,
-    #[prop(into)] name: String,
+    /// The text above the field.
+    #[prop(into)]
+    label: String,
+    /// The name under which the value is submitted.
+    #[prop(into)]
+    name: String,
     /// The id of the field. The default is `name`, which must then be unique on the page.
     #[prop(optional, into)]
     id: Option<String>,
-    #[prop(optional, into)] value: String,
-    #[prop(default = "text")] kind: &'static str,
-    #[prop(optional, into)] autocomplete: Option<&'static str>,
-    #[prop(optional, into)] inputmode: Option<&'static str>,
-    #[prop(default = 254)] maxlength: usize,
-    #[prop(optional, into)] hint: Option<String>,
-    #[prop(optional)] refused: bool,
-    #[prop(optional)] autofocus: bool,
-    #[prop(optional)] presence: Presence,
+    /// The initial text, such as the input of a refused form.
+    #[prop(optional, into)]
+    value: String,
+    /// The `type` attribute, such as `email`.
+    #[prop(default = "text")]
+    kind: &'static str,
+    /// What the browser may fill in, such as `username`.
+    #[prop(optional, into)]
+    autocomplete: Option<&'static str>,
+    /// The on-screen keyboard, such as `numeric`.
+    #[prop(optional, into)]
+    inputmode: Option<&'static str>,
+    /// The browser's limit, in UTF-16 code units. The server must check the length too.
+    #[prop(default = 254)]
+    maxlength: usize,
+    /// The text below the field.
+    #[prop(optional, into)]
+    hint: Option<String>,
+    /// Whether to mark the field as invalid.
+    #[prop(optional)]
+    refused: bool,
+    /// Whether the field has the focus when the page loads.
+    #[prop(optional)]
+    autofocus: bool,
+    /// Whether the field is marked as required.
+    #[prop(optional)]
+    presence: Presence,
     /// Uses a monospaced font, for text that is compared character by character.
     #[prop(optional)]
     mono: bool,
     /// The names of the client-side errors that mark this field as invalid.
     #[prop(optional, into)]
     errors: Option<&'static str>,
-    #[prop(optional)] children: Option<Children>,
+    /// The button beside the field.
+    #[prop(optional)]
+    children: Option<Children>,
 ) -> impl IntoView {
     let id = id.unwrap_or_else(|| name.clone());
     let hint_id = format!("{id}-hint");
@@ -302,13 +366,26 @@ fn described_by(has_hint: bool, hint_id: &str, refused: bool) -> Option<String> 
 /// A multi-line text input.
 #[component]
 pub fn TextArea(
-    #[prop(into)] label: String,
+    /// The text above the field.
+    #[prop(into)]
+    label: String,
+    /// The name under which the value is submitted, and the id of the field.
     name: &'static str,
-    #[prop(optional, into)] value: String,
-    #[prop(default = 3)] rows: u8,
-    #[prop(default = 4096)] maxlength: usize,
-    #[prop(optional, into)] hint: Option<String>,
-    #[prop(optional)] refused: bool,
+    /// The initial text, such as the input of a refused form.
+    #[prop(optional, into)]
+    value: String,
+    /// The height, in lines.
+    #[prop(default = 3)]
+    rows: u8,
+    /// The browser's limit, in UTF-16 code units. The server must check the length too.
+    #[prop(default = 4096)]
+    maxlength: usize,
+    /// The text below the field.
+    #[prop(optional, into)]
+    hint: Option<String>,
+    /// Whether to mark the field as invalid.
+    #[prop(optional)]
+    refused: bool,
     /// Uses a monospaced font, for text that is compared character by character.
     #[prop(optional)]
     mono: bool,

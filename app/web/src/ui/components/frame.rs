@@ -8,7 +8,12 @@ use super::icon::IconName;
 
 /// A page that consists of one centred card. Its document has no navigation.
 #[component]
-pub fn CardPage(#[prop(optional, into)] class: String, children: Children) -> impl IntoView {
+pub fn CardPage(
+    /// Further CSS classes, separated by spaces.
+    #[prop(optional, into)]
+    class: String,
+    children: Children,
+) -> impl IntoView {
     choose(PageFrame::Card);
     view! {
         <main id="page" tabindex="-1" class=format!("card-page {class}").trim_end().to_owned()>
@@ -19,14 +24,22 @@ pub fn CardPage(#[prop(optional, into)] class: String, children: Children) -> im
 
 /// A page that stands for another application. Its document has no header.
 #[component]
-pub fn BarePage(class: &'static str, children: Children) -> impl IntoView {
+pub fn BarePage(
+    /// The CSS classes of `<main>`.
+    class: &'static str,
+    children: Children,
+) -> impl IntoView {
     choose(PageFrame::Bare);
     view! { <main id="page" tabindex="-1" class=class>{children()}</main> }
 }
 
 /// A page of the admin console: one panel beside the sidebar.
 #[component]
-pub fn SidebarPage(sidebar: Sidebar, children: Children) -> impl IntoView {
+pub fn SidebarPage(
+    /// The navigation, which the document renders around the page.
+    sidebar: Sidebar,
+    children: Children,
+) -> impl IntoView {
     choose(PageFrame::Console(sidebar));
     view! { <main id="page" tabindex="-1">{children()}</main> }
 }

@@ -82,13 +82,19 @@ fn inline(file: &str) -> String {
 
 /// An inline SVG icon. It is decorative, so it needs a text beside it.
 #[component]
-pub fn Icon(name: IconName) -> impl IntoView {
+pub fn Icon(
+    /// The icon to draw.
+    name: IconName,
+) -> impl IntoView {
     InertElement::new(name.markup()).into_any()
 }
 
 /// An icon on a tinted square.
 #[component]
-pub fn Emblem(icon: IconName) -> impl IntoView {
+pub fn Emblem(
+    /// The icon to draw.
+    icon: IconName,
+) -> impl IntoView {
     view! { <span class="emblem"><Icon name=icon /></span> }
 }
 
@@ -130,6 +136,13 @@ impl Tone {
 
 /// A word or two about the item beside it.
 #[component]
-pub fn Badge(#[prop(into)] text: String, #[prop(optional)] tone: Tone) -> impl IntoView {
+pub fn Badge(
+    /// Must be clear without the colour.
+    #[prop(into)]
+    text: String,
+    /// The colour, by default neutral.
+    #[prop(optional)]
+    tone: Tone,
+) -> impl IntoView {
     view! { <span class=tone.class("pill")>{text}</span> }
 }

@@ -8,9 +8,15 @@ use super::text::with_addresses;
 /// The page's `<h1>`, with an optional introduction from `lede` or `children`.
 #[component]
 pub fn Heading(
-    #[prop(into)] title: String,
-    #[prop(optional, into)] lede: Option<String>,
-    #[prop(optional)] children: Option<Children>,
+    /// The text of the `<h1>`.
+    #[prop(into)]
+    title: String,
+    /// Plain text, which takes precedence over `children`.
+    #[prop(optional, into)]
+    lede: Option<String>,
+    /// An introduction with markup.
+    #[prop(optional)]
+    children: Option<Children>,
 ) -> impl IntoView {
     let lede = lede.map(|lede| with_addresses(&lede)).or_else(|| children.map(|children| children()));
     view! {
@@ -23,7 +29,12 @@ pub fn Heading(
 
 /// A page with one column.
 #[component]
-pub fn SingleColumn(#[prop(optional, into)] class: String, children: Children) -> impl IntoView {
+pub fn SingleColumn(
+    /// Further CSS classes, separated by spaces.
+    #[prop(optional, into)]
+    class: String,
+    children: Children,
+) -> impl IntoView {
     view! {
         <main id="page" tabindex="-1" class=format!("plain {class}").trim_end().to_owned()>
             {children()}
@@ -31,15 +42,28 @@ pub fn SingleColumn(#[prop(optional, into)] class: String, children: Children) -
     }
 }
 
-/// A box around related content. `class` is added to its CSS classes.
+/// A box around related content.
 #[component]
-pub fn Card(#[prop(optional, into)] class: String, children: Children) -> impl IntoView {
+pub fn Card(
+    /// Further CSS classes, separated by spaces.
+    #[prop(optional, into)]
+    class: String,
+    children: Children,
+) -> impl IntoView {
     view! { <div class=format!("card {class}").trim_end().to_owned()>{children()}</div> }
 }
 
 /// A section that opens and closes without scripts.
 #[component]
-pub fn Disclosure(#[prop(into)] summary: String, #[prop(optional)] open: bool, children: Children) -> impl IntoView {
+pub fn Disclosure(
+    /// The line that is always visible.
+    #[prop(into)]
+    summary: String,
+    /// Whether the section is open when the page loads.
+    #[prop(optional)]
+    open: bool,
+    children: Children,
+) -> impl IntoView {
     view! {
         <details class="disclosure" open=open>
             <summary>{summary}</summary>
@@ -56,7 +80,12 @@ pub fn Facts(children: Children) -> impl IntoView {
 
 /// A name and its value, inside [`Facts`].
 #[component]
-pub fn Fact(#[prop(into)] name: String, children: Children) -> impl IntoView {
+pub fn Fact(
+    /// The term that the children describe.
+    #[prop(into)]
+    name: String,
+    children: Children,
+) -> impl IntoView {
     view! {
         <div>
             <dt>{name}</dt>
@@ -67,7 +96,11 @@ pub fn Fact(#[prop(into)] name: String, children: Children) -> impl IntoView {
 
 /// Stands in for the user's mailbox or phone in the demo.
 #[component]
-pub fn DemoPanel(title: String, children: Children) -> impl IntoView {
+pub fn DemoPanel(
+    /// Names the simulated device.
+    title: String,
+    children: Children,
+) -> impl IntoView {
     view! {
         <div class="demo-panel">
             <p class="demo-panel-title">{title}</p>

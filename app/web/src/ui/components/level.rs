@@ -14,12 +14,18 @@ pub fn level_name(level: u8) -> String {
 
 /// A level, 1 to 3, as bars and by name.
 #[component]
-pub fn Level(level: u8) -> impl IntoView {
+pub fn Level(
+    /// The number of filled bars.
+    level: u8,
+) -> impl IntoView {
     view! { <span class="status"><LevelBars level />{level_name(level)}</span> }.into_any()
 }
 
 /// A level, 0 to 3, as bars only.
 #[component]
-pub fn LevelBars(level: u8) -> impl IntoView {
+pub fn LevelBars(
+    /// The number of filled bars.
+    level: u8,
+) -> impl IntoView {
     view! { <span class="level" data-level=level aria-hidden="true"><i></i><i></i><i></i></span> }.into_any()
 }

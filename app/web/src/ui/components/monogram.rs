@@ -7,7 +7,11 @@ use crate::ui::site::Site;
 
 /// The uploaded icon of the application with this name, or else its [`Monogram`].
 #[component]
-pub fn ApplicationIcon(#[prop(into)] name: String) -> impl IntoView {
+pub fn ApplicationIcon(
+    /// The name that people see, not the id.
+    #[prop(into)]
+    name: String,
+) -> impl IntoView {
     match use_context::<Site>().and_then(|site| site.application_icon(&name)) {
         Some(path) => view! { <img class="monogram" src=path alt="" loading="lazy" /> }.into_any(),
         None => view! { <Monogram name /> }.into_any(),
@@ -16,7 +20,11 @@ pub fn ApplicationIcon(#[prop(into)] name: String) -> impl IntoView {
 
 /// The first letter of an application on a square.
 #[component]
-pub fn Monogram(#[prop(into)] name: String) -> impl IntoView {
+pub fn Monogram(
+    /// The application's name, which also decides the colour.
+    #[prop(into)]
+    name: String,
+) -> impl IntoView {
     let fill = match MonogramFill::of(&name) {
         MonogramFill::Accent => "monogram",
         MonogramFill::Ink => "monogram ink",
@@ -26,9 +34,13 @@ pub fn Monogram(#[prop(into)] name: String) -> impl IntoView {
     view! { <span class=fill data-initials=first_letter(&name) aria-hidden="true"></span> }
 }
 
-/// The initials of a person in a circle. `name` may be an email address.
+/// The initials of a person in a circle.
 #[component]
-pub fn Avatar(#[prop(into)] name: String) -> impl IntoView {
+pub fn Avatar(
+    /// A full name or an email address.
+    #[prop(into)]
+    name: String,
+) -> impl IntoView {
     view! { <span class="avatar" data-initials=initials(&name) aria-hidden="true"></span> }
 }
 

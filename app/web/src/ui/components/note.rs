@@ -86,7 +86,11 @@ pub const REFUSAL_ID: &str = "refusal";
 
 /// The banner of a page, if it has one.
 #[component]
-pub fn Note(#[prop(into)] note: Option<NoteView>) -> impl IntoView {
+pub fn Note(
+    /// `None` renders nothing. A refusal takes the focus.
+    #[prop(into)]
+    note: Option<NoteView>,
+) -> impl IntoView {
     let note = note?;
     let (class, role) = class_and_role(note.kind);
     let id = (role == "alert").then_some(REFUSAL_ID);
@@ -123,7 +127,12 @@ const fn class_and_role(kind: NoteKind) -> (&'static str, &'static str) {
 
 /// A banner `<template>` that client-side scripts look up by `when`.
 #[component]
-pub fn NoteTemplate(when: &'static str, note: NoteView) -> impl IntoView {
+pub fn NoteTemplate(
+    /// The value of `data-when`.
+    when: &'static str,
+    /// The banner that the script shows.
+    note: NoteView,
+) -> impl IntoView {
     let (class, role) = class_and_role(note.kind);
     if let NoteText::Message(message) = note.text {
         // Writing to a string cannot fail.

@@ -12,7 +12,14 @@ const MIN_WIDTH: usize = 240;
 
 /// Renders `text` as an SVG QR code, or nothing if it is too long. `otpauth:` URIs always fit.
 #[component]
-pub fn QrCode(#[prop(into)] text: String, #[prop(into)] label: String) -> impl IntoView {
+pub fn QrCode(
+    /// What a scanner reads.
+    #[prop(into)]
+    text: String,
+    /// What a screen reader says instead.
+    #[prop(into)]
+    label: String,
+) -> impl IntoView {
     let QrPath { path, side } = to_path(&text)?;
     let width = (side * MIN_MODULE_PX + BORDERS_PX).max(MIN_WIDTH).to_string();
     Some(view! {

@@ -8,7 +8,15 @@ use super::text::embed;
 
 /// A task, what it needs, and the controls that start it. It belongs in an element with the class `tasks`.
 #[component]
-pub fn TaskCard(icon: IconName, words: Message, needs: String, children: Children) -> impl IntoView {
+pub fn TaskCard(
+    /// A decoration beside the text.
+    icon: IconName,
+    /// The heading and the description.
+    words: Message,
+    /// What a person must have before they start.
+    needs: String,
+    children: Children,
+) -> impl IntoView {
     let Message { title, text } = words;
     let needs = embed(&t!("layout-task-needs", what = SLOT), view! { <span>{needs}</span> });
 

@@ -38,7 +38,11 @@ pub fn with_addresses(text: &str) -> AnyView {
 
 /// An email address. A long one can wrap after the `@` and after dots.
 #[component]
-pub fn Address(#[prop(into)] address: String) -> impl IntoView {
+pub fn Address(
+    /// Is shown left to right in every language.
+    #[prop(into)]
+    address: String,
+) -> impl IntoView {
     let is_long = address.chars().count() > MAX_UNBROKEN_LEN;
     let pieces = address
         .split_inclusive(|character| is_long && BREAK_AFTER.contains(&character))
@@ -59,7 +63,11 @@ pub fn Address(#[prop(into)] address: String) -> impl IntoView {
 
 /// A code to be read aloud or typed, in large digits and two groups.
 #[component]
-pub fn Digits(#[prop(into)] code: String) -> impl IntoView {
+pub fn Digits(
+    /// The digits, without spaces.
+    #[prop(into)]
+    code: String,
+) -> impl IntoView {
     view! { <span class="digits" dir="ltr" translate="no">{split_in_halves(&code)}</span> }
 }
 
@@ -77,9 +85,15 @@ pub fn CopyButton(
     /// The id of the element to be copied.
     #[prop(into)]
     of: String,
-    #[prop(into)] copy: String,
-    #[prop(into)] copied: String,
-    #[prop(into)] not_copied: String,
+    /// The label of the button.
+    #[prop(into)]
+    copy: String,
+    /// The status after the text was copied.
+    #[prop(into)]
+    copied: String,
+    /// The status if the browser refuses to copy.
+    #[prop(into)]
+    not_copied: String,
 ) -> impl IntoView {
     view! {
         <p class="copy" hidden=true data-copy=of data-copied=copied data-not-copied=not_copied>
@@ -123,12 +137,23 @@ pub fn PrintButton(
 /// A labelled value with a copy button.
 #[component]
 pub fn CopyBox(
+    /// The id of the element, which must be unique on the page.
     id: &'static str,
-    #[prop(into)] text: String,
-    #[prop(into)] label: String,
-    #[prop(into)] copy: String,
-    #[prop(into)] copied: String,
-    #[prop(into)] not_copied: String,
+    /// The text to show and to copy.
+    #[prop(into)]
+    text: String,
+    /// Says what the value is, above it.
+    #[prop(into)]
+    label: String,
+    /// The label of the button.
+    #[prop(into)]
+    copy: String,
+    /// The status after the text was copied.
+    #[prop(into)]
+    copied: String,
+    /// The status if the browser refuses to copy.
+    #[prop(into)]
+    not_copied: String,
 ) -> impl IntoView {
     let label_id = format!("{id}-label");
     view! {
@@ -148,10 +173,18 @@ pub fn KeyBox(
     /// The key without spaces.
     #[prop(into)]
     key: String,
-    #[prop(into)] label: String,
-    #[prop(into)] copy: String,
-    #[prop(into)] copied: String,
-    #[prop(into)] not_copied: String,
+    /// Says what the value is, above it.
+    #[prop(into)]
+    label: String,
+    /// The label of the button.
+    #[prop(into)]
+    copy: String,
+    /// The status after the text was copied.
+    #[prop(into)]
+    copied: String,
+    /// The status if the browser refuses to copy.
+    #[prop(into)]
+    not_copied: String,
 ) -> impl IntoView {
     let groups = groups_of_four(&key)
         .into_iter()

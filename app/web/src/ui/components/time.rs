@@ -8,7 +8,10 @@ use crate::ui::site::Site;
 
 /// A time of day, with the date unless that is today.
 #[component]
-pub fn TimeOfDay(at: Timestamp) -> impl IntoView {
+pub fn TimeOfDay(
+    /// Is shown in the time zone of the current locale.
+    at: Timestamp,
+) -> impl IntoView {
     let zone = time_zone();
     let is_today = use_context::<Site>().is_none_or(|site| zone.date(site.now()) == zone.date(at));
     let text = if is_today { time::time_of_day(at) } else { time::day_and_time(at) };
@@ -18,19 +21,32 @@ pub fn TimeOfDay(at: Timestamp) -> impl IntoView {
 
 /// The time since an event, or the date and time if that is a day or more.
 #[component]
-pub fn RelativeTime(at: Timestamp, now: Timestamp) -> impl IntoView {
+pub fn RelativeTime(
+    /// Is shown in the time zone of the current locale.
+    at: Timestamp,
+    /// The time from which the distance is measured.
+    now: Timestamp,
+) -> impl IntoView {
     view! { <time datetime=at.rfc3339()>{time::relative(at, now)}</time> }.into_any()
 }
 
 /// A date without a time.
 #[component]
-pub fn Day(at: Timestamp) -> impl IntoView {
+pub fn Day(
+    /// Is shown in the time zone of the current locale.
+    at: Timestamp,
+) -> impl IntoView {
     view! { <time datetime=at.rfc3339()>{time::day(at)}</time> }
 }
 
 /// A line stating the portal origin and creation date, for printouts and downloads.
 #[component]
-pub fn Created(origin: String, on: Timestamp) -> impl IntoView {
+pub fn Created(
+    /// `scheme://host[:port]`.
+    origin: String,
+    /// Is shown in the time zone of the current locale.
+    on: Timestamp,
+) -> impl IntoView {
     view! { <p class="quiet created" data-line="">{t!("layout-created", origin = &origin, day = time::day(on))}</p> }
 }
 
@@ -49,9 +65,13 @@ pub enum OnExpiry {
 /// A sentence with a countdown. It is correct when it is rendered; `public/countdown.js` updates it.
 #[component]
 pub fn Countdown(
+    /// The words around the timer.
     text: CountdownText,
+    /// The seconds that remain when the page is rendered.
     secs: u64,
-    #[prop(optional)] at_end: OnExpiry,
+    /// What happens at zero.
+    #[prop(optional)]
+    at_end: OnExpiry,
     /// Shows `41 min` in bold instead of `41 minutes`.
     #[prop(optional)]
     short: bool,
@@ -89,7 +109,12 @@ pub fn Countdown(
 /// A countdown ring that rotates each half out of view. An animated `stroke-dashoffset` would be simpler, but Firefox
 /// treats it as an inline style, which the content security policy blocks.
 #[component]
-pub fn TimeRing(left: u64, period: u64) -> impl IntoView {
+pub fn TimeRing(
+    /// The seconds that remain when the page is rendered.
+    left: u64,
+    /// The seconds that a full ring stands for.
+    period: u64,
+) -> impl IntoView {
     let left = left.min(period);
     let period = period.max(1);
     // The elapsed part in degrees, clockwise from the top.

@@ -9,8 +9,11 @@ use super::monogram::ApplicationIcon;
 /// A heading and its explanation, beside a card.
 #[component]
 pub fn Topic(
+    /// The id of the element, which must be unique on the page.
     id: &'static str,
+    /// The text of the `<h2>`.
     title: String,
+    /// The explanation below the heading.
     text: String,
     /// Where to read more.
     #[prop(optional)]
@@ -33,9 +36,13 @@ pub fn Topic(
 /// The icon and the text of a row. It is phrasing content, so that it can be the summary of a `<details>`.
 #[component]
 pub fn ItemLabel(
+    /// A decoration beside the text.
     icon: IconName,
+    /// The title of the row.
     name: String,
-    #[prop(optional)] badges: Vec<AnyView>,
+    /// Shown after the name.
+    #[prop(optional)]
+    badges: Vec<AnyView>,
     /// Short statements, shown on one line.
     facts: Vec<AnyView>,
     /// The names of the applications that the item opens.
