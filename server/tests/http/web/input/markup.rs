@@ -105,7 +105,7 @@ const ADMIN_FORMS: [(&str, &[&str]); 34] = [
 ];
 
 /// Forms without user-editable fields.
-const BUTTON_ONLY_FORMS: [&str; 34] = [
+const BUTTON_ONLY_FORMS: [&str; 33] = [
     "/forms/account/keep/another",
     "/forms/account/keep/resend",
     "/forms/account/keep/skip",
@@ -119,7 +119,6 @@ const BUTTON_ONLY_FORMS: [&str; 34] = [
     "/forms/admin/hide-checklist",
     "/forms/account/keep-factor",
     "/forms/account/approve-key",
-    "/forms/account/release-address",
     "/forms/account/remove-app-password",
     "/forms/account/distrust",
     "/forms/account/unlock-application",
@@ -344,7 +343,7 @@ mod slow {
             let id = factor_id(&mut owner.browser, "totp").await;
             for path in [
                 "/account", "/account/security", "/account/profile", "/account/address", "/account/delete",
-                "/account/sessions",
+                "/account/sessions", "/account/release-address",
             ] {
                 crawler.page(&mut owner.browser, path).await;
             }
