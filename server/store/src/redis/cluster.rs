@@ -18,7 +18,7 @@ use tokio::time::{sleep, timeout};
 
 use super::client::Pool;
 use super::connections::{Connections, POOL_SIZE};
-use super::errors::{describe, failure};
+use super::errors::{describe, outage};
 use super::pool::{Connector, RETRY_INTERVAL, SupervisedPool};
 use super::shard::{Shard, Shards};
 
@@ -121,7 +121,7 @@ async fn slots_according_to(server: &Server, pool: &Pool) -> FredResult<Vec<Slot
     let (info, slots) = tokio::try_join!(client.cluster_info::<String>(), client.cluster_slots::<Value>())?;
     // A node that is cut off from the majority has an outdated table.
     if !info.contains("cluster_state:ok") {
-        return Err(failure("the cluster is down"));
+        return Err(outage("the cluster is down"));
     }
     Ok(ClusterRouting::from_cluster_slots(slots, server.host.clone())?.slots().to_vec())
 }
@@ -172,7 +172,7 @@ mod tests {
 
     #[test]
     fn redirects_may_have_an_ipv6_address_or_no_host() {
-        let parse = |reply: &str| Redirect::parse(&failure(reply), &Server::new("node-1", 6379));
+        let parse = |reply: &str| Redirect::parse(&outage(reply), &Server::new("node-1", 6379));
         assert_eq!(parse("MOVED 3999 2001:db8::2:6381"), Some(Redirect::Moved(Server::new("2001:db8::2", 6381))));
         assert_eq!(parse("ASK 3999 :6380"), Some(Redirect::Ask(Server::new("node-1", 6380))));
         assert_eq!(parse("ERR 3999 node-2:6380"), None);

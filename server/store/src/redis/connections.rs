@@ -65,7 +65,7 @@ impl Connections {
     pub async fn closed(&mut self) -> Error {
         match select_all(&mut self.tasks).await.0 {
             Ok(Err(error)) => error,
-            _ => failure("the connection to Redis was closed"),
+            _ => outage("the connection to Redis was closed"),
         }
     }
 }

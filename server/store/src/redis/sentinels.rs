@@ -19,7 +19,7 @@ use tokio::sync::broadcast::error::RecvError;
 
 use super::client::{Client, Pool};
 use super::connections::{Connections, POOL_SIZE};
-use super::errors::{caused_by, describe, failure, is_permanent};
+use super::errors::{caused_by, describe, failure, is_permanent, outage};
 use super::node;
 use super::pool::{Connector, SupervisedPool};
 
@@ -159,7 +159,7 @@ impl Sentinels {
         loop {
             match self.primary().await {
                 Ok(primary) if primary.server == *from => {}
-                Ok(_) => return failure("Sentinel reports a new primary"),
+                Ok(_) => return outage("Sentinel reports a new primary"),
                 Err(error) => return error,
             }
             // Continues after an event or after the polling interval.
@@ -176,7 +176,7 @@ impl Connector for Sentinels {
 
         let primary = self.primary().await?;
         if self.may_be_replaced(&primary) {
-            return Err(failure("a failover may be in progress; waiting for the remaining sentinels"));
+            return Err(outage("a failover may be in progress; waiting for the remaining sentinels"));
         }
 
         let server = primary.server;
@@ -207,7 +207,7 @@ impl Primary {
     /// Evaluates the replies to `SENTINEL MASTER`. Only those with the highest configuration epoch count.
     fn confirmed_by(reports: &[Report]) -> FredResult<Self> {
         if reports.iter().any(|report| has_flag(report, "failover_in_progress")) {
-            return Err(failure("a failover is in progress"));
+            return Err(outage("a failover is in progress"));
         }
 
         let highest = |field: &str| reports.iter().map(|report| number(report, field)).max().unwrap_or(0);
@@ -279,6 +279,7 @@ impl Connector for Sentinel {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::redis::errors::{is_temporary, to_store_error};
 
     /// Returns the report of one of three sentinels.
     fn report(host: &str, epoch: &str, flags: &str) -> Report {
@@ -313,9 +314,11 @@ mod tests {
             (vec![old()], None),
             (vec![old(), old(), new()], None),
             (vec![old(), report("old", "0", "s_down,master")], None),
-            (vec![old(), old(), report("old", "0", "master,failover_in_progress")], None),
         ] {
             assert_eq!(Primary::confirmed_by(&reports).ok(), expected, "{reports:?}");
         }
+
+        let failover = Primary::confirmed_by(&[old(), old(), report("old", "0", "master,failover_in_progress")]);
+        assert!(is_temporary(&to_store_error(failover.expect_err("no primary"))));
     }
 }
