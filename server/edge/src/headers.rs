@@ -69,7 +69,7 @@ const PERMISSIONS: HeaderValue = HeaderValue::from_static(permissions!("()"));
 /// The vault reads QR codes with the camera.
 const VAULT_PERMISSIONS: HeaderValue = HeaderValue::from_static(permissions!("(self)"));
 
-/// Two years, in seconds (RFC 6797 §6.1.1). The preload lists of browsers require at least one year.
+/// `max-age` (RFC 6797 §6.1.1) is two years. The preload lists of browsers require at least one year.
 const HSTS: HeaderValue = HeaderValue::from_static("max-age=63072000");
 
 const OPENER_POLICY: HeaderName = HeaderName::from_static("cross-origin-opener-policy");

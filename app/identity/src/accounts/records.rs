@@ -91,7 +91,7 @@ impl FollowUp {
 pub struct ApiKeyFollowUp {
     /// Set if a change of address was reverted, which suspends the API keys that were issued since.
     pub restored_since: Option<ChangeNumber>,
-    /// Whether the account has gained an address whose API keys may lack its end date.
+    /// Whether the account's end date must be copied to the API keys of its addresses.
     #[serde(default)]
     pub copies_end_date: bool,
     /// A former address that has dropped out of the account's history, so that disabling would miss its API keys.

@@ -100,7 +100,7 @@ impl PackedEvent {
         rmp_serde::to_vec(&fields).map(|bytes| Self(bytes.into())).map_err(|_| unsupported_format())
     }
 
-    /// Returns `None` if the format is not supported.
+    /// Decodes the event. Returns `None` if it is damaged or its format is unknown.
     pub fn unpack(&self) -> Option<AuditEvent> {
         let fields: Fields = rmp_serde::from_slice(self.as_bytes()).ok()?;
         let actor = Actor {

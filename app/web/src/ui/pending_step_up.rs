@@ -114,8 +114,8 @@ impl PendingStepUp {
         provide_context(ShownStepUp(self.nonce.clone()));
     }
 
-    /// Makes the forms of the current page refer to this browser's form that no longer waits, so that the step-up
-    /// can still report that after a wrong code.
+    /// Keeps the expired form's nonce in this page's forms, so that the step-up still reports the expiry after a wrong
+    /// code.
     pub fn mark_as_expired(request: &RequestContext) {
         if let Some(nonce) = NonceCookie::STEP_UP.read(request.app.is_https()) {
             provide_context(ShownStepUp(nonce));

@@ -26,7 +26,7 @@ pub mod code {
     pub const ACCOUNTING_REQUEST: u8 = 4;
     pub const ACCOUNTING_RESPONSE: u8 = 5;
     pub const ACCESS_CHALLENGE: u8 = 11;
-    /// RFC 5997 §3.
+    /// Asks whether the server is alive (RFC 5997 §3).
     pub const STATUS_SERVER: u8 = 12;
 }
 
