@@ -13,7 +13,7 @@ const PAGES: [&str; 6] = ["/totp", "/quorum", "/quorum/split", "/quorum/ask", "/
 
 #[tokio::test]
 async fn feature_that_is_off_has_no_routes_links_or_documentation() {
-    let features = ["WALKTHROUGH", "VAULT", "QUORUM", "CLIENTS"].map(|name| format!("POSTERN_FEATURES_{name}"));
+    let features = ["WALKTHROUGH", "VAULT", "QUORUM", "MFA_API"].map(|name| format!("POSTERN_FEATURES_{name}"));
     let app = TestApp::with(Backend::Embedded, &features.each_ref().map(|name| (name.as_str(), "off"))).await;
     let mut browser = signed_in(&app, ADA).await;
     let links = browser.open("/account").await.attributes("a", "href");
