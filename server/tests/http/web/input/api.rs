@@ -257,6 +257,8 @@ on_each_store! {
                 // Optional members may be blank there.
                 string_fields.retain(|(_, item)| !types(&sender.description, item).contains(&"null".to_owned()));
             }
+            // Services pass on a browser's Accept-Language header. Whatever it says, the user must get their code.
+            string_fields.retain(|(pointer, _)| !(path == "/api/v1/mfa/email-code" && pointer == "/language"));
             for (pointer, _) in string_fields {
                 for invalid in ["\0", "a\0b", "", &long, "a\r\nb: c", "\u{202e}\u{0}", "\u{85}"] {
                     let body = replace_member(&body, &pointer, json!(invalid));
