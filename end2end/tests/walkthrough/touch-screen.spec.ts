@@ -26,7 +26,8 @@ async function tap(visitor: Visitor, ...names: string[]) {
 async function openInApp(visitor: Visitor) {
   await onFirstScreen(visitor, "Schlüssel kopieren");
   await expect(visitor.page.getByText("Noch keine App?")).toBeInViewport();
-  await expect(visitor.page.getByText("Scannen Sie")).toBeHidden();
+  await expect(visitor.page.getByText(/Scannen Sie/)).toBeHidden();
+  await expect(visitor.page.getByText("mit einem anderen Gerät")).toBeVisible();
   const link = await onFirstScreen(visitor, "In Ihrer Authenticator-App öffnen");
   return new URL((await link.getAttribute("href")) ?? "").searchParams.get("secret") ?? "";
 }
