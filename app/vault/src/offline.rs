@@ -17,7 +17,7 @@ use super::page::render_offline;
 use super::service::Vaults;
 
 /// Directories of lazily loaded JavaScript modules, which must also be precached.
-const MODULE_DIRS: [&str; 2] = ["vault/", "qr/"];
+const MODULE_DIRS: [&str; 3] = ["vault/", "qr/", "search/"];
 
 pub(super) fn routes(vaults: Vaults, script: &'static str) -> Routes {
     let page = {

@@ -62,6 +62,7 @@ test("messages and the main button of a dialog stay in view on a phone", { tag: 
   await page.setViewportSize({ width: 390, height: 660 });
   await vault.open();
   await vault.openWith("mine");
+  await vault.expectStatus("That’s not a vault secret.");
   for (const part of [vault.message, vault.idField]) await expect(part).toBeInViewport({ ratio: 1 });
 
   await vault.create();

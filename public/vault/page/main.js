@@ -1,102 +1,22 @@
 // @ts-check
 /**
- * The vault's page. The ID, the keys and the entries stay in this tab. The ID is in the tab's session storage until the
- * vault or the tab is closed, so that the vault stays open when the page is reloaded; everything else is in memory.
+ * The vault's page, until a vault is open. The vault secret never leaves this tab. It is in the session storage until
+ * the vault or the tab is closed, so that the vault stays open when the page is reloaded.
  */
-import { ApiError } from "../error.js";
-import { newUuid } from "../identity.js";
-import { Server } from "../server.js";
-import { Vault } from "../vault.js";
-import * as add from "./add.js";
-import * as transfer from "./transfer.js";
-import { EntryDialog } from "./dialog.js";
-import { List } from "./list.js";
-import * as menu from "./menu.js";
-import * as offline from "./offline.js";
-import { ask, input, onPress, onSubmit, select, show, query } from "./dom.js";
-import { clearMessages, notify, span } from "./messages.js";
+import { run } from "./actions.js";
+import { input, onPress, onSubmit, query, show } from "./dom.js";
+import { notify } from "./messages.js";
 import * as securityKey from "./security-key.js";
 import * as tab from "./tab.js";
-import { showError } from "./errors.js";
 
-/** @typedef {import("./row.js").Row} Row */
-/** @typedef {import("../vault.js").Entry} Entry */
+/** Two thirds of the page's modules, which need not delay its first screen. */
+const loadOpenVault = () => import("./open-vault.js");
 
-/** The clock error, in seconds, from which services may refuse the codes. */
-const MAX_SKEW = 5;
-
-/** @type {Vault | null} */
-let vault = null;
-let server = new Server();
-/** The action in progress. @type {Promise<void> | null} */
-let running = null;
-/** The last deletion that got no clear response. A refresh can show that it was done. @type {{ entry: Entry, name: string } | null} */
-let unconfirmed = null;
-
-/** Returns the seconds by which the device's clock is ahead, or 0 if the error does not matter. */
-function skew() {
-  return Math.abs(server.offset) > MAX_SKEW + server.uncertainty ? -server.offset : 0;
-}
-
-/** Returns the seconds since the epoch, corrected by the portal's clock if this device's is wrong. */
-function clock() {
-  return Date.now() / 1000 - skew();
-}
-
-/**
- * Runs one action at a time. An action that waits for a passkey gives way, because the answer may never come.
- * @param {() => unknown} fn
- */
-async function run(fn) {
-  if (securityKey.abandonRequest()) await running;
-  if (running) return;
-  running = perform(fn).finally(() => (running = null));
-  await running;
-}
-
-/**
- * Runs an action and shows its errors, unless the vault is closed meanwhile.
- * @param {() => unknown} fn
- */
-async function perform(fn) {
-  const before = vault;
-  clearMessages();
-  try {
-    await fn();
-  } catch (error) {
-    showError(error);
-  } finally {
-    if (vault) render();
-    else if (before) clearMessages();
-  }
-}
-
-/** @param {(open: Vault) => unknown} fn */
-const withVault = (fn) => run(() => vault && fn(vault));
-
-const list = new List({ copy, press, edit: (entry) => dialog.open(entry) }, clock);
-const dialog = new EntryDialog({ run: withVault, remove });
-
-/** Updates the page to the current state of the vault. */
-function render() {
-  list.refresh();
-  const old = vault?.entries.some(({ format, error }) => format === "old" && !error);
-  query(HTMLElement, "[data-old]").hidden = !old;
-  void offline.store().then((store) => {
-    input("offline").checked = store !== null;
-  });
-}
-
-/**
- * @param {string} id
- * @param {boolean} isKnown whether it was created here or open in this tab before, so that it may be empty
- */
+/** @type {typeof import("./open-vault.js").open} */
 async function open(id, isKnown) {
   notify("opening");
-  const api = new Server();
-  const loaded = await Vault.open(id, api, await offline.store());
-  if (isKnown || !loaded.isNew) enter(loaded, api);
-  else notify("nothing-stored", {}, { name: "start", then: () => run(() => enter(loaded, api)) });
+  const openVault = await loadOpenVault();
+  await openVault.open(id, isKnown);
 }
 
 /** Reads a vault secret from the QR code on its sheet. */
@@ -108,34 +28,9 @@ async function scanId() {
   await open(id, false);
 }
 
-/** @param {Vault} loaded @param {Server} api */
-function enter(loaded, api) {
-  [vault, server] = [loaded, api];
-  tab.save(vault.uuid);
-  clearMessages();
-  show("open");
-  list.open(vault);
-  query(HTMLElement, "main").focus({ preventScroll: true });
-  if (vault.isCopy) notify("copy");
-  else if (skew() !== 0) notify(skew() > 0 ? "clock-ahead" : "clock-behind", { span: span(Math.abs(skew())) });
-}
-
-function close() {
-  vault = null;
-  unconfirmed = null;
-  tab.clear();
-  list.close();
-  add.clear();
-  for (const id of ["search", "typed-id"]) input(id).value = "";
-  query(HTMLElement, "#vault-id").textContent = "";
-  clearMessages();
-  show("closed");
-  input("typed-id").focus();
-}
-
 async function create() {
+  const [{ newUuid }, { drawInto }] = await Promise.all([import("../identity.js"), import("./drawing.js")]);
   const uuid = newUuid();
-  const { drawInto } = await import("./drawing.js");
   await drawInto(query(SVGSVGElement, "[data-id-qr]"), uuid);
   query(HTMLElement, "#vault-id").textContent = uuid;
   tab.askBeforeLeaving(true);
@@ -152,171 +47,22 @@ async function onSaved() {
   query(SVGSVGElement, "[data-id-qr]").replaceChildren();
 }
 
-/** @param {Row} row */
-async function copy(row) {
-  if (row.code === null) return;
-  try {
-    await navigator.clipboard.writeText(row.code);
-    notify("copied", { name: row.name });
-  } catch {
-    notify("not-copied");
-  }
-}
-
-/** @param {Row} row */
-function press(row) {
-  return withVault(async (open) => {
-    const { code } = await open.press(row.entry);
-    row.showCode(code);
-  });
-}
-
-/** @param {Vault} open @param {Entry} entry @param {string} name */
-async function remove(open, entry, name) {
-  try {
-    await open.remove(entry);
-  } catch (error) {
-    if (error instanceof ApiError && error.kind === "unconfirmed") unconfirmed = { entry, name };
-    throw error;
-  }
-  offerUndo(open, entry, name);
-}
-
-/** @param {Vault} open @param {Entry} entry @param {string} name */
-function offerUndo(open, entry, name) {
-  const restore = () => run(async () => {
-    await open.restore(entry);
-    notify("restored", { name });
-  });
-  notify("deleted", { name }, { name: "undo", then: restore });
-}
-
-/** @param {Vault} open */
-async function reload(open) {
-  await open.reload();
-  const deletion = unconfirmed;
-  unconfirmed = null;
-  if (deletion && !open.entries.some(({ key }) => key === deletion.entry.key)) offerUndo(open, deletion.entry, deletion.name);
-  else notify("reloaded");
-}
-
-/** @param {Vault} open */
-async function addTyped(open) {
-  const added = await importEntries(open, [add.readForm()], add.isForOpen2fa());
-  add.clear();
-  list.refresh();
-  if (added[0]) list.reveal(added[0]);
-}
-
-/** @param {Vault} open @param {import("../otpauth.js").Otp[]} otps @param {boolean} old */
-async function importEntries(open, otps, old) {
-  const { added, doubles } = await open.add(otps, { old });
-  closeDialogs();
-  if (added.length === 0) notify("nothing-new");
-  else notify(doubles === 0 ? "added" : "added-some", { n: added.length, doubles });
-  return added;
-}
-
-/** @param {Vault} open */
-async function convertAll(open) {
-  const old = open.entries.filter(({ format, error }) => format === "old" && !error);
-  await open.convert(old);
-  closeDialogs();
-  notify("converted", { n: old.length });
-}
-
-/** @param {Vault} open */
-async function useOffline(open) {
-  await offline.turnOn(open);
-  // Without an account there are no keys, and the vault secret opens the copy.
-  await securityKey.load().catch(() => []);
-  notify("offline-on");
-}
-
-/** Links a passkey to the vault. Asks first if it opens another one. @param {Vault} current */
-async function linkKey(current) {
-  const link = await securityKey.chooseKey();
-  if (link.wrapped === null || link.uuid === current.uuid) return securityKey.writeLink(link, current.uuid);
-
-  clearMessages();
-  query(HTMLElement, '[data-press="open-linked"]').hidden = link.uuid === null;
-  const answer = await ask("relink");
-  if (answer === "relink") await securityKey.writeLink(link, current.uuid);
-  if (answer === "open-linked" && link.uuid !== null) {
-    close();
-    await open(link.uuid, true);
-  }
-}
-
-function closeDialogs() {
-  for (const el of document.querySelectorAll("dialog")) el.close();
-}
-
-/** Imports the parsed entries unless they need review. @param {Vault} open */
-async function importNext(open) {
-  const { next } = await import("./import-entries.js");
-  const otps = await next();
-  if (otps) await importEntries(open, otps, false);
-}
-
-/** @param {File[]} files */
-async function readFiles(files) {
-  const { readFiles: read } = await import("./import-entries.js");
-  await read(files);
-}
-
-/** Reads a picture that is pasted anywhere on the page. @param {ClipboardEvent} event */
-function onPaste(event) {
-  const picture = [...(event.clipboardData?.files ?? [])].find(({ type }) => type.startsWith("image/"));
-  if (!picture || !vault) return;
-  event.preventDefault();
-  void run(() => (transfer.isOpen() ? readFiles([picture]) : add.readImage(picture)));
-}
-
 function start() {
+  const tasks = query(HTMLElement, ".tasks");
+  show("closed");
+  if (!globalThis.crypto?.subtle) {
+    tasks.remove();
+    return notify(isSecureContext ? "unsupported" : "insecure");
+  }
+
   onSubmit("open", () => run(() => open(input("typed-id").value, false)));
   onPress("scan-id", () => run(scanId));
   onPress("open-with-key", () => run(async () => open(await securityKey.vaultId(), true)));
-  onPress("add-key", () => withVault(linkKey));
-  input("offline").addEventListener("change", ({ target }) => {
-    const isOn = target instanceof HTMLInputElement && target.checked;
-    void withVault(isOn ? useOffline : offline.turnOff);
-  });
-  onSubmit("add", () => withVault(addTyped));
-  onSubmit("import-entries", () => withVault(importNext));
-  onSubmit("export-encrypted", () => withVault(async (open) => {
-    const { download } = await import("./encrypted.js");
-    await download(open.entries);
-  }));
   onPress("make", () => run(create));
   onPress("saved", () => run(onSaved));
-  onPress("show-add", add.open);
-  onPress("show-carry", transfer.open);
-  onPress("leave", closeDialogs);
-  onPress("close", close);
-  onPress("reload", () => withVault(reload));
-  onPress("convert-all", () => withVault(convertAll));
-  onPress("show-all", () => withVault((open) => transfer.showExport(open.entries)));
-  onPress("show-codes", () => withVault(async (open) => {
-    const { showCodes } = await import("./codes.js");
-    closeDialogs();
-    await showCodes(open.entries);
-  }));
-  input("search").addEventListener("input", () => list.search(input("search").value));
-  select("order").addEventListener("change", () => list.orderBy(select("order").value));
-  input("file").addEventListener("change", () => {
-    const files = [...(input("file").files ?? [])];
-    if (files.length > 0) void run(() => readFiles(files));
-  });
-  document.addEventListener("paste", onPaste);
-  add.start(run);
-  transfer.start();
-  menu.start();
-  show("closed");
-  if (!globalThis.crypto?.subtle) {
-    query(HTMLElement, ".tasks").remove();
-    return notify(isSecureContext ? "unsupported" : "insecure");
-  }
+  // The modules arrive while the user types, or answers a passkey's prompt. Safari gives a pressed button no focus.
+  for (const type of ["focusin", "click"]) tasks.addEventListener(type, loadOpenVault, { once: true });
+
   const storedId = tab.load();
   if (storedId) void run(() => open(storedId, true));
 }

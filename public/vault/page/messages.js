@@ -8,6 +8,12 @@ import { activeArea, query } from "./dom.js";
 /** How long a success message is shown, in milliseconds. */
 const SHOW_MS = 10_000;
 
+/** Error codes that share a message. @type {Record<string, string>} */
+const ALIASES = { issuer: "too-long", account: "too-long", algorithm: "setting", digits: "setting", period: "setting", counter: "setting" };
+
+/** Returns an error's message key. @param {string} code */
+export const messageKey = (code) => ALIASES[code] ?? code;
+
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let timer;
 

@@ -1,8 +1,7 @@
 // @ts-check
 /** The import preview: the number of entries, and the rejected ones with reasons. */
 import { query } from "./dom.js";
-import { interpolate, textOf } from "./messages.js";
-import { messageKey } from "./errors.js";
+import { interpolate, messageKey, textOf } from "./messages.js";
 
 /** @typedef {import("../imports/outcome.js").Refusal} Refusal */
 

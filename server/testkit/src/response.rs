@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use reqwest::StatusCode;
 use reqwest::header::{LOCATION, SET_COOKIE};
+use reqwest::{StatusCode, Url};
 use scraper::{ElementRef, Html, Selector};
 use serde_json::Value;
 
@@ -32,6 +32,17 @@ impl TestResponse {
         let mut parts = self.body.split("name=\"submission\" value=\"");
         let first = parts.next().unwrap_or_default().to_owned();
         parts.fold(first, |body, part| body + part.split_once('"').map_or("", |(_, rest)| rest))
+    }
+
+    /// Returns the paths that a JavaScript module imports statically. Other responses have none.
+    pub fn static_imports(&self) -> Vec<String> {
+        if self.header("content-type").is_none_or(|kind| !kind.starts_with("text/javascript")) {
+            return Vec::new();
+        }
+        let base_url = Url::parse("http://localhost/").and_then(|root| root.join(&self.path)).expect("a path");
+        let lines = self.body.lines().filter(|line| line.starts_with("import ") || line.starts_with("} from "));
+        let referenced = lines.filter_map(|line| line.split('"').nth(1));
+        referenced.map(|module| base_url.join(module).expect("a path").path().to_owned()).collect()
     }
 
     /// Returns the target of a redirect.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use postern_testing::MemoryStore;
-use reqwest::{Method, Url};
+use reqwest::Method;
 use testkit::browser::{Browser, TestResponse};
 use testkit::portal::TestPortal;
 
@@ -15,7 +15,7 @@ const BUDGET: [(&str, usize); 7] = [
     ("/totp", 23_300),
     ("/sign-in", 20_000),
     ("/quorum/split", 35_700),
-    ("/vault", 61_400),
+    ("/vault", 33_000),
     ("/api/docs", 27_000),
     ("/api/docs/applications", 37_500),
 ];
@@ -34,7 +34,7 @@ async fn no_page_exceeds_its_size_budget() {
         while let Some(path) = next.pop() {
             if loaded.insert(path.clone()) {
                 bytes += size(&browser, &path).await;
-                let imports = imports(&browser.get(&path).await);
+                let imports = browser.get(&path).await.static_imports();
                 assert!(
                     imports.iter().all(|module| referenced.contains(module)),
                     "{imports:?} make one more round trip"
@@ -71,17 +71,6 @@ async fn compressed_pages_contain_no_submission_token() {
 fn subresources(page: &TestResponse) -> Vec<String> {
     let files = [("link[rel=stylesheet], link[rel=icon], link[rel=modulepreload]", "href"), ("script[src]", "src")];
     files.into_iter().flat_map(|(selector, name)| page.attributes(selector, name)).collect()
-}
-
-/// Returns the static imports of a module.
-fn imports(response: &TestResponse) -> Vec<String> {
-    if response.header("content-type").is_none_or(|kind| !kind.starts_with("text/javascript")) {
-        return Vec::new();
-    }
-    let base_url = Url::parse("http://localhost/").and_then(|root| root.join(&response.path)).expect("a path");
-    let lines = response.body.lines().filter(|line| line.starts_with("import ") || line.starts_with("} from "));
-    let referenced = lines.filter_map(|line| line.split('"').nth(1));
-    referenced.map(|module| base_url.join(module).expect("a path").path().to_owned()).collect()
 }
 
 /// Returns the compressed size of a file.

@@ -34,8 +34,12 @@ async fn service_worker_caches_all_assets_and_version_changes_with_page_content(
     for script in page.attributes("script[src]", "src") {
         assert!(files.contains(&&*script), "{script}");
     }
-    for file in files {
-        assert_eq!(browser.get(file).await.status, 200, "{file}");
+    for file in &files {
+        let response = browser.get(file).await;
+        assert_eq!(response.status, 200, "{file}");
+        for module in response.static_imports() {
+            assert!(files.contains(&&*module), "{file} imports {module}");
+        }
     }
     assert_eq!(cache_manifest(&mut browser).await, cache, "it is installed again only after a change");
     let request = browser.request(Method::GET, WORKER).header("accept-language", "de");
