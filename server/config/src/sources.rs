@@ -1,5 +1,6 @@
 //! Merges defaults, the configuration file, the environment, flags and secret files into raw values.
 
+use std::cmp::Ordering;
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 
@@ -199,22 +200,34 @@ impl Merger {
         }
     }
 
-    /// Sets each confidential setting `x` to the contents of the file that `x_file` names.
+    /// Sets each confidential setting `x` to the contents of the file that `x_file` names. If both are set, the
+    /// source with the higher precedence wins.
     fn read_secret_files(&mut self) {
         for Setting { name, file_for, .. } in SETTINGS.iter() {
             let (Some(secret), Some((path, source))) = (file_for, self.reader.values.get(name.as_str()).cloned())
             else {
                 continue;
             };
-            if self.reader.is_set(secret) {
-                self.reader.error(secret, format!("conflicts with {name}"));
-                continue;
-            }
-            match read_secret(path.expose().trim()) {
-                Ok(text) => drop(self.reader.values.insert(secret, (text, source))),
-                Err(error) => self.reader.error(name, format!("cannot read {}: {error}", path.expose())),
+            let inline_source = self.reader.values.get(&**secret).map_or(&Source::Default, |(_, source)| source);
+
+            match precedence(&source).cmp(&precedence(inline_source)) {
+                Ordering::Less => drop(self.reader.values.remove(name.as_str())),
+                Ordering::Equal => self.reader.error(secret, format!("conflicts with {name}")),
+                Ordering::Greater => match read_secret(path.expose().trim()) {
+                    Ok(text) => drop(self.reader.values.insert(secret, (text, source))),
+                    Err(error) => self.reader.error(name, format!("cannot read {}: {error}", path.expose())),
+                },
             }
         }
+    }
+}
+
+const fn precedence(source: &Source) -> u8 {
+    match source {
+        Source::Default => 0,
+        Source::File { .. } => 1,
+        Source::Variable(_) => 2,
+        Source::Flag(_) => 3,
     }
 }
 

@@ -2,7 +2,8 @@
 
 use std::process::Command;
 
-use postern_config::{Config, ConfigSources, SETTINGS, Secrecy};
+use postern_config::{Config, ConfigSources, SETTINGS, Secrecy, parse_master_keys};
+use postern_platform::SystemEntropy;
 
 use crate::config::{HASH, KEY, TestDir, load, load_error, load_errors, postern, variables};
 
@@ -34,6 +35,28 @@ fn service_link_variables_are_ignored_and_listed() {
         ("POSTERN_REDIS_URI", "tcp://10.0.0.2:6379"),
     ] {
         assert!(load_error(&[(name, value)]).contains("unknown setting"), "{name}");
+    }
+}
+
+#[test]
+fn secret_in_the_environment_overrides_the_configuration_file_in_either_form() {
+    let dir = TestDir::new();
+    let old_key = "QkJCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQkI=";
+    // In a container, `postern init` writes the key to the data directory.
+    let old_file = dir.file("master.key", old_key);
+    let data_dir = old_file.parent().expect("a directory").to_string_lossy();
+    let new_file = dir.file("new.key", KEY);
+
+    for (line, variable) in [
+        (format!("master_key_file = '{}'", old_file.display()), ("POSTERN_MASTER_KEY", KEY)),
+        ("master_key_file = '/nowhere'".to_owned(), ("POSTERN_MASTER_KEY", KEY)),
+        (format!("master_key = '{old_key}'"), ("POSTERN_MASTER_KEY_FILE", &*new_file.to_string_lossy())),
+    ] {
+        let file = dir.file("postern.toml", &line);
+        let config = load(&[("POSTERN_CONFIG", &file.to_string_lossy()), ("POSTERN_DATA_DIR", &data_dir), variable]);
+
+        let keys = config.expect(&line).master_keys(&SystemEntropy).expect("keys");
+        assert_eq!(Ok(keys), parse_master_keys(KEY), "{line}");
     }
 }
 
