@@ -5,6 +5,12 @@ use std::net::Ipv4Addr;
 use itertools::Itertools as _;
 use unicode_properties::{GeneralCategory, UnicodeGeneralCategory as _};
 
+/// The Hangul fillers and the empty Braille pattern. They are letters and a symbol, but look like spaces.
+const BLANK_GLYPHS: [char; 5] = ['\u{115f}', '\u{1160}', '\u{3164}', '\u{ffa0}', '\u{2800}'];
+
+/// What host names take for a dot (RFC 3490 §3.1), and what NFKC turns into one.
+const OTHER_DOTS: [char; 6] = ['。', '．', '｡', '\u{2024}', '\u{fe12}', '\u{fe52}'];
+
 /// Returns whether a character cannot be seen: Unicode's general category Cf, such as a zero width space, a soft
 /// hyphen, a byte order mark or a direction mark.
 pub fn is_invisible(c: char) -> bool {
@@ -95,7 +101,7 @@ pub fn display_name(text: &str, max_chars: usize) -> Result<String, NameError> {
     }
 
     let name: String = text.chars().filter(|c| !is_invisible(*c)).collect();
-    if name.is_empty() {
+    if name.chars().all(|c| c.is_whitespace() || BLANK_GLYPHS.contains(&c)) {
         return Err(NameError::Empty);
     }
     if is_within_length(&name, max_chars) { Ok(name) } else { Err(NameError::TooLong) }
@@ -111,14 +117,14 @@ pub(crate) fn imported_name(text: &str, max_chars: usize) -> Option<String> {
 
 /// Returns whether a mail program may turn a part of `text` into a link: a URL, a network path, a domain or an IP address.
 pub fn contains_link(text: &str) -> bool {
-    // Host names ignore some marks, and take three more characters for a dot (RFC 3490 §3.1).
+    // Host names ignore some marks.
     let is_ignored = |c: char| is_invisible(c) || c.general_category() == GeneralCategory::NonspacingMark;
     let chars: Vec<char> = text.chars().filter(|c| !is_ignored(*c)).collect();
     // Some registries allow symbols and emoji.
     let ends_label = |c: char| !c.is_whitespace() && !c.is_ascii_punctuation();
     let has_domain = chars.windows(4).any(|window| match window {
         [before, '.', first, second] => ends_label(*before) && first.is_alphabetic() && second.is_alphabetic(),
-        [before, '。' | '．' | '｡', first, _] => ends_label(*before) && first.is_ascii_alphabetic(),
+        [before, dot, first, _] if OTHER_DOTS.contains(dot) => ends_label(*before) && first.is_ascii_alphabetic(),
         _ => false,
     });
 
@@ -137,7 +143,8 @@ pub fn defang(text: &str) -> String {
     let mut chars = text.chars().peekable();
     while let Some(c) = chars.next() {
         let ends_word = chars.peek().is_none_or(|next| *next == ' ');
-        if matches!(c, '.' | '。' | '．' | '｡' | ':' | '\\') && !ends_word {
+        let is_separator = matches!(c, '.' | ':' | '\\') || OTHER_DOTS.contains(&c);
+        if is_separator && !ends_word {
             defanged.extend(['[', c, ']']);
         } else {
             defanged.push(c);
@@ -159,14 +166,24 @@ mod tests {
         for text in ["See evil.example.", "http://intranet", "eve@evil.example", "At 192.0.2.7.", r"\\host\share"] {
             assert!(contains_link(text) && !contains_link(&defang(text)), "{text}");
         }
-        for disguised in
-            ["evil\u{fe0f}.example", "evil。example", "évilé。example", "www.x❤.ws", "=?utf-8?q?evil=2Eexample?="]
-        {
+        for disguised in [
+            "evil\u{fe0f}.example",
+            "evil。example",
+            "evil\u{2024}example",
+            "évilé。example",
+            "www.x❤.ws",
+            "=?utf-8?q?evil=2Eexample?=",
+        ] {
             assert!(contains_link(disguised), "{disguised}");
         }
         for text in ["J.R.R. Tolkien", "Soon, e.g. at 9.30 a.m. Thanks!", "Bis 16.03.2027", "Well...done"] {
             assert!(!contains_link(text), "{text}");
         }
+    }
+
+    #[test]
+    fn name_that_looks_blank_is_empty() {
+        assert_eq!(display_name("\u{3164} \u{2800}", 10), Err(NameError::Empty));
     }
 
     #[test]
