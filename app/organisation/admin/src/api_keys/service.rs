@@ -184,10 +184,13 @@ impl ApiKeyService {
                 return Ok(());
             }
 
-            let [(old_name, old_limit), (name, limit)] = [&api_key.email_permission, &permission]
-                .map(|it| it.as_ref().map(|it| (it.service.as_str(), it.per_day.to_string())).unzip());
-            let event = self.event(Action::ApiKeyEmailCodesChanged, &api_key);
-            let event = event.change("name", old_name, name).change("per_day", old_limit.as_deref(), limit.as_deref());
+            let old = api_key.email_permission.as_ref();
+            let new = permission.as_ref();
+            let limit = |permission: &EmailPermission| permission.per_day.to_string();
+            let event = self
+                .event(Action::ApiKeyEmailCodesChanged, &api_key)
+                .change("name", old.map(|it| &*it.service), new.map(|it| &*it.service))
+                .change("per_day", old.map(limit).as_deref(), new.map(limit).as_deref());
 
             api_key.set_email_permission(permission.clone());
             self.save(&mut tx, &api_key, event).await?;
