@@ -125,6 +125,7 @@ impl EmailQueue {
     fn next_due_time(&self, key: &ApiKey, now: Timestamp) -> Timestamp {
         let earliest = now - HEAD_START;
         let mut clocks = self.virtual_clocks.lock();
+        clocks.retain(|_, clock| *clock >= earliest);
         let clock = clocks.entry(key.to_string()).or_insert(earliest);
         *clock = (*clock + COST_PER_EMAIL).clamp(earliest, now);
         *clock
