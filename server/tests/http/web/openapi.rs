@@ -240,6 +240,7 @@ async fn openapi_document_is_public_and_has_correct_metadata() {
 async fn openapi_document_matches_snapshot() {
     let mut document = description().await.document;
     document["servers"].take();
+    document["info"]["version"].take();
     document.sort_all_objects();
     insta::with_settings!({ prepend_module_to_snapshot => false, omit_expression => true }, {
         insta::assert_snapshot!("openapi", format!("{document:#}"));

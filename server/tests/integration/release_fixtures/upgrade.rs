@@ -86,7 +86,7 @@ async fn backup_before_an_upgrade_is_readable_with_the_short_lived_records_of_ev
         portal.process.set_clock(CREATED_AT);
 
         let is_upgraded = portal.run_json(&["upgrade"])["upgraded"] == true;
-        if !is_upgraded && folder == fixture(env!("CARGO_PKG_VERSION")) {
+        if !is_upgraded && folder == fixture(RELEASES[RELEASES.len() - 1]) {
             continue;
         }
 
