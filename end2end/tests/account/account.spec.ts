@@ -56,7 +56,7 @@ test.describe("without scripts", () => {
 
     await account.startRemoval("Authenticator app");
     await removeFactor.expectMessage("This is your last second factor.", "anyone who can read your mailbox can sign in");
-    await expect(removeFactor.page.getByText("you will have to sign in again")).toHaveCount(0);
+    await expect(removeFactor.page.getByText("you must sign in again")).toHaveCount(0);
     await removeFactor.confirm();
     await account.expectMessage("Authenticator app has been removed.");
     await account.expectSignedInWith("email only");

@@ -156,7 +156,7 @@ recovery-approve = Approve
 recovery-approval-code-hidden = Use this passkey to see it
 recovery-unknown-approval-code = No waiting passkey has this approval code.
     .text = Check it and try again. It is shown in the browser where you added or verified the passkey.
-recovery-needs-approval = Applications that need a passkey accept this one only once it is approved. Read its approval code to { $contact }. If you did not add it, remove it.
+recovery-needs-approval = Applications that need a passkey accept this one only after approval. Read its approval code to { $contact }. If you did not add it, remove it.
 recovery-approved = The passkey has been approved.
     .text = It gives level 3 the next time you use it.
 recovery-last-approved-key = This is your last passkey that gives level 3.
@@ -169,7 +169,7 @@ recovery-release-own = Allow a new account with this address
 recovery-release-text = The addresses of an account with a second factor stay reserved. If you release one, anyone who can read its mailbox can create an account with it.
 recovery-restore-title = Restore your email address
 recovery-restore = Restore address
-recovery-restore-text = Restoring the address that received this link ends all sessions, and suspends methods that were added since the change.
+recovery-restore-text = Restoring the address that received this link ends all sessions, and suspends methods added since the change.
 recovery-restore-needs-factor = You will need a sign-in method that you had before the change.
 recovery-restore-needs-admin = No method from before the change can restore this address. Ask { $contact } to change it back.
 recovery-enrol-intro = Add a sign-in method within 10 minutes to finish recovering your account.
@@ -395,12 +395,12 @@ remove-factor-title = Remove a sign-in method
 remove-factor-heading = Remove { $name }?
 remove-factor-back = Cancel
 remove-factor-remove = Remove method
-remove-factor-consequence = You can no longer sign in with it. Other sessions that were opened with it end.
+remove-factor-consequence = You can no longer sign in with it. Other sessions opened with it end.
 remove-factor-is-last = This is your last second factor.
     .text = Without it, anyone who can read your mailbox can sign in to your account.
 remove-factor-opens-vault = “{ $name }” opens a vault.
-    .text = Once its last passkey is gone, you lose that vault unless you have its secret. If you are not sure, open the vault and export it first.
-remove-factor-opened-this = You signed in with this method, so you will have to sign in again.
+    .text = Once its last passkey is gone, you lose that vault unless you have its secret. If in doubt, export the vault first.
+remove-factor-opened-this = You signed in with this method, so you must sign in again.
 
 ## “This wasn’t me” reports
 

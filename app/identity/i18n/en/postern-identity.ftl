@@ -79,7 +79,7 @@ session-browser = { $browser } on { $system }
 
 ## Account recovery
 
-recovery-ask-for-link = Your account has no usable second factor, and an email code alone is not enough to sign in. Contact { $contact } and ask for a recovery link.
+recovery-ask-for-link = Your account has no usable second factor, and an email code is not enough. Contact { $contact } and ask for a recovery link.
 
 ## “This wasn’t me” reports
 
@@ -100,7 +100,7 @@ report-admin-tokens-revoked =
        *[other] Your { $count } admin tokens were revoked.
     }
 report-secure-mailbox = Secure your mailbox first: change its password. Anyone who can read it can use your codes.
-report-ask-support = If signing in asks for a second factor that isn’t yours, or you find something that you can’t explain, contact { $contact }.
+report-ask-support = If signing in asks for a second factor that isn’t yours, or you find anything unexpected, contact { $contact }.
 report-factor-suspended = “{ $name }” was suspended.
 report-key-unconfirmed = “{ $name }” is no longer a console passkey.
 report-check-account = Sign in, then review your methods and recent activity.
@@ -223,14 +223,14 @@ notification-address-changed = The email address of your account was changed
 notification-address-restored = The email address of your account was changed back
     .text = It is { $address } again, because someone there reported the change. Only that address signs you in, and all sessions have ended.
 notification-wrong-answers = Five failed attempts to sign in to your account
-    .text = Someone gave five wrong answers in a row for a second factor. If this wasn’t you, someone else can read your email or use one of your sessions: change the password of your mailbox, and secure your account.
+    .text = Someone gave five wrong answers in a row for a second factor. If this wasn’t you, someone else can read your email or use one of your sessions: change your mailbox password, and secure your account.
 notification-factor-locked = A second factor of your account is locked
-    .text = There were too many wrong answers in a row for this second factor. To unlock it, sign in with another method or a recovery code. If this wasn’t you, someone else can read your email or use one of your sessions: change the password of your mailbox.
+    .text = This second factor got too many wrong answers in a row. To unlock it, sign in with another method or a recovery code. If this wasn’t you, someone else can read your email or use one of your sessions: change your mailbox password.
 notification-application-locked = An application is locked for your account
     .text = Too many wrong codes were entered in your name for “{ $name }”. To unlock it, sign in and choose it under “Your applications”.
     .unexpected = Someone may be guessing your codes. Before you unlock it, tell { $contact }.
 notification-sessions-ended = Sessions of your account were ended
-    .text = Browsers that were signed in have to sign in again.
+    .text = Signed-in browsers must sign in again.
 notification-exported = The data of your account was exported
     .text = The file contains the names of your sign-in methods and your activity, but no secrets.
 notification-deleted = Your account was deleted
@@ -238,7 +238,7 @@ notification-deleted = Your account was deleted
 notification-reported = Everyone was signed out of your account
     .text = Someone used the “This wasn’t me” link in one of our emails.
     .caption = Suspended
-    .unconfirmed = The passkey that was added on { $time } is no longer a console passkey.
+    .unconfirmed = The passkey added on { $time } is no longer a console passkey.
 notification-key-approved = A passkey of your account was approved
     .text = This passkey now opens applications that need a passkey.
     .confirmed = An administrator or the help desk confirmed that this passkey is yours. If you have a role, it is now a console passkey.
@@ -362,7 +362,7 @@ application-expects-hosts = It takes 1 to 10 hosts such as wiki.example.org, wit
 application-expects-paths = It takes up to 20 rules.
 application-expects-path-rule = The rule for { $path } needs a literal prefix such as /admin, methods in upper case, and either public or valid values for who, level and fresh.
 application-expects-path-order = An earlier rule takes requests from the rule for { $path }. Put specific paths first.
-application-expects-path-below-root = A rule for / would replace the settings of the application itself. It can only be public, after the paths that stay protected.
+application-expects-path-below-root = A rule for / would replace the application’s own settings. It can only be public, after the paths that stay protected.
 application-expects-public = It cannot be changed. Add another application instead.
 application-expects-scopes = It takes profile, email, groups and offline_access.
 application-expects-refresh-lifetime = It takes a duration from 1h to 365d, such as 90d.

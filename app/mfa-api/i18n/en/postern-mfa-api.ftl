@@ -40,13 +40,13 @@ api-keys-last-used = Used { $time }
 api-keys-not-used = Never used
 api-keys-waiting =
     { $count ->
-        [one] { $count } user has to wait after 50 wrong codes or more. The service can find out who it is, and end the wait.
-       *[other] { $count } users have to wait after 50 wrong codes or more. The service can find out who they are, and end the wait.
+        [one] { $count } user must wait after 50 wrong codes or more. The service can identify them, and end the wait.
+       *[other] { $count } users must wait after 50 wrong codes or more. The service can identify them, and end the wait.
     }
 api-keys-status-of-refusals =
     { $status ->
-        [401] If a user has to wait after wrong codes, requests get status 401.
-       *[other] If a user has to wait after wrong codes, requests get status { $status }. Some services only understand 401.
+        [401] If a user must wait after wrong codes, requests get status 401.
+       *[other] If a user must wait after wrong codes, requests get status { $status }. Some services only understand 401.
     }
 api-keys-use-status = Use status { $status }
 api-keys-replace = Replace
@@ -58,7 +58,7 @@ api-keys-rotating = Being replaced
 api-keys-rotated = Replaced
 api-keys-disabled = Disabled
 api-keys-suspended = Suspended
-api-keys-suspended-review = This key was suspended by a “This wasn’t me” report. Keep it only if you created it yourself. Otherwise, disable it.
+api-keys-suspended-review = A “This wasn’t me” report suspended this key. Keep it only if you created it yourself. Otherwise, disable it.
 api-keys-suspended-report = This key was suspended by a report from the account that had this address before.
 api-keys-suspended-deletion = This key was suspended because its owner’s account was deleted.
 api-keys-suspended-address = This key was suspended because its address is no longer linked to its owner’s account.
@@ -98,13 +98,13 @@ api-keys-disable-instead = To get a new secret and keep your users, { $link }.
 api-keys-disable-now = Disable key permanently
 api-keys-back = Cancel
 api-keys-again-heading = Confirm your email address again
-api-keys-again-intro = You confirmed { $address } more than 10 minutes ago. Before you can disable a key, you have to confirm it again.
+api-keys-again-intro = You confirmed { $address } more than 10 minutes ago. To disable a key, confirm it again.
 api-keys-send = Send code
 api-keys-by-secret-title = Disable an API key
 api-keys-by-secret-heading = Disable a key with its secret
 api-keys-rotate-title = Replace an API key
 api-keys-rotate-intro = Your users keep their second factors.
-api-keys-rotate-first = Create a new key first. As soon as you start, your service must use the new key and secret: the old ones stop working.
+api-keys-rotate-first = Create a new key first. Once you start, your service must use the new key and secret: the old ones stop working.
 api-keys-old-key = Old API key
 api-keys-old-secret = Old API secret
 api-keys-new-key = New API key
@@ -164,11 +164,11 @@ api-keys-key-gone = This key no longer exists.
 api-keys-not-verified = Confirm your email address first.
     .text = Request a code and enter it. Then you can disable the key.
 api-keys-fields-missing = Fill in all fields.
-    .text = For your security, you have to enter secrets again each time.
+    .text = For your security, you must enter secrets again each time.
 api-keys-wrong-pair = The key or the secret is wrong.
     .text = Copy both again. The key must be active.
 api-keys-wrong-pairs = One of the keys or secrets is wrong.
-    .text = Copy all of them again. The new key must be active. If the old one is suspended, sign in as the owner of both.
+    .text = Copy them all again. The new key must be active. If the old one is suspended, sign in as the owner of both.
 api-keys-rotated-elsewhere = You can’t replace this key with the other one.
     .text = Either both are the same, or one of them is already being replaced by a third key.
 api-keys-rotation-unfinished = One of these keys is still replacing a third key.

@@ -413,7 +413,7 @@ console-open-enrolment = Open enrolment window
             [one] Open the enrolment window of { $count } person?
            *[other] Open the enrolment windows of { $count } people?
         }
-    .text = For { $days } days, they can add a missing second factor or their first passkey without approval. So can anybody who gets hold of their codes. No email is sent.
+    .text = For { $days } days, they can add a missing second factor or their first passkey without approval. So can anybody who has their codes. No email is sent.
     .summary =
         { $count ->
             [one] The enrolment window of { $count } person is open.
@@ -500,7 +500,7 @@ console-invite-many = Have a file?
 console-release = Release a reserved address
     .question = Did someone else have the address?
     .text = Former addresses stay reserved, so that nobody inherits their access.
-    .warning = A new account can then have the address. Applications that identify people by their address may give it the data of the former owner.
+    .warning = A new account can then have the address. Applications that identify people by their address may give it the former owner’s data.
     .done = { $address } was released.
 console-import = Import CSV
     .preview = Preview
@@ -793,7 +793,7 @@ console-person-revoke-role = Revoke role
     .done = The role of { $name } was revoked.
 console-person-approve-key = Approve passkey
     .text = The passkey then opens the applications that need one.
-    .reported = A passkey of this account was reported, and may be a thief’s. First make sure that you are talking to the owner.
+    .reported = A passkey of this account was reported, and may be a thief’s. First check that you are talking to the owner.
     .with-role = The passkey then opens the applications that need one, and becomes a console passkey.
     .hint = Ask { $name } to read it to you. Their Security page shows it once they have added or verified the passkey.
     .done = The passkey of { $name } was approved.
@@ -1133,7 +1133,7 @@ console-group-remove = Remove
     .described = Remove { $name } from the group
 console-create-group = Create group
 console-group-created = The group { $name } was created.
-console-group-name-hint = Up to 32 letters from a to z, digits, dots, dashes and underscores.
+console-group-name-hint = Up to 32 letters (a–z), digits, dots, dashes and underscores.
 console-edit-group = Edit group
 console-group-rename-warning = If you change this name, also change it in applications that grant rights by it.
 console-group-in-file = A configuration file names this group. To rename or delete it, change the file first.
@@ -1318,7 +1318,7 @@ console-app-header =
     .id = Header with the person’s ID
     .email = Header with the person’s email address
 console-app-configuration = Configuration to paste
-    .nginx = Save this block as a new file. Enter the application’s own address and the paths of its certificate at the lines marked EDIT, then reload nginx.
+    .nginx = Save this block as a new file. Enter the application’s own address and certificate paths at the lines marked EDIT, then reload nginx.
     .caddy = Add the first block to your Caddyfile, and enter the application’s own address at EDIT. Save the second as postern-gate in the same folder, once for all applications. Then reload Caddy.
     .files = The first lines of each file say where it goes, and what to add for each application.
 console-app-omitted-hosts = This configuration does not cover { $hosts }. Edit the hosts in it before you use it.
@@ -1377,7 +1377,7 @@ console-radius = RADIUS
 console-radius-clients = Source addresses
     .hint = The IP addresses or ranges from which the servers send their requests, one per line.
 console-radius-exception = Allow requests without Message-Authenticator
-    .hint = Only for clients that cannot send it, such as pam_radius 2.0 in Debian 12. Without it, answers can be forged (BlastRADIUS), so keep such clients on a network that you trust.
+    .hint = Only for clients that cannot send it, such as pam_radius 2.0 in Debian 12. Without it, answers can be forged (BlastRADIUS), so keep such clients on a trusted network.
 console-radius-instructions = Link to instructions
     .hint = People reach it from the application’s tile.
 console-radius-level = Every sign-in takes a code from an authenticator app or a hardware token. RADIUS cannot require a passkey.
@@ -1779,7 +1779,7 @@ console-add-token = Add token
 console-assign-token = Assign token
     .short = Assign
     .text = The token works once the person has signed in and confirmed it with two codes.
-    .done = Token { $serial } was assigned to { $name }, who now has to confirm it.
+    .done = Token { $serial } was assigned to { $name }, who must now confirm it.
 console-choose-token = Choose a token
 console-no-free-tokens = No token is available
     .text = Import one, or take one back.
@@ -1820,7 +1820,7 @@ console-revoke-admin-token = Revoke token
     .short = Revoke
     .question = Revoke the token “{ $name }”?
     .text = Programs that use this token lose these scopes at once. This cannot be undone.
-    .issued = The unaccepted invitations and the recovery links that it has issued stop working. People whom it invited lose access if they have no second factor yet.
+    .issued = The open invitations and recovery links that it issued stop working. People whom it invited lose access if they have no second factor yet.
     .done = The token “{ $name }” was revoked.
 
 ## Console: API keys

@@ -10,10 +10,10 @@ directory-read-state-unreadable = An entry does not show whether it is disabled.
 directory-read-size-limit = The directory sent only a part of the people. Raise its size limit for ldap.bind_dn, in OpenLDAP with size.prtotal=unlimited.
 directory-read-too-many-entries = The search finds more entries than Postern reads. Narrow ldap.base_dn or ldap.user_filter.
 directory-read-timeout = The directory did not answer in time. Check the server in ldap.url, or narrow ldap.base_dn or ldap.user_filter.
-directory-read-disconnected = The connection to the directory broke off. If that happens again, check the scheme and port in ldap.url, and the server’s log. If the server requires a client certificate, check ldap.certificate_file and ldap.key_file.
+directory-read-disconnected = The connection to the directory broke off. If that recurs, check the scheme and port in ldap.url, and the server’s log. If the server requires a client certificate, check ldap.certificate_file and ldap.key_file.
 directory-read-malformed-answer = The server’s answer is not valid LDAP. Check the host and port in ldap.url.
 directory-read-refused = The directory refused a request. Check the rights of ldap.bind_dn, and the server’s log.
-directory-read-id-attribute-changed = Accounts are linked by another attribute than the one in ldap.id_attribute, so nothing was changed. Restore that setting, or unlink all accounts and confirm their new links.
+directory-read-id-attribute-changed = Accounts are linked by an attribute other than ldap.id_attribute, so nothing was changed. Restore that setting, or unlink all accounts and confirm their new links.
 directory-read-with-detail = { $message } Details: { $detail }
 directory-failure-access-not-ended = Somebody could not be disabled or removed from a group, and may still have access. The run’s problems say who. The next run tries again.
 directory-failure-store = Postern’s store failed during the run. The log says why.

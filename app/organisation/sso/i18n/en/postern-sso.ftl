@@ -75,7 +75,7 @@ gate-form-not-sent = Your form was not sent
 gate-form-needs = { $host } needs you to confirm it’s you first.
     .key = { $host } needs you to use a passkey first.
     .sign-in = { $host } needs you to sign in first. Your session may have ended.
-gate-form-resend = Keep this tab open: the button opens a new one. When you are done there, come back and reload this page to send the form again.
+gate-form-resend = Keep this tab open: the button opens a new one. When you are done there, reload this page to send the form again.
 gate-form-foreign = The form may have come from another site. Do not send it again unless you filled it in yourself.
 gate-verify = Confirm it is you
 gate-key-not-approved = { $host } needs a passkey
@@ -90,10 +90,10 @@ gate-too-many = Too many sign-ins to applications
 gate-cookie-missing = { $host } does not recognise you
     .text = { $explanation } If this happens again, contact { $contact }.
 gate-without-https = { $host } was opened without https. Open it with https. If you did, its reverse proxy reports the wrong scheme.
-gate-host-cookie-lost = The gate cookie does not arrive. Allow cookies for { $host } and try again. If they are allowed, its reverse proxy has to pass on the Cookie and Set-Cookie headers when it asks this portal.
+gate-host-cookie-lost = The gate cookie does not arrive. Allow cookies for { $host } and try again. If they are allowed, its reverse proxy must forward the Cookie and Set-Cookie headers when it asks this portal.
 gate-other-cookie = Another application has set a cookie with the same name. Delete the cookies of this domain in your browser and try again.
 gate-cookie-refused = Your browser did not keep the gate cookie. Allow cookies and try again. If they are allowed, browsers accept no cookies for the domain in gate.cookie_domains.
-gate-cookie-not-verified-on = Your browser has the gate cookie, but it does not arrive. The reverse proxy of { $host } has to pass on the Cookie header when it asks this portal.
+gate-cookie-not-verified-on = Your browser has the gate cookie, but it does not arrive. The reverse proxy of { $host } must forward the Cookie header when it asks this portal.
 
 ## OpenID Connect: what people see
 
@@ -105,7 +105,7 @@ oidc-confirm = Sign in to { $name }?
     .program = A program on this device asks to use your account. Continue only if you have just started this sign-in in { $name } yourself.
     .continue = Continue as { $address }
 oidc-bad-request = This sign-in link does not work
-    .text = The application that sent you here is not set up correctly, or the link is incomplete. If this happens again, contact { $contact } and quote this error: { $error }.
+    .text = The application that sent you here is misconfigured, or the link is incomplete. If this happens again, contact { $contact } and quote this error: { $error }.
 
 ## OpenID Connect: what admins see
 

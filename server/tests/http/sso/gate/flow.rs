@@ -426,7 +426,7 @@ async fn missing_gate_cookie_shows_error_instead_of_redirect_loop() {
         (
             "https://wiki.example.org/",
             true,
-            "Your browser has the gate cookie, but it does not arrive. The reverse proxy of wiki.example.org has to pass on the Cookie header when it asks this portal.",
+            "Your browser has the gate cookie, but it does not arrive. The reverse proxy of wiki.example.org must forward the Cookie header when it asks this portal.",
         ),
         (
             "https://wiki.example.org/",
