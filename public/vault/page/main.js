@@ -9,23 +9,23 @@ import { notify } from "./messages.js";
 import * as securityKey from "./security-key.js";
 import * as tab from "./tab.js";
 
-/** Two thirds of the page's modules, which need not delay its first screen. */
+/** Most of the page's modules, which need not delay its first screen. */
 const loadOpenVault = () => import("./open-vault.js");
 
 /** @type {typeof import("./open-vault.js").open} */
-async function open(id, isKnown) {
+async function open(secret, isKnown) {
   notify("opening");
   const openVault = await loadOpenVault();
-  await openVault.open(id, isKnown);
+  await openVault.open(secret, isKnown);
 }
 
 /** Reads a vault secret from the QR code on its sheet. */
-async function scanId() {
+async function scanSecret() {
   const { scan } = await import("./camera.js");
-  const id = await scan();
-  if (id === null) return;
-  input("typed-id").value = id;
-  await open(id, false);
+  const secret = await scan();
+  if (secret === null) return;
+  input("typed-id").value = secret;
+  await open(secret, false);
 }
 
 async function create() {
@@ -38,7 +38,7 @@ async function create() {
   query(HTMLElement, "main").focus({ preventScroll: true });
 }
 
-/** Opens the new vault and removes its ID from the page. */
+/** Opens the new vault and removes its secret from the page. */
 async function onSaved() {
   tab.askBeforeLeaving(false);
   const el = query(HTMLElement, "#vault-id");
@@ -56,15 +56,19 @@ function start() {
   }
 
   onSubmit("open", () => run(() => open(input("typed-id").value, false)));
-  onPress("scan-id", () => run(scanId));
+  onPress("scan-id", () => run(scanSecret));
   onPress("open-with-key", () => run(async () => open(await securityKey.vaultId(), true)));
   onPress("make", () => run(create));
   onPress("saved", () => run(onSaved));
-  // The modules arrive while the user types, or answers a passkey's prompt. Safari gives a pressed button no focus.
-  for (const type of ["focusin", "click"]) tasks.addEventListener(type, loadOpenVault, { once: true });
 
-  const storedId = tab.load();
-  if (storedId) void run(() => open(storedId, true));
+  // The modules arrive while the user types, or answers a passkey's prompt. `open` reports a failure.
+  const preload = () => loadOpenVault().catch(() => {});
+  tasks.addEventListener("focusin", preload);
+  // Safari gives a pressed button no focus.
+  tasks.addEventListener("click", preload);
+
+  const storedSecret = tab.load();
+  if (storedSecret) void run(() => open(storedSecret, true));
 }
 
 start();

@@ -67,12 +67,12 @@ function render() {
 }
 
 /**
- * @param {string} id
+ * @param {string} secret
  * @param {boolean} isKnown whether it was created here or open in this tab before, so that it may be empty
  */
-export async function open(id, isKnown) {
+export async function open(secret, isKnown) {
   const api = new Server();
-  const loaded = await Vault.open(id, api, await offline.store());
+  const loaded = await Vault.open(secret, api, await offline.store());
   if (isKnown || !loaded.isNew) enter(loaded, api);
   else notify("nothing-stored", {}, { name: "start", then: () => run(() => enter(loaded, api)) });
 }
