@@ -45,7 +45,7 @@ test("security key opens the vault until it is removed, and its PRF output is ne
   await vault.expectStatus("None of your passkeys opens a vault.");
 });
 
-test("owner is offered her vault first, and is asked before its link is replaced", async ({ visitor }) => {
+test("owner is offered her vault first, and is asked before its link is replaced", async ({ visitor, portal }) => {
   const { vault, page } = visitor;
   await SecurityKey.plugIn(page, { ...KINDS["this device"], hasPrf: true });
   await visitor.signInByEmail();
@@ -70,6 +70,19 @@ test("owner is offered her vault first, and is asked before its link is replaced
   await vault.choose("Close vault");
   await vault.create();
   await vault.add({ key: OTHER, issuer: "Later" });
+  portal.clock.advance(11 * 60);
+  await vault.choose("Link a passkey");
+  await vault.clickButton("Replace the link");
+  await vault.expectStatus("Confirm with your passkey first.");
+  const newTab = page.context().waitForEvent("page");
+  await vault.clickButton("Confirm in a new tab");
+  const stepUp = await newTab;
+  await stepUp.waitForURL(/step-up/);
+  await stepUp.close();
+  // A virtual authenticator belongs to one tab.
+  await page.goto(stepUp.url());
+  await visitor.stepUp.touch();
+  await vault.open();
   await vault.choose("Link a passkey");
   await vault.clickButton("Replace the link");
   await vault.expectStatus("This passkey now opens your vault.");

@@ -3,7 +3,7 @@
 import { activeArea, query } from "./dom.js";
 
 /** @typedef {Record<string, string | number>} Slots the values for the names in braces */
-/** @typedef {{ name: "undo" | "start", then: () => void }} Action a button below the text */
+/** @typedef {{ name: "undo" | "start" | "step-up", then: () => void }} Action a button below the text */
 
 /** How long a success message is shown, in milliseconds. */
 const SHOW_MS = 10_000;

@@ -73,7 +73,8 @@ pub fn NoteTemplates() -> impl IntoView {
         .chain(import_notes())
         .map(|(when, kind, message)| view! { <NoteTemplate when=when note=NoteView::new(kind, message) /> })
         .collect_view();
-    let actions = [("undo", t!("vault-undo")), ("start", t!("vault-start"))].map(|(action, label)| {
+    let actions = [("undo", t!("vault-undo")), ("start", t!("vault-start")), ("step-up", t!("vault-step-up"))];
+    let actions = actions.map(|(action, label)| {
         view! {
             <template data-act=action>
                 <p><button type="button" class=Kind::Outlined.class()>{label}</button></p>
@@ -88,7 +89,7 @@ pub fn NoteTemplates() -> impl IntoView {
 }
 
 /// Returns the status messages, keyed by the names used in JavaScript, which also fills in their placeholders.
-fn script_notes() -> [(&'static str, NoteKind, Message); 48] {
+fn script_notes() -> [(&'static str, NoteKind, Message); 49] {
     use NoteKind::{Done, Info, Refused, Wait};
     [
         ("unsupported", Refused, message!("vault-note-unsupported")),
@@ -136,6 +137,7 @@ fn script_notes() -> [(&'static str, NoteKind, Message); 48] {
         ("key-cancelled", Refused, message!("vault-note-key-cancelled")),
         ("key-unsuitable", Refused, message!("vault-note-key-unsuitable")),
         ("key-changed", Refused, message!("vault-note-key-changed")),
+        ("step-up", Refused, message!("vault-note-step-up")),
         ("key-added", Done, message!("vault-note-key-added")),
         ("copy", Info, message!("vault-note-copy")),
         ("offline-on", Done, message!("vault-note-offline-on")),

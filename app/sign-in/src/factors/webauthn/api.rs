@@ -300,6 +300,7 @@ struct StoreVaultId {
 /// Let a passkey open a vault
 ///
 /// Stores a vault secret, encrypted in the browser with the passkey's PRF output. Removing the passkey deletes it.
+/// Replacing it needs the same recent verification as that.
 #[utoipa::path(
     put,
     path = "/api/v1/security-keys/vault-ids",
@@ -308,7 +309,7 @@ struct StoreVaultId {
     request_body(content = StoreVaultId, description = "A passkey of the account, and the encrypted ID."),
     responses(
         (status = NO_CONTENT, description = "The encrypted ID was stored."),
-        ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, VaultLink)>,
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, VaultLink, FactorChange)>,
     ),
 )]
 async fn store_vault_id(

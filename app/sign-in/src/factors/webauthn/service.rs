@@ -423,7 +423,8 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// [`Refusal::NotEnrolled`] unless the key belongs to the signed-in account, and [`Refusal::AlreadyEnrolled`] if it
-    /// has a vault secret other than `replaces`.
+    /// has a vault secret other than `replaces`. Replacing one can lose a vault, so it needs the same step-up as removing
+    /// the key.
     pub async fn store_vault_id(
         &self,
         context: &SessionContext,
@@ -432,22 +433,22 @@ impl SecurityKeys {
         replaces: Option<&[u8]>,
     ) -> Result<()> {
         self.editor
-            .update(context, |user, _| {
-                let is_account = user.account.is_some();
-                for factor in user.factors.iter_mut().filter(|factor| is_account && factor.kind == KIND) {
-                    let state = State::read(&factor.state)?;
-                    if state.credential_id == credential_id {
-                        if state
-                            .wrapped_vault_id
-                            .is_some_and(|stored| stored != wrapped && replaces != Some(&stored[..]))
-                        {
-                            return Err(Refusal::AlreadyEnrolled.into());
-                        }
-                        factor.state = State { wrapped_vault_id: Some(wrapped), ..state }.write();
-                        return Ok(());
+            .update(context, |user, effects| {
+                let mut keys = decode_keys(&user.factors)?.into_iter();
+                let key = keys.find(|key| user.account.is_some() && key.state.credential_id == credential_id);
+                let Key { record, state } = key.ok_or(Refusal::NotEnrolled)?;
+
+                if let Some(stored) = state.wrapped_vault_id.filter(|stored| *stored != wrapped) {
+                    if replaces != Some(&stored[..]) {
+                        return Err(Refusal::AlreadyEnrolled.into());
                     }
+                    self.policy.authorize(OwnerAction::RemoveFactor(record.id), context, user, effects.now)?;
                 }
-                Err(Refusal::NotEnrolled.into())
+
+                let factor =
+                    user.factors.iter_mut().find(|factor| factor.id == record.id).ok_or(Refusal::NotEnrolled)?;
+                factor.state = State { wrapped_vault_id: Some(wrapped), ..state }.write();
+                Ok(())
             })
             .await
     }

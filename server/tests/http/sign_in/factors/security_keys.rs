@@ -123,7 +123,7 @@ on_each_store! {
 
     async fn wrapped_vault_id_is_replaced_only_on_request_and_deleted_with_its_security_key(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut owner = Owner::sign_up(&app, ADA).await.browser;
+        let Owner { browser: mut owner, phone } = Owner::sign_up(&app, ADA).await;
         let mut key = Authenticator::new(1);
         let path = add_key(&mut owner, &mut key).await;
         let keys = owner.api_get(VAULT_IDS).await.expect(200)["keys"].clone();
@@ -141,6 +141,12 @@ on_each_store! {
             put(&mut owner, VAULT_IDS, second.clone()).await.problem(409, "vault-linked");
         }
         second["replaces"] = json!(wrapped);
+        app.advance(11 * 60);
+        owner.api_post("/totp/verify", json!({ "otp": phone.code_at(app.unix_time()) })).await.expect(200);
+        let refusal = put(&mut owner, VAULT_IDS, second.clone()).await.problem(403, "step-up");
+        assert_eq!(refusal["factors"], json!(["security-key"]), "a relayed code is not enough");
+        let response = get_assertion(&mut owner, &mut key).await;
+        put(&mut owner, AUTHENTICATION, response).await.expect(200);
         assert_eq!(put(&mut owner, VAULT_IDS, second).await.status, 204);
 
         let short = json!({ "credential_id": keys[0]["credential_id"], "wrapped_vault_id": "AAAA" });
