@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::typed_text::{contains_link, display_name};
+use super::typed_text::{contains_link, display_name, is_blank};
 
 /// The terms on which an administrator lets a key send email codes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -42,7 +42,9 @@ impl EmailPermission {
         }
 
         match display_name(service, Self::MAX_NAME_CHARS) {
-            Ok(service) if !contains_link(&service) => Ok(Some(Self { service, per_day })),
+            Ok(service) if !contains_link(&service) && !service.chars().all(is_blank) => {
+                Ok(Some(Self { service, per_day }))
+            }
             _ => Err(EmailPermissionError::Name),
         }
     }
@@ -54,9 +56,16 @@ mod tests {
 
     #[test]
     fn name_cannot_form_a_link_or_a_header() {
-        for name in
-            ["", "shop.example", "https://shop", "Shop\r\nBcc: eve", "=?utf-8?q?a?=", "a\u{202e}b", &"a".repeat(41)]
-        {
+        for name in [
+            "",
+            "\u{3164} \u{2800}",
+            "shop.example",
+            "https://shop",
+            "Shop\r\nBcc: eve",
+            "=?utf-8?q?a?=",
+            "a\u{202e}b",
+            &"a".repeat(41),
+        ] {
             assert_eq!(EmailPermission::new(name, 1), Err(EmailPermissionError::Name), "{name:?}");
         }
         assert!(EmailPermission::new("Müller & Co.", 1).is_ok());
