@@ -369,7 +369,7 @@ fn print_report(report: &RestoreReport, as_of: Timestamp) {
          - Deleted accounts, removed or suspended methods, removed groups and replaced addresses may have come back.\n\
          - An account that enrolled its first second factor later opens with an email code alone.\n\
          - Disabled, rotated or deleted API keys, their removed users, and used or revoked invitations may work again.\n\
-         - Suspended API keys may work again, and those that were handed over may have their former owner.\n\
+         - Suspended API keys may work again. Keys may have their former owner and permission to send email codes.\n\
          - Removed applications, their replaced secrets, and OpenID Connect signing keys that were rotated are in use \
          again.\n\
          Repeat these changes before you start the portal, so that people who have left get no access and no email.\n\
