@@ -27,7 +27,8 @@ pub(super) fn choose(draft: &mut Draft, layout: &Layout) -> Result<bool> {
         (None, None) => {
             if let Some(data) = existing_data(draft) {
                 bail!(
-                    "{} belongs to an earlier installation; pass its key with --master-key-file, or move the data away",
+                    "{} belongs to an earlier installation or the demo; move the data away, or pass the key of a real \
+                     portal with --master-key-file",
                     data.display()
                 );
             }
