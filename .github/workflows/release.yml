@@ -101,6 +101,7 @@ jobs:
           cat target/release-package-*/SHA256SUMS >target/assets/SHA256SUMS
           (cd target/assets && sha256sum --check SHA256SUMS)
           deploy/package/release-notes "$GITHUB_REF_NAME" >target/notes.md
+          printf '\nThe builds for ARM64 are untested.\n' >>target/notes.md
       - name: Publish the image, and name it in the Compose files
         env:
           TOKEN: ${{ github.token }}
