@@ -49,7 +49,7 @@ test.describe("without scripts", () => {
     await account.startAdding();
     await addMethod.chooseApp();
     await addMethod.type(first.next());
-    await addMethod.expectMessage("That code is from an app that you have already set up.");
+    await addMethod.expectMessage("That code is from an app that you already set up.");
     const spare = new TotpApp(await addMethod.key());
     await addMethod.type(spare.now());
     await account.expectMessage("Authenticator app 2 has been added.");

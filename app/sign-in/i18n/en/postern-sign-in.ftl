@@ -112,7 +112,7 @@ totp-bad-setting = Those settings are not possible.
     .text = Choose 6 or 8 digits and an interval of 30 to 60 seconds.
 totp-wrong = That code is not correct.
     .text = Enter the code that your app shows now, before it changes.
-totp-other-app = That code is from an app that you have already set up.
+totp-other-app = That code is from an app that you already set up.
     .text = Enter the code that your app shows for the new entry.
 
 ## HOTP
@@ -176,7 +176,7 @@ webauthn-already-registered = That passkey is already registered.
 webauthn-unknown-key = That passkey is not registered here.
     .text = Use one of the passkeys below, or register this one.
 webauthn-unknown-key-in-challenge = That passkey does not belong to this account.
-    .text = Use one that you have added to this account, or another method.
+    .text = Use one that you added to this account, or another method.
 webauthn-cloned = There may be a copy of { $key }.
     .text = Its signature counter did not increase, so we refused it. If you cannot explain this, remove the passkey and use another one.
 webauthn-cloned-in-challenge = There may be a copy of { $key }.

@@ -18,7 +18,7 @@ use crate::sso::gate::flow;
 
 const REVIEW: &str = "/admin/applications/review";
 const SAVE: &str = "/forms/admin/applications/access";
-const CHANGED_MEANWHILE: &str = "has been changed since you opened this page";
+const CHANGED_MEANWHILE: &str = "changed since you opened this page";
 
 /// A portal with the application Notes, which admits `staff` at level 1. Ada, the admin, has a passkey and Grace has
 /// no factor. Both are in `staff`, and nobody is in `it`.
