@@ -9,7 +9,7 @@ SHELL := bash
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
 .PHONY: help run run-redis dev-https test test-slow test-all lint build rust playwright api-fuzz mutants
-.PHONY: use-cases check-macos book pictures test-extended test-interop
+.PHONY: use-cases pgo-profile check-macos book pictures test-extended test-interop
 .PHONY: test-browsers test-deploy test-partitions test-cloud release image dev-up dev-down staging-up bench bench-scale
 .PHONY: qr-library vault-libraries quorum-library icons
 
@@ -135,12 +135,22 @@ mutants: ## Runs mutation tests of the verification engine and the access rules;
 
 RELEASE := $(TARGET)/release/postern
 BUILD_RELEASE := cargo build-release
+PGO_DIR := $(TARGET)/pgo
+# Unlike RUSTFLAGS, this variable adds to the flags in .cargo/config.toml.
+USE_PROFILE := $(if $(PGO),CARGO_BUILD_RUSTFLAGS=-Cprofile-use=$(PGO_DIR)/postern.profdata)
 
-release: ## Builds a Debian package, a tarball, an SBOM and checksums in target/package
-	$(call step,release binary,$(BUILD_RELEASE))
-	$(call step,nothing from the tests,deploy/package/check-features)
+release: $(if $(PGO),pgo-profile) ## Builds a Debian package, a tarball, an SBOM and checksums in target/package; PGO=1 optimises by a profile
+	$(call step,release binary,$(USE_PROFILE) $(BUILD_RELEASE))
+	$(call step,nothing from the tests,$(USE_PROFILE) deploy/package/check-features)
 	$(call step,size,echo "The binary has $$(wc -c <$(RELEASE)) bytes.")
 	$(call step,packages,deploy/package/build $(RELEASE) target/package)
+
+# The binary of `cargo bench` has other symbol names than a release, so its profile would not apply.
+# Build scripts are instrumented too, and their profiles are deleted before the training.
+pgo-profile: setup-pgo
+	$(call step,instrumented binary,CARGO_BUILD_RUSTFLAGS=-Cprofile-generate=$(PGO_DIR) $(BUILD_RELEASE))
+	$(call step,training,rm -rf '$(PGO_DIR)'; cargo test --locked --workspace --bench requests -- train '$(RELEASE)')
+	$(call step,profile,.tools/bin/llvm-profdata merge --output '$(PGO_DIR)/postern.profdata' '$(PGO_DIR)'/*.profraw)
 
 image: ## Builds the container image `postern` from source; needs only Docker
 	$(call step,image,docker build --tag postern .)

@@ -44,7 +44,7 @@ jobs:
     runs-on: ${{ matrix.runner }}
     # The container's C library is the oldest that the binary runs with.
     container: rust:1.95-bookworm
-    timeout-minutes: 90
+    timeout-minutes: 150
     env:
       RUSTUP_TOOLCHAIN: 1.95.0
     steps:
@@ -52,7 +52,8 @@ jobs:
         with: { persist-credentials: false }
       # The build reads the commit, but the checkout belongs to another user.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: make release
+      - uses: mamba-org/setup-micromamba@v2
+      - run: make release PGO=1
       - uses: actions/upload-artifact@v4
         with:
           name: release-package-${{ matrix.architecture }}

@@ -51,6 +51,14 @@ impl Server {
         }
     }
 
+    /// Lets the instances exit by themselves, which is when they write a profile. Dropping the server kills them.
+    pub fn shut_down(&mut self) {
+        for (mut child, _) in self.instances.drain(..) {
+            assert!(Command::new("kill").arg(child.id().to_string()).status().expect("kill is installed").success());
+            assert!(child.wait().expect("an exit status").success());
+        }
+    }
+
     /// Returns the resident memory of the first instance, in megabytes.
     pub fn resident_mb(&self) -> f64 {
         self.memory_mb("VmRSS:")

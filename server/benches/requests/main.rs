@@ -59,6 +59,7 @@ fn main() {
         [mode] if mode == lists::MODE => tokio.block_on(lists::measure()),
         [mode] if mode == directory::MODE => tokio.block_on(directory::measure()),
         [mode, path, names @ ..] if mode == "against" => tokio.block_on(measure_against(path, selector(names))),
+        [mode, path] if mode == "train" => tokio.block_on(train(&Build::other(path))),
         names => tokio.block_on(measure(selector(names))),
     }
 }
@@ -142,7 +143,7 @@ async fn measure_against(path: &str, is_selected: impl Fn(&str) -> bool) {
     let builds = [Build::this(), Build::other(path)];
 
     print_headings("Workload | Per second | Other | CPU time | Other | CPU ratio | Redis commands | Other");
-    for workload in Workload::FLOWS.into_iter().chain(BENCHMARKS.iter().map(Workload::Requests)) {
+    for workload in Workload::all() {
         for store in STORES {
             let title = format!("{}, {store}", workload.name());
             if is_selected(&title) {
@@ -156,6 +157,18 @@ async fn measure_against(path: &str, is_selected: impl Fn(&str) -> bool) {
     }
     if is_selected("idle memory") {
         measure_idle(&builds).await;
+    }
+}
+
+/// Runs each workload once, so that an instrumented binary records a profile for `make release PGO=1`.
+async fn train(build: &Build) {
+    for workload in Workload::all() {
+        for store in STORES {
+            println!("{}, {store}", workload.name());
+            let mut portal = build.start(store, workload.benchmark()).await;
+            workload.run_round(&portal, 0).await;
+            portal.server.shut_down();
+        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! What a row measures, on one portal or on several in turn.
 
-use crate::benchmarks::Benchmark;
+use crate::benchmarks::{BENCHMARKS, Benchmark};
 use crate::load::Measurement;
 use crate::portal::{Portal, StoreKind};
 use crate::sign_in::{self, Factor};
@@ -16,6 +16,10 @@ pub enum Workload {
 impl Workload {
     /// Those that consist of several steps, and have no baseline.
     pub const FLOWS: [Self; 3] = [Self::SignIn(Factor::Totp), Self::SignIn(Factor::Passkey), Self::EmailDelivery];
+
+    pub fn all() -> impl Iterator<Item = Self> {
+        Self::FLOWS.into_iter().chain(BENCHMARKS.iter().map(Self::Requests))
+    }
 
     pub fn name(self) -> &'static str {
         match self {
@@ -44,7 +48,7 @@ impl Workload {
         results.map(|rounds| Measurement::median(&rounds[1..]))
     }
 
-    async fn run_round(self, portal: &Portal, round: usize) -> Measurement {
+    pub async fn run_round(self, portal: &Portal, round: usize) -> Measurement {
         match self {
             Self::Requests(benchmark) => {
                 let requests = benchmark.prepare(&portal.process, &portal.mail, round).await;
