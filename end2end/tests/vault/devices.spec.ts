@@ -75,7 +75,7 @@ test("owner is offered her vault first, and is asked before its link is replaced
   await vault.clickButton("Replace the link");
   await vault.expectStatus("Confirm with your passkey first.");
   const newTab = page.context().waitForEvent("page");
-  await vault.clickButton("Confirm in a new tab");
+  await page.getByRole("link", { name: "Confirm in a new tab" }).click();
   const stepUp = await newTab;
   await stepUp.waitForURL(/step-up/);
   await stepUp.close();

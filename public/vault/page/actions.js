@@ -4,9 +4,6 @@ import { Conflict, ApiError, InputError } from "../error.js";
 import { clearMessages, messageKey, notify, span } from "./messages.js";
 import { abandonRequest } from "./security-key.js";
 
-/** The buttons below errors, by error code. @type {Record<string, import("./messages.js").Action>} */
-const REMEDIES = { "step-up": { name: "step-up", then: () => window.open("/step-up?with=security-key", "_blank", "noopener") } };
-
 /** The action in progress. @type {Promise<void> | null} */
 let running = null;
 
@@ -33,7 +30,8 @@ async function perform(fn) {
 
 /** @param {unknown} error */
 export function showError(error) {
-  if (error instanceof InputError) return notify(messageKey(error.code), error.slots, REMEDIES[error.code]);
+  if (error instanceof InputError && error.code === "step-up") return notify("step-up", {}, { name: "step-up" });
+  if (error instanceof InputError) return notify(messageKey(error.code), error.slots);
   if (error instanceof Conflict) return notify("conflict");
   if (error instanceof ApiError) return notify(error.kind === "refused" ? "failed" : error.kind, { span: span(error.wait ?? 60) });
   notify("failed");

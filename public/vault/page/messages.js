@@ -3,7 +3,7 @@
 import { activeArea, query } from "./dom.js";
 
 /** @typedef {Record<string, string | number>} Slots the values for the names in braces */
-/** @typedef {{ name: "undo" | "start" | "step-up", then: () => void }} Action a button below the text */
+/** @typedef {{ name: "undo" | "start" | "step-up", then?: () => void }} Action a button or link below the text */
 
 /** How long a success message is shown, in milliseconds. */
 const SHOW_MS = 10_000;
@@ -59,7 +59,7 @@ export function notify(key, slots = {}, action) {
   for (const p of note.querySelectorAll("p")) p.textContent = interpolate(p.textContent ?? "", slots);
   const button = action && copyOf(`template[data-act="${action.name}"]`);
   if (button) {
-    button.querySelector("button")?.addEventListener("click", action.then, { once: true });
+    if (action.then) button.querySelector("button")?.addEventListener("click", action.then, { once: true });
     note.firstElementChild?.append(button);
   }
   clearMessages();

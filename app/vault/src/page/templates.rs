@@ -1,5 +1,6 @@
 //! HTML `<template>` elements for entry rows and status messages, instantiated in JavaScript.
 
+use postern_core::factor::security_key;
 use postern_identity::i18n::{Message, time};
 use postern_web::ui::prelude::*;
 
@@ -73,18 +74,21 @@ pub fn NoteTemplates() -> impl IntoView {
         .chain(import_notes())
         .map(|(when, kind, message)| view! { <NoteTemplate when=when note=NoteView::new(kind, message) /> })
         .collect_view();
-    let actions = [("undo", t!("vault-undo")), ("start", t!("vault-start")), ("step-up", t!("vault-step-up"))];
-    let actions = actions.map(|(action, label)| {
+    let actions = [("undo", t!("vault-undo")), ("start", t!("vault-start"))].map(|(action, label)| {
         view! {
             <template data-act=action>
                 <p><button type="button" class=Kind::Outlined.class()>{label}</button></p>
             </template>
         }
     });
+    let step_up = format!("{}?with={}", Page::STEP_UP.path(), security_key::KIND);
     view! {
         <template data-forms=time::Units::Long.script_patterns()></template>
         {notes}
         {actions.collect_view()}
+        <template data-act="step-up">
+            <p><a class=Kind::Outlined.class() href=step_up target="_blank">{t!("vault-step-up")}</a></p>
+        </template>
     }
 }
 
