@@ -158,7 +158,7 @@ on_each_store! {
         assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), locked_out);
         assert_eq!(other.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), empty_list);
         let page = verified_visitor(&app, ADA).await.open("/clients").await;
-        assert!(page.text().contains("1 user has to wait"), "{}", page.text());
+        assert!(page.text().contains("1 user must wait"), "{}", page.text());
         service.call(Method::POST, &format!("/totp/{second}/unblock"), Value::Null).await.expect(204);
         assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), locked_out);
         service.call(Method::POST, &format!("/totp/{user}/unblock"), Value::Null).await.expect(204);
