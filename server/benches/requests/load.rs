@@ -11,6 +11,7 @@ use hyper::client::conn::http1::{SendRequest, handshake};
 use hyper_util::rt::TokioIo;
 use nix::time::ClockId;
 use nix::unistd::Pid;
+use testkit::process::send_signal;
 use tokio::net::TcpStream;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep, sleep_until};
@@ -54,7 +55,7 @@ impl Server {
     /// Lets the instances exit by themselves, which is when they write a profile. Dropping the server kills them.
     pub fn shut_down(&mut self) {
         for (mut child, _) in self.instances.drain(..) {
-            assert!(Command::new("kill").arg(child.id().to_string()).status().expect("kill is installed").success());
+            send_signal("-TERM", child.id());
             assert!(child.wait().expect("an exit status").success());
         }
     }

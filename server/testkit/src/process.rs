@@ -18,6 +18,12 @@ use crate::redis::free_port;
 /// A fixed master key for tests.
 pub const MASTER_KEY: &str = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 
+/// Sends a signal, named as for `kill`: `-TERM`.
+pub fn send_signal(signal: &str, pid: u32) {
+    let status = Command::new("kill").args([signal, &pid.to_string()]).status().expect("kill is installed");
+    assert!(status.success(), "kill {signal}");
+}
+
 /// Returns the path of the `postern` binary. Cargo puts it above the `deps` directory that contains the running test.
 pub fn binary() -> PathBuf {
     let test = std::env::current_exe().expect("the path of this test");
@@ -262,9 +268,8 @@ impl Process {
 
     /// Shuts the process down gracefully and returns its output.
     pub fn stop(&mut self) -> Vec<String> {
-        let pid = self.pid().to_string();
+        send_signal("-TERM", self.pid());
         let mut running = self.running.take().expect("the program runs");
-        assert!(Command::new("kill").arg(pid).status().expect("kill is installed").success());
         assert!(running.child.wait().expect("an exit status").success(), "graceful shutdown failed");
         let mut output = std::mem::take(&mut running.captured_lines);
         output.extend(running.lines.iter());

@@ -7,6 +7,7 @@ use std::process::{Child, Command, Stdio};
 
 use tempfile::TempDir;
 
+use crate::process::send_signal;
 use crate::wait::block_until;
 
 /// The inclusive hash slot range of each node in a three-node cluster.
@@ -183,11 +184,11 @@ impl RedisServer {
 
     /// Suspends the server with SIGSTOP: connections stay open but get no replies.
     pub fn pause(&self) {
-        self.signal("-STOP");
+        send_signal("-STOP", self.pid());
     }
 
     pub fn resume(&self) {
-        self.signal("-CONT");
+        send_signal("-CONT", self.pid());
     }
 
     /// Returns the output of redis-cli for a command.
@@ -206,12 +207,6 @@ impl RedisServer {
 
     pub fn pid(&self) -> u32 {
         self.running.as_ref().expect("redis-server is running").server.id()
-    }
-
-    fn signal(&self, signal: &str) {
-        let pid = self.pid().to_string();
-        let status = Command::new("kill").args([signal, &pid]).status().expect("kill is installed");
-        assert!(status.success(), "kill {signal}");
     }
 
     /// Starts the server process. Returns whether it is ready for connections.

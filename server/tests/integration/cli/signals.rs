@@ -1,22 +1,17 @@
 //! How the server binary handles Unix signals and a blocked log pipe.
 
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Stdio};
 use std::time::Duration;
 
 use postern_platform::process::current_user_name;
 use reqwest::Method;
 use testkit::browser::Browser;
-use testkit::process::{MASTER_KEY, Process};
+use testkit::process::{MASTER_KEY, Process, send_signal};
 use testkit::smtp::SmtpServer;
 use testkit::visit::forms;
 
 /// Number of requests needed to fill the pipe buffer with log lines.
 const REQUESTS: usize = 2_000;
-
-fn send(signal: &str, pid: u32) {
-    let sent = Command::new("kill").args([signal, &pid.to_string()]).status().expect("kill is installed");
-    assert!(sent.success());
-}
 
 #[tokio::test]
 async fn sighup_reloads_configuration_and_sigusr_does_not_terminate() {
@@ -26,16 +21,16 @@ async fn sighup_reloads_configuration_and_sigusr_does_not_terminate() {
     let name = file.to_string_lossy().into_owned();
     let mut process = Process::start(&[("POSTERN_CONFIG", &name)]);
     let mut browser = Browser::new(process.address, &process.origin());
-    send("-USR1", process.pid());
+    send_signal("-USR1", process.pid());
     process.wait_for_line("SIGUSR1");
-    send("-USR2", process.pid());
+    send_signal("-USR2", process.pid());
     process.wait_for_line("SIGUSR2");
     std::fs::write(&file, "log = \"info,postern=debug\"\nportal.name = \"Other\"\n").expect("a file");
-    send("-HUP", process.pid());
+    send_signal("-HUP", process.pid());
     let line = process.wait_for_line("configuration reloaded");
     assert!(line.contains("info,postern=debug") && line.contains("portal.name"), "{line}");
     std::fs::write(&file, "log = \"inof\"\n").expect("a file");
-    send("-HUP", process.pid());
+    send_signal("-HUP", process.pid());
     process.wait_for_line("nothing has changed");
     assert_eq!(browser.get("/healthz").await.status, 200);
     process.stop();
@@ -57,7 +52,7 @@ async fn sighup_switches_smtp_server() {
     browser.submit(&page, forms::SEND, &[("address", "ada@example.org")]).await;
     assert_eq!(before.wait_for(1).await.len(), 1);
     std::fs::write(&file, config_for(&after)).expect("a file");
-    send("-HUP", process.pid());
+    send_signal("-HUP", process.pid());
     assert!(process.wait_for_line("configuration reloaded").contains("\"needs_restart\":\"\""));
     let mut other = Browser::new(process.address, &process.origin());
     let page = other.open("/email-code").await;
@@ -95,7 +90,7 @@ async fn sighup_reloads_gate_rules_only_if_valid() {
         (opens_admin, "opens /admin"),
     ] {
         write(rule);
-        send("-HUP", process.pid());
+        send_signal("-HUP", process.pid());
         process.wait_for_line(logged);
         assert_eq!(status().await, 401, "{rule}");
     }
@@ -116,7 +111,7 @@ async fn sighup_logs_a_shared_gate_cookie_and_an_application_that_admits_strange
 
     let keys = "client_id = 'wiki'\nname = 'Wiki'\npublic = true\nredirect_uris = 'https://wiki.example.org/'";
     std::fs::write(&file, format!("gate.cookie_domains = 'example.org'\n[[apps]]\n{keys}")).expect("written");
-    send("-HUP", process.pid());
+    send_signal("-HUP", process.pid());
 
     process.wait_for_line("every host in example.org receives a cookie");
     process.wait_for_line("Anyone can create an account");
@@ -141,7 +136,7 @@ async fn sighup_reloads_applications_only_if_valid() {
     assert_eq!((revoke_as("old").await, revoke_as("new").await), (200, 401));
     for (client_id, logged) in [("new", "configuration reloaded"), ("not valid", "nothing has changed")] {
         write(client_id);
-        send("-HUP", process.pid());
+        send_signal("-HUP", process.pid());
         process.wait_for_line(logged);
         assert_eq!((revoke_as("old").await, revoke_as("new").await), (401, 200), "{client_id}");
     }
@@ -165,7 +160,7 @@ async fn draining_server_fails_readyz_but_serves_until_second_signal() {
     let mut process = Process::start(&[("POSTERN_DRAIN", "600")]);
     let mut browser = Browser::new(process.address, &process.origin());
     assert_eq!(browser.get("/readyz").await.expect(200)["draining"], false);
-    send("-TERM", process.pid());
+    send_signal("-TERM", process.pid());
     let mut response = browser.get("/readyz").await;
     while response.status == 200 {
         response = browser.get("/readyz").await;
@@ -245,7 +240,7 @@ mod slow {
             response.bytes().await.expect("a body");
         }
         // Shutdown does not block on the log either.
-        send("-TERM", running.0.id());
+        send_signal("-TERM", running.0.id());
         assert!(running.0.wait().expect("the command finishes").success());
     }
 }
