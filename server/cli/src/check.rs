@@ -4,10 +4,10 @@ use std::io;
 use std::path::Path;
 use std::sync::Arc;
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result, anyhow, bail};
 use postern_backup::{MIGRATIONS, OpenError, StoreState, Upgrade};
 use postern_config::{Config, Mail};
-use postern_core::port::Clock as _;
+use postern_core::port::{Clock as _, StoreError};
 use postern_platform::{SystemClock, SystemEntropy};
 
 use super::commands::{Connection, Request};
@@ -39,8 +39,9 @@ pub async fn probe_store(config: &Config) -> Result<String> {
 
     let open_store = config.store().open().await?;
     let store = &*open_store.store();
-    store.ping().await?;
-    open_store.self_test().await?;
+    let reason = |error: StoreError| anyhow!(error.into_reason());
+    store.ping().await.map_err(reason)?;
+    open_store.self_test().await.map_err(reason)?;
 
     let now = SystemClock.now();
     if config.is_demo() {

@@ -179,6 +179,7 @@ mod slow {
 
             let (status, output) = postern.run(CHECK, &[], &[]);
             assert!(status == 1 && output.contains("store: FAILED"), "{output}");
+            assert!(!output.contains("FAILED: store:"), "{output}");
             postern.process.start_again();
             assert!(postern.process.output_lines().join("\n").contains("the self-test of Redis did not finish"));
         }

@@ -375,7 +375,7 @@ impl DiagnosisService {
 
     /// The store has just been read, but every sign-in also writes.
     async fn store_problem(&self) -> Option<Reason> {
-        self.backend.ping().await.err().map(|error| Reason::StoreUnhealthy { problem: error.to_string() })
+        self.backend.ping().await.err().map(|error| Reason::StoreUnhealthy { problem: error.into_reason() })
     }
 
     /// Evaluates the gate's rules for an account and a URL. Without a scheme, the URL is taken to be `https`.
