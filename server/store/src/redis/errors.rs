@@ -11,6 +11,7 @@ use super::codec;
 
 pub(super) const FENCED: &str = "it was upgraded, moved or replaced, so this process may no longer write to it";
 pub(super) const TIMED_OUT: &str = "Redis does not answer in time";
+const CONNECTION_FAILED: &str = "the connection to Redis failed";
 const CHECK_CREDENTIALS: &str = "check the user and password in redis.url";
 const UNTRUSTED: &str = "the certificate of Redis is not from a trusted CA; set redis.ca_file to that CA's certificate";
 const OUTDATED: &str =
@@ -143,8 +144,8 @@ pub(super) fn describe(error: &Error) -> String {
                 "the Redis primary has fewer replicas than its min-replicas-to-write requires; check the replicas"
             }
             _ if !is_debug_text => details,
-            Some(quoted) => quoted,
-            None => "the connection to Redis failed",
+            Some(cause) => return format!("{CONNECTION_FAILED}: {cause}"),
+            None => CONNECTION_FAILED,
         };
         message.to_owned()
     })
@@ -179,8 +180,8 @@ mod tests {
     fn io_errors_are_described_without_debug_syntax() {
         let tls = |error: rustls::Error| io::Error::new(io::ErrorKind::InvalidData, error);
         for (error, message) in [
-            (io::Error::from_raw_os_error(111), "Connection refused"),
-            (io::Error::other("failed to lookup address information"), "failed to lookup address information"),
+            (io::Error::from_raw_os_error(32), "the connection to Redis failed: Broken pipe"),
+            (io::Error::other("no such host"), "the connection to Redis failed: no such host"),
             (io::ErrorKind::UnexpectedEof.into(), "the connection to Redis failed"),
             (tls(rustls::Error::DecryptError), "the connection to Redis failed"),
             (tls(rustls::CertificateError::Expired.into()), OUTDATED),
