@@ -91,6 +91,19 @@ test("owner is offered her vault first, and is asked before its link is replaced
   await expect(vault.rows).toHaveText([/Later/]);
 });
 
+test("refusal that no step-up can cure offers none", async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await visitor.signInByEmail();
+  await vault.open();
+  await vault.create();
+  const refusal = { status: 403, json: { type: "urn:postern:approved-key-needed" } };
+  await page.route("**/vault-ids", async (route) => route.fulfill({ response: await route.fetch(), ...refusal }));
+
+  await vault.choose("Link a passkey");
+
+  await vault.expectStatus("You need an account with a passkey.");
+});
+
 test("offline copy shows codes without a network and is deleted at sign-out", async ({ visitor, monitor }) => {
   const { vault, account, page } = visitor;
   const context = page.context();

@@ -92,7 +92,10 @@ async function callApi(request) {
     throw new ApiError("offline");
   });
   if (response.status === 401) throw new InputError("no-keys");
-  if (response.status === 403) throw new InputError("step-up");
+  if (response.status === 403) {
+    const { type } = await response.json();
+    throw new InputError(type === "urn:postern:step-up" ? "step-up" : "no-keys");
+  }
   if (response.status === 409) throw new InputError("key-changed");
   if (!response.ok) throw new ApiError("down");
   return response;
