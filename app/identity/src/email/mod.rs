@@ -17,6 +17,7 @@ pub(crate) mod tables;
 mod template;
 #[cfg(test)]
 mod tests;
+mod virtual_clocks;
 
 pub(crate) use expiring::ExpiringCredential;
 pub use factor_summary::FactorSummary;

@@ -3,7 +3,6 @@
 //! Only three notifications of one kind are sent to an address within ten minutes. Further ones are combined into
 //! a digest, so that repeated events cannot flood a mailbox.
 
-use std::collections::HashMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -24,18 +23,13 @@ use super::layout::Sender;
 use super::notification::{Digest, Notification, NotificationDraft};
 use super::outbox::DemoOutbox;
 use super::person::Person;
+use super::virtual_clocks::VirtualClocks;
 use super::{report_link, tables, template};
 use crate::backend::Backend;
 use crate::i18n;
 
 /// How long an email stays in the queue after it has expired, so that the worker still finds, counts and drops it.
 const EXPIRY_GRACE: Duration = Duration::from_hours(24);
-
-/// How far in the past the email of a service that sends little is due.
-const HEAD_START: Duration = Duration::from_hours(24);
-
-/// How much of that head start each email costs.
-const COST_PER_EMAIL: Duration = Duration::from_secs(1);
 
 /// Limit on notifications of one kind to one address. Further ones go into a digest.
 const LIMIT_PER_KIND: Window = Window::new(3, DIGEST_PERIOD);
@@ -76,8 +70,7 @@ pub struct EmailQueue {
     on_email_queued: Arc<dyn Fn(Lane) + Send + Sync>,
     /// When this process last stored the time of an email.
     recorded_at: Arc<Mutex<Option<Timestamp>>>,
-    /// The due time of the last email of each API key.
-    virtual_clocks: Arc<Mutex<HashMap<String, Timestamp>>>,
+    virtual_clocks: Arc<Mutex<VirtualClocks>>,
     has_outage: Arc<AtomicBool>,
 }
 
@@ -114,21 +107,12 @@ impl EmailQueue {
     /// Fails if the email exceeds its size limit.
     pub async fn enqueue_for_service(&self, key: &ApiKey, email: Email) -> Result<(), InternalError> {
         let Email { created_at: now, expires_at, .. } = email;
-        let job = self.job(Lane::Service, &EmailJob::Email(email), self.next_due_time(key, now), expires_at)?;
+        let due = self.virtual_clocks.lock().next_due_time(key, now);
+        let job = self.job(Lane::Service, &EmailJob::Email(email), due, expires_at)?;
 
         self.backend.enqueue_job(NewJob { expires_at, ..job }, now).await?;
         (self.on_email_queued)(Lane::Service);
         Ok(())
-    }
-
-    /// Fair queuing by virtual clocks: the most overdue job is leased first, so a key overtakes the backlog of a busier one.
-    fn next_due_time(&self, key: &ApiKey, now: Timestamp) -> Timestamp {
-        let earliest = now - HEAD_START;
-        let mut clocks = self.virtual_clocks.lock();
-        clocks.retain(|_, clock| *clock >= earliest);
-        let clock = clocks.entry(key.to_string()).or_insert(earliest);
-        *clock = (*clock + COST_PER_EMAIL).clamp(earliest, now);
-        *clock
     }
 
     /// Returns whether this process's mail worker knows that it cannot deliver a service's code now.
