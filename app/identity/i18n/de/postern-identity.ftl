@@ -122,6 +122,7 @@ mail-continue = Weiter im Browser
 mail-code = Geben Sie diesen Code ein:
     .subject = { $code } ist Ihr Code
     .validity = Der Code gilt einmal, { $duration } lang und nur in dem Browser, in dem Sie ihn angefordert haben. Geben Sie ihn nicht weiter.
+    .service-validity = Der Code gilt einmal, { $duration } lang. Geben Sie ihn nicht weiter.
     .unexpected = Ignorieren Sie diese E-Mail. Vielleicht hat sich jemand bei der Adresse vertippt.
 mail-code-confirm-address = E-Mail-Adresse bestätigen
 mail-code-sign-in = Anmelden

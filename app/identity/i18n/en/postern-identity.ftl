@@ -126,6 +126,7 @@ mail-continue = Continue in your browser
 mail-code = Enter this code:
     .subject = { $code } is your code
     .validity = The code works once, for { $duration }, and only in the browser where you requested it. Don’t share it with anyone.
+    .service-validity = The code works once, for { $duration }. Don’t share it with anyone.
     .unexpected = Ignore this email. Someone may have mistyped their address.
 mail-code-confirm-address = Confirm your email address
 mail-code-sign-in = Sign in

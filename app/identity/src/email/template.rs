@@ -55,25 +55,30 @@ impl CodeForm {
 ///
 /// It has no link, because a link often opens in another browser, where the code does not work.
 pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &str) -> Email {
-    code_content(from.portal, form, code, envelope.ttl).render(from, envelope)
+    let validity = t!("mail-code", "validity", duration = minutes(envelope.ttl));
+    code_content(from.portal, form, code, validity).render(from, envelope)
 }
 
 /// Renders the email with a service's sign-in code. The service's name replaces the portal's branding.
 pub fn service_code(from: Sender<'_>, envelope: Envelope, service: &str, code: &str) -> Email {
-    let content = code_content(service, CodeForm::SignIn, code, envelope.ttl);
+    let validity = t!("mail-code", "service-validity", duration = minutes(envelope.ttl));
+    let content = code_content(service, CodeForm::SignIn, code, validity);
     let from = Sender { branding: &Branding::default(), ..from };
     Content { kind: EmailKind::ServiceCode, service: Some(service.to_owned()), ..content }.render(from, envelope)
 }
 
-fn code_content(site: &str, form: CodeForm, code: &str, ttl: Duration) -> Content {
-    let duration = t!("duration-minutes", count = ttl.as_secs().div_ceil(60));
+fn minutes(ttl: Duration) -> String {
+    t!("duration-minutes", count = ttl.as_secs().div_ceil(60))
+}
+
+fn code_content(site: &str, form: CodeForm, code: &str, validity: String) -> Content {
     Content {
         kind: EmailKind::Code,
         subject: Some(format!("{site}: {}", t!("mail-code", "subject", code = code))),
         heading: form.heading(),
         text: t!("mail-code"),
         code: Some(Secret::new(code.to_owned())),
-        notes: vec![t!("mail-code", "validity", duration = duration)],
+        notes: vec![validity],
         if_unexpected: Some(Advice::new(t!("mail-code", "unexpected"))),
         ..Content::default()
     }

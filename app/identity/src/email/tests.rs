@@ -311,6 +311,7 @@ fn service_code_names_the_service_and_has_no_link_or_text_of_the_caller() {
         assert!(!["href", "src=", "example.org", "<i>"].iter().any(|pattern| html.contains(pattern)), "{html}");
         assert!(!postern_core::model::typed_text::contains_link(email.text.expose()));
         assert_eq!(email.reply_to, None);
+        assert!(!email.text.expose().contains("browser"), "only the service knows where its code works");
     }
 }
 
