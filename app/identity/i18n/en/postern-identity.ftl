@@ -79,7 +79,7 @@ session-browser = { $browser } on { $system }
 
 ## Account recovery
 
-recovery-ask-for-link = Your account has no usable second factor, and an email code is not enough. Contact { $contact } and ask for a recovery link.
+recovery-ask-for-link = Your account has no usable second factor, and an email code is not enough. Contact { $contact } for a recovery link.
 
 ## “This wasn’t me” reports
 
@@ -181,7 +181,7 @@ mail-expires = Expires: { $time }
     .note = This is the only reminder.
 mail-restored = Check your account after a restore
     .text = This portal was restored from a backup. Your changes after { $as_of } may have been undone.
-    .note = Under Security, remove methods that you no longer use. Add any missing methods, recovery codes and app passwords. If you use the vault, check its newest entries.
+    .note = Under Security, remove methods you no longer use. Add any missing methods, recovery codes and app passwords. If you use the vault, check its newest entries.
 mail-test = Test email
     .text = Emails from this portal are delivered.
     .button = Go to the portal
@@ -331,14 +331,14 @@ import-too-many = The file has more than { $count } entries. Split it.
 import-too-many-cells = The row has more values than the file has columns.
 import-unknown-column = The column “{ $name }” is unknown.
 import-too-many-columns = The row has more than { $count } values. Delete the columns that are not needed.
-import-not-utf-8 = The text is not UTF-8, so characters would be lost. Save the file as UTF-8. In Excel, choose the file type “CSV UTF-8”.
+import-not-utf-8 = The text is not UTF-8, so characters would be lost. Save it as UTF-8. In Excel, choose “CSV UTF-8”.
 import-open-quote = A quotation mark is opened and never closed.
 import-not-xml = The XML is malformed or has a document type declaration (line { $line }).
 import-unsupported = “{ $name }” is not supported.
 import-password-needed = The file is encrypted. Enter its password or transport key.
 import-wrong-password = The password or transport key is wrong, or the file was changed.
 import-token-expired = The token has expired.
-import-too-many-attributes = The XML has too many or too long attributes. The limits are { $count } attributes for an element, { $count } namespace prefixes and { $bytes } bytes for a value.
+import-too-many-attributes = The XML has too many or too long attributes. The limits are { $count } attributes per element, { $count } namespace prefixes and { $bytes } bytes per value.
 import-not-a-token = The key does not give plain TOTP or HOTP codes.
 import-serial-rounded = A spreadsheet has rounded the serial number to “{ $serial }”. Import the original file without saving it in a spreadsheet.
 

@@ -99,7 +99,7 @@ async fn removing_the_only_factor_asks_first_and_says_so() {
     assert!(question.text().contains(warning), "{}", question.text());
     new_recovery_codes(&mut grace.browser).await;
     let question = follow(&mut browser, &page, "action=remove-factor").await;
-    assert!(question.text().contains("Without it, they need a recovery code or a recovery link"));
+    assert!(question.text().contains("Without it, they need a recovery code or link"));
     assert_eq!(account(&app).await.factors.len(), 2);
 
     let page = browser.submit(&question, CHANGE, &[]).await;

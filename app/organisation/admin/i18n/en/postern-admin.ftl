@@ -3,7 +3,7 @@
 import-no-address-column = The file has no column with email addresses. Name it “email” in the first line.
 import-no-address = The email address is missing.
 import-invalid-address = “{ $value }” is not a valid email address.
-import-lost-letters = “{ $value }” has a question mark, so the export has probably lost letters. Export the file as UTF-8. In PowerShell, add -Encoding UTF8.
+import-lost-letters = “{ $value }” has a question mark, so the export has probably lost letters. Export as UTF-8. In PowerShell, add -Encoding UTF8.
 import-unknown-status = The status “{ $value }” is unknown. Use “active” or “suspended”, or delete the column.
 import-invalid-group = “{ $name }” is not a group name. A name has up to 32 letters (a–z), digits, dots, dashes and underscores, and no spaces. Separate groups with commas.
 import-skipped-inactive = Skipped, because the file marks the person as suspended or disabled.
@@ -20,7 +20,7 @@ import-duplicate = An earlier entry has the same serial number or seed.
 import-listed-before = “{ $value }” is already listed ({ $place }).
 import-address-reserved = The address is reserved for a former account. Release it first.
 import-name-taken = The user name is taken.
-import-settings-differ = The token is known with another type, algorithm, number of digits or period. If it was never confirmed, take it back from its holder and import it again.
+import-settings-differ = The token is known with another type, algorithm, number of digits or period. If it was never confirmed, take it back and import it again.
 import-seed-in-use = Token { $serial } has the same seed.
 import-seed-retired = This token was used and then deleted, so it cannot be imported again.
 import-serial-in-use = A token with this serial number and another seed is or was in use.
