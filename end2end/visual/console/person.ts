@@ -54,9 +54,8 @@ export const personScenarios: Record<string, ConsoleScenario> = {
     await open(admin, ADMINISTRATOR.address);
     await admin.follow("/people/person/groups");
     await checkpoint("console-person-groups");
-    await open(admin, ADMINISTRATOR.address);
-    await admin.follow("/people/person/edit");
-    await admin.submit("person/details", { address: "ada" });
+    await admin.go(`/people/person/edit?id=amir@example.org`);
+    await admin.submit("person/details", { address: "amir" });
     await checkpoint("console-person-edit-refused");
     await admin.go(`/people/person/role?id=amir@example.org`);
     await checkpoint("console-person-role");
