@@ -129,6 +129,7 @@ pub fn recovery_link(link: &IssuedRecoveryLink) -> String {
          By telephone: ask the owner to open {page}, and read out this temporary access code:\n\
          {code}\n\n\
          Either the link or the code works once, until {expires_at}.\n\
+         That removes any suspended methods. If one opens a vault, the owner may then need its secret.\n\
          Verify the owner's identity, and send neither to their mailbox.\n"
     )
 }
