@@ -39,14 +39,15 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if the email address or a security key is taken, sign-up is closed, or a verification is stale. Also
-    /// fails if a second factor is in neither list, as when another tab has just added it.
+    /// fails if a second factor is in neither list, or the address is not the one shown, as after a change in another tab.
     pub async fn create_from_session(
         &self,
         context: &SessionContext,
+        shown_address: &str,
         selected: &[FactorId],
         skipped: &[FactorId],
     ) -> Result<SignedIn> {
-        let outcome = self.convert_visitor(context, selected, skipped).await;
+        let outcome = self.convert_visitor(context, shown_address, selected, skipped).await;
         log_result(context, &email_code::KIND, AuthEvent::SavedToAccount, outcome)
     }
 
@@ -62,6 +63,7 @@ impl Accounts {
     async fn convert_visitor(
         &self,
         context: &SessionContext,
+        shown_address: &str,
         selected: &[FactorId],
         skipped: &[FactorId],
     ) -> Result<SignedIn> {
@@ -78,6 +80,9 @@ impl Accounts {
             let mut edit = self.editor.edit_own(&mut tx, context).await?;
             let address = check_fresh(context, &edit.user, selected, now)?;
             self.check_can_sign_up(&address).await?;
+            if address.to_string() != shown_address {
+                return Err(Refusal::BadSetting("shown_address".to_owned()).into());
+            }
             check_all_chosen(&edit.user, selected, skipped)?;
 
             let account =

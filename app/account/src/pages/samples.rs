@@ -401,6 +401,11 @@ fn save_session(samples: &mut Samples) {
         ("address", SaveStep::Address, SaveSession { flash: Refusal::NotConfirmed.into(), ..usual() }),
         ("proof", SaveStep::Proof(Box::new(app.clone()), choice), usual()),
         ("selection", SaveStep::Selection, SaveSession { skipped: vec![app.record.id], ..usual() }),
+        (
+            "address-changed",
+            SaveStep::Selection,
+            SaveSession { flash: Refusal::BadSetting("shown_address".into()).into(), ..usual() },
+        ),
         ("mail-alone", SaveStep::Selection, without_factors),
         ("exists", SaveStep::SignIn, usual()),
         ("closed", SaveStep::SignUpClosed, usual()),

@@ -104,7 +104,7 @@ async fn load_page(accounts: Accounts, sign_in: SignIn, notes: Notes) -> UiResul
     Ok(Reply::page(t!("save-account-heading"), &["countdown.js", "security-key.js"], page.view(step)))
 }
 
-/// Returns `None` once the address is ready for an account. Nobody is asked for proofs that could not lead to one.
+/// Returns `None` once the address is ready for an account. One that is taken or may not sign up is refused before any proof.
 async fn address_step(
     accounts: &Accounts,
     state: &SessionState,
@@ -169,6 +169,7 @@ async fn skip_factor(notes: Service<Notes>, factor: Input) -> UiResult {
 async fn create_account(
     notes: Service<Notes>,
     accounts: Service<Accounts>,
+    shown_address: Input,
     #[server(default)] keep: Vec<String>,
     #[server(default)] shown: Vec<String>,
 ) -> UiResult {
@@ -177,8 +178,8 @@ async fn create_account(
     let mut skipped = parse_ids(&shown)?;
     skipped.retain(|id| !selected.contains(id));
 
-    let created = accounts.create_from_session(&request.context, &selected, &skipped).await;
-    if matches!(created, Err(UseCaseError::Refused(Refusal::NotConfirmed))) {
+    let created = accounts.create_from_session(&request.context, shown_address.text(), &selected, &skipped).await;
+    if matches!(created, Err(UseCaseError::Refused(Refusal::NotConfirmed | Refusal::BadSetting(_)))) {
         save_skipped(&notes, &request, &skipped).await?;
     }
     request.control.sign_in(created?).await?;
@@ -195,11 +196,15 @@ impl SaveSession {
     }
 
     pub(super) fn view(mut self, step: Step) -> AnyView {
-        // This refusal is about the account, and not about the form of the step.
-        let not_yet = (self.flash.refusal() == Some(&Refusal::NotConfirmed)).then(|| {
+        // These refusals are about the account, and not about the form of the step.
+        let not_yet = match self.flash.refusal() {
+            Some(Refusal::NotConfirmed) => Some(NoteView::info(message!("save-account-not-yet"))),
+            Some(Refusal::BadSetting(_)) => Some(NoteView::refused(message!("save-account-address-changed"))),
+            _ => None,
+        };
+        if not_yet.is_some() {
             self.flash = FlashMessage::default();
-            NoteView::info(message!("save-account-not-yet"))
-        });
+        }
         let lede = match (&step, &self.address) {
             (Step::Selection, Some(address)) => t!("save-account-intro", address = address),
             (Step::SignIn | Step::SignUpClosed, Some(address)) => address.clone(),
@@ -289,12 +294,14 @@ impl SaveSession {
             }
             .into_any()
         };
+        let address = self.address.clone();
         let demo_key = self.has_demo_key.then(|| view! { <p class="hint">{t!("save-account-demo-key")}</p> });
 
         view! {
             <Note note />
             <Card>
                 <PostForm once=true action=CreateAccount::PATH class="stack">
+                    <input type="hidden" name=field!(CreateAccount.shown_address) value=address />
                     {list}
                     {demo_key}
                     <Submit label=t!("save-account-keep") />

@@ -117,7 +117,8 @@ async fn account_created_from_visitor_session_keeps_its_activity_log() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     visitor.verify_address(ADA).await;
-    let ada = visitor.with_session(app.portal.accounts.create_from_session(&visitor.context, &[], &[]).await.done());
+    let ada =
+        visitor.with_session(app.portal.accounts.create_from_session(&visitor.context, ADA, &[], &[]).await.done());
     app.advance(HOUR);
     let ada = ada.new_session().await.sign_in(ADA).await;
     let kinds: Vec<_> = activity(&ada).await.into_iter().map(|(kind, _)| kind).collect();

@@ -20,7 +20,7 @@ async fn enrolled_visitor(app: &TestApp) -> (Visitor, Phone, FactorId) {
 }
 
 async fn create_account(visitor: &Visitor, selected: &[FactorId]) -> Result<SignedIn> {
-    visitor.app.portal.accounts.create_from_session(&visitor.context, selected, &[]).await
+    visitor.app.portal.accounts.create_from_session(&visitor.context, ADA, selected, &[]).await
 }
 
 #[tokio::test]
@@ -32,8 +32,8 @@ async fn factor_is_dropped_only_if_the_visitor_skips_it() {
     assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::NotConfirmed);
 
     let skipped = visitor.factor(&token::KIND).await.expect("a token");
-    let ada =
-        visitor.with_session(app.portal.accounts.create_from_session(&visitor.context, &[id], &[skipped]).await.done());
+    let ada = visitor
+        .with_session(app.portal.accounts.create_from_session(&visitor.context, ADA, &[id], &[skipped]).await.done());
     assert_eq!(ada.enrolled().await, [email_code::KIND, app::KIND]);
     assert_eq!(ada.factor(&app::KIND).await, Some(id));
     assert_eq!((ada.level().await, ada.factor(&token::KIND).await), (2, None));
@@ -41,10 +41,21 @@ async fn factor_is_dropped_only_if_the_visitor_skips_it() {
 }
 
 #[tokio::test]
+async fn account_is_not_created_under_an_address_that_the_form_did_not_show() {
+    let app = TestApp::open().await;
+    let (visitor, _, id) = enrolled_visitor(&app).await;
+    visitor.verify_address(BOB).await;
+
+    assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::BadSetting("shown_address".into()));
+    app.portal.accounts.create_from_session(&visitor.context, BOB, &[id], &[]).await.done();
+}
+
+#[tokio::test]
 async fn selecting_no_factors_creates_email_only_account() {
     let app = TestApp::open().await;
     let (visitor, phone, id) = enrolled_visitor(&app).await;
-    let ada = visitor.with_session(app.portal.accounts.create_from_session(&visitor.context, &[], &[id]).await.done());
+    let ada =
+        visitor.with_session(app.portal.accounts.create_from_session(&visitor.context, ADA, &[], &[id]).await.done());
     assert_eq!((ada.enrolled().await.len(), ada.level().await), (1, 1));
     assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
     assert_eq!(app.visitor().await.sign_in(ADA).await.level().await, 1);
@@ -86,7 +97,7 @@ async fn selected_factors_must_be_verified_within_ten_minutes() {
     let (visitor, phone, id) = enrolled_visitor(&app).await;
     // Enrolment advanced the clock 30 seconds past the email verification.
     app.advance_to_just_before(STEP_UP_WINDOW);
-    let without_app = app.portal.accounts.create_from_session(&visitor.context, &[], &[id]).await;
+    let without_app = app.portal.accounts.create_from_session(&visitor.context, ADA, &[], &[id]).await;
     assert_eq!(without_app.refusal(), Refusal::NotConfirmed);
     visitor.verify_address(ADA).await;
     app.advance(MINUTE);
@@ -199,7 +210,7 @@ async fn account_creation_racing_with_address_verification_indexes_correct_addre
             assert_eq!(returning.context.session.user, ada.context.session.user, "after {delay} calls");
         } else {
             verification.done();
-            assert_eq!(claimed.refusal(), Refusal::NotConfirmed);
+            assert_eq!(claimed.refusal(), Refusal::BadSetting("shown_address".into()));
         }
     }
 }

@@ -293,7 +293,7 @@ async fn visitor_session_ends_when_account_is_created() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     visitor.verify_address(ADA).await;
-    app.portal.accounts.create_from_session(&visitor.context, &[], &[]).await.done();
+    app.portal.accounts.create_from_session(&visitor.context, ADA, &[], &[]).await.done();
     assert_eq!(app.portal.identity.sessions.load_state(&visitor.context).await.refusal(), Refusal::NoSession);
     assert_eq!(visitor.try_start_totp(Setting::default()).await.map(|_| ()).refusal(), Refusal::NoSession);
     assert_eq!(app.portal.accounts.activity(&visitor.context).await.refusal(), Refusal::NoSession);

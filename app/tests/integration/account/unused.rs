@@ -142,7 +142,7 @@ async fn account_created_from_visitor_session_expires_when_unused() {
     let app = start(monthly_expiry()).await;
     let visitor = app.visitor().await;
     visitor.verify_address(ADA).await;
-    app.portal.accounts.create_from_session(&visitor.context, &[], &[]).await.done();
+    app.portal.accounts.create_from_session(&visitor.context, ADA, &[], &[]).await.done();
     app.advance_to_just_before(MONTH);
     assert!(is_same_account(&sign_in(&app).await, &visitor));
     app.advance(MONTH);

@@ -206,7 +206,7 @@ on_each_store! {
         let code = testkit::account::wait_for_code(&app, ADA, before).await;
         assert_eq!(attacker.api_post("/otp/verify", json!({ "otp": code })).await.expect(200)["status"], true);
         let attacker_factor = factor_id(&mut attacker, "totp").await;
-        for selected in [vec![], vec![("keep", attacker_factor.as_str())]] {
+        for selected in [vec![("shown_address", ADA)], vec![("shown_address", ADA), ("keep", attacker_factor.as_str())]] {
             let saved = attacker.post_form(forms::KEEP, &selected).await;
             assert_eq!((saved.location().as_deref(), issued_session_id(&saved)), (Some("/account/keep"), None));
             attacker.follow(saved).await;

@@ -117,7 +117,8 @@ async fn account_can_neither_keep_nor_add_the_demo_key() {
     press(&mut browser, DEMO_KEY).await;
 
     let id = factor_id(&mut browser, "security-key").await;
-    let forged = browser.post_form(KEEP, &[("keep", &id)]).await;
+    let address = browser.open("/account/keep").await.attribute("[name=shown_address]", "value").expect("an address");
+    let forged = browser.post_form(KEEP, &[("shown_address", &address), ("keep", &id)]).await;
     assert_eq!(forged.location().as_deref(), Some("/account/keep"));
 
     let page = browser.open("/account/keep").await;

@@ -30,7 +30,7 @@ const PAYLOADS: [&str; 5] = [
 
 /// Actions and field names of forms that the crawler cannot reach. These are posted directly.
 const UNLINKED_FORMS: [(&str, &[&str]); 33] = [
-    ("/forms/account/keep", &["keep", "shown"]),
+    ("/forms/account/keep", &["keep", "shown", "shown_address"]),
     ("/forms/account/keep/send", &["address"]),
     ("/forms/account/keep/check", &["code"]),
     ("/forms/account/keep/totp", &["code"]),
