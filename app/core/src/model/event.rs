@@ -147,6 +147,8 @@ pub enum EventKind {
     ApiKeyReceived,
     /// An API key for the account's address got its secret.
     ApiKeyCreated,
+    /// A passkey was linked to a vault.
+    VaultLinked,
 }
 
 /// An activity log category. Each has its own capacity, so that frequent events cannot evict important ones.
@@ -245,9 +247,12 @@ impl EventKind {
             | Self::AppPasswordRemoved
             | Self::ApiKeyCreated => ActivityCategory::Factors,
             Self::SignedIn | Self::SignedOut | Self::CountNotRisen => ActivityCategory::SignIns,
-            Self::Passed | Self::Renamed | Self::SessionsEnded | Self::Exported | Self::RadiusAccepted => {
-                ActivityCategory::Routine
-            }
+            Self::Passed
+            | Self::Renamed
+            | Self::VaultLinked
+            | Self::SessionsEnded
+            | Self::Exported
+            | Self::RadiusAccepted => ActivityCategory::Routine,
             Self::RadiusRefused => ActivityCategory::Refusals,
         }
     }

@@ -50,6 +50,8 @@ pub enum AccountChange {
     KeyCloned(FactorSummary),
     /// A passkey now reports that it is backed up (WebAuthn Level 3 §6.1.3).
     KeySynced(FactorSummary),
+    /// A passkey opens a vault, in place of any other.
+    VaultLinked(FactorSummary),
     /// The account was created.
     Created,
     /// Somebody signed in to the account.
@@ -151,6 +153,7 @@ impl AccountChange {
             Self::FactorRemoved(_) => EventKind::Removed,
             Self::KeyCloned(_) => EventKind::Cloned,
             Self::KeySynced(_) => EventKind::BecameSynced,
+            Self::VaultLinked(_) => EventKind::VaultLinked,
             Self::Created => EventKind::AccountMade,
             Self::SignedIn => EventKind::SignedIn,
             Self::CodesRenewed => EventKind::CodesRenewed,
@@ -206,6 +209,7 @@ impl AccountChange {
             | Self::FactorRemoved(factor)
             | Self::KeyCloned(factor)
             | Self::KeySynced(factor)
+            | Self::VaultLinked(factor)
             | Self::KeyApproved(factor)
             | Self::KeyConfirmed(factor)
             | Self::ConsolePasskeyConfirmed(factor) => Some(factor),
@@ -230,6 +234,7 @@ impl AccountChange {
             Self::FactorRemoved(_) => t!("notification-removed", "text"),
             Self::KeyCloned(_) => t!("notification-cloned", "text"),
             Self::KeySynced(_) => t!("notification-became-synced", "text"),
+            Self::VaultLinked(_) => t!("notification-vault-linked", "text"),
             Self::Created => t!("notification-account-created", "text"),
             Self::SignedIn => t!("notification-signed-in", "text"),
             Self::CodesRenewed => t!("notification-codes-renewed", "text"),
@@ -288,6 +293,7 @@ fn title(kind: EventKind) -> String {
         EventKind::Removed => t!("notification-removed"),
         EventKind::Cloned => t!("notification-cloned"),
         EventKind::BecameSynced => t!("notification-became-synced"),
+        EventKind::VaultLinked => t!("notification-vault-linked"),
         EventKind::AccountMade => t!("notification-account-created"),
         EventKind::SignedIn => t!("notification-signed-in"),
         EventKind::CodesRenewed => t!("notification-codes-renewed"),

@@ -60,7 +60,7 @@ fn envelope(ttl: Duration) -> Envelope {
     Envelope { to: ada(), created_at: at(), ttl, requested_by: None }
 }
 
-fn changes() -> [AccountChange; 29] {
+fn changes() -> [AccountChange; 30] {
     let name = || CHOSEN_NAME.to_owned();
     let address = || "b\u{2026}@evil.test".to_owned();
     let effects = ReportEffects {
@@ -90,6 +90,7 @@ fn changes() -> [AccountChange; 29] {
         AccountChange::FactorRemoved(app()),
         AccountChange::KeyCloned(key()),
         AccountChange::KeySynced(key()),
+        AccountChange::VaultLinked(key()),
         AccountChange::Created,
         AccountChange::SignedIn,
         AccountChange::CodesRenewed,

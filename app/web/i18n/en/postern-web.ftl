@@ -250,6 +250,7 @@ activity-signed-out = Signed out
 activity-confirmed = Identity confirmed with { $name }
 activity-factor-added = Added { $name }
 activity-factor-renamed = Renamed { $name }
+activity-vault-linked = Linked { $name } to a vault
 activity-factor-removed = Removed { $name }
 activity-factor-removed-by-admin = Sign-in method removed
 activity-key-cloned = Refused { $name }: there may be a copy of it

@@ -250,6 +250,7 @@ activity-signed-out = Déconnexion
 activity-confirmed = Identité confirmée : { $name }
 activity-factor-added = Ajout : { $name }
 activity-factor-renamed = Changement de nom : { $name }
+activity-vault-linked = Association à un coffre : { $name }
 activity-factor-removed = Suppression : { $name }
 activity-factor-removed-by-admin = Méthode de connexion supprimée
 activity-key-cloned = { $name } : refus, il en existe peut-être une copie

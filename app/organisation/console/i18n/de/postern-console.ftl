@@ -1669,6 +1669,7 @@ console-event-factor-locked = Die Anmeldung als { $subject } mit { $method } wur
 console-event-factor-removed = { $actor } hat die Anmeldemethode { $name } von { $subject } entfernt.
 console-event-own-factor-removed = { $actor } hat die eigene Anmeldemethode { $name } entfernt.
 console-event-factor-renamed = { $actor } hat eine Anmeldemethode in { $name } umbenannt.
+console-event-vault-linked = { $actor } hat { $name } mit einem Tresor verknüpft.
 console-event-factor-throttled = Die Anmeldung als { $subject } mit { $method } wurde nach mehreren Fehlversuchen verzögert.
 console-event-factor-verified = { $actor } hat die eigene Identität mit { $method } bestätigt.
 console-event-factors-reset = { $actor } hat alle Anmeldemethoden von { $subject } entfernt.

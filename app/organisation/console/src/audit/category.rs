@@ -70,6 +70,7 @@ impl Category {
             | Action::FactorApproved
             | Action::FactorRemoved
             | Action::FactorRenamed
+            | Action::VaultLinked
             | Action::FactorsReset
             | Action::HardwareTokenAssigned
             | Action::HardwareTokenDeleted

@@ -300,7 +300,7 @@ struct StoreVaultId {
 /// Let a passkey open a vault
 ///
 /// Stores a vault secret, encrypted in the browser with the passkey's PRF output. Removing the passkey deletes it.
-/// Replacing it needs the same recent verification as that.
+/// Needs a recent verification: to replace a secret, the same as to remove the passkey. The owner gets an email.
 #[utoipa::path(
     put,
     path = "/api/v1/security-keys/vault-ids",

@@ -19,7 +19,7 @@ use postern_core::rules::limits;
 use postern_identity::accounts::{
     AccountEditor, AccountPolicy, AuthEvent, FactorEditor, FoundAccount, UserRepository, checked_name, log_result,
 };
-use postern_identity::email::AccountChange;
+use postern_identity::email::{AccountChange, FactorSummary};
 use postern_identity::sessions::{SessionService, SessionState, SignedIn};
 use postern_identity::{Backend, IdentityServices, Passed, VerificationRequest, Verifier};
 use postern_web::session::SessionControl;
@@ -438,17 +438,18 @@ impl SecurityKeys {
                 let key = keys.find(|key| user.account.is_some() && key.state.credential_id == credential_id);
                 let Key { record, state } = key.ok_or(Refusal::NotEnrolled)?;
 
-                if let Some(stored) = state.wrapped_vault_id.filter(|stored| *stored != wrapped) {
-                    if replaces != Some(&stored[..]) {
-                        return Err(Refusal::AlreadyEnrolled.into());
-                    }
-                    self.policy.authorize(OwnerAction::RemoveFactor(record.id), context, user, effects.now)?;
-                }
+                let action = match state.wrapped_vault_id {
+                    None => OwnerAction::Manage,
+                    Some(stored) if stored == wrapped => return Ok(()),
+                    Some(stored) if replaces == Some(&stored[..]) => OwnerAction::RemoveFactor(record.id),
+                    Some(_) => return Err(Refusal::AlreadyEnrolled.into()),
+                };
+                self.policy.authorize(action, context, user, effects.now)?;
 
                 let factor =
                     user.factors.iter_mut().find(|factor| factor.id == record.id).ok_or(Refusal::NotEnrolled)?;
                 factor.state = State { wrapped_vault_id: Some(wrapped), ..state }.write();
-                Ok(())
+                effects.record(user, context, &KIND, &AccountChange::VaultLinked(FactorSummary::new(user, &record)))
             })
             .await
     }

@@ -130,6 +130,9 @@ on_each_store! {
         assert_eq!((keys.as_array().map(Vec::len), &keys[0]["wrapped_vault_id"]), (Some(1), &Value::Null));
         let wrapped = "A".repeat(86);
         let body = json!({ "credential_id": keys[0]["credential_id"], "wrapped_vault_id": wrapped });
+        app.advance(11 * 60);
+        put(&mut owner, VAULT_IDS, body.clone()).await.problem(403, "step-up");
+        owner.api_post("/totp/verify", json!({ "otp": phone.code_at(app.unix_time()) })).await.expect(200);
         assert_eq!(put(&mut owner, VAULT_IDS, body.clone()).await.status, 204);
         let response = get_assertion(&mut owner, &mut key).await;
         put(&mut owner, AUTHENTICATION, response).await.expect(200);
@@ -148,6 +151,7 @@ on_each_store! {
         let response = get_assertion(&mut owner, &mut key).await;
         put(&mut owner, AUTHENTICATION, response).await.expect(200);
         assert_eq!(put(&mut owner, VAULT_IDS, second).await.status, 204);
+        assert!(owner.open("/account/activity").await.text().contains("to a vault"));
 
         let short = json!({ "credential_id": keys[0]["credential_id"], "wrapped_vault_id": "AAAA" });
         put(&mut owner, VAULT_IDS, short).await.problem(400, "bad-setting");
