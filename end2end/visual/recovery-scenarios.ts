@@ -15,6 +15,8 @@ export const review: Scenario = async (visitor, checkpoint) => {
   const link = await reportLink(visitor, /Hardware.token/i);
   await checkpoint("outbox-news");
   await visitor.at(link).open();
+  await checkpoint("not-me-earlier");
+  await disownNoEarlierMethod(visitor);
   await checkpoint("not-me");
   await submit(visitor, "/forms/not-me");
   await checkpoint("not-me-done");
@@ -36,6 +38,7 @@ export const reportedFirstKey: Scenario = async (visitor, checkpoint, portal) =>
   await SecurityKey.plugIn(page);
   await visitor.addKey();
   await visitor.at(await reportLink(visitor, /method was added|wurde eine Anmeldemethode hinzugefügt/)).open();
+  await disownNoEarlierMethod(visitor);
   await expect(page.locator(".points")).toContainText(/suspended passkey|ausgesetzten Passkey/);
   await checkpoint("not-me-first-key");
   await submit(visitor, "/forms/not-me");
@@ -155,6 +158,11 @@ export const recoveryScenarios: Record<string, Scenario> = {
   "key approval": keyApproval,
   "address restore": addressRestore,
 };
+
+async function disownNoEarlierMethod(visitor: Visitor) {
+  await visitor.page.locator("input[name=start][value=none]").press("Space");
+  await submit(visitor, "/not-me");
+}
 
 /** Presses the button of a form with the keyboard. */
 function submit({ account, page }: Visitor, action: string) {

@@ -6,11 +6,13 @@ use std::sync::Arc;
 use postern_core::assurance;
 use postern_core::engine::Result;
 use postern_core::factor::email_code::{self, KIND as EMAIL};
-use postern_core::model::{EventKind, FactorId, PendingSignIn, Refusal, Session, SessionContext, Timestamp, User};
+use postern_core::model::{
+    ChangeNumber, EventKind, FactorId, PendingSignIn, Refusal, Session, SessionContext, Timestamp, User,
+};
 use postern_core::rules::limits;
 use postern_identity::accounts::{AccountEditor, UserEdit, UserRepository};
 use postern_identity::audit::{Action, Actor, AuditLog};
-use postern_identity::email::{AccountChange, ReportEffects, ReportTicket, report_link};
+use postern_identity::email::{AccountChange, EarlierFactor, ReportEffects, ReportTicket, report_link};
 use postern_identity::sessions::SessionService;
 use postern_identity::{ApiKeys, Backend, IdentityServices, Suspension, i18n};
 
@@ -71,13 +73,30 @@ impl Reports {
         Ok((ticket, found.ok_or(Refusal::LinkExpired)?.0))
     }
 
-    /// Returns the details of a "This wasn't me" link without consuming it.
+    /// Returns the factors at which the owner can start a report instead, also with a used link.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::LinkExpired`] if the link is invalid, void or expired.
+    pub async fn earlier_factors(&self, context: &SessionContext, token: &str) -> Result<Vec<EarlierFactor>> {
+        let (ticket, user) = self.load_report_ticket(context, token).await?;
+        ticket.check_valid(&user, self.backend.now())?;
+        Ok(ticket.earlier_factors(&user))
+    }
+
+    /// Returns what [`Self::report`] would do, without consuming the link.
     ///
     /// # Errors
     ///
     /// [`Refusal::LinkExpired`] if the link is invalid, void or expired; [`Refusal::LinkUsed`] if it was used.
-    pub async fn preview(&self, context: &SessionContext, token: &str) -> Result<ReportLinkDetails> {
+    pub async fn preview(
+        &self,
+        context: &SessionContext,
+        token: &str,
+        start: Option<ChangeNumber>,
+    ) -> Result<ReportLinkDetails> {
         let (ticket, user) = self.load_report_ticket(context, token).await?;
+        let ticket = ticket.starting_at(start, &user);
         let effects = ticket.effects(&user, self.backend.settings.session_timeouts, self.backend.now())?;
 
         let since = ticket.first_reportable_change(&user);
@@ -88,18 +107,25 @@ impl Reports {
         Ok(ReportLinkDetails { kind: ticket.kind, at: ticket.at, network, effects, suspends_last_key })
     }
 
-    /// Reports a change as unauthorised, in one commit; see [`assurance::report`].
+    /// Reports a change as unauthorised, in one commit; see [`assurance::report`]. `start` is that of an
+    /// [earlier factor](Self::earlier_factors), or `None` for the change that the email is about.
     ///
     /// # Errors
     ///
     /// As [`Self::preview`].
-    pub async fn report(&self, context: &SessionContext, token: &str) -> Result<ReportEffects> {
+    pub async fn report(
+        &self,
+        context: &SessionContext,
+        token: &str,
+        start: Option<ChangeNumber>,
+    ) -> Result<ReportEffects> {
         let (ticket, _) = self.load_report_ticket(context, token).await?;
         let id = ticket.user;
 
         let mut tx = self.backend.begin();
         let effects = loop {
             let mut edit = self.editor.edit(&mut tx, id).await?.ok_or(Refusal::LinkExpired)?;
+            let ticket = ticket.starting_at(start, &edit.user);
             let effects = ticket.effects(&edit.user, self.backend.settings.session_timeouts, tx.now)?;
 
             let since = ticket.first_reportable_change(&edit.user);

@@ -104,7 +104,7 @@ pub async fn link_token_sent_to(app: &TestApp, address: &str) -> String {
 
 /// Follows a "This wasn't me" link in a new browser.
 pub async fn report(app: &TestApp, link: &str) -> ReportEffects {
-    app.portal.reports.report(&app.visitor().await.context, link).await.done()
+    app.portal.reports.report(&app.visitor().await.context, link, None).await.done()
 }
 
 pub async fn report_latest(app: &TestApp) -> ReportEffects {

@@ -407,6 +407,10 @@ remove-factor-opened-this = Sie haben sich mit dieser Methode angemeldet und mü
 ## “This wasn’t me” reports
 
 report-unnamed-factor = Anmeldemethode
+report-earlier = Gehören diese Anmeldemethoden Ihnen?
+    .intro = Sie wurden kurz vor der E-Mail hinzugefügt. Wer eine hinzugefügt hat, kann sich damit anmelden, bis Sie sie melden.
+    .question = Wählen Sie die früheste, die Sie nicht hinzugefügt haben.
+    .continue = Weiter
 report-heading = Waren Sie das?
 report-intro = Wenn ja, schließen Sie diese Seite. Wenn Sie das nicht waren, sichern Sie unten Ihr Konto.
 report-what = Was

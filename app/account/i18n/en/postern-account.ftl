@@ -407,6 +407,10 @@ remove-factor-opened-this = You signed in with this method, so you must sign in 
 ## “This wasn’t me” reports
 
 report-unnamed-factor = a sign-in method
+report-earlier = Are these sign-in methods yours?
+    .intro = They were added shortly before the email. Somebody who has added one can sign in with it until you report it.
+    .question = Select the earliest one that you did not add.
+    .continue = Continue
 report-heading = Was this you?
 report-intro = If it was, close this page. If you did not do this, secure your account below.
 report-what = What

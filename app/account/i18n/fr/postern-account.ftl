@@ -407,6 +407,10 @@ remove-factor-opened-this = Vous avez ouvert cette session avec cette méthode. 
 ## “This wasn’t me” reports
 
 report-unnamed-factor = une méthode de connexion
+report-earlier = Ces méthodes de connexion sont-elles à vous ?
+    .intro = Elles ont été ajoutées peu avant l’e-mail. La personne qui en a ajouté une peut l’utiliser tant que vous ne l’avez pas signalée.
+    .question = Sélectionnez la plus ancienne que vous n’avez pas ajoutée.
+    .continue = Continuer
 report-heading = Était-ce bien vous ?
 report-intro = Si oui, fermez cette page. Sinon, sécurisez votre compte ci-dessous.
 report-what = Événement

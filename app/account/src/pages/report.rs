@@ -1,10 +1,10 @@
 //! `/not-me`: the target of "This wasn't me" links. Opening it changes nothing, because mail scanners follow links.
 
-use postern_core::engine::UseCaseError;
+use postern_core::engine::{Result, UseCaseError};
 use postern_core::metrics;
-use postern_core::model::Refusal;
 use postern_core::model::typed_text::defang;
-use postern_identity::email::ReportEffects;
+use postern_core::model::{ChangeNumber, Refusal, SessionContext};
+use postern_identity::email::{EarlierFactor, ReportEffects};
 use postern_identity::i18n::{Message, time};
 use postern_web::session::Notes;
 use postern_web::ui::activity::describe_event;
@@ -18,6 +18,9 @@ const PAGE: Page = paths::REPORT_CHANGE;
 /// Session storage key for the link token and the report's effects. Keeps the token out of the result page's URL.
 const RESULT_SESSION_KEY: &str = "/not-me/report";
 
+/// The value of the parameter `start` with which the owner disowns no earlier method.
+const ALL_MINE: &str = "none";
+
 pub fn routes(reports: Reports, notes: Notes) -> Routes {
     Routes::new()
         .page(PAGE, Guard::START_OR_TRANSIENT, load_page)
@@ -28,7 +31,9 @@ pub fn routes(reports: Reports, notes: Notes) -> Routes {
 }
 
 pub enum Stage {
-    Confirm(ReportLinkDetails),
+    /// Asks whether the intruder has added a method before the change that the email is about.
+    ChooseStart(Vec<EarlierFactor>),
+    Confirm(ReportLinkDetails, Option<ChangeNumber>),
     Done(ReportEffects),
     AlreadyReported,
     Expired,
@@ -39,9 +44,9 @@ async fn load_page(reports: Reports, notes: Notes) -> UiResult {
     let stage_for_error =
         |refusal: &Refusal| if *refusal == Refusal::LinkUsed { Stage::AlreadyReported } else { Stage::Expired };
     let (ticket, stage) = if let Some(ticket) = query("ticket") {
-        match reports.preview(&request.context, &ticket).await {
+        match load_stage(&reports, &request.context, &ticket).await {
             Err(UseCaseError::Refused(refusal)) => (ticket, stage_for_error(&refusal)),
-            details => (ticket, Stage::Confirm(details?)),
+            stage => (ticket, stage?),
         }
     } else if let Some(refusal) = request.flash(PAGE).await?.refusal() {
         (String::new(), stage_for_error(refusal))
@@ -51,6 +56,19 @@ async fn load_page(reports: Reports, notes: Notes) -> UiResult {
     };
 
     render(&reports, ticket, stage).await
+}
+
+async fn load_stage(reports: &Reports, context: &SessionContext, ticket: &str) -> Result<Stage> {
+    let answer = query(field!(Report.start)).unwrap_or_default();
+    let start = answer.parse().ok();
+
+    if start.is_none() && answer != ALL_MINE {
+        let earlier = reports.earlier_factors(context, ticket).await?;
+        if !earlier.is_empty() {
+            return Ok(Stage::ChooseStart(earlier));
+        }
+    }
+    Ok(Stage::Confirm(reports.preview(context, ticket, start).await?, start))
 }
 
 async fn render(reports: &Reports, ticket: String, stage: Stage) -> UiResult {
@@ -69,9 +87,10 @@ async fn render(reports: &Reports, ticket: String, stage: Stage) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "not-me", protocol = HtmlForm)]
-async fn report(reports: Service<Reports>, notes: Service<Notes>, ticket: Input) -> UiResult {
+async fn report(reports: Service<Reports>, notes: Service<Notes>, ticket: Input, start: Input) -> UiResult {
     let mut request = request()?;
-    let effects = reports.report(&request.context, ticket.text()).await?;
+    let start = start.optional().map(str::parse).transpose().map_err(|_| UiError::BadRequest)?;
+    let effects = reports.report(&request.context, ticket.text(), start).await?;
 
     // The session may be transient, or the report may have revoked it.
     if request.control.context().is_none() || reports.sessions.load_state(&request.context).await.is_err() {
@@ -114,7 +133,8 @@ pub(super) fn ReportPage(
     let support = support.as_deref();
     let content = match stage {
         // Restoring the address first would leave the methods that were added before it was changed.
-        Stage::Confirm(details) => confirmation(details, ticket),
+        Stage::ChooseStart(earlier) => start_choices(&earlier, ticket),
+        Stage::Confirm(details, start) => confirmation(details, ticket, start),
         Stage::Done(effects) => result(&effects, restore, support),
         Stage::AlreadyReported => invalid_link(message!("report-used"), restore, support),
         Stage::Expired => invalid_link(message!("report-expired"), None, support),
@@ -137,11 +157,38 @@ fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
     view! { <Card><h2>{t!("recovery-restore-title")}</h2>{content}</Card> }.into_any()
 }
 
-fn confirmation(details: ReportLinkDetails, ticket: String) -> AnyView {
+/// Nothing is preselected: "All of these are mine" would leave an intruder in, and any other choice could lock the owner out.
+fn start_choices(earlier: &[EarlierFactor], ticket: String) -> AnyView {
+    let choice = |value: String, label: AnyView| {
+        view! { <label class="tick"><input type="radio" name=field!(Report.start) value=value required />{label}</label> }
+    };
+    let methods: Vec<_> = earlier.iter().map(|it| choice(it.start.to_string(), kind_and_date(&it.factor))).collect();
+    let none = choice(ALL_MINE.to_owned(), all_are_mine());
+
+    view! {
+        <Heading title=t!("report-earlier") lede=t!("report-earlier", "intro") />
+        <Card>
+            <form method="get" action=PAGE.path() class="stack">
+                <input type="hidden" name=field!(Report.ticket) value=ticket />
+                <fieldset class="ticks">
+                    <legend>{t!("report-earlier", "question")}</legend>
+                    {methods}
+                    {none}
+                </fieldset>
+                <Submit label=t!("report-earlier", "continue") />
+            </form>
+        </Card>
+    }
+    .into_any()
+}
+
+fn confirmation(details: ReportLinkDetails, ticket: String, start: Option<ChangeNumber>) -> AnyView {
     let ReportLinkDetails { kind, at, network, effects, suspends_last_key } = details;
     let needs_approval = suspends_last_key && !effects.needs_recovery;
     let event = describe_event(kind, &t!("report-unnamed-factor"));
-    let hidden = vec![(field!(Report.ticket), ticket)];
+    let mut hidden = vec![(field!(Report.ticket), ticket)];
+    hidden.extend(start.map(|start| (field!(Report.start), start.to_string())));
+
     let consequences = std::iter::once(t!("report-ends-sessions"))
         .chain((effects.app_passwords > 0).then(|| t!("report-removes-app-passwords")))
         .chain((effects.admin_tokens > 0).then(|| t!("end-sessions-admin-tokens")))

@@ -4,13 +4,13 @@ use std::time::Duration;
 
 use postern_core::factor::{email_code, hotp, security_key, totp};
 use postern_core::model::{
-    AddressError, AdminToken, AdminTokenValue, AppPassword, AppPasswordValue, BrowserName, Event, EventKind,
-    EventSource, FactorKind, FactorRecord, KeyResponseError, LastUse, NextAttempt, Permission, RadiusRefusal, Refusal,
-    Secret, SendLimit, Timestamp, TrustedBrowser,
+    AddressError, AdminToken, AdminTokenValue, AppPassword, AppPasswordValue, BrowserName, ChangeNumber, Event,
+    EventKind, EventSource, FactorKind, FactorRecord, KeyResponseError, LastUse, NextAttempt, Permission,
+    RadiusRefusal, Refusal, Secret, SendLimit, Timestamp, TrustedBrowser, User,
 };
 use postern_core::rules::Features;
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict, UpcomingLevel};
-use postern_identity::email::ReportEffects;
+use postern_identity::email::{EarlierFactor, FactorSummary, ReportEffects};
 use postern_identity::factor_method::Choice;
 use postern_sign_in::InvitationOffer;
 use postern_sign_in::factors::built_in;
@@ -431,10 +431,19 @@ fn report(samples: &mut Samples) {
         effects: effects(true),
         suspends_last_key: true,
     };
+    let earlier = |id, kind| EarlierFactor {
+        factor: FactorSummary::new(&User::default(), &record(id, kind, "Chosen by the intruder")),
+        start: ChangeNumber::first_at(ago(90_000)),
+    };
 
     for (name, stage, restore) in [
-        ("ask", Stage::Confirm(details(EventKind::Removed)), None),
-        ("ask-address", Stage::Confirm(details(EventKind::AddressChanged)), Some(RestoreRequirement::OlderFactor)),
+        ("earlier", Stage::ChooseStart(vec![earlier(1, totp::KIND), earlier(2, security_key::KIND)]), None),
+        ("ask", Stage::Confirm(details(EventKind::Removed), None), None),
+        (
+            "ask-address",
+            Stage::Confirm(details(EventKind::AddressChanged), None),
+            Some(RestoreRequirement::OlderFactor),
+        ),
         ("done", Stage::Done(effects(false)), Some(RestoreRequirement::OlderFactor)),
         ("done-alone", Stage::Done(effects(true)), None),
         ("done-address", Stage::Done(effects(true)), Some(RestoreRequirement::Admin)),

@@ -1,6 +1,9 @@
 //! Sequence numbers for account changes, and tracking of used "This wasn't me" links.
 
+use std::fmt;
+use std::num::ParseIntError;
 use std::ops::Range;
+use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
@@ -16,6 +19,27 @@ const MAX_WITHDRAWALS: usize = 32;
 /// clocks of instances differ, and does not repeat after a restore from a backup.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct ChangeNumber(i64);
+
+impl ChangeNumber {
+    /// Returns the lowest number that a change at this time can have.
+    pub const fn first_at(time: Timestamp) -> Self {
+        Self(time.as_millis())
+    }
+}
+
+impl fmt::Display for ChangeNumber {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(formatter)
+    }
+}
+
+impl FromStr for ChangeNumber {
+    type Err = ParseIntError;
+
+    fn from_str(text: &str) -> Result<Self, ParseIntError> {
+        text.parse().map(Self)
+    }
+}
 
 /// Who has issued an invitation, a recovery link or an API key, and when. What an account has issued goes with it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -77,7 +101,7 @@ impl ChangeHistory {
 
     /// Allocates the next change number.
     pub fn advance(&mut self, now: Timestamp) -> ChangeNumber {
-        self.latest = self.upcoming().max(ChangeNumber(now.as_millis()));
+        self.latest = self.upcoming().max(ChangeNumber::first_at(now));
         self.latest
     }
 

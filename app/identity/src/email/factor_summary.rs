@@ -1,4 +1,4 @@
-//! Sign-in methods as notifications identify them: by their kind and by when they were added.
+//! Sign-in methods as notifications, reports and recoveries identify them: by their kind and by when they were added.
 
 use postern_core::factor::{hotp, recovery_codes, security_key, totp};
 use postern_core::model::{FactorId, FactorKind, FactorRecord, Timestamp, User};
@@ -6,13 +6,15 @@ use postern_core::model::{FactorId, FactorKind, FactorRecord, Timestamp, User};
 use super::layout::{Item, Sender};
 
 /// The factor that a change concerns.
-#[derive(Clone)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FactorSummary {
-    pub(super) id: FactorId,
+    /// Identifies the factor within its account.
+    pub id: FactorId,
     /// Only for the audit log. An intruder may have chosen it to mislead the reader of an email.
     pub(super) name: String,
     kind: FactorKind,
-    pub(super) added_at: Timestamp,
+    /// When its enrolment was confirmed.
+    pub added_at: Timestamp,
 }
 
 impl FactorSummary {
@@ -29,7 +31,8 @@ impl FactorSummary {
         }
     }
 
-    pub(super) fn kind_name(&self) -> String {
+    /// Returns the name of its kind in the current language.
+    pub fn kind_name(&self) -> String {
         match &self.kind {
             kind if *kind == security_key::KIND => t!("mail-method", "passkey"),
             kind if *kind == totp::KIND => t!("mail-method", "app"),

@@ -29,7 +29,7 @@ pub use outbox::DemoOutbox;
 pub use person::Person;
 pub(crate) use queue::Limit;
 pub use queue::{EmailQueue, RESEND_LIMIT};
-pub use report_ticket::ReportTicket;
+pub use report_ticket::{EarlierFactor, ReportTicket};
 pub(crate) use role_alert::{RoleAlert, RoleGain, role_alert};
 pub(crate) use template::expiry_notice;
 pub use template::{CodeForm, api_key, email_code, orphaned_api_keys, reminder, service_code, test};

@@ -1,13 +1,29 @@
 //! The contents of a "This wasn't me" link.
 
+use std::time::Duration;
+
 use postern_core::assurance;
 use postern_core::model::{
-    ChangeNumber, EventKind, EventSource, FactorLevel, FormerAddress, Refusal, ReportScope, Timestamp, User, UserId,
+    Account, ChangeNumber, EventKind, EventSource, FactorLevel, FactorRecord, FormerAddress, Refusal, ReportScope,
+    Timestamp, User, UserId,
 };
 use postern_core::rules::SessionTimeouts;
 use serde::{Deserialize, Serialize};
 
+use super::factor_summary::FactorSummary;
 use super::notification::ReportEffects;
+
+/// How long before its email a report can start.
+const LOOK_BACK: Duration = Duration::from_hours(7 * 24);
+
+/// A factor that was added shortly before the change that an email is about, and that may be the intruder's too.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EarlierFactor {
+    /// How the owner recognises it.
+    pub factor: FactorSummary,
+    /// Where a report must start to suspend this factor and all younger ones.
+    pub start: ChangeNumber,
+}
 
 /// Token payload of a "This wasn't me" link.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -41,17 +57,66 @@ impl ReportTicket {
         user.account.as_ref().map_or(self.scope.since, |account| account.changes.first_reportable(self.scope))
     }
 
-    /// Previews the effects of the "This wasn't me" link.
+    /// Returns the usable factors that only an [earlier start](Self::starting_at) would suspend, oldest first.
+    pub fn earlier_factors(&self, user: &User) -> Vec<EarlierFactor> {
+        let widest = self.extended_to(ChangeNumber::default());
+        let earliest = widest.first_reportable_change(user);
+        let is_earlier = |factor: &&FactorRecord| {
+            assurance::is_suspect(factor, earliest) && !assurance::is_suspect(factor, self.scope.since)
+        };
+
+        let mut factors: Vec<_> = user.factors.iter().filter(is_earlier).collect();
+        factors.sort_by_key(|factor| (factor.confirmed_at, factor.provenance.added_by));
+
+        // Keeping or approving a factor gives it a new change number, so a younger factor can have a lower one.
+        let mut start = self.scope.since;
+        let mut earlier = Vec::new();
+        for factor in factors.into_iter().rev() {
+            start = start.min(factor.provenance.added_by);
+            earlier.insert(0, EarlierFactor { factor: FactorSummary::new(user, factor), start });
+        }
+        earlier
+    }
+
+    /// Returns the ticket for a report that starts at the change `start`, at most 7 days before the email.
+    ///
+    /// A used link is extended only if that suspends a further factor. Otherwise every number would make it work again.
+    #[must_use]
+    pub fn starting_at(&self, start: Option<ChangeNumber>, user: &User) -> Self {
+        let is_used = user.account.as_ref().is_some_and(|account| account.changes.is_reported(self.scope));
+        let suspends_more = |start| self.earlier_factors(user).iter().any(|earlier| start <= earlier.start);
+
+        match start {
+            Some(start) if !is_used || suspends_more(start) => self.extended_to(start),
+            _ => self.clone(),
+        }
+    }
+
+    fn extended_to(&self, start: ChangeNumber) -> Self {
+        let limit = ChangeNumber::first_at(self.at - LOOK_BACK);
+        let since = self.scope.since.min(start.max(limit));
+        Self { scope: ReportScope { since, ..self.scope }, ..self.clone() }
+    }
+
+    /// Returns the account for which the link is valid, whether or not it was used.
     ///
     /// # Errors
-    /// Fails with [`Refusal::LinkUsed`] if the change was already reported, and with [`Refusal::LinkExpired`] if the
-    /// link was invalidated or its account or address is gone.
-    pub fn effects(&self, user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Result<ReportEffects, Refusal> {
+    /// [`Refusal::LinkExpired`] if the link was invalidated, or its account or address is gone.
+    pub fn check_valid<'u>(&self, user: &'u User, now: Timestamp) -> Result<&'u Account, Refusal> {
         let account = user.account.as_ref().ok_or(Refusal::LinkExpired)?;
         let is_address_gone = user.factor(self.scope.address).is_none() && self.former_address(user, now).is_none();
         if is_address_gone || account.changes.is_void(self.scope) {
             return Err(Refusal::LinkExpired);
         }
+        Ok(account)
+    }
+
+    /// Previews the effects of the "This wasn't me" link.
+    ///
+    /// # Errors
+    /// Fails with [`Refusal::LinkUsed`] if the change was already reported, and as [`Self::check_valid`].
+    pub fn effects(&self, user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Result<ReportEffects, Refusal> {
+        let account = self.check_valid(user, now)?;
         if account.changes.is_reported(self.scope) {
             return Err(Refusal::LinkUsed);
         }

@@ -4,6 +4,7 @@ mod activity;
 mod address;
 mod deletion;
 mod deletion_races;
+mod earlier_reports;
 mod from_session;
 mod method_history;
 mod names;

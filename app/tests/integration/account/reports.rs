@@ -97,7 +97,7 @@ async fn not_me_link_preview_shows_event_kind_time_and_network() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let reader = app.visitor().await;
-    let preview = app.portal.reports.preview(&reader.context, &ticket(&app).await).await.done();
+    let preview = app.portal.reports.preview(&reader.context, &ticket(&app).await, None).await.done();
     assert_eq!(
         (preview.kind, preview.at, preview.network),
         (EventKind::AccountMade, app.now(), ada.context.network.to_string())
@@ -150,16 +150,16 @@ async fn not_me_link_is_single_use() {
     let link = ticket(&app).await;
     app.advance(HOUR);
     let reader = app.visitor().await;
-    app.portal.reports.report(&reader.context, &link).await.done();
+    app.portal.reports.report(&reader.context, &link, None).await.done();
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     for _ in 0..5 {
-        assert_eq!(app.portal.reports.preview(&reader.context, &link).await.refusal(), Refusal::LinkUsed);
-        assert_eq!(app.portal.reports.report(&reader.context, &link).await.refusal(), Refusal::LinkUsed);
+        assert_eq!(app.portal.reports.preview(&reader.context, &link, None).await.refusal(), Refusal::LinkUsed);
+        assert_eq!(app.portal.reports.report(&reader.context, &link, None).await.refusal(), Refusal::LinkUsed);
         app.advance(MINUTE);
     }
     assert!(ada.has_valid_session().await);
     // The later sign-in notification contains a new, unused link.
-    app.portal.reports.report(&reader.context, &ticket(&app).await).await.done();
+    app.portal.reports.report(&reader.context, &ticket(&app).await, None).await.done();
     assert!(!ada.has_valid_session().await);
 }
 
@@ -170,10 +170,13 @@ async fn not_me_link_expires_after_seven_days() {
     let link = ticket(&app).await;
     app.advance_to_just_before(HOUR * 24 * 7);
     let reader = app.visitor().await;
-    app.portal.reports.preview(&reader.context, &link).await.done();
+    app.portal.reports.preview(&reader.context, &link, None).await.done();
     app.advance(MILLISECOND);
-    assert_eq!(app.portal.reports.preview(&reader.context, &link).await.refusal(), Refusal::LinkExpired);
-    assert_eq!(app.portal.reports.report(&app.visitor().await.context, &link).await.refusal(), Refusal::LinkExpired);
+    assert_eq!(app.portal.reports.preview(&reader.context, &link, None).await.refusal(), Refusal::LinkExpired);
+    assert_eq!(
+        app.portal.reports.report(&app.visitor().await.context, &link, None).await.refusal(),
+        Refusal::LinkExpired
+    );
 }
 
 #[tokio::test]
@@ -193,7 +196,7 @@ async fn forged_not_me_link_is_rejected() {
     tampered.push(ticket(&other_app).await);
     for link in tampered {
         assert_eq!(
-            app.portal.reports.report(&reader.context, &link).await.refusal(),
+            app.portal.reports.report(&reader.context, &link, None).await.refusal(),
             Refusal::LinkExpired,
             "{link:.300}"
         );
@@ -207,7 +210,7 @@ async fn not_me_link_for_deleted_account_is_rejected() {
     let ada = email_account(&app).await;
     let link = ticket(&app).await;
     app.portal.accounts.delete(&ada.context, ADA, true).await.done();
-    assert_eq!(app.portal.reports.report(&ada.context, &link).await.refusal(), Refusal::LinkExpired);
+    assert_eq!(app.portal.reports.report(&ada.context, &link, None).await.refusal(), Refusal::LinkExpired);
 }
 
 #[tokio::test]
@@ -338,7 +341,7 @@ async fn reverting_email_change_requires_older_factor_and_invalidates_later_link
     assert_eq!(account.factors.iter().map(|factor| factor.suspended).collect::<Vec<_>>(), [false, true]);
     for link in [link, later] {
         assert_eq!(begin_restore(&app, &link).await.refusal(), Refusal::LinkExpired);
-        assert!(app.portal.reports.report(&ada.context, &link).await.is_err());
+        assert!(app.portal.reports.report(&ada.context, &link, None).await.is_err());
     }
 }
 
@@ -407,7 +410,7 @@ async fn not_me_link_issued_during_recovery_cannot_suspend_new_factor() {
         reader.submit_factor(&totp(&lost_phone.wrong_code(app.now()))).await.refusal();
     }
     let link = ticket(&app).await;
-    app.portal.reports.preview(&reader.context, &link).await.done();
+    app.portal.reports.preview(&reader.context, &link, None).await.done();
     ada.enrol_hotp().await;
-    assert!(app.portal.reports.report(&reader.context, &link).await.done().suspended.is_empty());
+    assert!(app.portal.reports.report(&reader.context, &link, None).await.done().suspended.is_empty());
 }

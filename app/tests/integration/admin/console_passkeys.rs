@@ -130,11 +130,11 @@ async fn report_undoes_a_chain_of_confirmations_but_not_earlier_ones_or_an_admin
     app.portal.admin.accounts().approve_key(&ADA, &ada.approval_code(vouched_id).await).await.done();
 
     let mailbox_reader = app.visitor().await.context;
-    let details = app.portal.reports.preview(&mailbox_reader, &link).await.done();
+    let details = app.portal.reports.preview(&mailbox_reader, &link, None).await.done();
     assert_eq!(details.kind, EventKind::ConsolePasskeyConfirmed);
     assert_eq!(details.effects.unconfirmed_keys, ["Security key 3", "Security key 4"]);
 
-    app.portal.reports.report(&mailbox_reader, &link).await.done();
+    app.portal.reports.report(&mailbox_reader, &link, None).await.done();
     assert!(!opens_console(&app, &mut reported).await && !opens_console(&app, &mut chained).await);
     assert!(opens_console(&app, &mut earlier).await && opens_console(&app, &mut vouched).await);
 }

@@ -119,7 +119,7 @@ async fn recovery_link_survives_not_me_report_allows_enrolment_and_is_single_use
     assert!(link_token_in(&emails[0]).is_none() && emails[0].text.expose().contains("help@example.org"));
     assert_eq!(ada.level().await, 3);
     assert_eq!(app.visitor().await.redeem(&link).await.refusal(), Refusal::LinkExpired);
-    assert_eq!(app.portal.reports.report(&ada.context, &earlier_link).await.refusal(), Refusal::LinkExpired);
+    assert_eq!(app.portal.reports.report(&ada.context, &earlier_link, None).await.refusal(), Refusal::LinkExpired);
     assert!(app.emails().await.iter().all(|email| !email.text.expose().contains(&link)));
 }
 

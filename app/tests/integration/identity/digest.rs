@@ -115,7 +115,7 @@ async fn using_not_me_link_100_times_sends_at_most_four_emails() {
         .notifications_sent_by(async {
             for _ in 0..100 {
                 // Errors are ignored here; `reports.rs` tests that the link is single-use.
-                let _ = app.portal.reports.report(&app.visitor().await.context, &link).await;
+                let _ = app.portal.reports.report(&app.visitor().await.context, &link, None).await;
             }
             app.deliver_and_wait_for_digest().await;
         })

@@ -94,7 +94,7 @@ async fn committed_not_me_report_succeeds_despite_store_failure() {
         (ada, ticket(app).await, app.visitor().await)
     };
     let report = async |app: &TestApp, (_, link, stranger): &(Visitor, String, Visitor)| {
-        app.portal.reports.report(&stranger.context, link).await.is_ok()
+        app.portal.reports.report(&stranger.context, link, None).await.is_ok()
     };
     assert_result_matches_state(set_up, report, async |_, (ada, ..)| is_signed_out(ada).await).await;
 }

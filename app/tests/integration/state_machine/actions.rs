@@ -82,7 +82,8 @@ impl Model {
     /// Selects "This wasn't me" behind the link at this position.
     pub async fn report(&mut self, link: usize) -> Option<()> {
         let link = &self.links[link];
-        let report = accepted(self.app.portal.reports.report(&self.app.visitor().await.context, &link.ticket).await);
+        let report =
+            accepted(self.app.portal.reports.report(&self.app.visitor().await.context, &link.ticket, None).await);
         assert!(report.is_some() || link.valid_until <= Some(self.app.now()), "G3: a report link was disarmed");
         report?;
         self.record_report(link.step);

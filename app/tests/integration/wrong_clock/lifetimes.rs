@@ -89,7 +89,8 @@ async fn refresh_two_hours_ahead_costs_its_access_token_but_not_the_grant() {
 #[tokio::test]
 async fn report_link_from_a_clock_that_was_ahead_does_not_work() {
     let app = TestApp::open().await;
-    let works = async |ticket: &str| app.portal.reports.preview(&app.visitor().await.context, ticket).await.is_ok();
+    let works =
+        async |ticket: &str| app.portal.reports.preview(&app.visitor().await.context, ticket, None).await.is_ok();
     let right = app.now();
     app.advance(DECADE);
     with_totp(&app).await;

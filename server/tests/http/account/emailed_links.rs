@@ -87,7 +87,7 @@ async fn previous_email_address_can_be_restored_in_any_session_state() {
         owner.browser.post_form(forms::ADDRESS_SEND, &[("address", GRACE)]).await;
         owner.browser.post_form(forms::ADDRESS_CHECK, &[("code", &wait_for_code(&app, GRACE, 0).await)]).await;
         let mut browser = with_cookie(&app, &owner, GRACE, cookie).await;
-        let page = browser.open(&emailed_link(&app, ADA, "was changed").await).await;
+        let page = browser.open(&format!("{}&start=none", emailed_link(&app, ADA, "was changed").await)).await;
         assert!(!page.text().contains("Restore address"), "the report comes first");
         let page = browser.submit(&page, "/forms/not-me", &[]).await;
         let page = browser.submit(&page, "/forms/not-me/restore", &[]).await;

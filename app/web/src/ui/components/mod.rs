@@ -1,6 +1,7 @@
 //! Presentational components with plain props: none uses a store or a clock.
 
 mod copy;
+mod factor_label;
 mod form;
 mod frame;
 mod icon;
@@ -15,6 +16,7 @@ mod time;
 mod topic;
 
 pub use copy::*;
+pub use factor_label::*;
 pub use form::*;
 pub use frame::*;
 pub use icon::*;

@@ -1,0 +1,94 @@
+//! Reports that start before the change that their email is about.
+
+use postern_core::engine::Result;
+use postern_core::factor::{hotp, totp};
+use postern_core::model::{ChangeNumber, Refusal};
+use postern_identity::email::{EarlierFactor, ReportEffects};
+use postern_testing::Authenticator;
+
+use crate::harness::accounts::{HOUR, MINUTE, report, report_latest, ticket, with_totp};
+use crate::harness::{ADA, ResultExt, TestApp};
+
+async fn earlier_factors(app: &TestApp, link: &str) -> Vec<EarlierFactor> {
+    app.portal.reports.earlier_factors(&app.visitor().await.context, link).await.done()
+}
+
+async fn report_from(app: &TestApp, link: &str, start: ChangeNumber) -> Result<ReportEffects> {
+    app.portal.reports.report(&app.visitor().await.context, link, Some(start)).await
+}
+
+#[tokio::test]
+async fn newest_link_suspends_a_passkey_that_was_added_earlier_even_after_it_was_used() {
+    for is_used in [false, true] {
+        let app = TestApp::open().await;
+        let (stolen_session, _) = with_totp(&app).await;
+        let mut key = Authenticator::new(1);
+        let id = stolen_session.register(&mut key).await;
+
+        app.advance(HOUR * 24 * 6);
+        let thief = app.visitor().await.sign_in_with_passkey(&mut key).await;
+        thief.remove(&totp::KIND).await.done();
+        let link = ticket(&app).await;
+
+        app.advance(HOUR * 24 * 6);
+        if is_used {
+            assert!(report(&app, &link).await.suspended.is_empty());
+        }
+        let earlier = earlier_factors(&app, &link).await;
+        assert_eq!(earlier[0].factor.id, id);
+        assert!(report_from(&app, &link, earlier[0].start).await.done().needs_recovery);
+
+        let thief = app.visitor().await;
+        let assertion = thief.passkey_assertion(&mut key, |_| {}).await;
+        assert_eq!(thief.submit_passkey(&assertion).await.refusal(), Refusal::Suspended);
+        assert_eq!(report_from(&app, &link, ChangeNumber::default()).await.refusal(), Refusal::LinkUsed);
+    }
+}
+
+#[tokio::test]
+async fn report_reaches_no_factor_from_more_than_seven_days_before_its_email() {
+    let app = TestApp::open().await;
+    let (_, phone) = with_totp(&app).await;
+    app.advance(HOUR * 24 * 7);
+    app.visitor().await.sign_in_with_totp(&phone).await;
+    let link = ticket(&app).await;
+
+    assert!(earlier_factors(&app, &link).await.is_empty());
+    assert!(report_from(&app, &link, ChangeNumber::default()).await.done().suspended.is_empty());
+}
+
+#[tokio::test]
+async fn report_reaches_neither_the_enrolments_of_a_recovery_nor_older_ones() {
+    let app = TestApp::open().await;
+    let (_, phone) = with_totp(&app).await;
+    let ada = app.visitor().await;
+    let ada = ada.with_session(ada.redeem(&app.issue_recovery_token(ADA).await).await.done());
+    ada.enrol_hotp().await;
+
+    app.advance(HOUR);
+    app.visitor().await.sign_in_with_totp(&phone).await;
+    let link = ticket(&app).await;
+
+    assert!(earlier_factors(&app, &link).await.is_empty());
+    assert!(report_from(&app, &link, ChangeNumber::default()).await.done().suspended.is_empty());
+}
+
+#[tokio::test]
+async fn report_from_a_factor_that_was_kept_later_suspends_the_younger_ones_too() {
+    let app = TestApp::open().await;
+    let (thief, phone) = with_totp(&app).await;
+    thief.enrol_hotp().await;
+    let oldest = thief.factor(&hotp::KIND).await.expect("a token");
+    report_latest(&app).await;
+
+    app.advance(MINUTE);
+    let thief = app.visitor().await.sign_in_with_totp(&phone).await;
+    thief.register(&mut Authenticator::new(1)).await;
+    app.portal.accounts.keep_factor(&thief.context, oldest).await.done();
+    app.portal.accounts.export(&thief.context).await.done();
+
+    let link = ticket(&app).await;
+    let earlier = earlier_factors(&app, &link).await;
+    assert_eq!(earlier[1].factor.id, oldest);
+    assert_eq!(report_from(&app, &link, earlier[1].start).await.done().suspended.len(), 2);
+}
