@@ -107,7 +107,39 @@ export const accessCode: Scenario = async (visitor, checkpoint, portal) => {
 
   await field.fill(code);
   await submit(visitor, "/forms/sign-in/access-code");
+  await checkpoint("sign-in-review");
+  await submit(visitor, "/forms/sign-in/review");
+  await expect(page.getByRole("alert")).toBeVisible();
+  await checkpoint("sign-in-review-unanswered");
+
+  await page.locator("input[name=all_mine]").press("Space");
+  await submit(visitor, "/forms/sign-in/review");
   await expect(page).toHaveURL(/\/account\/add/);
+};
+
+export const eviction: Scenario = async (visitor, checkpoint, portal) => {
+  const { account, page } = visitor;
+  await visitor.signInByEmail();
+  await visitor.enrolTotp();
+  await visitor.enrolHotp();
+
+  await visitor.at(await reportLink(visitor, /Hardware.token/i)).open();
+  await expect(page.locator("input[name=start]:checked")).toHaveCount(0);
+  await page.getByRole("radio", { name: /codes/i }).press("Space");
+  await submit(visitor, "/not-me");
+  await submit(visitor, "/forms/not-me");
+
+  await visitor.at(portal.accounts("recovery-link", ADA).url ?? "").open();
+  await submit(visitor, "/forms/recover");
+  await visitor.signIn.type(await visitor.readCode());
+  await expect(page.locator("input[name=disown]")).toHaveCount(1);
+  await page.locator("input[name=disown]").press("Space");
+  await checkpoint("sign-in-review-disowned");
+  await submit(visitor, "/forms/sign-in/review");
+
+  await visitor.enrolTotp();
+  await account.show("Security");
+  await expect(account.factors).toHaveCount(1);
 };
 
 export const keyApproval: Scenario = async (visitor, checkpoint, portal) => {
@@ -155,6 +187,7 @@ export const recoveryScenarios: Record<string, Scenario> = {
   "reported first key": reportedFirstKey,
   "recovery link": recoveryLink,
   "access code": accessCode,
+  eviction,
   "key approval": keyApproval,
   "address restore": addressRestore,
 };

@@ -486,7 +486,7 @@ pub fn role_proof(user: &User, session: SessionHandle) -> Option<&Proof> {
 
 /// Returns whether the "This wasn't me" link for change `since` would suspend `factor`.
 pub fn is_suspect(factor: &FactorRecord, since: ChangeNumber) -> bool {
-    factor.confirmed_at.is_some() && factor.kind != email_code::KIND && factor.provenance.added_by >= since
+    is_reviewable(factor) && factor.provenance.added_by >= since
 }
 
 /// Returns the factors that the "This wasn't me" link for change `since` would suspend, and the other keys whose
@@ -515,16 +515,41 @@ pub fn report(user: &mut User, address: FactorId, since: ChangeNumber, now: Time
     account.changes.record_report(address, since, now);
 }
 
-/// Consumes the recovery link: revokes all access, removes suspended factors and invalidates "This wasn't me" links.
-pub fn redeem_recovery_link(user: &mut User, now: Timestamp) {
+/// The owner's answer to the list of factors that a recovery shows.
+#[derive(Clone, Debug, Default)]
+pub struct FactorReview {
+    /// The account's latest change when the list was made.
+    pub as_of: ChangeNumber,
+    /// The listed factors that are not the owner's, or are lost.
+    pub disowned: Vec<FactorId>,
+}
+
+impl FactorReview {
+    /// Returns whether a recovery removes this usable factor. It also removes those that were added after the list was
+    /// made, because an intruder can sign in until the recovery is complete.
+    fn removes(&self, factor: &FactorRecord) -> bool {
+        is_reviewable(factor) && (self.disowned.contains(&factor.id) || factor.provenance.added_by > self.as_of)
+    }
+}
+
+/// Returns whether a recovery asks about this factor: any confirmed one except the address, including recovery codes.
+pub fn is_reviewable(factor: &FactorRecord) -> bool {
+    factor.confirmed_at.is_some() && factor.kind != email_code::KIND
+}
+
+/// Consumes the recovery link: revokes all access, removes the suspended factors and those that fail the `review`, and
+/// invalidates "This wasn't me" links. Returns the removed factors.
+pub fn redeem_recovery_link(user: &mut User, review: &FactorReview, now: Timestamp) -> Vec<FactorRecord> {
+    let disowned = user.factors.iter().filter(|factor| review.removes(factor));
+    let removed: Vec<_> = disowned.chain(user.suspended()).cloned().collect();
+
     revoke_access(user, None);
+    revoke_factors(user, None, |factor| removed.iter().any(|it| it.id == factor.id));
     if let Some(account) = &mut user.account {
         account.recovery_link = None;
-        for credential in std::mem::take(&mut account.suspended).iter().filter_map(credential_id) {
-            account.remember_removed_credential(credential);
-        }
         account.changes.invalidate_links(now);
     }
+    removed
 }
 
 /// Returns whether `factor` can authorise restoring a former email address. It must predate the address change and be

@@ -28,7 +28,9 @@ async fn verify_access_code(sign_in: Service<SignIn>, access_code: Input) -> UiR
     let request = request()?;
     let code = AccessCode::from_pasted(access_code.required()?)?;
 
-    let signed_in = sign_in.verify_access_code(&request.context, &code).await?;
+    let Some(signed_in) = sign_in.verify_access_code(&request.context, &code).await? else {
+        return Ok(Reply::redirect(Page::SIGN_IN));
+    };
     request.control.sign_in(signed_in).await?;
     Ok(Reply::redirect(next_page()))
 }

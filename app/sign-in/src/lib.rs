@@ -9,6 +9,7 @@
 //! | `service` | the use cases |
 //! | `challenge` | the request for a factor, which sign-in and step-up share |
 //! | `access_code` | the request for a temporary access code, in place of a factor |
+//! | `factor_review` | the question which methods a recovery removes |
 //! | `page`, `step_up`, `recovery_link`, `help` | one page each, with its forms |
 //! | `insufficient_proof` | why a step-up follows an accepted proof |
 //! | `session` | the sign-out page, and the forms that begin and end sessions |
@@ -27,6 +28,7 @@ extern crate postern_identity;
 mod access_code;
 mod api;
 mod challenge;
+mod factor_review;
 pub mod factors;
 mod help;
 pub mod hooks;
@@ -51,7 +53,7 @@ pub use challenge::read_challenge_response;
 pub use page::answer_sign_in;
 #[cfg(debug_assertions)]
 pub use samples::samples;
-pub use service::{InvitationOffer, PendingSignInState, SignIn, SignInOutcome};
+pub use service::{FactorsToReview, InvitationOffer, PendingSignInState, SignIn, SignInOutcome};
 pub use step_up::{STEP_UP_OPTIONS, answer_step_up};
 
 translations!();
@@ -60,6 +62,7 @@ pub fn routes(sign_in: SignIn, keys: SecurityKeys, factors: &FactorCatalog) -> R
     let pages = Routes::from_iter([
         page::routes(factors),
         access_code::routes(),
+        factor_review::routes(),
         step_up::routes(factors),
         recovery_link::routes(),
         session::routes(),

@@ -17,10 +17,10 @@ use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, ReturnAddress, ReturnApplication, return_application};
 
-use super::access_code;
 use super::api::KEY_OPTIONS;
 use super::challenge::{Challenge, Flow, SCRIPTS, read_challenge_response, verification_routes};
-use super::service::{SignIn, SignInOutcome};
+use super::service::{FactorsToReview, SignIn, SignInOutcome};
+use super::{access_code, factor_review};
 use crate::factors::email::SendReceipt;
 use crate::factors::email::cards::{AddressForm, CodeEntryCard, SentCodeView};
 use crate::factors::webauthn::{SecurityKeys, passkey_form};
@@ -99,6 +99,10 @@ async fn load_later_step(
         // Another tab may have passed the email code while this one still asked for it.
         let is_outdated = flash.is_from(VerifyCode::PATH) || flash.is_from(ResendCode::PATH);
         let flash = if is_outdated { &FlashMessage::default() } else { flash };
+
+        if let Some(review) = &pending.review {
+            return Ok(Some(review_step(review, flash, request.app.now())));
+        }
 
         let mut challenge = Challenge::new(request, FLOW, &pending.choices, flash);
         if access_code::is_selected(&pending, &challenge) {
@@ -385,6 +389,14 @@ pub fn second_factor_step(address: &str, challenge: &Challenge<'_>) -> AnyView {
 pub fn access_code_step(address: &str, challenge: &Challenge<'_>) -> AnyView {
     view! {
         {access_code::view(address, challenge)}
+        <div class="links">{not_you()}</div>
+    }
+    .into_any()
+}
+
+pub fn review_step(review: &FactorsToReview, flash: &FlashMessage, now: Timestamp) -> AnyView {
+    view! {
+        {factor_review::view(review, flash, now)}
         <div class="links">{not_you()}</div>
     }
     .into_any()

@@ -3,7 +3,11 @@
 use std::time::Duration;
 
 use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
-use postern_core::model::{AddressError, FactorId, FactorKind, KeyResponseError, NextAttempt, Refusal, SendLimit};
+use postern_core::model::{
+    AddressError, ChangeNumber, FactorId, FactorKind, FactorRecord, KeyResponseError, NextAttempt, Refusal, Secret,
+    SendLimit, User,
+};
+use postern_identity::email::FactorSummary;
 use postern_identity::factor_method::{Choice, Delivery, SentCode};
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
@@ -14,6 +18,7 @@ use super::help::HelpPage;
 use super::insufficient_proof::InsufficientProof;
 use super::page::{self, FirstStep, SignInPage, code_step, second_factor_step};
 use super::recovery_link::address_step;
+use super::service::FactorsToReview;
 use super::step_up::{self, StepUpPage, challenge_step};
 use crate::factors::email::EmailCode;
 use crate::factors::email::cards::SentCodeView;
@@ -193,6 +198,11 @@ fn recovery_steps(samples: &mut Samples) {
         let flash = refusal.map(FlashMessage::from).unwrap_or_default();
         add(samples, name, || page::access_code_step(ADDRESS, &new_challenge(page::FLOW, choices, &flash)));
     }
+
+    let record = FactorRecord::confirmed([1; 16].into(), totp::KIND, String::new(), Secret::new(Vec::new()), at());
+    let factors = vec![FactorSummary::new(&User::default(), &record)];
+    let review = FactorsToReview { factors, as_of: ChangeNumber::first_at(at()) };
+    add(samples, "review", || page::review_step(&review, &FlashMessage::default(), at()));
 }
 
 fn interrupted_form(path: &str) -> RefusedForm {

@@ -5,13 +5,13 @@ mod recovery;
 
 use std::sync::Arc;
 
-use postern_core::assurance;
+use postern_core::assurance::{self, FactorReview};
 use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{KIND as EMAIL, LEVEL, Purpose};
 use postern_core::factor::{Factors, recovery_codes, security_key};
 use postern_core::model::{
-    Code, DeviceHandle, EmailAddress, EventKind, FactorKind, FactorLevel, FactorRecord, Language, PendingSignIn, Proof,
-    Refusal, Session, SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
+    ChangeNumber, Code, DeviceHandle, EmailAddress, EventKind, FactorKind, FactorLevel, FactorRecord, Language,
+    PendingSignIn, Proof, Refusal, Session, SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
 };
 use postern_core::rules::{SignUp, limits};
 use postern_identity::accounts::records::{InvitationTicket, RecoveryTicket};
@@ -34,7 +34,8 @@ use crate::factors::email::EmailCodes;
 #[derive(Debug)]
 pub enum SignInOutcome {
     SignedIn(SignedIn),
-    /// A second factor is required. The caller must save this session, with its pending sign-in, under a new ID.
+    /// A second factor or a step of a recovery is required. The caller must save this session, with its pending sign-in,
+    /// under a new ID.
     SecondFactorRequired(Session),
 }
 
@@ -48,6 +49,26 @@ pub struct PendingSignInState {
     pub needs_recovery: bool,
     /// Whether an admin has issued an access code that can complete the sign-in.
     pub has_access_code: bool,
+    /// Set once the session has presented a recovery link or its access code.
+    pub review: Option<FactorsToReview>,
+}
+
+/// The usable factors of an account that is being recovered, oldest first.
+#[derive(Debug)]
+pub struct FactorsToReview {
+    pub factors: Vec<FactorSummary>,
+    /// The value for [`FactorReview::as_of`].
+    pub as_of: ChangeNumber,
+}
+
+impl FactorsToReview {
+    fn of(user: &User) -> Self {
+        let reviewable = user.factors.iter().filter(|factor| assurance::is_reviewable(factor));
+        let mut factors: Vec<_> = reviewable.map(|factor| FactorSummary::new(user, factor)).collect();
+        factors.sort_by_key(|factor| factor.added_at);
+
+        Self { factors, as_of: user.account.as_ref().map(|account| account.changes.latest()).unwrap_or_default() }
+    }
 }
 
 /// What the link in an invitation offers.
@@ -64,7 +85,7 @@ pub struct InvitationOffer {
 /// How a sign-in without a second factor has proved the mailbox.
 enum MailboxProof {
     Code,
-    CodeAndRecoveryLink(RecoveryTicket),
+    CodeAndRecoveryLink(RecoveryTicket, FactorReview),
     InvitationLink(InvitationTicket),
 }
 
@@ -192,10 +213,14 @@ impl SignIn {
             return Err(Refusal::AccountDisabled.into());
         }
 
-        let link = self.presented_recovery_link(context, &found).await?;
+        let link = self.presented_recovery_link(context, found.id, &found.user).await?;
         let needs_second_factor =
             assurance::requires_second_factor(&found.user) && !self.trusts_browser(&found.user, context, now);
-        if link.is_none() && (needs_second_factor || self.expects_access_code(context, &found, now).await?) {
+        let has_further_step = match link {
+            Some(_) => found.user.factors.iter().any(assurance::is_reviewable),
+            None => needs_second_factor || self.expects_access_code(context, &found, now).await?,
+        };
+        if has_further_step {
             let epoch = found.user.sign_in_epoch().unwrap_or_default();
             let expires_at = context.session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
             let pending =
@@ -203,7 +228,8 @@ impl SignIn {
             return Ok(SignInOutcome::SecondFactorRequired(Session { pending, ..context.session.clone() }));
         }
 
-        let proof = link.map_or(MailboxProof::Code, MailboxProof::CodeAndRecoveryLink);
+        let proof =
+            link.map_or(MailboxProof::Code, |link| MailboxProof::CodeAndRecoveryLink(link, FactorReview::default()));
         self.sign_in_by_mailbox(context, &found, address, proof, now).await.map(SignInOutcome::SignedIn)
     }
 
@@ -244,15 +270,18 @@ impl SignIn {
     ) -> Result<bool> {
         let context = attempt.context;
         let device = attempt.device.handle;
-        let is_recovery = match &attempt.proof {
-            MailboxProof::Code => false,
-            MailboxProof::CodeAndRecoveryLink(ticket) => is_valid_link(tx, ticket, user).await?,
+        let review = match &attempt.proof {
+            MailboxProof::Code => None,
+            MailboxProof::CodeAndRecoveryLink(ticket, review) => {
+                is_valid_link(tx, ticket, user).await?.then_some(review)
+            }
             MailboxProof::InvitationLink(ticket) => {
                 check_invitation_link(tx, ticket, user).await?;
-                false
+                None
             }
         };
 
+        let is_recovery = review.is_some();
         let is_remembered = assurance::requires_second_factor(user) && !is_recovery;
         let link = user.account.as_ref().and_then(|account| account.recovery_link).filter(|_| is_recovery);
         let recovery_issuer = link.and_then(|link| link.issuer).map(Box::new);
@@ -274,11 +303,14 @@ impl SignIn {
         }
 
         let mut recovery = None;
-        if let Some(link) = link {
+        if let Some((link, review)) = link.zip(review) {
             let issuer = load_issuer(tx, link.issuer).await?;
-            let removed = user.suspended().map(|factor| FactorSummary::new(user, factor)).collect();
+            let mut removed = Vec::new();
+            for factor in assurance::redeem_recovery_link(user, review, tx.now) {
+                effects.log(user, context, &factor.kind, EventKind::Removed)?;
+                removed.push(FactorSummary::new(user, &factor));
+            }
             recovery = Some(Box::new(Recovery { issuer, removed }));
-            assurance::redeem_recovery_link(user, tx.now);
         } else if self.policy.has_missed_enrolment(user, tx.now) {
             return Err(Refusal::EnrolmentWindowClosed.into());
         }
@@ -337,8 +369,10 @@ impl SignIn {
         let needs_recovery = assurance::kinds_with_level(&user, FactorLevel::Code).is_empty();
         let choices = self.choices(context, pending.user, &user, now).await?;
         let has_access_code = self.redeemable_link(&pending, &user).await?.is_some();
+        let review = self.link_of_pending_recovery(context, &pending, &user).await?.map(|_| FactorsToReview::of(&user));
+
         let PendingSignIn { address, expires_at, .. } = pending;
-        Ok(Some(PendingSignInState { address, expires_at, choices, needs_recovery, has_access_code }))
+        Ok(Some(PendingSignInState { address, expires_at, choices, needs_recovery, has_access_code, review }))
     }
 
     /// Verifies the second factor of a pending sign-in. One atomic write consumes the response, creates the session

@@ -226,8 +226,13 @@ impl Visitor {
         self.app.portal.sign_in.verify_second_factor(&self.context, answer, false).await
     }
 
+    /// Redeems an access code, and keeps all usable factors.
     pub async fn submit_access_code(&self, text: &str) -> Result<SignedIn> {
-        self.app.portal.sign_in.verify_access_code(&self.context, &text.parse().expect("an access code")).await
+        let sign_in = &self.app.portal.sign_in;
+        match sign_in.verify_access_code(&self.context, &text.parse().expect("an access code")).await? {
+            Some(signed_in) => Ok(signed_in),
+            None => sign_in.finish_recovery(&self.context, self.review_factors(|_| false).await?).await,
+        }
     }
 
     pub async fn sign_in_with(&self, address: &str, answer: &FactorAnswer) -> Self {

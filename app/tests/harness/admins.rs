@@ -1,6 +1,7 @@
 //! Accounts with a role, and the recovery links that admins issue.
 
 use postern_admin::{AdminRefusal, Administration, Authorizer};
+use postern_core::assurance::FactorReview;
 use postern_core::engine::Result;
 use postern_core::factor::security_key;
 use postern_core::model::{FactorId, Refusal, Role};
@@ -42,13 +43,30 @@ impl Visitor {
         self.as_admin().await.expect("an admin").with_assertion(key)
     }
 
-    /// Redeems a recovery link with the emailed code.
+    /// Redeems a recovery link with the emailed code, and keeps all usable factors.
     pub async fn redeem(&self, ticket: &str) -> Result<SignedIn> {
+        self.redeem_and_disown(ticket, |_| false).await
+    }
+
+    /// Redeems a recovery link with the emailed code, and disowns the selected factors among those that it lists.
+    pub async fn redeem_and_disown(&self, ticket: &str, select: impl Fn(FactorId) -> bool) -> Result<SignedIn> {
         self.app.portal.sign_in.begin_recovery(&self.context, ticket).await?;
-        match self.submit_sign_in_code(&self.emailed_code().await).await? {
-            SignInOutcome::SignedIn(signed_in) => Ok(signed_in),
-            SignInOutcome::SecondFactorRequired(_) => panic!("the recovery link was ignored"),
-        }
+        let mut browser = self.clone();
+        browser.context.session = match self.submit_sign_in_code(&self.emailed_code().await).await? {
+            SignInOutcome::SignedIn(signed_in) => return Ok(signed_in),
+            SignInOutcome::SecondFactorRequired(session) => session,
+        };
+
+        self.app.portal.sign_in.finish_recovery(&browser.context, browser.review_factors(select).await?).await
+    }
+
+    /// Answers the list of factors that a pending recovery shows.
+    pub async fn review_factors(&self, disowns: impl Fn(FactorId) -> bool) -> Result<FactorReview> {
+        let pending = self.app.portal.sign_in.pending(&self.context).await?;
+        let list = pending.and_then(|pending| pending.review).ok_or(Refusal::NoSignIn)?;
+
+        let disowned = list.factors.iter().map(|factor| factor.id).filter(|id| disowns(*id)).collect();
+        Ok(FactorReview { as_of: list.as_of, disowned })
     }
 
     pub async fn approval_code(&self, id: FactorId) -> String {

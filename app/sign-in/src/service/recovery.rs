@@ -1,8 +1,9 @@
 //! Signing in with a recovery link, which is presented before the email code, or with its access code, which is entered
-//! after it.
+//! after it. If the account still has factors, the owner reviews them before the link is redeemed.
 
 use std::time::Duration;
 
+use postern_core::assurance::{self, FactorReview};
 use postern_core::engine::{InternalError, Result};
 use postern_core::model::{
     AccessCode, EmailAddress, NextAttempt, PendingSignIn, Refusal, SessionContext, Timestamp, User, UserId,
@@ -38,7 +39,7 @@ impl SignIn {
         Ok(address_of(&user)?.ok_or(Refusal::LinkExpired)?)
     }
 
-    /// Emails a sign-in code to the account being recovered. Entering the code in this session redeems the link.
+    /// Emails a sign-in code to the account being recovered. This session can then redeem the link.
     ///
     /// # Errors
     ///
@@ -53,15 +54,45 @@ impl SignIn {
     pub(super) async fn presented_recovery_link(
         &self,
         context: &SessionContext,
-        found: &FoundAccount,
+        id: UserId,
+        user: &User,
     ) -> Result<Option<RecoveryTicket>, InternalError> {
-        if found.user.account.as_ref().is_none_or(|account| account.recovery_link.is_none()) {
+        if user.account.as_ref().is_none_or(|account| account.recovery_link.is_none()) {
             return Ok(None);
         }
         let text: Option<String> = self.notes.get(context, RECOVER).await?;
         let ticket = text.and_then(|text| self.backend.open_link(&tables::recovery_ticket(), &text));
-        let Some(ticket) = ticket.filter(|ticket| ticket.user == found.id) else { return Ok(None) };
-        Ok(is_valid_link(&mut self.backend.begin(), &ticket, &found.user).await?.then_some(ticket))
+        let Some(ticket) = ticket.filter(|ticket| ticket.user == id) else { return Ok(None) };
+        Ok(is_valid_link(&mut self.backend.begin(), &ticket, user).await?.then_some(ticket))
+    }
+
+    /// Like [`Self::presented_recovery_link`], if the pending sign-in can [redeem](Self::redeemable_link) a link.
+    pub(super) async fn link_of_pending_recovery(
+        &self,
+        context: &SessionContext,
+        pending: &PendingSignIn,
+        user: &User,
+    ) -> Result<Option<RecoveryTicket>, InternalError> {
+        if pending.restores.is_some() {
+            return Ok(None);
+        }
+        self.presented_recovery_link(context, pending.user, user).await
+    }
+
+    /// Completes a pending sign-in that has presented a recovery link or its access code. One commit redeems the link and
+    /// removes the factors that fail the `review`, so that an intruder cannot sign in between the two.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NoSignIn`] if no such sign-in is pending, or its link no longer works.
+    pub async fn finish_recovery(&self, context: &SessionContext, review: FactorReview) -> Result<SignedIn> {
+        let now = self.backend.now();
+        let (pending, user) = self.sessions.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
+        let ticket = self.link_of_pending_recovery(context, pending, &user).await?.ok_or(Refusal::NoSignIn)?;
+
+        let found = FoundAccount { id: pending.user, user };
+        let proof = MailboxProof::CodeAndRecoveryLink(ticket, review);
+        self.sign_in_by_mailbox(context, &found, pending.address.clone(), proof, now).await
     }
 
     /// Emails a sign-in code to somebody who has an access code. They are then asked for it even where the email code
@@ -97,18 +128,19 @@ impl SignIn {
         Ok(note.is_some() || self.policy.has_missed_enrolment(&found.user, now))
     }
 
-    /// Completes a pending sign-in with an access code, which redeems its recovery link.
+    /// Verifies the access code of a pending sign-in, and redeems its recovery link. Returns `None` if the owner must
+    /// [review the factors](Self::finish_recovery) first.
     ///
     /// # Errors
     ///
     /// [`Refusal::NoSignIn`] if no sign-in is pending, [`Refusal::Throttled`] after too many attempts, and
     /// [`Refusal::Wrong`] if the code is not that of a valid link.
-    pub async fn verify_access_code(&self, context: &SessionContext, code: &AccessCode) -> Result<SignedIn> {
+    pub async fn verify_access_code(&self, context: &SessionContext, code: &AccessCode) -> Result<Option<SignedIn>> {
         let outcome = self.redeem_access_code(context, code).await;
         log_result(context, &AccessCode::KIND, AuthEvent::Verified, outcome)
     }
 
-    async fn redeem_access_code(&self, context: &SessionContext, code: &AccessCode) -> Result<SignedIn> {
+    async fn redeem_access_code(&self, context: &SessionContext, code: &AccessCode) -> Result<Option<SignedIn>> {
         let now = self.backend.now();
         let (pending, user) = self.sessions.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
         let attempts_left = self.count_access_code_attempt(context, pending, now).await?;
@@ -119,9 +151,15 @@ impl SignIn {
             return Err(Refusal::Wrong { next: NextAttempt::Left(attempts_left), hint: None }.into());
         };
 
-        let found = FoundAccount { id: pending.user, user };
-        let proof = MailboxProof::CodeAndRecoveryLink(ticket);
-        self.sign_in_by_mailbox(context, &found, pending.address.clone(), proof, now).await
+        // From here on, the session is like one that has opened the link.
+        let text = self.backend.records.seal_text(&tables::recovery_ticket(), &ticket)?;
+        self.notes.put_with_ttl(context, RECOVER, &text, SESSION_LIFETIME).await?;
+        context.rotation.request();
+
+        if user.factors.iter().any(assurance::is_reviewable) {
+            return Ok(None);
+        }
+        self.finish_recovery(context, FactorReview::default()).await.map(Some)
     }
 
     /// Counts an attempt, and returns how many are left. There is no limit for the account as a whole, because a reader

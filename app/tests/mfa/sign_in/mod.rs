@@ -4,6 +4,7 @@ mod access_codes;
 mod alerts;
 mod codes;
 mod email_limits;
+mod factor_review;
 mod insufficient_proofs;
 mod invitation_links;
 mod passkeys;

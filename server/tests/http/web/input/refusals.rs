@@ -483,6 +483,7 @@ async fn check_totp_account(app: &TestApp, collector: &mut ErrorCollector) {
                 ("/forms/sign-in/hotp", "gone", &[("code", "123456")]),
                 ("/forms/sign-in/security-key", "missing", &[("answer", "")]),
                 ("/forms/sign-in/recovery", "malformed", &[("code", "x")]),
+                ("/forms/sign-in/review", "missing", &[]),
                 ("/forms/sign-in/access-code", "missing", &[("access_code", "")]),
                 ("/forms/sign-in/access-code", "malformed", &[("access_code", "123456")]),
                 ("/forms/sign-in/access-code", "wrong", &[("access_code", "1234 5678 9012 3456 7890")]),

@@ -1,0 +1,74 @@
+//! The step of `/sign-in` in which somebody who recovers an account says which of its methods to remove.
+
+use postern_core::assurance::FactorReview;
+use postern_core::model::{Refusal, Timestamp};
+use postern_identity::email::FactorSummary;
+use postern_identity::i18n::Message;
+use postern_web::ui::prelude::*;
+
+use super::service::{FactorsToReview, SignIn};
+
+pub fn routes() -> Routes {
+    Routes::new().form(Page::SIGN_IN, Guard::START, form!(ReviewFactors))
+}
+
+#[server(prefix = "/forms", endpoint = "sign-in/review", protocol = HtmlForm)]
+async fn review_factors(
+    sign_in: Service<SignIn>,
+    #[server(default)] disown: Vec<String>,
+    all_mine: Input,
+    as_of: Input,
+) -> UiResult {
+    let request = request()?;
+    // Skipping the question would leave an intruder in, so the form needs exactly one of the two answers.
+    if disown.is_empty() != all_mine.is_checked() {
+        return Err(Refusal::Missing.into());
+    }
+
+    let disowned = disown.iter().map(|id| id.parse()).collect::<Result<_, _>>().map_err(|_| UiError::BadRequest)?;
+    let as_of = as_of.text().parse().map_err(|_| UiError::BadRequest)?;
+
+    let signed_in = sign_in.finish_recovery(&request.context, FactorReview { as_of, disowned }).await?;
+    request.control.sign_in(signed_in).await?;
+    Ok(Reply::redirect(next_page()))
+}
+
+pub fn view(review: &FactorsToReview, flash: &FlashMessage, now: Timestamp) -> AnyView {
+    let note = flash.note(now, &ReviewWording).filter(|_| flash.is_from(ReviewFactors::PATH));
+    let methods: Vec<_> = review.factors.iter().map(checkbox).collect();
+    let as_of = review.as_of.to_string();
+
+    view! {
+        <Heading title=t!("recovery-review") lede=t!("recovery-review", "intro") />
+        <Note note />
+        <PostForm once=true action=ReviewFactors::PATH class="stack">
+            <input type="hidden" name=field!(ReviewFactors.as_of) value=as_of />
+            <fieldset class="ticks">
+                <legend>{t!("recovery-review", "question")}</legend>
+                {methods}
+                <label class="tick">
+                    <input type="checkbox" name=field!(ReviewFactors.all_mine) value="yes" />
+                    {all_are_mine()}
+                </label>
+                <p class="hint">{t!("recovery-review", "consequence")}</p>
+            </fieldset>
+            <Submit label=t!("recovery-review", "submit") />
+        </PostForm>
+    }
+    .into_any()
+}
+
+fn checkbox(factor: &FactorSummary) -> AnyView {
+    let id = factor.id.to_string();
+    let label = kind_and_date(factor);
+    view! { <label class="tick"><input type="checkbox" name=field!(ReviewFactors.disown) value=id />{label}</label> }
+        .into_any()
+}
+
+struct ReviewWording;
+
+impl Wording for ReviewWording {
+    fn missing(&self) -> Message {
+        Message::title_only(t!("recovery-review", "missing"))
+    }
+}

@@ -1,0 +1,56 @@
+//! The review of an account's factors during a recovery.
+
+use postern_core::assurance::FactorReview;
+use postern_core::factor::{email_code, totp};
+use postern_core::model::Refusal;
+use postern_testing::Authenticator;
+
+use crate::harness::accounts::{HOUR, with_recovery_codes, with_totp};
+use crate::harness::{ADA, ResultExt, TestApp};
+
+#[tokio::test]
+async fn recovery_removes_a_disowned_passkey_of_any_age_and_says_so() {
+    let app = TestApp::open().await;
+    let (thief, _) = with_totp(&app).await;
+    let key = thief.register(&mut Authenticator::new(1)).await;
+    app.advance(HOUR * 24 * 31);
+
+    let link = app.issue_recovery_token(ADA).await;
+    let ada = app.visitor().await;
+    let ada = ada.with_session(ada.redeem_and_disown(&link, |id| id == key).await.done());
+
+    assert_eq!(ada.enrolled().await, [email_code::KIND, totp::KIND]);
+    assert!(app.notifications().await.last().expect("an email").text.expose().contains("- Passkey"));
+}
+
+#[tokio::test]
+async fn recovery_removes_the_factors_that_were_added_or_renewed_while_its_list_was_shown() {
+    let app = TestApp::open().await;
+    let (thief, ..) = with_recovery_codes(&app).await;
+    let link = app.portal.admin.accounts().issue_recovery_link(&ADA).await.done();
+
+    let ada = app.visitor().await.begin_sign_in(ADA).await;
+    let code = link.code.expose().parse().expect("an access code");
+    assert!(app.portal.sign_in.verify_access_code(&ada.context, &code).await.done().is_none());
+    let review = ada.review_factors(|_| false).await.done();
+
+    thief.register(&mut Authenticator::new(1)).await;
+    let set = app.portal.recovery_codes.generate(&thief.context).await.done().pending_set.expect("a set");
+    app.portal.recovery_codes.activate(&thief.context, set).await.done();
+
+    let ada = ada.with_session(app.portal.sign_in.finish_recovery(&ada.context, review).await.done());
+    assert_eq!(ada.enrolled().await, [email_code::KIND, totp::KIND]);
+    assert!(!thief.has_valid_session().await);
+}
+
+#[tokio::test]
+async fn email_code_without_the_recovery_link_neither_lists_nor_removes_factors() {
+    let app = TestApp::open().await;
+    with_totp(&app).await;
+    app.issue_recovery_token(ADA).await;
+
+    let reader = app.visitor().await.begin_sign_in(ADA).await;
+    assert!(reader.review_factors(|_| true).await.is_err());
+    let outcome = app.portal.sign_in.finish_recovery(&reader.context, FactorReview::default()).await;
+    assert_eq!(outcome.refusal(), Refusal::NoSignIn);
+}
