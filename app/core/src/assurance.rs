@@ -255,6 +255,18 @@ pub fn resume_factor(user: &mut User, id: FactorId, now: Timestamp) {
     record_addition(user, &[id], now);
 }
 
+/// Like [`resume_factor`], for a security key and at an admin's request. The reported intruder knows the key's
+/// approval code, and may have deceived the admin. So the key signs in alone only after it has once
+/// followed an email code.
+pub fn revive_key(user: &mut User, id: FactorId, now: Timestamp) {
+    let mut suspended = user.account.iter_mut().flat_map(|account| &mut account.suspended);
+    if let Some(key) = suspended.find(|key| key.id == id) {
+        key.provenance.is_revived = true;
+        key.provenance.verified_user_with_email = false;
+    }
+    resume_factor(user, id, now);
+}
+
 /// Returns whether the factor is a usable, approved security key.
 pub fn is_approved_key(user: &User, id: FactorId) -> bool {
     user.factor(id).is_some_and(|factor| factor_level(factor) == FactorLevel::Key)
@@ -566,7 +578,8 @@ pub fn can_restore(factor: &FactorRecord, former: &FormerAddress) -> bool {
 ///
 /// If the factor is not a readable security key.
 pub fn allows_passkey_sign_in(key: &FactorRecord) -> Result<bool, Unreadable> {
-    Ok(key.provenance.verified_user_with_email || security_key::State::read(&key.state)?.verified_at_registration)
+    let verified_at_registration = security_key::State::read(&key.state)?.verified_at_registration;
+    Ok(key.provenance.verified_user_with_email || (verified_at_registration && !key.provenance.is_revived))
 }
 
 /// Returns whether the factor is a key that signs in without an email code.

@@ -76,6 +76,10 @@ pub struct Provenance {
     pub needs_approval: bool,
     /// Whether this security key has performed user verification in an email-verified session.
     pub verified_user_with_email: bool,
+    /// Whether an admin has lifted the suspension of this security key. Its registration then no longer counts as user
+    /// verification.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_revived: bool,
 }
 
 /// Serialised factor state. The format depends on the factor kind.

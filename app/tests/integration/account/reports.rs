@@ -3,7 +3,7 @@
 use postern_account::RestoreRequirement;
 use postern_core::engine::Result;
 use postern_core::factor::{self, security_key};
-use postern_core::model::{EventKind, Refusal};
+use postern_core::model::{EventKind, KeyResponseError, Refusal};
 use postern_testing::Authenticator;
 
 use crate::harness::accounts::{
@@ -238,7 +238,7 @@ async fn suspending_the_only_second_factor_does_not_allow_email_only_sign_in() {
 }
 
 #[tokio::test]
-async fn reported_first_passkey_is_suspended_until_an_admin_approves_it() {
+async fn reported_first_passkey_is_suspended_until_an_admin_approves_it_and_then_needs_one_email_code() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let mut key = Authenticator::new(1);
@@ -259,7 +259,12 @@ async fn reported_first_passkey_is_suspended_until_an_admin_approves_it() {
     assert_eq!(app.portal.accounts.keep_factor(&ada.context, id).await.refusal(), Refusal::ApprovedKeyNeeded);
 
     app.portal.admin.accounts().approve_key(&ADA, &approval_code).await.done();
-    assert_eq!(eve.sign_in_with_passkey(&mut key).await.level().await, 3);
+    let refusal = eve.submit_passkey(&eve.passkey_assertion(&mut key, |_| {}).await).await.refusal();
+    assert_eq!(refusal, Refusal::BadAssertion(KeyResponseError::UserNotVerified));
+
+    let ada = app.visitor().await.begin_sign_in(ADA).await;
+    ada.submit_factor(&ada.key_assertion(&mut key).await).await.done();
+    assert_eq!(app.visitor().await.sign_in_with_passkey(&mut key).await.level().await, 3);
 }
 
 #[tokio::test]

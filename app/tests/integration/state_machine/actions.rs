@@ -344,6 +344,7 @@ impl Model {
             step: recovery.map_or(self.step, |(.., step)| step),
             status: Status::Usable,
             is_approved_key,
+            is_revived: false,
         });
         if matches!(action, Action::AddTotp | Action::AddHotp) {
             self.proofs.push((context.session.handle, id));

@@ -14,7 +14,7 @@ use crate::harness::{CookieJar, ResultExt};
 impl Model {
     /// Forges passkey assertions and exhausts the email rate limit, then checks that the owner is not locked out (G5).
     async fn flood(&mut self, index: Index) -> Option<()> {
-        let at = self.choose_credential(Actor::Owner, index)?;
+        let at = self.choose_credential(Actor::Owner, index).filter(|at| !self.credentials[*at].is_revived)?;
         let Device::Key(key) = &self.credentials[at].device else { return None };
         let mut forged = Authenticator { secret: [0x77; 32], ..key.clone() };
         let before = self.app.portal.admin.diagnosis().diagnose(&self.mail_address(), None, None).await.done().reasons;

@@ -58,6 +58,8 @@ pub struct Credential {
     pub step: usize,
     pub status: Status,
     pub is_approved_key: bool,
+    /// Whether an admin has lifted its suspension, so that it may need an email code.
+    pub is_revived: bool,
 }
 
 pub struct Link {
@@ -373,6 +375,7 @@ impl Model {
         if !key.is_approved_key || key.status != Status::Usable {
             key.step = self.step;
         }
+        key.is_revived |= key.status == Status::Suspended;
         key.is_approved_key = true;
         key.status = Status::Usable;
         self.first_key.get_or_insert(key.user);

@@ -193,7 +193,7 @@ impl AccountService {
         }
 
         let was_approved = assurance::is_approved_key(user, key.id);
-        assurance::resume_factor(user, key.id, self.backend.now());
+        assurance::revive_key(user, key.id, self.backend.now());
         assurance::approve_key(user, key.id, self.backend.now());
         let others: Vec<FactorId> = user.all_factors().map(|it| it.id).filter(|id| *id != key.id).collect();
         if let Some(grant) = &mut account_mut(user)?.role {
