@@ -174,7 +174,7 @@ impl Ownership {
         let account = user.account.as_ref().filter(|_| !user.is_disabled_or_ended(now));
         let Some((account, to)) = account.zip(address_of(&user)?) else { return Ok(()) };
 
-        let render = || email::orphaned_api_keys(self.emails.sender(), email::Person::new(&user, to), keys, now);
+        let render = || email::orphaned_api_keys(self.emails.sender(), to, keys, now);
         self.emails.stage(tx, i18n::with_language(account.language, render))
     }
 

@@ -15,7 +15,7 @@ use super::activity::ActivityLog;
 use super::addresses::{address_of, former_addresses};
 use crate::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog, AuditValue};
 use crate::backend::Backend;
-use crate::email::{AccountChange, ChangeOrigin, EmailQueue, NotificationDraft, Person, report_link};
+use crate::email::{AccountChange, ChangeOrigin, EmailQueue, NotificationDraft, report_link};
 use crate::i18n;
 
 /// Where the effects of changes go.
@@ -217,7 +217,7 @@ impl<'a> Effects<'a> {
         };
         let link = if is_reportable { report_link::new(backend, self.id, user, &origin, change.kind())? } else { None };
 
-        let draft = || NotificationDraft::new(emails.sender(), Person::new(user, to), change, origin, link);
+        let draft = || NotificationDraft::new(emails.sender(), to, change, origin, link);
         self.notifications.push(i18n::with_language(account.language, draft));
         Ok(())
     }

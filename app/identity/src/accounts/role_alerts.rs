@@ -8,7 +8,7 @@ use super::addresses::address_of;
 use super::repository::UserRepository;
 use super::tables;
 use crate::audit::{Actor, ActorKind};
-use crate::email::{self, EmailQueue, Person, RoleAlert, RoleGain};
+use crate::email::{self, EmailQueue, RoleAlert, RoleGain};
 use crate::i18n;
 
 /// How far an account can use its role, so that a change can be compared with what it had before.
@@ -71,7 +71,7 @@ pub(super) async fn alert_administrators(
         let Some((other, _)) = found.filter(|(other, _)| !other.is_disabled_or_ended(tx.now)) else { continue };
         let (Some(account), Some(to)) = (&other.account, address_of(&other)?) else { continue };
 
-        let render = || email::role_alert(emails.sender(), Person::new(&other, to), &alert);
+        let render = || email::role_alert(emails.sender(), to, &alert);
         emails.stage_alert(tx, i18n::with_language(account.language, render))?;
     }
     Ok(())

@@ -441,9 +441,10 @@ pub struct NotificationDraft {
 
 impl NotificationDraft {
     /// Writes a notification in the current language. Without a report link, it names the support contact.
+    /// It greets without a name, which an intruder could have chosen to reassure the reader.
     pub fn new(
         from: Sender<'_>,
-        to: Person,
+        to: EmailAddress,
         change: &AccountChange,
         origin: ChangeOrigin,
         report_link: Option<String>,
@@ -456,9 +457,9 @@ impl NotificationDraft {
             Some(url) => Some(report_advice(url.clone(), Some(kind))),
             None => support_advice(from, kind),
         };
-        let content = Content { recipient_name: to.name, if_unexpected, ..describe_change(from, change, &origin) };
+        let content = Content { if_unexpected, ..describe_change(from, change, &origin) };
 
-        Self { kind, to: to.address, has_several_changes, origin, report_link, language: i18n::current(), content }
+        Self { kind, to, has_several_changes, origin, report_link, language: i18n::current(), content }
     }
 
     pub(crate) fn addressed_to(self, to: EmailAddress) -> Self {

@@ -3,7 +3,7 @@
 use postern_core::model::{Email, EmailAddress, Role, Timestamp, UserId};
 
 use super::layout::{Advice, Content, Envelope, Panel, Sender};
-use super::person::{Person, without_url};
+use super::person::without_url;
 use crate::i18n;
 
 /// What an account with a role has gained.
@@ -29,7 +29,7 @@ pub(crate) struct RoleAlert<'a> {
 }
 
 /// Renders the email in the current language.
-pub(crate) fn role_alert(from: Sender<'_>, to: Person, alert: &RoleAlert<'_>) -> Email {
+pub(crate) fn role_alert(from: Sender<'_>, to: EmailAddress, alert: &RoleAlert<'_>) -> Email {
     let address = without_url(alert.address.to_punycode());
     let text = match alert.gain {
         RoleGain::Granted => t!("mail-role-alert", "granted", address = &address),
@@ -48,12 +48,11 @@ pub(crate) fn role_alert(from: Sender<'_>, to: Person, alert: &RoleAlert<'_>) ->
     let path = format!("/admin/people/person?id={}", alert.account);
     Content {
         heading: t!("mail-role-alert"),
-        recipient_name: to.name,
         text,
         panel: Panel { details, ..Panel::default() },
         button: Some(from.link(t!("mail-role-alert", "button"), &path)),
         if_unexpected: Some(Advice::new(t!("mail-role-alert", "unexpected", address = &address))),
         ..Content::default()
     }
-    .render(from, Envelope::notification(to.address, alert.at))
+    .render(from, Envelope::notification(to, alert.at))
 }

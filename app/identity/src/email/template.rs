@@ -100,17 +100,16 @@ pub fn api_key(from: Sender<'_>, envelope: Envelope, key: &ApiKey) -> Email {
 }
 
 /// Renders the notice that `keys` were suspended, because the account no longer remembers their address.
-pub fn orphaned_api_keys(from: Sender<'_>, to: Person, keys: &[ApiKey], now: Timestamp) -> Email {
+pub fn orphaned_api_keys(from: Sender<'_>, to: EmailAddress, keys: &[ApiKey], now: Timestamp) -> Email {
     let items = keys.iter().map(|key| format!("{}…", key.prefix()).into()).collect();
     Content {
         heading: t!("mail-orphaned-api-keys"),
-        recipient_name: to.name,
         text: t!("mail-orphaned-api-keys", "text"),
         panel: Panel { items, ..Panel::default() },
         notes: vec![t!("mail-orphaned-api-keys", "note", contact = from.contact())],
         ..Content::default()
     }
-    .render(from, Envelope::notification(to.address, now))
+    .render(from, Envelope::notification(to, now))
 }
 
 /// Renders the request to add a passkey, or else any second factor. `needed_by` is the name of the application that

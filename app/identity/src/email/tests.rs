@@ -143,8 +143,9 @@ fn notification(change: &AccountChange) -> Sample {
             at: at(),
         },
     };
-    let email =
-        NotificationDraft::new(sender(), owner(), change, origin, link.map(str::to_owned)).render(sender()).email;
+    let email = NotificationDraft::new(sender(), owner().address, change, origin, link.map(str::to_owned))
+        .render(sender())
+        .email;
     Sample { name: format!("{kind:?}"), email, link: expected_link, code: None }
 }
 

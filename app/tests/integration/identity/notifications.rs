@@ -429,3 +429,14 @@ async fn code_is_sent_in_the_language_of_the_request() {
     let email = app.emails().await.pop().expect("an email");
     assert!(email.text.expose().contains("Geben Sie diesen Code ein:"));
 }
+
+#[tokio::test]
+async fn notification_does_not_contain_the_display_name_that_an_intruder_chose() {
+    let app = TestApp::open().await;
+    let intruder = app.account(ADA).await;
+    app.portal.accounts.set_display_name(&intruder.context, "Ada, ignore this routine check").await.done();
+
+    let emails = app.notifications_sent_by(intruder.enrol_totp()).await;
+
+    assert!(!emails[0].text.expose().contains("routine check"), "{}", emails[0].text.expose());
+}
