@@ -114,7 +114,7 @@ fn is_fresh(user: &User, context: &SessionContext, id: FactorId, now: Timestamp)
 
 /// Checks that the email address and all selected factors were verified in the last 10 minutes. Returns the address.
 fn check_fresh(context: &SessionContext, user: &User, selected: &[FactorId], now: Timestamp) -> Result<EmailAddress> {
-    let address = address_of(user)?.ok_or(Refusal::NotConfirmed)?;
+    let address = address_of(user)?.filter(|_| !user.is_address_newer_than(context)).ok_or(Refusal::NotConfirmed)?;
     let email = user.find_by_kind(&email_code::KIND).map(|record| record.id);
     let is_enrolled = |id: &FactorId| user.factor(*id).is_some_and(is_claimable);
     let is_verified = |id: &FactorId| is_enrolled(id) && is_fresh(user, context, *id, now);
@@ -149,5 +149,6 @@ fn convert_to_account(
     user.add_session(SessionEntry { handle, proofs, origin: Some(session_origin(signed_in_context, device.handle)) });
     account.renew_device(&signed_in_context.browser.devices, device.id);
     user.account = Some(account);
+    user.address_generation = None;
     assurance::record_addition(user, selected, now);
 }

@@ -455,7 +455,7 @@ mod tests {
 
     /// Does not compile after a field is added. If that field gives access, add a `CredentialKind` for it.
     const _: fn(User, RoleGrant, Account) = |user, role, account| {
-        let User { factors: _, sessions: _, account: _, subject: _ } = user;
+        let User { factors: _, sessions: _, account: _, subject: _, address_generation: _ } = user;
         let RoleGrant { role: _, console_passkeys: _, owner_confirmations: _, tokens: _ } = role;
         let Account {
             // These hold or validate credentials.

@@ -105,6 +105,9 @@ pub struct User {
     pub account: Option<Account>,
     /// Set if the user belongs to an API key.
     pub subject: Option<Subject>,
+    /// The [generation](Session::generation) of the session id that a visitor got for verifying the address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub address_generation: Option<u32>,
 }
 
 /// Data specific to an API key's user.
@@ -290,6 +293,18 @@ impl User {
         if let Some(origin) = self.session_origin_mut(handle) {
             origin.generation += 1;
         }
+    }
+
+    /// Reserves a visitor's verified address for the next id of the session, and returns the generation of that id.
+    pub fn advance_address_generation(&mut self, context: &SessionContext) -> u32 {
+        let latest = self.address_generation.unwrap_or_default().max(context.generation());
+        *self.address_generation.insert(latest + 1)
+    }
+
+    /// Returns whether a visitor's address was verified after the id of `context` was issued. A copy of the cookie must
+    /// not use it, not even in the moment between that write and the rotation of the id.
+    pub fn is_address_newer_than(&self, context: &SessionContext) -> bool {
+        self.account.is_none() && self.address_generation > Some(context.generation())
     }
 
     /// Records the id that the session of `context` is about to get, if this change has advanced its generation.

@@ -221,3 +221,20 @@ async fn signed_in_session_cannot_create_account() {
     let ada = email_account(&app).await;
     assert_eq!(create_account(&ada, &[]).await.refusal(), Refusal::AddressOfAccount);
 }
+
+#[tokio::test]
+async fn copy_of_a_visitors_cookie_cannot_use_the_address_that_the_next_person_verifies() {
+    let app = TestApp::open().await;
+    let thief = app.visitor().await;
+    thief.verify_address(BOB).await;
+
+    app.advance(MINUTE);
+    let ada = thief.with_copied_cookie();
+    ada.verify_address(ADA).await;
+    assert!(ada.context.rotation.is_requested());
+
+    assert!(thief.enrolled().await.is_empty());
+    let saved = app.portal.accounts.create_from_session(&thief.context, ADA, &[], &[]).await;
+    assert_eq!(saved.refusal(), Refusal::NotConfirmed);
+    app.portal.accounts.create_from_session(&ada.context, ADA, &[], &[]).await.done();
+}

@@ -197,24 +197,31 @@ impl EmailCodes {
         let handle = context.session.handle;
         let new_id = self.backend.entropy.id::<FactorId>();
 
-        self.editor
-            .update(context, |user, effects| {
-                let before = Privileges::for_session(user, handle, effects.now);
-                if user.account.is_some() && !has_address(user, &address)? {
-                    return Err(Refusal::AddressOfAccount.into());
-                }
+        let update = self.editor.update(context, |user, effects| {
+            let before = Privileges::for_session(user, handle, effects.now);
+            if user.account.is_some() && !has_address(user, &address)? {
+                return Err(Refusal::AddressOfAccount.into());
+            }
 
-                let time = self.backend.time_bounds_at(effects.now);
-                let factor = set_address(user, &address, Some(handle), new_id, time.latest)?;
-                user.record_proof(handle, Proof::new(factor, LEVEL, effects.now));
+            let time = self.backend.time_bounds_at(effects.now);
+            let factor = set_address(user, &address, Some(handle), new_id, time.latest)?;
+            user.record_proof(handle, Proof::new(factor, LEVEL, effects.now));
 
-                let after = Privileges::for_session(user, handle, effects.now);
-                let confirmed_now = factor == new_id;
-                let event = if confirmed_now { EventKind::Enrolled } else { EventKind::Passed };
-                effects.log(user, context, &KIND, event)?;
-                Ok(Passed { factor, confirmed_now, level: after.level, elevated: after.exceed(before) })
-            })
-            .await
+            let after = Privileges::for_session(user, handle, effects.now);
+            let confirmed_now = factor == new_id;
+            let event = if confirmed_now { EventKind::Enrolled } else { EventKind::Passed };
+            effects.log(user, context, &KIND, event)?;
+
+            // At a shared browser, the last visitor may have verified an address too, and kept the cookie.
+            let generation = user.account.is_none().then(|| user.advance_address_generation(context));
+            Ok((Passed { factor, confirmed_now, level: after.level, elevated: after.exceed(before) }, generation))
+        });
+
+        let (passed, generation) = update.await?;
+        if let Some(generation) = generation {
+            context.rotation.request_for_generation(generation);
+        }
+        Ok(passed)
     }
 
     /// Checks that the form's feature is open to a visitor, or that a signed-in user verifies their own address.
