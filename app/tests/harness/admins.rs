@@ -1,7 +1,7 @@
 //! Accounts with a role, and the recovery links that admins issue.
 
 use postern_admin::{AdminRefusal, Administration, Authorizer};
-use postern_core::assurance::FactorReview;
+use postern_core::assurance::{self, FactorReview};
 use postern_core::engine::Result;
 use postern_core::factor::security_key;
 use postern_core::model::{FactorId, Refusal, Role};
@@ -39,7 +39,8 @@ impl Visitor {
 
     /// Like [`Self::as_admin`], for a request for which the session's key was verified.
     pub async fn as_admin_with_assertion(&self) -> Administration {
-        let key = self.factor(&security_key::KIND).await.expect("a key");
+        let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
+        let key = assurance::role_proof(state.user(), state.session.handle).expect("a console passkey").factor;
         self.as_admin().await.expect("an admin").with_assertion(key)
     }
 

@@ -7,7 +7,7 @@ use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::security_key;
 use postern_core::model::{FactorId, FactorLevel, Issuer, Network, Permission, Refusal, SessionContext, User, UserId};
 use postern_identity::Backend;
-use postern_identity::accounts::{AccountEditor, tables};
+use postern_identity::accounts::{AccountEditor, UserEdit, tables};
 use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
 use strum::VariantArray as _;
 
@@ -99,7 +99,12 @@ impl Admin {
         Ok(())
     }
 
-    /// Checks that the admin is a person. A stolen admin token must not produce a role that outlasts it.
+    /// Refuses an admin token if the account has a role. A stolen token must not produce access that outlasts it.
+    pub(crate) fn require_person_for_role(&self, user: &User) -> Result<(), AdminRefusal> {
+        if user.role().is_some() { self.require_person() } else { Ok(()) }
+    }
+
+    /// Refuses an admin token.
     pub(crate) fn require_person(&self) -> Result<(), AdminRefusal> {
         if self.identity.actor.kind == ActorKind::AdminToken {
             return Err(self.refuse(AdminRefusal::NotWithToken, "not with a token"));
@@ -107,11 +112,23 @@ impl Admin {
         Ok(())
     }
 
-    /// Checks that the admin may let somebody use a role, or use it for longer. A recent proof is not enough for a
-    /// session, because a copy of its cookie has that too.
+    /// Checks that a session has verified its console passkey for this request alone. A recent proof is not enough,
+    /// because a copy of its cookie has that too. Admins without a session have no cookie to steal.
     pub(crate) fn require_assertion(&self) -> Result<(), AdminRefusal> {
-        self.require_person()?;
         if self.identity.session.is_some() && !self.has_own_assertion { Err(step_up()) } else { Ok(()) }
+    }
+
+    /// Checks that the admin may commit an edit: every change to an account with a role
+    /// [needs an assertion](Self::require_assertion).
+    pub(crate) fn check_change(&self, edit: &UserEdit<'_>) -> Result<(), AdminRefusal> {
+        if edit.involves_role() { self.require_assertion() } else { Ok(()) }
+    }
+
+    /// Adds the admin's change of an account to the transaction. All use cases save accounts through this function, so
+    /// none can forget [the check](Self::check_change). It comes last, so that nobody verifies a passkey for invalid input.
+    pub(crate) async fn save(&self, tx: &mut Transaction<'_>, edit: UserEdit<'_>) -> Result<()> {
+        self.check_change(&edit)?;
+        Ok(Box::pin(self.editor.save(tx, edit)).await?)
     }
 
     /// Records that the admin has tried something that they may not do. `missing` says what they lack.

@@ -30,7 +30,7 @@ pub enum AdminRefusal {
     Shared(Refusal),
     /// The admin has no role, or lacks the permission.
     Forbidden,
-    /// An admin token tried to grant a role, confirm a key for one, or enable an account that has one.
+    /// An admin token tried to grant a role, or to give access to an account that has one.
     NotWithToken,
     /// The admin owns the account, and the change is reserved for another admin.
     OwnAccount,

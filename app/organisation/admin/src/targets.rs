@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Transaction};
-use postern_core::factor::email_code;
 use postern_core::model::{Account, EmailAddress, EventSource, FactorRecord, Permission, User, UserId};
 use postern_identity::Backend;
 use postern_identity::accounts::{AccountEditor, FoundAccount, UserEdit, UserRepository};
@@ -169,13 +168,13 @@ impl Targets {
     /// Adds a changed account to the transaction, with the record of the change.
     pub async fn save(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, change: Change) -> Result<()> {
         record_change(&mut edit, change)?;
-        Ok(self.editor.save(tx, edit).await?)
+        self.admin.save(tx, edit).await
     }
 }
 
 /// Returns the confirmed factors except the email address, including recovery codes.
 pub(crate) fn second_factors(user: &User) -> impl Iterator<Item = &FactorRecord> {
-    user.factors.iter().filter(|record| record.confirmed_at.is_some() && record.kind != email_code::KIND)
+    user.factors.iter().filter(|record| assurance::is_reviewable(record))
 }
 
 /// Adds the audit event of a change to an edit, and what the owner is told about it.

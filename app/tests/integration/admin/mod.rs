@@ -1,6 +1,7 @@
 //! What admins do: people, roles, applications, email and diagnosis.
 
 pub mod applications;
+mod assertions;
 mod authentication;
 mod bulk_actions;
 mod console_passkeys;

@@ -79,7 +79,7 @@ async fn changes_need_a_fresh_key_and_reading_does_not() {
 #[tokio::test]
 async fn last_administrator_cannot_be_removed_even_by_two_at_once() {
     let app = TestApp::open().await;
-    let admin = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin().await.expect("an admin");
+    let admin = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin_with_assertion().await;
     for result in [
         admin.accounts().revoke_role(&ADA).await,
         admin.accounts().grant_role(&ADA, Role::Auditor, None).await,
@@ -107,7 +107,7 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
     let admin = &app.portal.admin;
     let authorizer = Authorizer::new(&app.portal.admin);
     sign_in_admin(&app, BOB, Role::Administrator).await;
-    let ada = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin().await.expect("an admin");
+    let ada = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin_with_assertion().await;
     let scopes = [Permission::ReadAccounts, Permission::ManageAccounts];
     let new = |days| NewAdminToken { name: "Personnel", scopes: &scopes, days };
     let short = ada.admin_tokens().create(new(1)).await.done();
@@ -132,14 +132,14 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
 /// Creates an admin token that is valid for a day, and returns the use cases with its permissions.
 pub async fn with_scopes(browser: &Visitor, scopes: &[Permission]) -> Administration {
     let new = NewAdminToken { name: "Personnel", scopes, days: 1 };
-    let token = browser.as_admin().await.expect("an admin").admin_tokens().create(new).await.done();
+    let token = browser.as_admin_with_assertion().await.admin_tokens().create(new).await.done();
     with_token(&browser.app, token.expose()).await.expect("a valid token")
 }
 
 /// Creates an admin token with all scopes.
 async fn create_token(browser: &Visitor) -> String {
     let new = NewAdminToken { name: "Personnel", scopes: Permission::VARIANTS, days: 30 };
-    browser.as_admin().await.expect("an admin").admin_tokens().create(new).await.done().expose().clone()
+    browser.as_admin_with_assertion().await.admin_tokens().create(new).await.done().expose().clone()
 }
 
 async fn with_token(app: &TestApp, token: &str) -> Option<Administration> {

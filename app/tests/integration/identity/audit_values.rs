@@ -43,7 +43,7 @@ async fn change_to_an_application_has_all_its_values_however_long_they_are() {
 #[tokio::test]
 async fn new_admin_token_has_its_scopes() {
     let app = TestApp::open().await;
-    let admin = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin().await.expect("a role");
+    let admin = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin_with_assertion().await;
     let token = NewAdminToken { name: "Reports", scopes: &[Permission::ReadAccounts], days: 1 };
     admin.admin_tokens().create(token).await.done();
 

@@ -233,7 +233,9 @@ impl Model {
             }
             Action::CreateAdminToken => {
                 let new = NewAdminToken { name: "Reports", scopes: &[Permission::ReadAuditLog], days: 365 };
-                let token = browser.as_admin().await.ok()?.admin_tokens().create(new).await.ok()?;
+                let by_cookie = browser.as_admin().await.ok()?;
+                let admin = if actor == Actor::Owner { browser.as_admin_with_assertion().await } else { by_cookie };
+                let token = admin.admin_tokens().create(new).await.ok()?;
                 assert_eq!(actor, Actor::Owner, "G7: the attacker created an admin token");
                 self.admin_tokens.push((token.expose().clone(), false));
             }

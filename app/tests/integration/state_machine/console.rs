@@ -154,7 +154,7 @@ impl Model {
         let link = invitation_token(&self.app).await;
         let id = admin.inspection().account(&address).await.done().id;
         let rename = (INVITE, [("address", &*address), ("name", "The director")]);
-        let revoke = ("/forms/admin/people/change", [("action", "revoke-invitation"), ("person", &*id)]);
+        let revoke = ("/forms/admin/people/change", [("action", "revoke-invitation"), ("people", &*id)]);
         let (path, fields) = *index.get(&[rename, revoke]);
         self.post_as_help_desk(browser, path, &fields).await;
         let invitations = admin.invitations().list(None).await.done().items;

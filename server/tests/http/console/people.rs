@@ -6,7 +6,7 @@ use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
-use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key};
+use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key, verify_key};
 use crate::sign_in::step_up::STALE_SECS;
 
 const CHANGE: &str = "/forms/admin/people/change";
@@ -161,18 +161,37 @@ async fn selection_survives_a_refusal_and_a_step_up() {
     let challenge = browser.submit(&page, CHANGE, &[("to", "staff")]).await;
     let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
     let answer = key.get(&options, &browser.origin, |_| {}).to_string();
-    let page = browser.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
-    let result = browser.submit(&page, CHANGE, &[]).await;
+    let result = browser.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
     assert_eq!(result.texts(NAMES), ["carmen"]);
     assert_eq!(app.services().admin.inspection().account(&carmen).await.expect("an account").groups.len(), 1);
+}
+
+#[tokio::test]
+async fn one_assertion_covers_the_largest_selection_and_nobody_changes_before_it() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let (mut browser, mut key) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
+    import(&app, &format!("email\nbruno@example.org\n{GRACE}")).await;
+    app.services().admin.accounts().grant_role(&GRACE, Role::Auditor, None).await.expect("a role");
+
+    let mut ids = vec![id_of(&app, "bruno@example.org").await, id_of(&app, GRACE).await];
+    ids.extend((2..postern_admin::MAX_BULK).map(|number| format!("{number:021}A")));
+    let fields = [("action", "disable"), ("page", "action=disable&all=yes"), ("people", &ids.join(" "))];
+    let interrupted = browser.post_form(CHANGE, &fields).await;
+
+    let summary = browser.open("/step-up").await.texts("main dd");
+    assert_eq!(summary, ["Disable", &format!("{GRACE}, bruno@example.org")]);
+    assert!(!is_disabled(&app, "bruno@example.org").await);
+
+    verify_key(&mut browser, &mut key, interrupted).await;
+    assert!(is_disabled(&app, "bruno@example.org").await && is_disabled(&app, GRACE).await);
 }
 
 #[tokio::test]
 async fn results_of_the_largest_selection_are_all_reported() {
     let (_app, mut browser) = portal(Role::Administrator).await;
     let ids: Vec<String> = (0..postern_admin::MAX_BULK).map(|number| format!("{number:021}A")).collect();
-    let mut fields = vec![("action", "remind"), ("page", "action=remind&all=yes"), ("next", "cursor")];
-    fields.extend(ids.iter().map(|id| ("person", id.as_str())));
+    let people = ids.join(" ");
+    let fields = [("action", "remind"), ("page", "action=remind&all=yes"), ("next", "cursor"), ("people", &people)];
     let response = browser.post_form(CHANGE, &fields).await;
     let page = browser.follow(response).await;
     assert_eq!(page.texts(NAMES), ids);

@@ -121,10 +121,7 @@ impl AccountService {
         for permission in permissions_to_enable(&self.backend, &catalog, edit.id, &edit.user) {
             self.admin.require(permission)?;
         }
-        if edit.user.role().is_some() {
-            self.admin.require_assertion()?;
-        }
-        Ok(())
+        Ok(self.admin.require_person_for_role(&edit.user)?)
     }
 
     /// Resumes the API keys of an account, unless an admin or the directory still has it disabled.
@@ -157,6 +154,8 @@ impl AccountService {
             if account_mut(&mut edit.user)?.source_entry().is_some_and(SourceEntry::is_enabled) {
                 return Err(AdminRefusal::StillInDirectory.into());
             }
+            self.admin.check_change(&edit)?;
+
             edit.effects.notify_of_admin(&edit.user, &AccountChange::Deleted)?;
             let reason = DeletionReason::Requested { releases_address: false };
             self.deletion.stage(&mut tx, edit, reason, self.admin.event(Action::AccountDeleted)).await?;

@@ -54,7 +54,6 @@ impl AccountService {
             if old != Some(role) && edit.user.ends_at().is_some() {
                 require_other_administrator(&mut tx, &edit).await?;
             }
-            self.admin.require_assertion()?;
 
             self.targets
                 .save(&mut tx, edit, self.targets.notified_change(AccountChange::RoleChanged(Some(role))))

@@ -182,15 +182,10 @@ impl AccountService {
     /// Approves the key with this approval code, and confirms it for the account's role if it has one.
     pub(super) fn confirm_key(&self, edit: &mut UserEdit<'_>, approval_code: &str) -> Result<AccountChange> {
         let UserEdit { id, user, effects, .. } = edit;
-        if user.role().is_some() {
-            self.admin.require_person()?;
-        }
+        self.admin.require_person_for_role(user)?;
 
         let key = security_key::find_by_approval_code(user.all_factors(), approval_code);
         let key = key.ok_or(AdminRefusal::UnknownApprovalCode)?.clone();
-        if user.role().is_some() {
-            self.admin.require_assertion()?;
-        }
 
         let was_approved = assurance::is_approved_key(user, key.id);
         assurance::revive_key(user, key.id, self.backend.now());
@@ -230,7 +225,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// A disabled account, or `OwnAccount` for the admin's own.
+    /// A disabled account, `NotWithToken` for one with a role, or `OwnAccount` for the admin's own.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn issue_recovery_link(&self, account: AccountRef<'_>) -> Result<IssuedRecoveryLink> {
         self.recover(account, &[]).await
@@ -251,6 +246,7 @@ impl AccountService {
             let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: tx.now, issuer };
 
             let mut edit = self.targets.edit(&mut tx, found.id).await?;
+            self.admin.require_person_for_role(&edit.user)?;
             if edit.user.is_disabled_or_ended(tx.now) {
                 return Err(Refusal::AccountDisabled.into());
             }
@@ -294,6 +290,7 @@ impl AccountService {
     /// # Errors
     ///
     /// An address that is taken or reserved, `OwnAccount`, or `TooManyEmails` for an invited account.
+    /// A session needs a step-up for this request, and a token gets `NotWithToken` for an account with a role.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn set_address(&self, account: AccountRef<'_>, new: &EmailAddress) -> Result<()> {
         self.set_address_and_name(account, new, None).await
@@ -320,6 +317,10 @@ impl AccountService {
                 let change = self.rename(&mut edit.user, name)?;
                 record_change(&mut edit, change)?;
             }
+
+            // With a recovery link, a new address takes any account over.
+            self.admin.require_person_for_role(&edit.user)?;
+            self.admin.require_assertion()?;
 
             let UserEdit { user, effects, .. } = &mut edit;
             if !has_address(user, new)? {
@@ -374,6 +375,10 @@ impl AccountService {
             let owner = self.repository.address_owner(&mut tx, address).await?.ok_or(Refusal::AddressNotReserved)?;
             self.editor.release_address(&mut tx, address, None).await?;
             self.admin.check_own_account(AccountAction::SetAddress, owner)?;
+            if let Some(edit) = self.editor.edit(&mut tx, owner).await? {
+                self.admin.check_target(&edit.user)?;
+                self.admin.check_change(&edit)?;
+            }
 
             self.audit.stage(&mut tx, self.admin.event(Action::AddressReleased).address(address))?;
             if tx.commit().await?.is_done() {

@@ -70,7 +70,8 @@ impl AdminTokenService {
     ///
     /// # Errors
     ///
-    /// Fails if a parameter is invalid, the account has 10 tokens, or the admin is not a session with a fresh key.
+    /// Fails if a parameter is invalid, the account has 10 tokens, or the admin is not a session that has verified its
+    /// key for this request.
     pub async fn create(&self, new: NewAdminToken<'_>) -> Result<Secret<String>> {
         let (context, key) = self.owner()?;
         let id = context.session.user;
@@ -110,7 +111,7 @@ impl AdminTokenService {
                 AuditValue::new("id", &value.0.id.to_string()),
             ]);
 
-            self.editor.save(&mut tx, edit).await?;
+            self.admin.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(value.to_text());
             }

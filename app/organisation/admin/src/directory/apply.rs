@@ -81,9 +81,11 @@ impl Applier {
         }
     }
 
-    /// Checks that the admin may let an entry decide about this account, which includes enabling it.
+    /// Checks that the admin may let an entry decide about this account, which includes enabling it. A run
+    /// goes on in the background, so it must ask for the assertion before it begins.
     pub(super) fn check_may_link(&self, user: &User) -> Result<(), AdminRefusal> {
         self.admin.check_target(user)?;
+        self.admin.require_person_for_role(user)?;
         if user.role().is_some() { self.admin.require_assertion() } else { Ok(()) }
     }
 
@@ -132,7 +134,7 @@ impl Applier {
                 self.invitations.send_invitation(&mut tx, &mut edit, invitation, &groups.all, None).await?;
             }
 
-            self.editor.save(&mut tx, edit).await?;
+            self.admin.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }

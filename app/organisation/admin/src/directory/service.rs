@@ -140,9 +140,7 @@ impl DirectoryService {
                 let account = account_mut(&mut edit.user)?;
                 account.disabled_at = account.disabled_since();
                 let link = account.directory.take().ok_or(AdminRefusal::NotLinked)?;
-                if account.role.is_some() {
-                    self.admin.require_assertion()?;
-                }
+                self.admin.require_person_for_role(&edit.user)?;
                 Ok(self.admin.event(Action::DirectoryUnlinked).detail(link.entry.dn).into())
             })
             .await

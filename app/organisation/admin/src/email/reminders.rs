@@ -85,7 +85,9 @@ impl EmailService {
             stage_queued_email(&mut tx, id, &email)?;
             self.emails.stage(&mut tx, email)?;
 
-            self.targets.save(&mut tx, edit, event.into()).await?;
+            // A reminder does not change the account.
+            edit.effects.audit.push(event.about(id, &edit.user));
+            edit.effects.stage(&mut tx)?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }

@@ -98,7 +98,7 @@ impl GroupService {
         for (action, group) in changes {
             record_change(&mut edit, self.admin.event(action).detail(&group.name).into())?;
         }
-        self.editor.save(tx, edit).await?;
+        self.admin.save(tx, edit).await?;
         Ok(true)
     }
 }

@@ -178,6 +178,11 @@ impl InvitationService {
                     report.have_account += 1;
                     report.skipped.push(FileProblem::new(&address.to_string(), t!("import-skipped-has-account")));
                 }
+                // An upload cannot wait for the passkey that a change to an account with a role needs.
+                Err(AdminError::Refused(refusal)) if refusal.is_step_up() => {
+                    report.have_account += 1;
+                    report.skipped.push(FileProblem::new(&address.to_string(), t!("import-skipped-has-role")));
+                }
                 Err(AdminError::Refused(refusal)) => problems.push(FileProblem::new(&place, refusal.message())),
                 Err(error) => return Err(error),
             }

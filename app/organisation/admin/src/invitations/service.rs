@@ -163,11 +163,11 @@ impl InvitationService {
             let catalog = self.registry.current().await?;
             let invitation = PendingInvitation { resent_by, ..invitation };
             let sent = self.send_invitation(&mut tx, &mut edit, invitation, catalog.groups(), None).await?;
+            self.admin.save(&mut tx, edit).await?;
+
             if !tx.is_retry() {
                 self.email_service.count_email_to(address).await?;
             }
-
-            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(sent);
             }
@@ -306,7 +306,7 @@ impl InvitationService {
         let sent = self.send_invitation(tx, &mut edit, invitation, &groups.all, invitee.note.as_deref()).await?;
         let invitation = Invitation { created_groups: groups.created, ..sent };
 
-        self.editor.save(tx, edit).await?;
+        self.admin.save(tx, edit).await?;
         Ok(PlannedInvitation {
             invitation,
             earlier_groups: groups.all.names(&earlier.groups),

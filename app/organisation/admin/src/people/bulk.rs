@@ -18,7 +18,7 @@ use crate::inspection::AccountQuery;
 use crate::invitations::has_administrators_grants;
 use crate::views::NamedPerson;
 
-/// The most people whom one request changes. A form has a field for each, and a flash message a result.
+/// The most people whom one request changes. A form has the id of each, and a flash message a result.
 pub const MAX_BULK: usize = 500;
 
 /// The people whom an admin has chosen.
@@ -126,6 +126,12 @@ impl PeopleService {
         let ids = distinct(people)?;
         let accounts = self.load_accounts(&ids).await?;
 
+        // One assertion covers the whole action, so it is asked for before anybody is changed.
+        let mut affected = accounts.values().filter(|found| self.predict_skip(action, group.as_ref(), found).is_none());
+        if action != AccountAction::Remind && affected.any(|found| found.user.role().is_some()) {
+            self.admin.require_assertion()?;
+        }
+
         let mut results = BulkResults::new();
         for id in ids {
             let skip = match self.apply_to_person(action, group.as_ref(), accounts.get(&id)).await {
@@ -136,6 +142,19 @@ impl PeopleService {
             results.push((id, skip));
         }
         Ok(results)
+    }
+
+    /// Returns the addresses of the chosen people, beginning with those who have a role.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not read accounts, or the selection is too large.
+    pub async fn addresses_of(&self, people: &[UserId]) -> Result<Vec<String>> {
+        self.admin.require(ReadAccounts)?;
+
+        let mut accounts = self.repository.load_accounts(&distinct(people)?).await?;
+        accounts.sort_by_key(|found| found.user.role().is_none());
+        Ok(accounts.iter().map(|found| BulkEntry::new(found.id, Some(found), None).address).collect())
     }
 
     /// Adds the people's names to the results of an action.

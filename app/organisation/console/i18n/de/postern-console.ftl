@@ -434,6 +434,7 @@ console-bulk-disable =
 console-bulk-choose-group = Gruppe wählen
 console-bulk-no-groups = Erstellen Sie zuerst eine Gruppe
 console-bulk-affected = Betroffene Personen
+console-bulk-others = Weitere Personen
 console-bulk-skipped =
     { $count ->
         [one] { $number } Person übersprungen

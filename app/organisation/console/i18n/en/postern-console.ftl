@@ -436,6 +436,7 @@ console-bulk-disable =
 console-bulk-choose-group = Choose a group
 console-bulk-no-groups = Create a group first
 console-bulk-affected = People affected
+console-bulk-others = Further people
 console-bulk-skipped =
     { $count ->
         [one] { $number } person skipped

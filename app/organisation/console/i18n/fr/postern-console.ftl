@@ -435,6 +435,7 @@ console-bulk-disable =
 console-bulk-choose-group = Choisir un groupe
 console-bulk-no-groups = Créez d’abord un groupe
 console-bulk-affected = Personnes concernées
+console-bulk-others = Autres personnes
 console-bulk-skipped =
     { $count ->
         [one] { $number } personne ignorée

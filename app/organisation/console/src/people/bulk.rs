@@ -19,8 +19,15 @@ use crate::query_string;
 
 const PAGE: Page = paths::BULK_ACTION;
 
+/// How many addresses the step-up page lists. They have to fit into a session note.
+const MAX_SUMMARIZED: usize = 50;
+
 pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(PAGE, Guard::SESSION, form!(ChangePeople))
+    Routes::new().console_page(PAGE, load_page).form(
+        PAGE,
+        Guard::SESSION,
+        form!(ChangePeople, echo = [action, to, people, page, next]).summary(summarize),
+    )
 }
 
 /// An action that waits for confirmation.
@@ -79,40 +86,62 @@ fn parse_group(action: AccountAction, name: &str) -> Result<Option<GroupName>, A
     (action.needs_group() && !name.is_empty()).then(|| parse(name, Field::To)).transpose()
 }
 
-/// `page` is the query string of the confirmation, and `next` the cursor of the people who did not fit on it.
+/// `people` has ids separated by spaces, so that the largest selection can wait for a step-up. `page` is the rest of the
+/// confirmation's query string, and `next` the cursor of the people who did not fit on it.
 #[server(prefix = "/forms", endpoint = "admin/people/change", protocol = HtmlForm)]
 async fn change_people(
     console: Service<Console>,
     action: Input,
     to: Input,
-    #[server(default)] person: Vec<String>,
+    people: Input,
     page: Input,
     next: Input,
 ) -> UiResult {
     let admin = console.authorize().await?;
-    let pairs = form_urlencoded::parse(page.text().as_bytes());
-    let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish();
+    let ticked = if parameter(page.text(), "all").is_some() { "" } else { people.text() };
+    let query = with_people(page.text(), ticked);
 
-    match Box::pin(apply(&admin, action.text(), to.text(), &person)).await {
+    match Box::pin(apply(&admin, action.text(), to.text(), people.text())).await {
         Ok(report) => Ok(bulk_result::redirect(&report, &ListQuery::parse(&query), next.text())),
-        // The page asks for the step-up, and keeps the selection and the group.
-        Err(AdminError::Refused(refusal)) if refusal.is_step_up() && !query.is_empty() => {
-            let others = pairs.filter(|(name, _)| name != "to");
-            let query = form_urlencoded::Serializer::new(String::new())
-                .extend_pairs(others)
-                .append_pair("to", to.text())
-                .finish();
-            Ok(Reply::redirect(PAGE).with_query(&query))
+        Err(AdminError::Refused(refusal)) if !refusal.is_step_up() => {
+            Ok(Reply::flash(refusal, PAGE).with_query(&query))
         }
-        Err(AdminError::Refused(refusal)) if !query.is_empty() => Ok(Reply::flash(refusal, PAGE).with_query(&query)),
         Err(error) => Err(error.into()),
     }
 }
 
-async fn apply(admin: &Administration, action: &str, group: &str, people: &[String]) -> Result<BulkReport> {
+async fn summarize(form: ChangePeople) -> UiResult<ActionSummary> {
+    let admin = form.console.authorize().await?;
+    let action = parse(form.action.text(), Field::Action)?;
+    let mut addresses = admin.people().addresses_of(&parse_people(form.people.text())?).await?;
+
+    let others = addresses.len().saturating_sub(MAX_SUMMARIZED);
+    addresses.truncate(MAX_SUMMARIZED);
+
+    let mut summary = ActionSummary::new(label(action))
+        .detail(t!("console-group"), form.to.text())
+        .detail(t!("console-bulk-affected"), addresses.join(", "));
+    if others > 0 {
+        summary = summary.detail(t!("console-bulk-others"), i18n::number(others));
+    }
+    Ok(if button_kind(action) == Kind::Danger { summary.destructive() } else { summary })
+}
+
+/// Replaces the ticked people in a query string.
+fn with_people(query: &str, ids: &str) -> String {
+    let others = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name != "person");
+    let people = ids.split_whitespace().map(|id| ("person", id));
+    form_urlencoded::Serializer::new(String::new()).extend_pairs(others).extend_pairs(people).finish()
+}
+
+fn parse_people(ids: &str) -> Result<Vec<UserId>, AdminRefusal> {
+    ids.split_whitespace().map(|id| parse(id, Field::Person)).collect()
+}
+
+async fn apply(admin: &Administration, action: &str, group: &str, people: &str) -> Result<BulkReport> {
     let action = parse(action, Field::Action)?;
     let group = parse_group(action, group)?;
-    let people: Vec<UserId> = people.iter().map(|id| parse(id, Field::Person)).collect::<Result<_, _>>()?;
+    let people = parse_people(people)?;
     let results = admin.people().apply_bulk_action(action, group.as_ref(), &people).await?;
     Ok(BulkReport { action: action.name().to_owned(), group: group.map(String::from).unwrap_or_default(), results })
 }
@@ -141,10 +170,14 @@ pub fn content(frame: &Frame, Proposal { action, group, groups, preview, keys, q
         return nothing_to_do(skipped, &list_query, next);
     }
 
-    let mut hidden = vec![(field!(ChangePeople.action), action.name().to_owned()), (field!(ChangePeople.page), query)];
+    let mut hidden = vec![
+        (field!(ChangePeople.action), action.name().to_owned()),
+        (field!(ChangePeople.page), with_people(&query, "")),
+    ];
     hidden.extend(group.map(|group| (field!(ChangePeople.to), group)));
     hidden.extend(next.map(|next| (field!(ChangePeople.next), next)));
-    hidden.extend(affected.iter().map(|entry| (field!(ChangePeople.person), entry.person.id.to_string())));
+    let ids: Vec<_> = affected.iter().map(|entry| entry.person.id.to_string()).collect();
+    hidden.push((field!(ChangePeople.people), ids.join(" ")));
 
     let label = label(action);
     let kind = button_kind(action);

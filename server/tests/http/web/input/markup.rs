@@ -94,7 +94,7 @@ const ADMIN_FORMS: [(&str, &[&str]); 34] = [
     ("/forms/admin/invitations/import", &["file"]),
     ("/forms/admin/invitations/invite", &["address", "name", "username", "groups", "end_date", "note"]),
     ("/forms/admin/invitations/preview", &["file", "groups"]),
-    ("/forms/admin/people/change", &["action", "to", "person", "page", "next"]),
+    ("/forms/admin/people/change", &["action", "to", "people", "page", "next"]),
     ("/forms/admin/release-address", &["address"]),
     ("/forms/admin/applications/access", &["draft", "start", "date"]),
     ("/forms/admin/people/test-email", &["id"]),

@@ -205,7 +205,7 @@ async fn check_administrator(collector: &mut ErrorCollector) {
         ("/forms/admin/invitations/invite", "name taken", &[("address", GRACE), ("username", "ada.byron")]),
         ("/forms/admin/invitations/import", "bad row", &[("file", "address\nada")]),
         ("/forms/admin/invitations/preview", "bad row", &[("file", "address\nada")]),
-        ("/forms/admin/people/change", "no group", &[("action", "add-group"), ("person", id)]),
+        ("/forms/admin/people/change", "no group", &[("action", "add-group"), ("people", id)]),
         ("/forms/admin/hardware-tokens/import", "not XML", &[("file", "<")]),
         ("/forms/admin/hardware-tokens/add", "no seed", &[("serial", "TK1")]),
         ("/forms/admin/hardware-tokens/assign", "no account", &[("serial", "TK1"), ("account", "nobody")]),
