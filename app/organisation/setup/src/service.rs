@@ -233,6 +233,11 @@ impl Setup {
             edit.user.account = Some(account);
             edit.user.factors.push(email.clone());
             assurance::add_factor(&mut edit.user, key.clone(), FactorLevel::Key, context.session.handle, now);
+            // After a typo in the address, a stranger gets the next notification. Its link must not reach back to this key.
+            if let Some(account) = &mut edit.user.account {
+                account.changes.invalidate_links(now);
+            }
+
             self.open_session(&mut edit, context, device, &key)?;
             self.record_creation(&mut edit, context, &key, &link.issuer)?;
             // Saving an administrator deletes the link.

@@ -14,7 +14,7 @@ use postern_setup::NewAdministrator;
 use postern_testing::Authenticator;
 use serde_json::{Value, json};
 
-use crate::harness::accounts::{BOB, HOUR, MILLISECOND, MINUTE, email_account, link_token_in, with_key};
+use crate::harness::accounts::{BOB, HOUR, MILLISECOND, MINUTE, email_account, link_token_in, ticket, with_key};
 use crate::harness::oidc::{Client, register};
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor, after};
@@ -302,4 +302,14 @@ async fn audit_log_names_who_issued_the_link_and_who_used_it() {
         ("setup.link_redeemed", Some("ada")),
     ];
     assert_eq!(actors, expected);
+}
+
+#[tokio::test]
+async fn later_notification_cannot_report_the_first_administrators_passkey() {
+    let app = TestApp::open().await;
+    let (_, mut key) = first_administrator(&app, ADA).await;
+    app.visitor().await.sign_in_with_passkey(&mut key).await;
+
+    let stranger = app.visitor().await;
+    assert!(app.portal.reports.earlier_factors(&stranger.context, &ticket(&app).await).await.done().is_empty());
 }
