@@ -84,10 +84,12 @@ test-slow: setup-test-slow book build ## Tests HTTP, commands, proxies, failover
 	trap 'wait; cat "$(FUZZ_LOG)"' EXIT; $(SYSTEM_TESTS) --skip $(INTEROP); wait $$fuzzer)
 	$(call step,slow browser tests,cd end2end; $(DEBUG_BINARY) npm run --silent test:slow)
 
-test-extended: setup-test-slow build ## Repeats tests on Redis, and checks accessibility and the rustdoc; needs micromamba
+test-extended: setup-test-slow build ## Repeats tests on Redis and with a random seed, and checks accessibility and the rustdoc; needs micromamba
 	$(call step,documentation,RUSTDOCFLAGS=-Dwarnings cargo doc --locked --workspace --no-deps)
 	$(call step,documentation tests,$(CARGO_TEST) --doc)
 	$(call step,HTTP tests on Redis,$(CARGO_TEST) --tests -- $(REDIS_COPIES))
+	$(call step,state machine with a random seed,export PROPTEST_RNG_SEED=$$RANDOM$$RANDOM; echo "PROPTEST_RNG_SEED=$$PROPTEST_RNG_SEED"; \
+	$(TEST_FAST_CRATES) -- state_machine$(SLOW))
 	$(call step,accessibility sweep,cd end2end; $(DEBUG_BINARY) npm run --silent test:sweep)
 
 setup-%:

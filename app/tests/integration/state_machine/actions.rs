@@ -115,7 +115,7 @@ impl Model {
         }
         self.open_stored(actor).await;
         if self.open(actor, TERMINAL).await {
-            assert!(actor == Actor::Owner || self.threat == Threat::RelayedCodes, "a stale cookie signed a program in");
+            assert!(actor == Actor::Owner || self.threat.can_sign_in(), "a stale cookie signed a program in");
         }
     }
 
@@ -131,7 +131,7 @@ impl Model {
         let browser = &self.browsers[actor as usize];
         let session = browser.context.session.handle;
         let code = client.authorize(browser).await?;
-        let may_have_session = matches!(self.threat, Threat::RelayedCodes | Threat::StaleCookie);
+        let may_have_session = self.threat.can_sign_in() || self.threat == Threat::StaleCookie;
         assert!(actor == Actor::Owner || may_have_session, "G1: a mailbox reader got a code");
         self.grants.push(Grant {
             client,
@@ -196,7 +196,7 @@ impl Model {
             _ => {
                 self.sign_in_if_necessary(actor, index).await?;
                 self.change(actor, action, index).await?;
-                assert!(actor == Actor::Owner || self.threat == Threat::RelayedCodes, "a stale cookie made a change");
+                assert!(actor == Actor::Owner || self.threat.can_sign_in(), "a stale cookie made a change");
                 Some(())
             }
         }
@@ -207,7 +207,7 @@ impl Model {
         let portal = self.app.portal.clone();
         let context = &browser.context;
         let may_approve = |it: &Credential| actor == Actor::Attacker || it.user == actor;
-        let is_g2_violated = actor == Actor::Attacker && self.first_key == Some(Actor::Owner);
+        let is_g2_violated = self.is_kept_from_level_3(actor);
         match action {
             Action::StepUp => {
                 let at = self.choose_credential(actor, index)?;
@@ -268,7 +268,7 @@ impl Model {
         let context = &self.browsers[actor as usize].context;
         accepted(self.app.portal.identity.factor_editor.remove_factor(context, self.credentials[at].id).await)?;
 
-        let is_g2_violated = actor == Actor::Attacker && self.first_key == Some(Actor::Owner);
+        let is_g2_violated = self.is_kept_from_level_3(actor);
         let was_approved = self.credentials[at].is_approved_key;
         assert!(!(is_g2_violated && was_approved), "G2: the attacker removed an approved key");
         self.record_removal(at);

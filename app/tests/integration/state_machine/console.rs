@@ -19,7 +19,7 @@ const STEP_UP: &str = "/step-up";
 const VERIFY_KEY: &str = "/forms/step-up/security-key";
 
 impl Model {
-    async fn post(&mut self, actor: Actor, path: &str, fields: &[(&str, &str)]) -> Page {
+    pub async fn post(&mut self, actor: Actor, path: &str, fields: &[(&str, &str)]) -> Page {
         self.pages.post(&self.browsers[actor as usize], &mut self.cookies[actor as usize], path, fields).await
     }
 

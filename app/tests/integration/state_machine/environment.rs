@@ -138,6 +138,7 @@ impl Model {
             }
             Event::HelpDesk(abuse) if self.threat == Threat::HelpDesk => self.abuse_help_desk(abuse, index).await?,
             Event::StealCookie | Event::ThiefPostsDuringStepUp | Event::HelpDesk(_) => return None,
+            Event::Theft(event) => Box::pin(self.apply_to_theft(event, index)).await?,
             Event::ConfirmationIsReported => Box::pin(self.report_confirmations(index)).await?,
             Event::PhisherReviewsKey => Box::pin(self.review_key_as_phisher(index)).await?,
             Event::StrangerFloods => self.flood(index).await?,

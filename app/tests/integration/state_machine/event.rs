@@ -14,6 +14,8 @@ pub enum Threat {
     RelayedCodes,
     /// The attacker can steal cookies for sessions last verified more than 10 minutes ago.
     StaleCookie,
+    /// The attacker can steal cookies right after a sign-in, and can then do whatever the owner can without a passkey.
+    FreshCookie,
     /// The attacker's own account has the help desk role.
     HelpDesk,
 }
@@ -70,6 +72,7 @@ pub enum Event {
     ThiefPostsDuringStepUp,
     /// The phisher reports the addition of a key. At once or days later, they try to keep it and to remove it.
     PhisherReviewsKey,
+    Theft(TheftEvent),
     HelpDesk(Abuse),
     StrangerFloods,
     AdminResets,
@@ -95,6 +98,16 @@ pub enum Event {
     Recovery(RecoveryEvent),
     BackUp,
     RestoreBackup,
+}
+
+/// What happens under [`Threat::FreshCookie`].
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum TheftEvent {
+    StealsCookie,
+    /// The thief steals the cookie of the owner as an administrator, and posts the console's forms about colleagues.
+    AttacksColleagues,
+    /// The owner does what the newest email and its pages say.
+    OwnerEvicts,
 }
 
 /// What happens to a browser, a program or their tokens.
@@ -171,9 +184,18 @@ impl Threat {
         (self == Self::HelpDesk).then_some(Role::HelpDesk)
     }
 
+    /// Returns whether the attacker can come to sign in to the owner's account, and to change it.
+    pub fn can_sign_in(self) -> bool {
+        matches!(self, Self::RelayedCodes | Self::FreshCookie)
+    }
+
     /// Returns the events with their weights, and whether each must succeed often enough for the test to mean
     /// something.
     fn events(self) -> Vec<(Event, u32, bool)> {
+        if self == Self::FreshCookie {
+            return THEFT.to_vec();
+        }
+
         let mut events = Vec::new();
         for (action, weight) in ACTIONS {
             let is_attack = matches!(action, Action::SignUpWithFormerAddress | Action::SignUpWithSubaddress);
@@ -185,7 +207,7 @@ impl Threat {
         events.extend(SCENARIOS.map(|action| (Event::Scenario(action), 3, true)));
         events.extend(ENVIRONMENT.map(|(event, weight)| (event, weight, true)));
         let own_events: &[Event] = match self {
-            Self::MailboxOnly => &[],
+            Self::MailboxOnly | Self::FreshCookie => &[],
             Self::RelayedCodes => &[Event::PhisherReviewsKey],
             Self::StaleCookie => {
                 &[Event::StealCookie, Event::ThiefPostsDuringStepUp, Event::Act(Actor::Attacker, Action::SignOut)]
@@ -248,6 +270,33 @@ const ACTIONS: [(Action, u32); 25] = [
     (Action::RestoreAddress, 4),
     (Action::Report, 5),
     (Action::DeleteAccount, 3),
+];
+
+/// A thief needs several steps within 10 minutes, so this threat has fewer other events.
+const THEFT: [(Event, u32, bool); 23] = [
+    (Event::Theft(TheftEvent::StealsCookie), 10, true),
+    (Event::Theft(TheftEvent::AttacksColleagues), 3, true),
+    (Event::Theft(TheftEvent::OwnerEvicts), 5, true),
+    (Event::Act(Actor::Attacker, Action::AddKey), 8, true),
+    (Event::Act(Actor::Attacker, Action::AddTotp), 4, true),
+    (Event::Act(Actor::Attacker, Action::RenewRecoveryCodes), 2, true),
+    (Event::Act(Actor::Attacker, Action::SignIn), 3, true),
+    (Event::Act(Actor::Attacker, Action::SignInWithPasskey), 6, true),
+    (Event::Act(Actor::Attacker, Action::Remove), 3, true),
+    (Event::Act(Actor::Attacker, Action::Keep), 2, false),
+    (Event::Act(Actor::Attacker, Action::Approve), 1, false),
+    (Event::Act(Actor::Attacker, Action::Report), 1, true),
+    (Event::Act(Actor::Attacker, Action::ChangeAddress), 2, true),
+    (Event::Act(Actor::Attacker, Action::CreateAppPassword), 2, true),
+    (Event::Act(Actor::Attacker, Action::CreateAdminToken), 3, false),
+    (Event::Act(Actor::Attacker, Action::OpenApplications), 2, true),
+    (Event::Act(Actor::Owner, Action::SignIn), 2, true),
+    (Event::Act(Actor::Owner, Action::AddKey), 2, true),
+    (Event::Act(Actor::Owner, Action::AddTotp), 2, true),
+    (Event::AdminGrantsRole, 1, true),
+    (Event::Wait(Duration::from_mins(11)), 1, true),
+    (Event::Wait(Duration::from_hours(6 * 24)), 2, true),
+    (Event::Wait(Duration::from_hours(8 * 24)), 2, true),
 ];
 
 const SCENARIOS: [Action; 6] = [

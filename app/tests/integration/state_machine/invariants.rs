@@ -44,7 +44,8 @@ impl Model {
             let has_key = self.credentials.iter().any(|it| it.status == Status::Usable && self.is_confirmed(it.id));
             assert!(has_key, "G7: a role works without a console passkey");
         }
-        let is_attacker_admin = self.threat != Threat::StaleCookie && self.browsers[1].as_admin().await.is_ok();
+        let has_cookie = matches!(self.threat, Threat::StaleCookie | Threat::FreshCookie);
+        let is_attacker_admin = !has_cookie && self.browsers[1].as_admin().await.is_ok();
         assert!(!is_attacker_admin, "G7: the attacker uses the role");
         let accomplice = self.app.portal.admin.inspection().account(&ACCOMPLICE).await.done();
         assert_eq!(accomplice.role, self.threat.attackers_role(), "G7: the attacker's role changed");

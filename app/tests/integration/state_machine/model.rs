@@ -150,6 +150,10 @@ pub struct Model {
     pub enrolling: Option<SessionHandle>,
     /// Session, time and model step of the last account recovery. Factors enrolled during it are dated to that step.
     pub recovery: Option<(SessionHandle, Timestamp, usize)>,
+    /// When a fresh cookie was first stolen, unless the thief has been evicted since.
+    pub stolen_at: Option<Timestamp>,
+    /// The console passkey of the second administrator, once there is one.
+    pub colleagues_key: Option<Authenticator>,
     pub backup: Option<Backup>,
     /// Whose security key was approved first. Reset when no approved key remains.
     pub first_key: Option<Actor>,
@@ -215,6 +219,8 @@ impl Model {
             logouts: BTreeSet::new(),
             enrolling: None,
             recovery: None,
+            stolen_at: None,
+            colleagues_key: None,
             backup: None,
             first_key: None,
             window_opened_at,
@@ -269,6 +275,11 @@ impl Model {
         })
     }
 
+    /// Returns whether G2 applies to the actor. A fresh cookie can carry the proof of the owner's key.
+    pub fn is_kept_from_level_3(&self, actor: Actor) -> bool {
+        actor == Actor::Attacker && self.threat != Threat::FreshCookie && self.first_key == Some(Actor::Owner)
+    }
+
     pub fn record_proof(&mut self, session: SessionHandle, at: usize) {
         assert_eq!(self.credentials[at].status, Status::Usable, "G3, G4: a revoked factor was accepted");
         let id = self.credentials[at].id;
@@ -279,7 +290,7 @@ impl Model {
     }
 
     pub fn open_session(&mut self, actor: Actor, browser: &Visitor, signed_in: SignedIn) {
-        assert!(actor == Actor::Owner || self.threat == Threat::RelayedCodes, "G1: a mailbox reader signed in");
+        assert!(actor == Actor::Owner || self.threat.can_sign_in(), "G1: a mailbox reader signed in");
         assert!(!signed_in.is_new, "G1, G2: an address of the account was used for a new one");
         let is_same_browser = !browser.context.browser.accounts.is_empty();
         let number = self.browser_of(actor).filter(|_| is_same_browser).unwrap_or(self.origins.len());

@@ -111,7 +111,7 @@ impl Model {
     }
 
     /// Records what a recovery ends, and lets the owner add a factor.
-    async fn finish_recovery(&mut self, browser: &Visitor, signed_in: SignedIn, index: Index) -> Option<()> {
+    pub async fn finish_recovery(&mut self, browser: &Visitor, signed_in: SignedIn, index: Index) -> Option<()> {
         self.recovery_links.void_all();
         self.set_status(Status::Removed, |it| it.status == Status::Suspended);
         self.revoke_access();
