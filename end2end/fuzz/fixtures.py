@@ -155,8 +155,8 @@ def security_key(key=None, signed_in=False):
 
 
 @fixture("PUT /security-keys/authentication")
-def key_assertion(signed_in=False):
-    key = Authenticator(ORIGIN)
+def key_assertion(key=None, signed_in=False):
+    key = key or Authenticator(ORIGIN)
     cookies = security_key(key, signed_in).cookies
     return Fixture(cookies, body=key.get(call("POST", "/security-keys/authentication", cookies=cookies)["publicKey"]))
 
@@ -323,9 +323,9 @@ def postern(*arguments: str):
     return json.loads(subprocess.run(command, env={}, check=True, capture_output=True).stdout)
 
 
-def session_with_role(role: str) -> dict:
+def session_with_role(role: str, key=None) -> dict:
     """Creates an account with a role, and returns the cookies of a session that its key has proved."""
-    assertion = key_assertion(signed_in=True)
+    assertion = key_assertion(key, signed_in=True)
     account = postern("accounts", "show", next(reversed(inboxes)))
     fingerprint = next(factor["fingerprint"] for factor in account["factors"] if factor["fingerprint"])
     postern("accounts", "role", "grant", account["id"], role, "--key", fingerprint)
@@ -344,9 +344,15 @@ def spare_key():
 @functools.cache
 def admin_token() -> dict[str, str]:
     """Creates an administrator, and returns the header with a token that has all scopes."""
-    cookies = session_with_role("administrator")
+    key = Authenticator(ORIGIN)
+    cookies = session_with_role("administrator", key)
     scopes = ["accounts:read", "accounts:support", "accounts:manage", "applications:manage", "roles:manage", "audit:read"]
-    form = {"name": "Fuzzer", "days": "1", "scope": scopes}
+    call("POST", "/admin/api-tokens/create", form={"name": "Fuzzer", "days": "1", "scope": scopes}, cookies=cookies)
+
+    # The form waits for the passkey, and is then repeated.
+    options = call("POST", "/security-keys/authentication", cookies=cookies)["publicKey"]
+    form = {"step-up": cookies["postern-step-up"], "answer": json.dumps(key.get(options))}
+    call("POST", "/step-up/security-key", form=form, cookies=cookies)
     url, headers = f"{ORIGIN}/forms/admin/api-tokens/create", {"Origin": ORIGIN}
     page = requests.post(url, data=form, headers=headers, cookies=cookies, timeout=TIMEOUT_SECONDS)
     return {"Authorization": "Bearer " + re.search(r'id="secret"[^>]*>([^<]+)', page.text)[1]}

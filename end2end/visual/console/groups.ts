@@ -89,6 +89,7 @@ export const groupsScenarios: Record<string, ConsoleScenario> = {
     await admin.submit("api-tokens/create", { name: "Personnel system" });
     await checkpoint("console-api-token-no-scope");
     await admin.submit("api-tokens/create", { scope: ["accounts:read", "accounts:support"] });
+    await admin.verifyPasskey();
     await expect(admin.secret).toBeVisible();
     await checkpoint("console-api-token-created");
     await admin.go("/api-tokens");

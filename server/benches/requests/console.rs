@@ -40,7 +40,7 @@ pub async fn measure(postern: &mut Postern, run: u8, person: UserId, application
     postern.process.set("POSTERN_MAIL_FROM", "Postern <mfa@example.org>");
     let mut server = Server::start(&mut postern.process.command(&[]), postern.process.address).await;
     server.redis_pids.extend(postern.redis.as_ref().map(testkit::redis::RedisServer::pid));
-    let mut browser = appoint_administrator(postern, &origin, &mail, run).await;
+    let (mut browser, _) = appoint_administrator(postern, &origin, &mail, run).await;
 
     let id = &application.id;
     let draft = format!("id={id}&version={}&domain=a.test&level=3&fresh=0", application.settings.version());
@@ -72,7 +72,12 @@ pub async fn measure(postern: &mut Postern, run: u8, person: UserId, application
 }
 
 /// Signs up, adds a key, grants the role, and returns the browser once that key has proved its session.
-pub async fn appoint_administrator(postern: &Postern, origin: &str, mail: &SmtpServer, run: u8) -> Browser {
+pub async fn appoint_administrator(
+    postern: &Postern,
+    origin: &str,
+    mail: &SmtpServer,
+    run: u8,
+) -> (Browser, Authenticator) {
     let address = &format!("admin-{run}@example.org");
     let mut browser = Browser::new(postern.process.address, origin);
     let mut inbox = mail.inbox(address);
@@ -91,5 +96,5 @@ pub async fn appoint_administrator(postern: &Postern, origin: &str, mail: &SmtpS
     let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
     let assertion = key.get(&options, &browser.origin, |_| {});
     browser.api(Method::PUT, "/security-keys/authentication", assertion).await.expect(200);
-    browser
+    (browser, key)
 }

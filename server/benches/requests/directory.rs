@@ -13,6 +13,7 @@ use postern_directory::{Outcome, Run};
 use postern_identity::accounts::tables;
 use postern_platform::SystemClock;
 use serde_json::{Value, json};
+use testkit::account::verify_key;
 use testkit::browser::Browser;
 use testkit::commands::{MASTER, Postern};
 use testkit::smtp::SmtpServer;
@@ -195,9 +196,10 @@ impl DirectoryApi {
     const PATH: &str = "/api/v1/admin/directory";
 
     async fn new(postern: &Postern, mail: &SmtpServer) -> Self {
-        let mut browser = console::appoint_administrator(postern, gate::ORIGIN, mail, 1).await;
+        let (mut browser, mut key) = console::appoint_administrator(postern, gate::ORIGIN, mail, 1).await;
         let fields = [("name", "Benchmark"), ("days", "30"), ("scope", "accounts:read"), ("scope", "accounts:manage")];
-        let page = browser.post_form("/forms/admin/api-tokens/create", &fields).await;
+        let interrupted = browser.post_form("/forms/admin/api-tokens/create", &fields).await;
+        let page = verify_key(&mut browser, &mut key, interrupted).await;
         let token = page.texts("#secret").pop().expect("a token");
         Self { client: Browser::api_client(postern.process.address, gate::ORIGIN), token }
     }

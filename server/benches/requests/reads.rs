@@ -56,7 +56,7 @@ async fn measure_events(accounts: usize) {
     print_row("Start of a second instance", take_bytes_read(&postern));
     drop(second);
 
-    let mut administrator = appoint_administrator(&postern, &origin, &mail, 1).await;
+    let (mut administrator, _) = appoint_administrator(&postern, &origin, &mail, 1).await;
     list_people(&mut administrator).await;
     take_bytes_read(&postern);
     list_people(&mut administrator).await;

@@ -1,5 +1,6 @@
 //! Signs people up and in through the pages, and reads their emails.
 
+use postern_testing::Authenticator;
 use serde_json::{Value, json};
 
 use crate::app::TestApp;
@@ -233,4 +234,14 @@ pub async fn new_recovery_codes(browser: &mut Browser) -> Vec<String> {
         );
     }
     codes
+}
+
+/// Verifies `key` on the step-up page that has interrupted a form, and returns the page after that.
+pub async fn verify_key(browser: &mut Browser, key: &mut Authenticator, interrupted: TestResponse) -> TestResponse {
+    assert_eq!(interrupted.location().as_deref(), Some("/step-up"), "{interrupted:?}");
+
+    let challenge = browser.follow(interrupted).await;
+    let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
+    let answer = key.get(&options, &browser.origin, |_| {}).to_string();
+    browser.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await
 }

@@ -9,7 +9,7 @@ use postern_identity::applications::ApplicationFields;
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
-use testkit::account::{ADA, GRACE, Owner, signed_in, wait_for_emails};
+use testkit::account::{ADA, GRACE, Owner, signed_in, verify_key, wait_for_emails};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::visit::{ADDRESS, enrol_totp};
@@ -39,6 +39,11 @@ async fn portal_with_admin(role: Option<Role>) -> (TestApp, Browser) {
     (app, browser)
 }
 
+/// Returns Ada's console passkey. Like a synced passkey it has no counter, so every copy of it works.
+pub fn admin_key() -> Authenticator {
+    Authenticator { increments_counter: false, ..Authenticator::new(1) }
+}
+
 /// Creates Ada's account with a role, and returns a browser that her key has proved.
 pub async fn sign_in_admin(app: &TestApp, role: Option<Role>) -> Browser {
     sign_in_admin_with_key(app, role).await.0
@@ -46,7 +51,7 @@ pub async fn sign_in_admin(app: &TestApp, role: Option<Role>) -> Browser {
 
 pub async fn sign_in_admin_with_key(app: &TestApp, role: Option<Role>) -> (Browser, Authenticator) {
     let mut browser = signed_in(app, ADA).await;
-    let mut key = Authenticator::new(1);
+    let mut key = admin_key();
     add_key(&mut browser, &mut key).await;
     let admin = &app.services().admin;
     let factors = admin.inspection().account(&ADA).await.expect("an account").factors;
@@ -79,7 +84,9 @@ pub async fn register_application(app: &TestApp, name: &str, is_public: bool) ->
 pub async fn create_token(browser: &mut Browser, role: Role) -> String {
     let mut fields = vec![("name", "Everything"), ("days", "30")];
     fields.extend(role.permissions().iter().copied().map(Permission::scope).map(|scope| ("scope", scope)));
-    browser.post_form("/forms/admin/api-tokens/create", &fields).await.texts("#secret").pop().expect("a token")
+
+    let interrupted = browser.post_form("/forms/admin/api-tokens/create", &fields).await;
+    verify_key(browser, &mut admin_key(), interrupted).await.texts("#secret").pop().expect("a token")
 }
 
 /// Submits a form, and returns whether it got past authorisation.
@@ -278,16 +285,6 @@ async fn step_up_resumes_and_names_only_the_form_of_its_own_browser() {
         assert_eq!(grace.role, resumes.then_some(Auditor));
         assert_eq!(post_grant_role(&mut thief).await.status, 401);
     }
-}
-
-/// Verifies `key` on the step-up page that has interrupted a form, and returns the page after that.
-pub async fn verify_key(browser: &mut Browser, key: &mut Authenticator, interrupted: TestResponse) -> TestResponse {
-    assert_eq!(interrupted.location().as_deref(), Some("/step-up"), "{interrupted:?}");
-
-    let challenge = browser.follow(interrupted).await;
-    let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
-    let answer = key.get(&options, &browser.origin, |_| {}).to_string();
-    browser.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await
 }
 
 #[tokio::test]

@@ -5,13 +5,13 @@ use postern_core::model::Role;
 use postern_directory::{Entry, ReadError, ReadErrorKind};
 use postern_identity::people::LifecycleState;
 use postern_testing::Authenticator;
-use testkit::account::{ADA, GRACE, signed_in};
+use testkit::account::{ADA, GRACE, signed_in, verify_key};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::fake_directory::{FakeDirectory, entry};
 use testkit::wait;
 
-use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key, verify_key};
+use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key};
 use crate::sign_in::step_up::STALE_SECS;
 
 const PAGE: &str = "/admin/directory";

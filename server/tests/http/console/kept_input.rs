@@ -2,11 +2,11 @@
 
 use postern_admin::AccountQuery;
 use postern_core::model::{Language, Role};
-use testkit::account::ADA;
+use testkit::account::{ADA, verify_key};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
-use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key, verify_key};
+use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key};
 use crate::sign_in::step_up::STALE_SECS;
 
 const DETAILS: &str = "/forms/admin/person/details";

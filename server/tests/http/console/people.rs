@@ -2,11 +2,11 @@
 
 use postern_core::model::{Language, Role};
 use serde_json::json;
-use testkit::account::{ADA, GRACE, signed_in};
+use testkit::account::{ADA, GRACE, signed_in, verify_key};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
-use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key, verify_key};
+use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key};
 use crate::sign_in::step_up::STALE_SECS;
 
 const CHANGE: &str = "/forms/admin/people/change";

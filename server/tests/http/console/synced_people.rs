@@ -4,12 +4,12 @@ use postern_admin::{AccountView, DirectoryRequest, DisabledBy};
 use postern_core::model::Role;
 use postern_directory::Entry;
 use postern_testing::Authenticator;
-use testkit::account::{GRACE, Owner};
+use testkit::account::{GRACE, Owner, verify_key};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::fake_directory::{FakeDirectory, entry};
 
-use crate::admin::roles::{sign_in_admin_with_key, verify_key};
+use crate::admin::roles::sign_in_admin_with_key;
 
 const PAGE: &str = "/admin/people/person?id=grace.hopper";
 const CHANGE: &str = "/forms/admin/person/change";
