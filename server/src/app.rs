@@ -111,7 +111,7 @@ impl App {
 
         // Redis may have other instances, which the operator must stop first.
         if !config.store().is_shared() {
-            Box::pin(upgrade_at_start(config, &*store.store(), platform.clock.now())).await?;
+            Box::pin(upgrade_at_start(config, &store, platform.clock.now())).await?;
         }
 
         let due_lanes = Arc::new(DueLanes::default());
@@ -391,7 +391,8 @@ async fn set_up_tls(
 }
 
 /// Upgrades a store of an earlier release, unless this process may not serve it anyway.
-async fn upgrade_at_start(config: &Config, store: &dyn Store, now: Timestamp) -> Result<()> {
+async fn upgrade_at_start(config: &Config, open_store: &OpenStore, now: Timestamp) -> Result<()> {
+    let store = &*open_store.store();
     if !postern_backup::is_outdated(store, now).await? {
         return Ok(());
     }
@@ -401,7 +402,7 @@ async fn upgrade_at_start(config: &Config, store: &dyn Store, now: Timestamp) ->
     } else {
         postern_backup::check_not_demo(store, now).await?;
     }
-    postern_cli::upgrade_store(config, store, now).await.map(drop)
+    postern_cli::upgrade_store(config, open_store, now).await.map(drop)
 }
 
 /// Loads the master keys. A new key is generated only if the store is uninitialised.

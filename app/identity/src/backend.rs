@@ -87,7 +87,7 @@ impl Backend {
         Ok(self.store.load(key, self.now()).await?)
     }
 
-    /// Like [`Self::get_sealed`], for two records of one placement in one round trip.
+    /// Like [`Self::get_sealed`], for two records in one round trip.
     pub async fn get_sealed_pair(&self, keys: [Key; 2]) -> Result<[Option<LoadedRecord>; 2], InternalError> {
         let records = self.store.load_each(&keys, self.now()).await?;
         Ok(records.try_into().map_err(|_| StoreError::Unavailable("expected two records".to_owned()))?)
@@ -146,7 +146,7 @@ impl Backend {
     }
 
     /// Erases the entries of `logs` that have expired by the settled time. Unreadable entries stay, because a newer
-    /// version may have written them. The logs share a placement.
+    /// version may have written them.
     pub(crate) async fn erase_expired_entries<T: DeserializeOwned>(
         &self,
         logs: &[RecordKey<T>],

@@ -1,7 +1,7 @@
 //! Rotation: moves all users of an API key (the source) to another API key and secret (the target), and re-encrypts
 //! them.
 //!
-//! Users are spread over the cluster, so a rotation has three steps, and an interrupted one can be resumed:
+//! Users do not fit in one commit, so a rotation has three steps, and an interrupted one can be resumed:
 //!
 //! 1. one commit marks the source as rotating and the target as receiving. Each stores the other's keys, encrypted with
 //!    its own secret;

@@ -1,8 +1,8 @@
 //! The store keys of API keys.
 //!
 //! An API key's record and the list of an address's API keys are identity data, so they change in one commit with an
-//! account and the audit log. Everything that grows with an API key's traffic is spread over the cluster. Its users and
-//! their credential index can be found and decrypted only with the API secret, so no upgrade can rename them.
+//! account and the audit log. Its users and their credential index can be found and decrypted only with the API
+//! secret, so no upgrade can rename them.
 
 use postern_core::engine::{self, KIB, RecordKey};
 use postern_core::factor::{security_key, totp};

@@ -1,4 +1,4 @@
-//! What quorums store. Nothing of it is identity data, so it is spread over a Redis Cluster.
+//! What quorums store. Nothing of it is identity data.
 
 use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{DrillId, QuorumId};

@@ -1,5 +1,4 @@
-//! The store keys of vaults. The slot of a vault is a keyed hash of its user hash, which spreads vaults over the nodes
-//! of a Redis Cluster.
+//! The store keys of vaults. The slot of a vault is a keyed hash of its user hash.
 
 use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::Timestamp;

@@ -9,7 +9,7 @@ use postern_backup::{MIGRATIONS, OpenError, STORE_VERSION, Upgrade};
 use postern_backup_files::write_offline_backup;
 use postern_config::Config;
 use postern_core::model::Timestamp;
-use postern_core::port::{Clock as _, Store};
+use postern_core::port::Clock as _;
 use postern_platform::{SystemClock, SystemEntropy};
 use postern_store::OpenStore;
 use serde_json::json;
@@ -38,7 +38,7 @@ pub(crate) async fn run(portal: &dyn Portal, config: &Config, prints_json: bool)
     let store = config.store().open().await?;
 
     let spinner = progress::spinner("Upgrading");
-    let report = upgrade_store(config, &*store.store(), SystemClock.now()).await?;
+    let report = upgrade_store(config, &store, SystemClock.now()).await?;
     if report.is_some() {
         let rebuilt = rebuild_indexes(portal, config, &store).await;
         rebuilt.context("the store was upgraded, but its indexes were not rebuilt; starting the portal does that")?;
@@ -75,7 +75,8 @@ async fn rebuild_indexes(portal: &dyn Portal, config: &Config, store: &OpenStore
 /// # Errors
 ///
 /// Fails if an instance is running, the store cannot be opened or written, or the backup cannot be made.
-pub async fn upgrade_store(config: &Config, store: &dyn Store, now: Timestamp) -> Result<Option<UpgradeReport>> {
+pub async fn upgrade_store(config: &Config, open_store: &OpenStore, now: Timestamp) -> Result<Option<UpgradeReport>> {
+    let store = &*open_store.store();
     let keys = config.existing_master_keys()?;
     let expected = postern_store::read_marker(&config.data_dir)?;
     let found = match Upgrade::find(store, MIGRATIONS, &keys, expected.as_deref(), Arc::new(SystemEntropy), now).await {
@@ -86,6 +87,7 @@ pub async fn upgrade_store(config: &Config, store: &dyn Store, now: Timestamp) -
 
     postern_store::check_no_instances(store).await?;
     check_not_behind(config, store, &keys).await?;
+    open_store.check_room_for_renaming().await.context("the store was not upgraded")?;
     let scratch = scratch::create(config, 0)?;
     tracing::info!(from = upgrade.next_migration().from, to = STORE_VERSION, "upgrading the store");
 
@@ -102,6 +104,7 @@ pub async fn upgrade_store(config: &Config, store: &dyn Store, now: Timestamp) -
     upgrade.begin().await?;
     // An instance may have started during the backup.
     postern_store::check_no_instances(store).await.context("the upgrade is unfinished")?;
+    open_store.rename_keys().await.context("the upgrade is unfinished")?;
     upgrade.finish(&scratch).await.context("the upgrade is unfinished")?;
 
     tracing::warn!(version = STORE_VERSION, advice = ADVICE, "the store was upgraded");

@@ -46,6 +46,13 @@ impl Postern {
         Self { redis: Some(redis), ..postern }
     }
 
+    /// Uses a Redis Cluster, which the caller keeps running.
+    pub fn on_cluster(nodes: &[RedisServer]) -> Self {
+        let mut postern = Self::without_store();
+        postern.process.set("POSTERN_REDIS_URL", &format!("redis-cluster://127.0.0.1:{}", nodes[0].port()));
+        postern
+    }
+
     /// Creates an empty data directory.
     pub fn without_store() -> Self {
         Self { process: Process::new(&[("POSTERN_MASTER_KEY", &BASE64.encode(&MASTER))]), redis: None }

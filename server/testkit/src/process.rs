@@ -10,7 +10,7 @@ use std::sync::mpsc::{Receiver, channel};
 use postern_admin::checks::CheckReport;
 use postern_config::{Config, ConfigSources};
 use postern_core::port::Store;
-use postern_store::{EmbeddedStore, RedisStore};
+use postern_store::{EmbeddedStore, RedisSettings, StoreConfig};
 use tempfile::TempDir;
 
 use crate::redis::free_port;
@@ -193,7 +193,12 @@ impl Process {
     /// Opens the store of the process. An embedded store can be opened only while the process is not running.
     pub async fn store(&self) -> Arc<dyn Store> {
         match self.settings.iter().find(|(name, url)| name == "POSTERN_REDIS_URL" && !url.is_empty()) {
-            Some((_, url)) => Arc::new(RedisStore::connect(url).await.expect("a connection")),
+            Some((_, url)) => {
+                let url = url.clone().into();
+                let redis = &RedisSettings::default();
+                let config = StoreConfig { data_dir: self.data_dir(), redis_url: Some(&url), redis };
+                config.open().await.expect("a connection").store()
+            }
             None => Arc::new(EmbeddedStore::open(self.data_dir()).expect("a store")),
         }
     }

@@ -24,32 +24,6 @@ async fn make_store() -> (Arc<dyn Store>, MutexGuard<'static, RedisServer>) {
 postern_testing::store_suite!(make_store in one test);
 
 #[tokio::test]
-async fn slot_listing_covers_all_nodes_and_fails_if_one_is_down() {
-    let now = Timestamp::from_secs(1_000_000_000);
-    let mut nodes = RedisServer::start_cluster_of_three();
-    let url = format!("redis-cluster://127.0.0.1:{}", nodes[0].port());
-    let store = RedisStore::connect(&url).await.expect("a connection");
-    let mut expected = Vec::new();
-    for number in 10..60 {
-        let key = Key::new(number, "here");
-        expected.push(key.slot().to_owned());
-        assert!(
-            store
-                .write(Write::new(key, Expect::Absent, b"value".to_vec(), None), now)
-                .await
-                .expect("the store responds")
-                .is_done()
-        );
-    }
-    for node in &nodes {
-        assert_ne!(node.cli(&["dbsize"]), "0", "every node has keys");
-    }
-    assert_eq!(store.slots("here", now).await.expect("the store responds"), expected);
-    nodes[1].stop();
-    store.slots("here", now).await.expect_err("no partial result");
-}
-
-#[tokio::test]
 async fn commit_of_several_identity_slots_and_a_job_goes_to_one_node() {
     let nodes = RedisServer::start_cluster_of_three();
     let store = RedisStore::connect(&cluster_url(&nodes)).await.expect("a connection");

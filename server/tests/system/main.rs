@@ -1,6 +1,8 @@
 //! Slow tests for `make test-all`: Redis fail-overs, crashes, and interoperability with third-party programs.
 
 mod cluster;
+mod cluster_loss;
+mod cluster_upgrade;
 mod crash;
 mod directory;
 mod directory_commands;
@@ -13,4 +15,3 @@ mod radius;
 mod resharding;
 mod sentinel;
 mod syncs;
-mod vault_cluster;

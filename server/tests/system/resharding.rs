@@ -4,9 +4,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_core::model::Timestamp;
-use postern_core::port::{Commit, Expect, Key, Lane, NewJob, Store, Write};
+use postern_core::port::{Commit, Expect, Key, Lane, NewJob, Scope, Store, Write};
 use postern_store::RedisStore;
 use testkit::browser::Browser;
+use testkit::commands::Postern;
 use testkit::process::Process;
 use testkit::redis::RedisServer;
 use tokio::task::JoinSet;
@@ -110,7 +111,7 @@ async fn resharding_under_load_fails_no_call_and_mixes_up_no_reply() {
         });
     }
     for worker in (0..4).cycle().take(12) {
-        Migration::begin(&nodes, &format!("postern:{{{worker}}}:r:record")).finish();
+        Migration::begin(&nodes, &format!("postern:{{identity}}/~{worker}:r:record")).finish();
     }
     stop.cancel();
     workers.join_all().await;
@@ -166,4 +167,45 @@ async fn readiness_fails_if_any_shard_refuses_writes() {
         assert_eq!(node.cli(&["config", "set", "min-replicas-to-write", "0"]), "OK");
         browser.get("/readyz").await.expect(200);
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn scan_fails_unless_its_slot_stays_in_place() {
+    let nodes = RedisServer::start_cluster_of_three();
+    let store = RedisStore::connect(&url(&nodes)).await.expect("a connection");
+    for slot in ["a", "b"] {
+        store.put(Key::new(slot, "record"), vec![1], None, NOW).await.expect("a write");
+    }
+    let mut earlier_scan = store.scan(Scope::Everything, NOW).await.expect("a scan");
+
+    assert_eq!(nodes[0].cli(&["-c", "set", "session", ""]), "OK");
+    let _unrelated = Migration::begin(&nodes, "session");
+    assert_eq!(store.slots("record", NOW).await.expect("another slot is moving"), ["a", "b"]);
+
+    let migration = Migration::begin(&nodes, "postern:{identity}/~a:r:record");
+    store.slots("record", NOW).await.expect_err("the slot is moving");
+
+    assert_eq!(migration.source.cli(&["cluster", "setslot", &migration.slot, "stable"]), "OK");
+    store.slots("record", NOW).await.expect_err("only the target still knows of the move");
+
+    migration.finish();
+    earlier_scan.next().await.expect_err("the slot has moved");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn backup_during_a_half_finished_move_fails_and_leaves_no_file() {
+    let nodes = RedisServer::start_cluster_of_three();
+    let postern = Postern::on_cluster(&nodes).with_account().await;
+    let account_key = nodes.each_ref().map(|node| node.cli(&["keys", "*:r:user"])).concat();
+    let back_up = || postern.run(&["backup", "new.backup"], &[], &[]);
+
+    let migration = Migration::begin(&nodes, &account_key);
+    let (status, output) = back_up();
+    assert!(status == 1 && output.contains("to another Redis node"), "{output}");
+    assert!(!postern.files().iter().any(|name| name.contains("backup")));
+
+    migration.finish();
+    assert_eq!(back_up().0, 0);
+    let (_, output) = postern.run(&["restore", "--check", "new.backup"], &[], &[]);
+    assert!(output.contains("Accounts: 1."), "{output}");
 }

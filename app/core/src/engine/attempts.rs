@@ -23,8 +23,7 @@ impl AttemptCounter<'_> {
         Ok(attempt)
     }
 
-    /// Like [`Self::count`], and loads `record` in the same step if the attempt is allowed. The record has the
-    /// placement of the counter.
+    /// Like [`Self::count`], and loads `record` in the same step if the attempt is allowed.
     pub async fn count_and_load(
         &self,
         policy: &Policy,

@@ -89,7 +89,7 @@ impl Records {
         }
     }
 
-    /// Loads the records at `keys`, in order. All keys must share a placement.
+    /// Loads the records at `keys`, in order.
     ///
     /// # Errors
     /// Fails if a record is unreadable.

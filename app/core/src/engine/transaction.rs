@@ -10,8 +10,7 @@ use super::record_key::RecordKey;
 use super::records::{MAX_WRITE_ATTEMPTS, Records};
 use crate::model::{TimeBounds, Timestamp};
 use crate::port::{
-    Commit, Durability, Expect, IDENTITY, Key, LogEntry, NewJob, Operation, RecordChange, Reservation, Window,
-    WriteOutcome,
+    Commit, Durability, Expect, Key, LogEntry, NewJob, Operation, RecordChange, Reservation, Window, WriteOutcome,
 };
 
 /// How often a transaction tries without a reservation. Ordinary races, such as a double click, are over by then.
@@ -19,8 +18,8 @@ const OPTIMISTIC_ATTEMPTS: u32 = 3;
 
 type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
 
-/// Collects changes to records of one [placement](Key::placement), and commits them if nothing that was read has
-/// changed meanwhile. After a conflict it is empty again, and the caller starts over.
+/// Collects changes to records, and commits them if nothing that was read has changed meanwhile. After a conflict
+/// it is empty again, and the caller starts over.
 ///
 /// A transaction on identity data that keeps conflicting [reserves](crate::port::Store::reserve) what it has read for
 /// its next attempt. Otherwise a session could hold off its own revocation by writing faster.
@@ -205,5 +204,5 @@ impl<'a> Transaction<'a> {
 /// Returns the records of identity data on which a commit depends.
 fn reservable_keys(commit: &Commit) -> Vec<Key> {
     let conditions = commit.records.iter().filter(|change| change.expect != Expect::Anything);
-    conditions.map(|change| &change.key).filter(|key| key.placement() == IDENTITY).cloned().collect()
+    conditions.map(|change| &change.key).filter(|key| key.is_identity_data()).cloned().collect()
 }

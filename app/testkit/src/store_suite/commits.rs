@@ -201,21 +201,13 @@ pub async fn commit_needs_no_records(store: SharedStore) {
     assert_eq!(jobs(&store, Lane::Notification).await, [2]);
 }
 
-pub async fn commit_that_mixes_placements_is_refused(store: SharedStore) {
-    let spread = Key::new("session", "record");
-    let valid = commit_of([put(spread.clone(), Expect::Absent, b"one")]);
-    let mut two_slots = valid.clone();
-    two_slots.records.push(check(Key::new("other", "record"), Expect::Absent));
-    for commit in [
-        two_slots,
-        Commit { resets: vec![key("a")], ..valid.clone() },
-        Commit { entries: vec![entry(key("a"), 1)], ..valid.clone() },
-        Commit { jobs: vec![job(Lane::Notification, 1)], ..valid.clone() },
-    ] {
-        store.commit(commit, NOW).await.expect_err("an invalid commit");
-    }
-    assert_refused(&store, put(spread, Expect::Absent, b"one"), None).await;
-    commit_ok(&store, valid).await;
+pub async fn commit_spans_identity_data_and_other_slots(store: SharedStore) {
+    let keys = [key("a"), Key::new("vault", "record"), Key::new("other", "record")];
+
+    commit_ok(&store, commit_of(keys.clone().map(|key| put(key, Expect::Absent, b"one")))).await;
+
+    let records = store.load_each(&keys, NOW).await.expect("store call");
+    assert_eq!(records.iter().flatten().count(), keys.len());
 }
 
 pub async fn commit_that_names_a_record_twice_is_refused(store: SharedStore) {

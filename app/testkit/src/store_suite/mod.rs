@@ -97,7 +97,7 @@ macro_rules! store_suite {
                 commit_updates_the_indexes_of_its_records,
                 commit_resets_counters_appends_entries_and_queues_jobs,
                 commit_needs_no_records,
-                commit_that_mixes_placements_is_refused,
+                commit_spans_identity_data_and_other_slots,
                 commit_that_names_a_record_twice_is_refused,
                 commit_is_applied_up_to_its_size_limit,
                 one_of_fifty_concurrent_commits_logs_its_entry_and_queues_its_job,

@@ -156,7 +156,6 @@ impl Submissions {
         let now = self.backend.now();
         let Submission { marker, submitter, .. } = submission;
 
-        // A network's window has another placement than the marker, so the commit cannot count in it.
         if let Submitter::Network(network) = *submitter
             && !self.backend.exists(marker).await?
             && let Count::Over(_) =

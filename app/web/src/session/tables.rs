@@ -1,4 +1,4 @@
-//! The store keys of sessions. Each session has a placement of its own, which spreads them over a Redis Cluster.
+//! The store keys of sessions.
 
 use std::collections::HashMap;
 use std::fmt::Display;

@@ -35,6 +35,16 @@ impl RedisStore {
         self.primaries.probe_commands(Ack::Replicas).await
     }
 
+    /// Finds out whether the store has legacy key names. If Redis refuses to tell, the self-test explains why.
+    pub(crate) async fn detect_key_names(&self) -> Result<(), OpenError> {
+        let Err(mut error) = self.primaries.detect_key_names().await else { return Ok(()) };
+
+        if !is_temporary(&error) {
+            error = self.self_test().await.err().unwrap_or(error);
+        }
+        Err(unusable(error.into_reason()))
+    }
+
     /// Fails if Redis would refuse requests until its configuration changes, and logs the risks of its setup.
     pub(crate) async fn check_setup(&self) -> Result<(), OpenError> {
         match self.self_test().await {
@@ -63,9 +73,9 @@ impl Primaries {
         try_join_all(reads).await.map_err(to_store_error)
     }
 
-    /// Returns the memory of the primary that holds identity data, if it reports a limit.
+    /// Returns the memory of the primary that holds the records, if it reports a limit.
     pub(crate) async fn identity_memory(&self) -> Result<Option<StoreMemory>> {
-        let name = self.names.name(Kind::Record, &Key::new(Key::identity_slot("probe"), "probe"));
+        let name = self.probe_record();
         let read = |client: Client| async move { NodeInfo::read(&client).await };
         Ok(self.send(&name, Ack::Primary, read).await.map_err(to_store_error)?.memory())
     }
@@ -96,13 +106,15 @@ impl Primaries {
         })
     }
 
-    /// Returns an unused record key and an unused session key of each shard.
+    fn probe_record(&self) -> String {
+        self.names.name(Kind::Record, &Key::new(Key::identity_slot("probe"), "probe"))
+    }
+
+    /// Returns an unused record key, and an unused session key of each shard.
     pub(super) fn probe_keys(&self) -> Vec<String> {
-        let record = |number: u32| self.names.name(Kind::Record, &Key::new(number, "probe"));
         let session = |number: u32| format!("{number:0SESSION_KEY_LEN$}");
-        let mut keys = Vec::new();
+        let mut keys = vec![self.probe_record()];
         for shard in &*self.router.shards() {
-            keys.extend((0..MAX_PROBE_CANDIDATES).map(record).find(|key| shard.owns(key.as_bytes())));
             keys.extend((0..MAX_PROBE_CANDIDATES).map(session).find(|key| shard.owns(key.as_bytes())));
         }
         keys
@@ -114,7 +126,7 @@ impl Primaries {
         if self.router.is_clustered() && self.wait_replicas > 0 {
             risks.push(
                 "Redis Cluster may promote a replica that lacks acknowledged writes, despite redis.wait_replicas; use \
-                 Sentinel unless the data needs several primaries",
+                 Sentinel",
             );
         }
         risks.sort_unstable();

@@ -4,6 +4,7 @@
 //! whichever command it belongs to, and sends the command to the old node again. While it reconnects to one node, it
 //! also holds up the commands for all others.
 
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -16,9 +17,9 @@ use futures::future::{select_all, select_ok};
 use tokio::sync::{Notify, watch};
 use tokio::time::{sleep, timeout};
 
-use super::client::Pool;
+use super::client::{Client, Pool};
 use super::connections::{Connections, POOL_SIZE};
-use super::errors::{describe, outage};
+use super::errors::{describe, failure, outage};
 use super::pool::{Connector, RETRY_INTERVAL, SupervisedPool};
 use super::shard::{Shard, Shards};
 
@@ -136,6 +137,42 @@ struct ClusterNode {
 impl Connector for ClusterNode {
     async fn connect(&mut self) -> FredResult<Connections> {
         Connections::open(&self.config, &self.server, POOL_SIZE).await
+    }
+}
+
+/// The hash slots of a node, according to that node. No other node knows which of them are being migrated.
+#[derive(Default)]
+pub(super) struct NodeSlots {
+    owned: Vec<RangeInclusive<u16>>,
+    /// Those that it is migrating or importing.
+    moving: Vec<u16>,
+}
+
+impl NodeSlots {
+    pub async fn read(client: &Client) -> FredResult<Self> {
+        let nodes: String = client.cluster_nodes().await?;
+        Self::parse(&nodes).ok_or_else(|| failure("unexpected reply to CLUSTER NODES"))
+    }
+
+    fn parse(nodes: &str) -> Option<Self> {
+        const FIELDS_BEFORE_SLOTS: usize = 8;
+
+        let own_line = nodes.lines().find(|line| line.split([' ', ',']).any(|flag| flag == "myself"))?;
+        let mut slots = Self::default();
+        for field in own_line.split_whitespace().skip(FIELDS_BEFORE_SLOTS) {
+            let (first, last) = field.split_once('-').unwrap_or((field, field));
+            match first.strip_prefix('[') {
+                Some(slot) => slots.moving.push(slot.parse().ok()?),
+                None => slots.owned.push(first.parse().ok()?..=last.parse().ok()?),
+            }
+        }
+        Some(slots)
+    }
+
+    /// Returns whether `slot` is moving to or from this node, or has done so since `shard` described the node.
+    pub fn has_moved(&self, slot: u16, shard: &Shard) -> bool {
+        let is_owned = self.owned.iter().any(|range| range.contains(&slot));
+        self.moving.contains(&slot) || is_owned != shard.has_slot(slot)
     }
 }
 

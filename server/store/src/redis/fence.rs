@@ -1,8 +1,7 @@
 //! Keeps a process from changing records, logs, jobs and sessions once another one has upgraded the store.
 //!
-//! A script checks the version stamp atomically with its write. The update of a session cannot, nor can a script on
-//! Redis Cluster, where the stamp is in another hash slot. They read the stamp first. That still protects every
-//! compare-and-set: a record that was read before the stamp changed has another revision once it is migrated.
+//! A script checks the version stamp atomically with its write. The update of a session cannot, so it reads the stamp
+//! first.
 //!
 //! What cannot drop a field is not worth that round trip: counting, taking a single-use record, and creating or ending
 //! a session. These go on until the health check stops the process.
@@ -32,19 +31,14 @@ impl RedisStore {
     }
 
     /// Completes the keys and arguments of a script that begins with `fence.lua`.
-    pub(super) async fn fenced(
-        &self,
-        mut keys: Vec<String>,
-        mut args: Vec<Value>,
-    ) -> Result<(Vec<String>, Vec<Value>)> {
-        if let Some(fence) = self.fence.get().filter(|_| !self.primaries.router.is_clustered()) {
+    pub(super) fn fenced(&self, mut keys: Vec<String>, mut args: Vec<Value>) -> (Vec<String>, Vec<Value>) {
+        if let Some(fence) = self.fence.get() {
             keys.push(fence.name.clone());
             args.push(fence.value.clone());
         } else {
-            self.check_fence().await?;
             args.push("".into());
         }
-        Ok((keys, args))
+        (keys, args)
     }
 
     /// Checks the fence in a round trip of its own.

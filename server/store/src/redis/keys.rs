@@ -1,17 +1,37 @@
-//! Redis key names, where `postern:` is the configured prefix and the braces enclose the hash tag:
+//! Redis key names, where `postern:` is the configured prefix:
 //!
 //! - `postern:{identity}/owner:kind:name` for identity data,
+//! - `postern:{identity}/~slot:kind:name` for all other values,
 //! - `postern:{identity}:queue:name` for the job queue,
 //! - `postern:{identity}:commits` for the commit counter,
 //! - `postern:{identity}:reservation` and `postern:{identity}:reservation-queue` while transactions contend,
-//! - `postern:{slot}:kind:name` for everything else.
+//! - `postern:{identity}:renaming` during an upgrade from legacy names.
+//!
+//! They share one hash tag, so a primary of a Redis Cluster cannot lose data without also losing the checkpoints that
+//! reveal the loss.
+//!
+//! Up to Postern 0.5.0, values other than identity data had the *legacy name* `postern:{slot}:kind:name`. Those releases
+//! read `~slot` as an owner. That is intended: in a downgrade, their `restore` deletes these keys.
 
 use std::borrow::Cow;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
+use fred::util::redis_keyslot;
 use percent_encoding::{AsciiSet, CONTROLS, percent_decode_str, utf8_percent_encode};
-use postern_core::port::{IDENTITY, Key, Lane};
+use postern_core::port::{Key, Lane};
 use strum::{EnumIter, IntoEnumIterator as _};
+
+const HASH_TAG: &str = "{identity}";
+
+const RESERVED_IN_SLOT: &AsciiSet = &CONTROLS.add(b':').add(b'%');
+const RESERVED_IN_OWNER: &AsciiSet = &RESERVED_IN_SLOT.add(b'~');
+const RESERVED_IN_LEGACY_TAG: &AsciiSet = &CONTROLS.add(b'{').add(b'}').add(b'%');
+
+/// Returns the hash slot of all keys except those of sessions.
+pub(super) fn data_slot() -> u16 {
+    redis_keyslot(HASH_TAG.as_bytes())
+}
 
 /// The value type, which gives each type its own key namespace.
 #[derive(Clone, Copy, Debug, EnumIter)]
@@ -28,11 +48,21 @@ pub(super) enum Kind {
 #[derive(Clone, Debug)]
 pub(super) struct KeyNames {
     prefix: Arc<str>,
+    /// Whether the store has yet to be upgraded from legacy names. Clones share this.
+    is_legacy: Arc<AtomicBool>,
 }
 
 impl KeyNames {
     pub(super) fn new(prefix: &str) -> Self {
-        Self { prefix: prefix.into() }
+        Self { prefix: prefix.into(), is_legacy: Arc::default() }
+    }
+
+    pub(super) fn is_legacy(&self) -> bool {
+        self.is_legacy.load(Ordering::SeqCst)
+    }
+
+    pub(super) fn set_legacy(&self, is_legacy: bool) {
+        self.is_legacy.store(is_legacy, Ordering::SeqCst);
     }
 
     pub(super) fn prefix(&self) -> &str {
@@ -49,32 +79,55 @@ impl KeyNames {
     }
 
     fn format(&self, kind: char, key: &Key) -> String {
-        const RESERVED: &AsciiSet = &CONTROLS.add(b':').add(b'%');
-        let prefix = &*self.prefix;
-        let kind = &*kind.to_string();
-        match key.identity_owner() {
-            Some(owner) => {
-                let owner = Cow::from(utf8_percent_encode(owner, RESERVED));
-                [prefix, "{", IDENTITY, "}/", &owner, ":", kind, ":", key.name()].concat()
-            }
-            None => [prefix, "{", &hash_tag(key.slot()), "}:", kind, ":", key.name()].concat(),
+        if self.is_legacy() && !key.is_identity_data() {
+            self.legacy_name(kind, key)
+        } else {
+            self.current_name(kind, key)
         }
     }
 
-    /// Parses a key name. Returns `None` for keys of indexes, of the job queue and of other applications.
-    pub(super) fn parse(&self, name: &[u8]) -> Option<(Kind, Key)> {
-        let name = std::str::from_utf8(name).ok()?.strip_prefix(&*self.prefix)?;
-        let (hash_tag, rest) = name.strip_prefix('{')?.split_once('}')?;
-        let (owner, rest) = rest.split_once(':')?;
-        let (kind, name) = rest.split_once(':')?;
-        let kind = Kind::iter().find(|known| kind.as_bytes() == [*known as u8])?;
-        let slot = if owner.is_empty() {
-            slot(hash_tag)?
-        } else {
-            let owner = owner.strip_prefix('/').filter(|_| hash_tag == IDENTITY)?;
-            Key::identity_slot(percent_decode_str(owner).decode_utf8().ok()?)
+    pub(super) fn current_name(&self, kind: char, key: &Key) -> String {
+        let (separator, owner) = match key.identity_owner() {
+            Some(owner) => ("/", utf8_percent_encode(owner, RESERVED_IN_OWNER)),
+            None => ("/~", utf8_percent_encode(key.slot(), RESERVED_IN_SLOT)),
         };
-        Some((kind, Key::new(slot, name)))
+        [&*self.prefix, HASH_TAG, separator, &Cow::from(owner), ":", &kind.to_string(), ":", key.name()].concat()
+    }
+
+    pub(super) fn legacy_name(&self, kind: char, key: &Key) -> String {
+        let hash_tag = utf8_percent_encode(key.slot(), RESERVED_IN_LEGACY_TAG);
+        format!("{}{{{hash_tag}}}:{kind}:{}", self.prefix, key.name())
+    }
+
+    /// Parses a key name. Returns `None` for keys of indexes, of the job queue and of other applications.
+    pub(super) fn parse(&self, name: &str) -> Option<(Kind, Key)> {
+        let mut parsed = self.parse_current(name);
+        if self.is_legacy() {
+            parsed = parsed.filter(|(_, key)| key.is_identity_data()).or_else(|| self.parse_legacy(name));
+        }
+
+        let (letter, key) = parsed?;
+        let kind = Kind::iter().find(|kind| char::from(*kind as u8) == letter)?;
+        Some((kind, key))
+    }
+
+    fn parse_current(&self, name: &str) -> Option<(char, Key)> {
+        let name = name.strip_prefix(&*self.prefix)?.strip_prefix(HASH_TAG)?.strip_prefix('/')?;
+        let (owner, rest) = name.split_once(':')?;
+        let (kind, name) = rest.split_once(':')?;
+
+        let slot = match owner.strip_prefix('~') {
+            Some(slot) => unescape(slot)?.into_owned(),
+            None => Key::identity_slot(unescape(owner)?),
+        };
+        Some((kind.parse().ok()?, Key::new(slot, name)))
+    }
+
+    /// Inverse of [`Self::legacy_name`].
+    pub(super) fn parse_legacy(&self, name: &str) -> Option<(char, Key)> {
+        let (hash_tag, rest) = name.strip_prefix(&*self.prefix)?.strip_prefix('{')?.split_once('}')?;
+        let (kind, name) = rest.strip_prefix(':')?.split_once(':')?;
+        Some((kind.parse().ok()?, Key::new(unescape(hash_tag)?, name)))
     }
 
     /// Returns a `SCAN` pattern that matches all of this store's keys.
@@ -89,17 +142,22 @@ impl KeyNames {
 
     /// Returns the key that counts the commits to identity data.
     pub(super) fn commit_counter(&self) -> String {
-        format!("{}{{{IDENTITY}}}:commits", self.prefix)
+        format!("{}{HASH_TAG}:commits", self.prefix)
     }
 
     /// Returns the key that lists the reserved records.
     pub(super) fn reservation(&self) -> String {
-        format!("{}{{{IDENTITY}}}:reservation", self.prefix)
+        format!("{}{HASH_TAG}:reservation", self.prefix)
     }
 
     /// Returns the key that lists the requests for a reservation.
     pub(super) fn reservation_queue(&self) -> String {
-        format!("{}{{{IDENTITY}}}:reservation-queue", self.prefix)
+        format!("{}{HASH_TAG}:reservation-queue", self.prefix)
+    }
+
+    /// Returns the key that exists while legacy names are being replaced.
+    pub(super) fn renaming_marker(&self) -> String {
+        format!("{}{HASH_TAG}:renaming", self.prefix)
     }
 
     /// Returns an unused key in the hash slot of `name`, which may be that of a session.
@@ -110,7 +168,7 @@ impl KeyNames {
 
     /// Returns a Redis key in the job queue namespace.
     pub(super) fn queue(&self, name: &str) -> String {
-        format!("{}{{{IDENTITY}}}:queue:{name}", self.prefix)
+        format!("{}{HASH_TAG}:queue:{name}", self.prefix)
     }
 
     /// Returns the Redis key of the sorted set that schedules jobs with this priority.
@@ -138,19 +196,8 @@ fn escape_glob(text: &str) -> String {
     pattern
 }
 
-/// Encodes a store partition (slot) as a Redis Cluster hash tag. Braces are escaped to prevent collisions, and the tag
-/// is never empty, because Redis would then hash the entire key.
-fn hash_tag(slot: &str) -> Cow<'_, str> {
-    const RESERVED: &AsciiSet = &CONTROLS.add(b'{').add(b'}').add(b'%');
-    if slot.is_empty() { "%".into() } else { utf8_percent_encode(slot, RESERVED).into() }
-}
-
-/// Inverse of [`hash_tag`].
-fn slot(hash_tag: &str) -> Option<String> {
-    if hash_tag == "%" {
-        return Some(String::new());
-    }
-    percent_decode_str(hash_tag).decode_utf8().ok().map(Into::into)
+fn unescape(text: &str) -> Option<Cow<'_, str>> {
+    percent_decode_str(text).decode_utf8().ok()
 }
 
 #[cfg(test)]
@@ -158,30 +205,29 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hash_tag_escaping_round_trips_special_characters() {
+    fn other_data_is_in_the_same_hash_slot_and_has_a_legacy_name() {
         let keys = KeyNames::new("postern:");
-        let names = ["", "a", "}", "{", "a}b", "%", "%7D"].map(|slot| keys.name(Kind::Record, &Key::new(slot, "x")));
-        assert_eq!(
-            names,
-            [
-                "postern:{%}:r:x",
-                "postern:{a}:r:x",
-                "postern:{%7D}:r:x",
-                "postern:{%7B}:r:x",
-                "postern:{a%7Db}:r:x",
-                "postern:{%25}:r:x",
-                "postern:{%257D}:r:x"
-            ]
-        );
-        for (slot, name) in ["", "a", "}", "{", "a}b", "%", "%7D"].into_iter().zip(names) {
-            assert!(matches!(keys.parse(name.as_bytes()), Some((Kind::Record, key)) if key == Key::new(slot, "x")));
+        for (slot, name, legacy_name) in [
+            ("a", "postern:{identity}/~a:r:x", "postern:{a}:r:x"),
+            ("::1/64", "postern:{identity}/~%3A%3A1/64:r:x", "postern:{::1/64}:r:x"),
+            ("{~%}", "postern:{identity}/~{~%25}:r:x", "postern:{%7B~%25%7D}:r:x"),
+        ] {
+            let key = Key::new(slot, "x");
+
+            assert_eq!(keys.name(Kind::Record, &key), name);
+            assert_eq!(redis_keyslot(name.as_bytes()), data_slot());
+            assert!(matches!(keys.parse(name), Some((Kind::Record, parsed)) if parsed == key), "{name}");
+
+            assert_eq!(keys.legacy_name('r', &key), legacy_name);
+            assert_eq!(keys.parse_legacy(legacy_name), Some(('r', key)));
+            assert!(keys.parse(legacy_name).is_none() && keys.parse_legacy(name).is_none());
         }
     }
 
     #[test]
     fn barrier_is_in_the_hash_slot_of_its_key() {
         let keys = KeyNames::new("postern:");
-        let slot = |name: &str| fred::util::redis_keyslot(name.as_bytes());
+        let slot = |name: &str| redis_keyslot(name.as_bytes());
         for name in ["postern:{identity}/{ada}:r:x", "postern:{a}:r:x", "AAAAAAAAAAAAAAAAAAAAAA"] {
             assert_eq!(slot(&keys.barrier(name)), slot(name), "{name}");
         }
@@ -193,17 +239,18 @@ mod tests {
         for (owner, name) in [
             ("ada", "postern:{identity}/ada:r:x"),
             ("", "postern:{identity}/:r:x"),
+            ("~a", "postern:{identity}/%7Ea:r:x"),
             ("a:r", "postern:{identity}/a%3Ar:r:x"),
             ("{%3A}", "postern:{identity}/{%253A}:r:x"),
         ] {
             let key = Key::new(Key::identity_slot(owner), "x");
             assert_eq!(keys.name(Kind::Record, &key), name);
-            assert!(matches!(keys.parse(name.as_bytes()), Some((Kind::Record, parsed)) if parsed == key), "{name}");
+            assert!(matches!(keys.parse(name), Some((Kind::Record, parsed)) if parsed == key), "{name}");
         }
         let index = keys.index(&Key::identity_slot("ada"), "x");
         assert_eq!(index, "postern:{identity}/ada:i:x");
         let job = keys.queue("job:1");
         assert_eq!(job, "postern:{identity}:queue:job:1");
-        assert!(keys.parse(index.as_bytes()).is_none() && keys.parse(job.as_bytes()).is_none());
+        assert!(keys.parse(&index).is_none() && keys.parse(&job).is_none());
     }
 }

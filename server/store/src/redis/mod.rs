@@ -1,5 +1,5 @@
-//! The Redis store, which several instances can share. Every atomic operation is a script that uses keys of a single
-//! hash slot.
+//! The Redis store, which several instances can share. Every atomic operation is a script, and all keys except those of
+//! sessions are in one hash slot.
 
 mod checks;
 mod client;
@@ -10,11 +10,13 @@ mod connections;
 mod dns;
 mod errors;
 mod fence;
+mod key_scan;
 mod keys;
 mod node;
 mod poll;
 mod pool;
 mod primaries;
+mod renaming;
 mod replication;
 mod reservation;
 mod rollback;
@@ -129,7 +131,7 @@ impl RedisStore {
     /// Applies a commit that has no records, without waiting for replicas.
     async fn commit_on_primary(&self, commit: Commit, now: Timestamp) -> Result<()> {
         let (keys, args) = commit::encode(&self.names, &commit, Revision(0), None, self.time_bounds(now));
-        let (keys, args) = self.fenced(keys, args).await?;
+        let (keys, args) = self.fenced(keys, args);
         self.primaries.run::<i64>(&scripts::COMMIT, keys, args).await.map(drop)
     }
 
@@ -256,7 +258,7 @@ impl Store for RedisStore {
         let revision = Revision(random()?);
         let bookmark = rollback::is_counted(&commit).then_some(&*self.bookmark);
         let (keys, args) = commit::encode(&self.names, &commit, revision, bookmark, self.time_bounds(now));
-        let (keys, args) = self.fenced(keys, args).await?;
+        let (keys, args) = self.fenced(keys, args);
 
         let try_commit = || self.primaries.eval::<i64>(&scripts::COMMIT, &keys, &args, Ack::Replicas);
         let mut reply = try_commit().await.map_err(to_store_error)?;
@@ -284,7 +286,7 @@ impl Store for RedisStore {
             keys.push(self.names.index(key.slot(), index));
             args.push(arg(position));
         }
-        let (keys, args) = self.fenced(keys, args).await?;
+        let (keys, args) = self.fenced(keys, args);
         match self.primaries.eval::<i64>(&scripts::DELETE, &keys, &args, Ack::Replicas).await.map_err(to_store_error)? {
             0 => Ok(WriteOutcome::Conflict),
             1 => Ok(WriteOutcome::Done(())),
@@ -394,7 +396,7 @@ impl Store for RedisStore {
     async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<WriteOutcome<()>> {
         let mut args = vec![arg(before.len())];
         args.extend(before.iter().chain(after).map(|entry| codec::bytes(&[entry])));
-        let (keys, args) = self.fenced(vec![self.names.name(Kind::Log, log)], args).await?;
+        let (keys, args) = self.fenced(vec![self.names.name(Kind::Log, log)], args);
         let replaced: i64 = self.primaries.run(&scripts::REPLACE_ENTRIES, keys, args).await?;
         Ok(WriteOutcome::done_if(replaced == 1))
     }
@@ -415,7 +417,7 @@ impl Store for RedisStore {
         let mut args = vec![time_arg(now), time_arg(until), time_arg(now + MAX_POSTPONEMENT)];
         args.extend([arg(self.names.queue("job:")), arg(MAX_EXPIRED_JOBS_PER_CALL), arg(self.names.queue("corrupt:"))]);
         args.push(time_arg(self.time_bounds(now).earliest));
-        let (keys, args) = self.fenced(vec![self.names.schedule(lane)], args).await?;
+        let (keys, args) = self.fenced(vec![self.names.schedule(lane)], args);
 
         loop {
             let reply: Vec<Vec<u8>> = self.primaries.run(&scripts::LEASE, keys.clone(), args.clone()).await?;

@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use fred::interfaces::HashesInterface as _;
 use fred::prelude::Value;
 use postern_core::model::Timestamp;
-use postern_core::port::{Commit, IDENTITY, Operation};
+use postern_core::port::{Commit, Operation};
 
 use super::client::Client;
 use super::codec::arg;
@@ -79,7 +79,7 @@ impl fmt::Display for Rollback {
 /// Returns whether a commit changes identity data.
 pub(super) fn is_counted(commit: &Commit) -> bool {
     let mut records = commit.records.iter();
-    records.any(|change| change.key.placement() == IDENTITY && !matches!(change.operation, Operation::Check))
+    records.any(|change| change.key.is_identity_data() && !matches!(change.operation, Operation::Check))
 }
 
 impl RedisStore {

@@ -1,6 +1,4 @@
-//! Iterates over the store incrementally with `SCAN`, so that Redis is not blocked.
-
-use std::sync::Arc;
+//! Iterates over the values of the store.
 
 use async_trait::async_trait;
 use fred::interfaces::{KeysInterface as _, ListInterface as _};
@@ -10,49 +8,43 @@ use postern_core::port::{Content, Key, Scan, Scope, StoredValue};
 
 use super::codec;
 use super::errors::to_store_error;
-use super::keys::{KeyNames, Kind};
+use super::key_scan::{ALL_SLOTS, KeyScan};
+use super::keys::{KeyNames, Kind, data_slot};
 use super::router::Router;
-use super::shard::Shards;
-use crate::error::{DamagedKeys, Result, unavailable};
+use crate::error::{DamagedKeys, Result};
 
-/// The `COUNT` hint for `SCAN`.
-const PAGE_SIZE: u32 = 500;
 const MAX_CONCURRENT_READS: usize = 32;
 
-/// Scans each primary in turn. Fails if a hash slot changes its primary meanwhile, because its keys could be missed.
+/// Reads the value of each key that a [`KeyScan`] finds.
 pub(super) struct RedisScan {
     router: Router,
     names: KeyNames,
     scope: Scope,
     now: Timestamp,
-    shards: Shards,
-    finished_shards: usize,
-    cursor: String,
+    keys: KeyScan,
     damaged: DamagedKeys,
 }
 
 impl RedisScan {
     pub fn begin(router: Router, names: KeyNames, scope: Scope, now: Timestamp) -> Self {
-        Self {
-            shards: router.shards(),
-            router,
-            names,
-            scope,
-            now,
-            finished_shards: 0,
-            cursor: "0".to_owned(),
-            damaged: DamagedKeys::default(),
-        }
+        let pattern = match &scope {
+            Scope::Named(name) => names.record_pattern(name),
+            Scope::Everything => names.pattern(),
+        };
+        let slots = if names.is_legacy() { ALL_SLOTS } else { data_slot()..=data_slot() };
+
+        let keys = KeyScan::begin(&router, pattern, slots);
+        Self { router, names, scope, now, keys, damaged: DamagedKeys::default() }
     }
 
     /// Returns the value of a key; `None` if it is out of scope, expired, deleted or corrupt.
-    async fn read(&self, name: Vec<u8>) -> Result<Option<StoredValue>> {
+    async fn read(&self, name: String) -> Result<Option<StoredValue>> {
         let Some((kind, key)) = self.names.parse(&name) else { return Ok(None) };
         if !self.scope.includes(&key) {
             return Ok(None);
         }
 
-        let name = name.as_slice();
+        let name = name.as_bytes();
         let reply = match kind {
             Kind::Window => return Ok(None),
             Kind::Log => {
@@ -81,20 +73,7 @@ impl RedisScan {
 #[async_trait]
 impl Scan for RedisScan {
     async fn next(&mut self) -> Result<Option<Vec<StoredValue>>> {
-        if !Arc::ptr_eq(&self.router.shards(), &self.shards) {
-            return Err(unavailable("hash slots changed their primary during the scan; try again"));
-        }
-        let Some(shard) = self.shards.get(self.finished_shards) else { return Ok(None) };
-        let pool = shard.pool.get().map_err(to_store_error)?;
-
-        let pattern = match &self.scope {
-            Scope::Named(name) => self.names.record_pattern(name),
-            Scope::Everything => self.names.pattern(),
-        };
-        let page = pool.next().scan_page(self.cursor.clone(), pattern, Some(PAGE_SIZE), None).await;
-        let (cursor, keys): (String, Vec<Vec<u8>>) = page.map_err(to_store_error)?;
-        self.finished_shards += usize::from(cursor == "0");
-        self.cursor = cursor;
+        let Some(keys) = self.keys.next().await? else { return Ok(None) };
 
         let values = stream::iter(keys).map(|key| self.read(key)).buffer_unordered(MAX_CONCURRENT_READS);
         Ok(Some(values.try_collect::<Vec<_>>().await?.into_iter().flatten().collect()))

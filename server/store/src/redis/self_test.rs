@@ -1,7 +1,7 @@
 //! Runs every script and command of the store, for startup, `check-config --connect` and `postern doctor`.
 //!
 //! `probe.lua` finds a command that is denied or missing, even if only a rare branch uses it. The real operations then
-//! find what else a server may lack, such as a Lua library, or scripts with undeclared keys or several hash slots.
+//! find what else a server may lack, such as a Lua library, or scripts with undeclared keys.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,6 +18,7 @@ use postern_platform::{SystemClock, SystemEntropy};
 use strum::IntoEnumIterator as _;
 
 use super::client::Client;
+use super::cluster::NodeSlots;
 use super::codec::arg;
 use super::errors::{is_temporary, to_store_error};
 use super::keys::{KeyNames, Kind};
@@ -83,6 +84,12 @@ impl Primaries {
             let _: Value = self.send(key, Ack::Primary, eval).await?;
         }
 
+        // A node of a cluster refuses keys of several hash slots, even if it happens to have them all.
+        if !self.router.is_clustered() {
+            let read = |client: Client| async move { client.mget(self.probe_keys()).await };
+            let _: Value = self.send("", Ack::Primary, read).await?;
+        }
+
         for shard in &*self.router.shards() {
             let pool = shard.pool.get()?;
             let client = pool.next();
@@ -93,6 +100,9 @@ impl Primaries {
                 && error.details().starts_with("NOPERM")
             {
                 return Err(error);
+            }
+            if self.router.is_clustered() {
+                NodeSlots::read(client).await?;
             }
             let _: Value = client.scan_page("0", self.names.pattern(), Some(1), None).await?;
         }
@@ -116,7 +126,6 @@ impl SelfTest {
         let names = KeyNames::new(&format!("{}self-test:{:016x}:", portal.names.prefix(), random()?));
         let primaries = Primaries { router: portal.primaries.router.clone(), names, wait_replicas: 0 };
         let store = RedisStore::new(primaries, Bookmark::new(0));
-        // As in the portal, the fence is in another hash slot than the records.
         store.set_fence(&Key::new(PORTAL_SLOT, "fence"), VALUE.to_vec());
 
         let slot = Key::identity_slot("test");

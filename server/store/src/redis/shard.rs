@@ -21,7 +21,10 @@ pub(super) type Shards = Arc<[Shard]>;
 
 impl Shard {
     pub fn owns(&self, key: &[u8]) -> bool {
-        let slot = redis_keyslot(key);
+        self.has_slot(redis_keyslot(key))
+    }
+
+    pub fn has_slot(&self, slot: u16) -> bool {
         self.slots.iter().any(|range| range.contains(&slot))
     }
 }

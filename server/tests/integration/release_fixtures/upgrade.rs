@@ -69,8 +69,8 @@ async fn serve_makes_one_backup_in_the_old_version_even_if_it_is_interrupted() {
 #[tokio::test(flavor = "multi_thread")]
 async fn access_review_is_complete_after_an_upgrade_that_did_not_rebuild_the_indexes() {
     let portal = Portal::with_store_of(&fixture("0.4.0")).await;
-    let store = portal.process.store().await;
-    let upgraded = postern_cli::upgrade_store(&portal.process.config(), &*store, NOW).await;
+    let store = portal.process.config().store().open().await.expect("a store");
+    let upgraded = postern_cli::upgrade_store(&portal.process.config(), &store, NOW).await;
     assert!(upgraded.expect("an upgrade").is_some());
     drop(store);
 
@@ -154,12 +154,15 @@ async fn access_review_works_between_the_upgrade_and_the_first_start() {
 }
 
 mod slow {
+    use testkit::redis::use_legacy_key_names;
+
     use super::*;
 
     async fn redis_with_store_of(folder: &Path) -> Portal {
         let portal = Portal::empty(folder, StoreKind::Redis).await;
         let records = contents(&Portal::with_store_of(folder).await).await;
         portal.process.store().await.import(records, NOW).await.expect("a store");
+        use_legacy_key_names(portal.redis.as_slice());
         portal
     }
 

@@ -6,8 +6,11 @@ use std::net::{SocketAddr, TcpStream};
 use testkit::process::{MASTER_KEY, Process};
 use testkit::redis::{RedisServer, free_port};
 
-const IDENTITY_KEYS: [&str; 3] =
-    ["postern:{postern}:r:version", "postern:{postern}:r:canary", "postern:{postern}:r:lookup-key"];
+const IDENTITY_KEYS: [&str; 3] = [
+    "postern:{identity}/~postern:r:version",
+    "postern:{identity}/~postern:r:canary",
+    "postern:{identity}/~postern:r:lookup-key",
+];
 
 fn start(redis: &RedisServer) -> Process {
     let settings =

@@ -356,7 +356,7 @@ fn boxed(result: impl Debug + 'static) -> Box<dyn Debug> {
     Box::new(result)
 }
 
-/// Returns a key with a slot of its own. All of them share a placement.
+/// Returns a key with a slot of its own.
 fn key(name: u8) -> Key {
     Key::new(Key::identity_slot(name), name)
 }

@@ -189,7 +189,7 @@ async fn writes_fail_while_primary_is_demoted_to_replica() {
     assert!(error.contains("primary") || error.contains("READONLY"), "{error}");
     assert_eq!(node.cli(&["replicaof", "no", "one"]), "OK");
     until("a write succeeds", async || store.write(write("after"), NOW).await.is_ok()).await;
-    assert_eq!(node.cli(&["exists", "postern:{slot}:r:after"]), "1");
+    assert_eq!(node.cli(&["exists", "postern:{identity}/~slot:r:after"]), "1");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

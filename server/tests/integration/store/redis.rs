@@ -203,7 +203,7 @@ async fn already_expired_record_gets_a_short_ttl() {
     let store = RedisStore::connect(&server.url()).await.expect("a connection");
     let write = Write::new(Key::new("slot", "a"), Expect::Absent, b"value".to_vec(), Some(NOW - MINUTE * 1_000));
     assert!(store.write(write, NOW).await.expect("the store responds").is_done());
-    let ttl: i64 = server.cli(&["pttl", "postern:{slot}:r:a"]).parse().expect("a ttl");
+    let ttl: i64 = server.cli(&["pttl", "postern:{identity}/~slot:r:a"]).parse().expect("a ttl");
     assert!((1..=60_000).contains(&ttl), "{ttl}");
 }
 
@@ -269,7 +269,7 @@ async fn primary_is_discovered_through_sentinel() {
             .expect("the store responds")
             .is_done()
     );
-    assert_eq!(server.cli(&["exists", "postern:{slot}:r:a"]), "1");
+    assert_eq!(server.cli(&["exists", "postern:{identity}/~slot:r:a"]), "1");
 }
 
 #[tokio::test]
@@ -320,7 +320,7 @@ async fn corrupt_value_affects_only_its_own_key() {
     let key = Key::new("slot", "name");
     let other = Key::new("slot", "other");
     for kind in ["r", "c", "l", "t"] {
-        assert_eq!(server.cli(&["set", &format!("postern:{{slot}}:{kind}:name"), "short"]), "OK");
+        assert_eq!(server.cli(&["set", &format!("postern:{{identity}}/~slot:{kind}:name"), "short"]), "OK");
     }
     let error = store.load(&key, NOW).await.expect_err("a damaged record").to_string();
     assert!(error.contains("corrupt record"), "{error}");

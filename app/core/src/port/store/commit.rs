@@ -8,7 +8,7 @@ use super::counter::Window;
 use super::durability::Durability;
 use super::error::{Result, StoreError};
 use super::job::NewJob;
-use super::key::{IDENTITY, Key};
+use super::key::Key;
 use crate::model::Timestamp;
 use crate::port::reservation::ReservationId;
 
@@ -100,7 +100,7 @@ impl RecordChange {
     /// Returns whether this waits while somebody else has [reserved](super::Store::reserve) the record.
     pub fn respects_reservations(&self) -> bool {
         let is_conditional_write = self.expect != Expect::Anything && !matches!(self.operation, Operation::Check);
-        is_conditional_write && self.key.placement() == IDENTITY
+        is_conditional_write && self.key.is_identity_data()
     }
 }
 
@@ -125,7 +125,7 @@ pub struct Commit {
     pub resets: Vec<Key>,
     /// The entries to append to logs, in order.
     pub entries: Vec<LogEntry>,
-    /// The jobs to queue. The queue has the placement [`IDENTITY`].
+    /// The jobs to queue.
     pub jobs: Vec<NewJob>,
     /// Whether the commit waits for the disk.
     pub durability: Durability,
@@ -139,10 +139,10 @@ impl Commit {
         Self { records: vec![change.into()], durability: Durability::Deferred, ..Self::default() }
     }
 
-    /// Checks the rules that Redis Cluster needs. Every store applies them, so that a mistake shows on any of them.
+    /// Checks the rules that Redis needs. Every store applies them, so that a mistake shows on any of them.
     ///
     /// # Errors
-    /// Fails if the commit mixes [placements](Key::placement), names a record twice or exceeds [`MAX_COMMIT_SIZE`].
+    /// Fails if the commit names a record twice or exceeds [`MAX_COMMIT_SIZE`].
     pub fn validate(&self) -> Result<()> {
         let invalid = |reason: &str| Err(StoreError::InvalidCommit(format!("invalid commit: {reason}")));
         if self.records.len() + self.resets.len() + self.entries.len() + self.jobs.len() > MAX_COMMIT_SIZE {
@@ -150,15 +150,6 @@ impl Commit {
         }
 
         let records = self.records.iter().map(|change| &change.key);
-        let keys = records.clone().chain(&self.resets).chain(self.entries.iter().map(|entry| &entry.log));
-        let keys = keys.chain(self.rate_limit.iter().map(|(key, _)| key));
-        let mut placements = keys.map(Key::placement).chain(self.jobs.iter().map(|_| IDENTITY));
-        if let Some(first) = placements.next()
-            && placements.any(|placement| placement != first)
-        {
-            return invalid("it mixes placements");
-        }
-
         if self.records.len() > 1 && records.collect::<BTreeSet<_>>().len() < self.records.len() {
             return invalid("it names a record twice");
         }

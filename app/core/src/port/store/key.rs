@@ -1,4 +1,4 @@
-//! Store keys, their placement, and ranges of ordered keys.
+//! Store keys, and ranges of ordered keys.
 
 use std::fmt;
 
@@ -7,9 +7,8 @@ use serde::{Deserialize, Serialize};
 /// Separates the index from the position in the name of an ordered key.
 const POSITION_SEPARATOR: &str = "/#";
 
-/// The [placement](Key::placement) of the job queue and of *identity data*: accounts, groups, applications, API keys,
-/// hardware tokens and the audit log.
-pub const IDENTITY: &str = "identity";
+/// Begins the slots of identity data.
+const IDENTITY: &str = "identity";
 
 /// The slot for global records: the portal's identity and the health check record.
 pub const PORTAL_SLOT: &str = "postern";
@@ -43,10 +42,10 @@ impl Key {
         self.slot.strip_prefix(IDENTITY)?.strip_prefix(':')
     }
 
-    /// Returns where the value is stored: on Redis Cluster, its hash tag. Only keys with the same placement can be used
-    /// in one operation. All identity data shares one, and every other slot has its own.
-    pub fn placement(&self) -> &str {
-        if self.identity_owner().is_some() { IDENTITY } else { &self.slot }
+    /// Returns whether the key is of *identity data*: accounts, groups, applications, API keys, hardware tokens and the
+    /// audit log.
+    pub fn is_identity_data(&self) -> bool {
+        self.identity_owner().is_some()
     }
 
     /// Returns the index and the position of an [ordered key](Self::ordered).

@@ -38,7 +38,7 @@ pub use counter::{Count, Tally, Window};
 pub use durability::Durability;
 pub use error::{Result, StoreError};
 pub use job::{JobId, Lane, LeasedJob, MAX_POSTPONEMENT, NewJob};
-pub use key::{IDENTITY, IndexRange, Key, Order, PORTAL_SLOT};
+pub use key::{IndexRange, Key, Order, PORTAL_SLOT};
 pub use scan::{Content, Scan, Scope, StoredValue, is_long_lived};
 
 /// The database. Unless it is [deferred](Durability::Deferred), a write returns once it is
@@ -60,7 +60,7 @@ pub trait Store: Send + Sync + 'static {
     /// Returns the record, or `None` if it does not exist or has expired.
     async fn load(&self, key: &Key, now: Timestamp) -> Result<Option<LoadedRecord>>;
 
-    /// Loads the records at `keys`, in order. All keys must share a placement.
+    /// Loads the records at `keys`, in order.
     async fn load_each(&self, keys: &[Key], now: Timestamp) -> Result<Vec<Option<LoadedRecord>>>;
 
     /// Returns the live records of a page of an ordered index, with their positions. A page is shorter than its limit
@@ -113,8 +113,7 @@ pub trait Store: Send + Sync + 'static {
     /// record.
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>>;
 
-    /// Atomically applies [`Policy::attempt`] and, if the attempt is allowed, loads `record`. Both keys must share a
-    /// placement.
+    /// Atomically applies [`Policy::attempt`] and, if the attempt is allowed, loads `record`.
     async fn attempt(
         &self,
         count: &Key,
@@ -153,7 +152,7 @@ pub trait Store: Send + Sync + 'static {
         Ok(self.recent_each(std::slice::from_ref(log), limit, now).await?.pop().unwrap_or_default())
     }
 
-    /// Returns the newest entries of each log, newest first, at most `limit` of each. The logs share a placement.
+    /// Returns the newest entries of each log, newest first, at most `limit` of each.
     async fn recent_each(&self, logs: &[Key], limit: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>>;
 
     /// Adds a job to the queue.

@@ -6,7 +6,7 @@ use parking_lot::Mutex;
 use postern_core::engine::InternalError;
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Commit, Expect, IDENTITY, Operation, RecordChange, Revision, Store, StoreDecorator, StoreError, Write, WriteOutcome,
+    Commit, Expect, Operation, RecordChange, Revision, Store, StoreDecorator, StoreError, Write, WriteOutcome,
 };
 use postern_core::rules::SESSION_LIFETIME;
 use postern_core::rules::settling::SettledTime;
@@ -114,7 +114,7 @@ impl StoreDecorator for RecordingStore {
     }
 
     async fn commit(&self, mut commit: Commit, now: Timestamp) -> Result<WriteOutcome, StoreError> {
-        if !commit.records.iter().any(|change| change.key.placement() == IDENTITY) {
+        if !commit.records.iter().any(|change| change.key.is_identity_data()) {
             self.postpone_expiry(&mut commit);
             return self.backend.store.commit(commit, now).await;
         }
