@@ -89,7 +89,8 @@ pub async fn restore(portal: &dyn Portal, config: &Config, args: RestoreArgs) ->
 
     // A check must not fill the disk of a running portal.
     let needed_bytes = if args.check { SCRATCH_BYTES_PER_BYTE * largest_backup(path) } else { 0 };
-    let source = Source::open(path, &command.restorer, scratch::create(config, needed_bytes)?, args.partial, now)?;
+    let scratch = scratch::create(config, needed_bytes)?;
+    let source = Source::open(path, &command.restorer, scratch, args.partial, args.check, now)?;
     let mut snapshot = source.read(args.at)?;
     snapshot.is_move &= !args.discard_newer;
     if args.at.is_some() && !args.discard_newer {

@@ -28,6 +28,8 @@ pub(super) struct Source {
     /// Whether the operator has named the first of them, so that no other is taken if it is damaged.
     is_named: bool,
     is_partial: bool,
+    /// Whether the backup is only verified.
+    is_check: bool,
     sealer: BackupSealer,
 }
 
@@ -40,7 +42,14 @@ struct Loaded {
 
 impl Source {
     /// Chooses the history and the backups for `path`, which is a file or a directory.
-    pub fn open(path: &Path, restorer: &Restorer, scratch: Scratch, is_partial: bool, now: Timestamp) -> Result<Self> {
+    pub fn open(
+        path: &Path,
+        restorer: &Restorer,
+        scratch: Scratch,
+        is_partial: bool,
+        is_check: bool,
+        now: Timestamp,
+    ) -> Result<Self> {
         let sealer = restorer.backup_sealer();
         let dir = if path.is_dir() { path } else { parent_dir(path) };
         let catalog = Catalog::read(dir, &sealer).with_context(|| format!("{} cannot be read", dir.display()))?;
@@ -65,7 +74,7 @@ impl Source {
             );
         };
         let is_named = path == backups[0].path;
-        Ok(Self { loader, history, backups, is_named, is_partial, sealer })
+        Ok(Self { loader, history, backups, is_named, is_partial, is_check, sealer })
     }
 
     /// Fails without `--partial` if the clock seems wrong, because a restore expires and dates values by it.
@@ -85,9 +94,12 @@ impl Source {
     pub fn read(&self, at: Option<Timestamp>) -> Result<Snapshot> {
         let backups = self.backups_before(at)?;
         let (index, loaded) = self.load_first_readable(backups, at)?;
+        let is_checked_alone = self.is_check && self.is_named && at.is_none() && self.is_superseded(&loaded);
         let Loaded { mut snapshot, journal_error, torn_bytes } = loaded;
         let as_of = snapshot.as_of;
-        if let Some(error) = journal_error {
+        if is_checked_alone {
+            outln!("only later backups have the changes after {as_of}, so restoring this one needs --partial");
+        } else if let Some(error) = journal_error {
             require_partial_flag(self.is_partial, &format!("{error}. Changes after {as_of} cannot be replayed"))?;
         } else if at.is_none() && index == 0 && !self.reaches_end(&snapshot) {
             let problem = format!("the journal goes on after {as_of}, but the backup that it continues is missing");
@@ -109,6 +121,15 @@ impl Source {
 
         self.repair(&mut snapshot, &backups[index + 1..], at)?;
         Ok(snapshot)
+    }
+
+    /// Returns whether the replay has stopped at a gap, and a later backup goes beyond it. Retention leaves
+    /// manual, weekly and monthly backups in this state.
+    fn is_superseded(&self, loaded: &Loaded) -> bool {
+        let newest = self.loader.catalog.newest_of(&self.backups[0].header.identity, &self.history);
+
+        matches!(loaded.journal_error, Some(ReplayError::Gap(..)))
+            && newest.is_some_and(|newest| newest.header.position > loaded.snapshot.position)
     }
 
     /// A replay cannot cross a restore, after which commit numbers start afresh.

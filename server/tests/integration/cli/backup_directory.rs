@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use data_encoding::BASE64;
-use postern_backup_files::list_backups;
+use postern_backup_files::{is_journal, list_backups};
 use postern_core::port::{Clock as _, Key};
 use postern_platform::SystemClock;
 use serde_json::json;
@@ -121,6 +121,38 @@ mod slow {
         postern.process.set_clock(SystemClock.now().unix_secs() + 2 * 86_400);
         start_and_await_backup(&mut postern);
         assert_eq!([manual, named, superseded].map(|path| path.exists()), [true, true, false]);
+    }
+
+    #[tokio::test]
+    async fn manual_backup_passes_the_check_after_its_journal_was_pruned() {
+        let (mut postern, dir) = with_directory(Postern::embedded().await).await;
+        start_and_await_backup(&mut postern);
+        let manual = back_up(&postern, dir.path());
+        postern.accounts(&["disable", ADA]).expect("the command succeeds");
+        postern.process.stop();
+
+        let files = std::fs::read_dir(dir.path()).expect("a directory").map(|entry| entry.expect("an entry").path());
+        let journals: Vec<_> = files.filter(|path| is_journal(path)).collect();
+
+        // Retention would delete these files once the new date has settled.
+        postern.process.set_clock(SystemClock.now().unix_secs() + 2 * 86_400);
+        start_and_await_backup(&mut postern);
+        postern.process.stop();
+        for journal in journals {
+            std::fs::remove_file(journal).expect("a file");
+        }
+
+        let (status, output) = restore(&postern, &manual, &["--check"]);
+        assert!(status == 0 && output.contains("only later backups") && output.contains("Accounts: 1."), "{output}");
+
+        let (status, output) = restore(&Postern::without_store(), &manual, &[]);
+        assert!(status == 1 && output.contains("--partial"), "it would undo the revocation: {output}");
+
+        for later in list_backups(dir.path()).expect("a directory").iter().filter(|path| **path != manual) {
+            std::fs::remove_file(later).expect("a file");
+        }
+        let (status, output) = restore(&postern, &manual, &["--check"]);
+        assert!(status == 1 && output.contains("has a gap"), "{output}");
     }
 
     #[tokio::test]
