@@ -228,6 +228,31 @@ enum Command {
     },
 }
 
+impl Command {
+    /// Returns whether the command takes access away, or finds the ids for one that does. A mistake in the rules file
+    /// must not delay these. The others may depend on the rules, for example on the groups that they name.
+    const fn is_for_revocation(&self) -> bool {
+        match self {
+            Self::Accounts(args) => args.command.is_for_revocation(),
+            Self::ApiKeys(args) => args.command.is_for_revocation(),
+            Self::Invitations(args) => matches!(args.command, InvitationsCommand::List | InvitationsCommand::Revoke(_)),
+            Self::HardwareTokens(args) => {
+                matches!(args.command, HardwareTokensCommand::List | HardwareTokensCommand::Unassign { .. })
+            }
+            Self::Apps(args) => matches!(
+                args.command,
+                AppsCommand::List
+                    | AppsCommand::Remove(_)
+                    | AppsCommand::NewSecret(_)
+                    | AppsCommand::RemovePreviousSecret(_)
+                    | AppsCommand::RotateKeys { .. }
+            ),
+            Self::RotateKeys { .. } => true,
+            _ => false,
+        }
+    }
+}
+
 /// A parsed command line.
 pub struct Invocation {
     command: Command,
@@ -275,10 +300,7 @@ fn run(portal: &dyn Portal, Invocation { command, mut sources }: Invocation) -> 
             if !serves {
                 service::warn_if_settings_are_unused(&sources);
             }
-            let config = Config::load(&sources).map_err(|errors| match command {
-                Command::CheckConfig { .. } => anyhow!("{errors}\nThe configuration is invalid."),
-                _ => errors.into(),
-            })?;
+            let config = load_config(&command, &sources)?;
 
             // Only the server logs to stdout; other commands use it for their output.
             let (logger, _flush) = if serves {
@@ -309,6 +331,25 @@ fn run(portal: &dyn Portal, Invocation { command, mut sources }: Invocation) -> 
         }
     }
     Ok(())
+}
+
+fn load_config(command: &Command, sources: &ConfigSources) -> Result<Config> {
+    let errors = match Config::load(sources) {
+        Ok(config) => return Ok(config),
+        Err(errors) => errors,
+    };
+
+    if command.is_for_revocation()
+        && let Ok(config) = Config::load_without_rules_file(sources)
+    {
+        errln!("postern: warning: going on without gate.rules_file: {errors}");
+        return Ok(config);
+    }
+
+    Err(match command {
+        Command::CheckConfig { .. } => anyhow!("{errors}\nThe configuration is invalid."),
+        _ => errors.into(),
+    })
 }
 
 async fn run_with_config(

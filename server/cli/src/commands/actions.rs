@@ -124,6 +124,18 @@ pub const fn irreversible_effect(action: AccountAction) -> Option<&'static str> 
     }
 }
 
+pub const fn is_revocation(action: AccountAction) -> bool {
+    matches!(
+        action,
+        AccountAction::EndSessions
+            | AccountAction::SignOutDevice
+            | AccountAction::RemoveFactor
+            | AccountAction::ResetFactors
+            | AccountAction::Disable
+            | AccountAction::Delete
+    )
+}
+
 pub const fn sends_email(action: AccountAction) -> bool {
     !matches!(
         action,

@@ -71,6 +71,14 @@ pub enum ApiKeysSubcommand {
     Export(ApiKeyCredentials),
 }
 
+impl ApiKeysSubcommand {
+    /// Returns whether ending or replacing a key needs this command.
+    pub(crate) const fn is_for_revocation(&self) -> bool {
+        use ApiKeysCommand::{Create, Delete, List, Suspend};
+        matches!(self, Self::Request(List | Create { .. } | Suspend(_) | Delete(_)) | Self::Rotate(_))
+    }
+}
+
 /// Runs `postern api-keys …`.
 ///
 /// # Errors

@@ -130,6 +130,20 @@ pub enum AccountsCommand {
     Role(RoleCommand),
 }
 
+impl AccountsCommand {
+    /// Returns whether the command takes access away, or finds the ids for one that does.
+    pub(crate) const fn is_for_revocation(&self) -> bool {
+        match self {
+            Self::Action(command) => actions::is_revocation(command.operation.action),
+            Self::List { .. }
+            | Self::Show(_)
+            | Self::Group(GroupCommand::Remove(_))
+            | Self::Role(RoleCommand::Revoke(_)) => true,
+            _ => false,
+        }
+    }
+}
+
 #[derive(Debug, Args, Serialize, Deserialize)]
 pub struct InviteArgs {
     /// The email addresses

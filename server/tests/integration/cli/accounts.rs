@@ -11,6 +11,30 @@ use serde_json::json;
 use testkit::commands::{ADA, Postern};
 use testkit::wait;
 
+#[tokio::test]
+async fn invalid_rules_file_stops_grants_but_not_revocations() {
+    for postern in [Postern::embedded().await, Postern::redis()] {
+        let (postern, api_key, _) = postern.with_account().await.with_api_key().await;
+        let mut postern = postern.running();
+        postern.accounts(&["group", "add", ADA, "staff"]).expect("the command succeeds");
+        std::fs::write(postern.process.data_dir().join("rules.toml"), "[[rule").expect("a file");
+        postern.process.set("POSTERN_GATE_RULES_FILE", "rules.toml");
+
+        for (args, expected) in [
+            (&["api-keys", "suspend", &api_key][..], 0),
+            (&["accounts", "group", "remove", ADA, "staff"], 0),
+            (&["accounts", "disable", ADA], 0),
+            (&["accounts", "enable", ADA], 1),
+        ] {
+            let (status, output) = postern.run(args, &[], &[]);
+            assert!(status == expected && output.contains("rules.toml"), "{args:?}: {output}");
+        }
+
+        postern.process.set("POSTERN_GATE_RULES_FILE", "missing.toml");
+        assert_eq!(postern.json(&["list"])[0]["status"], "disabled");
+    }
+}
+
 /// Runs the `accounts` subcommands on one account, ending with its deletion.
 fn exercise_commands(postern: &Postern) {
     let list = postern.json(&["list"]);
