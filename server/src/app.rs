@@ -287,7 +287,7 @@ impl App {
         let mail = Arc::clone(&self.health.mail);
         let maintenance = self.services.maintenance.clone();
         let router = metrics::router(move || {
-            metrics::set(metrics::MAIL_UP, mail.is_up().into());
+            metrics::set(metrics::MAIL_UP, mail.problem().is_none().into());
             ::metrics::counter!(metrics::DROPPED_LOG_LINES).absolute(logger.as_ref().map_or(0, Logger::dropped_lines));
             if let Some(time) = maintenance.store_emptied_at() {
                 metrics::set(metrics::STORE_EMPTIED, time.unix_secs());

@@ -227,7 +227,7 @@ impl Sources {
     }
 
     fn check_mail(&self) -> Option<Finding> {
-        let reason = self.serving.as_ref()?.health.mail.failure()?;
+        let reason = self.serving.as_ref()?.health.mail.problem()?;
         Some(Check::Mail.finding(Problem, format!("the portal cannot deliver emails: {reason}")))
     }
 

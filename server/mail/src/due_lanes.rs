@@ -26,9 +26,8 @@ impl DueLanes {
         self.lanes.lock().remove(&lane)
     }
 
-    /// Adds a lane without waking the worker, which is the caller.
-    pub(super) fn put_back(&self, lane: Lane) {
-        self.lanes.lock().insert(lane);
+    pub(super) fn contains(&self, lane: Lane) -> bool {
+        self.lanes.lock().contains(&lane)
     }
 
     pub(super) async fn wait(&self) {

@@ -8,11 +8,13 @@
 //! Tests are beside the code, and in `server/tests/integration/mail`.
 
 mod auth;
-mod concurrency;
+mod connection_limit;
 mod delivery_checks;
 mod due_lanes;
 mod health;
 mod message;
+mod outage;
+mod outcomes;
 mod pool;
 mod queue;
 mod reply;
@@ -21,7 +23,6 @@ mod source;
 mod timeouts;
 mod tls;
 mod transport;
-mod watchdog;
 
 pub use due_lanes::DueLanes;
 pub use health::{MailHealth, MailState};

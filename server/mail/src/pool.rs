@@ -1,8 +1,9 @@
 //! The pool of SMTP connections. It sends commands one by one instead of using lettre's transport, so that an error
 //! names the step that failed.
 
-use std::future::pending;
 use std::io;
+use std::pin::pin;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use lettre::Address;
@@ -12,15 +13,17 @@ use lettre::transport::smtp::commands::{self, Data, Rcpt, Rset};
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
 use parking_lot::Mutex;
 use postern_config::{SmtpServer, SmtpSettings};
+use postern_core::model::EmailKind;
 use postern_platform::{happy_eyeballs, tls_error};
-use tokio::time::{Instant, sleep, timeout};
+use tokio::sync::Semaphore;
+use tokio::time::{Instant, timeout};
 
 use super::auth::authenticate;
+use super::connection_limit::ConnectionLimit;
 use super::message::OutgoingMessage;
 use super::reply::{Failure, Step};
 use super::timeouts::Timeouts;
 use super::tls::Tls;
-use super::watchdog::Watchdog;
 
 /// How long an unused connection stays open.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
@@ -47,7 +50,13 @@ impl Connection {
 pub(super) struct Pool {
     pub settings: SmtpSettings,
     pub idle_timeout: Duration,
-    pub watchdog: Watchdog,
+    limit: ConnectionLimit,
+    /// Permits to wait for a slow recipient: one for the portal's codes, and one for all other emails. The owner of a
+    /// domain decides how long its lookup takes, and must not be able to occupy all workers or connections.
+    slow_code: Semaphore,
+    slow_email: Semaphore,
+    /// Whether even the sender's address was slow, and no recipient has been quick since. No permit is needed then.
+    is_slow_for_all: AtomicBool,
     tls: Tls,
     /// Unused connections with the time of their last use, oldest first.
     idle: Mutex<Vec<(Box<Connection>, Instant)>>,
@@ -60,29 +69,23 @@ impl Pool {
             settings: settings.clone(),
             tls,
             idle_timeout: IDLE_TIMEOUT,
-            watchdog: Watchdog::default(),
+            limit: ConnectionLimit::default(),
+            slow_code: Semaphore::new(1),
+            slow_email: Semaphore::new(1),
+            is_slow_for_all: AtomicBool::default(),
             idle: Mutex::default(),
         })
     }
 
-    pub async fn send(
-        &self,
-        OutgoingMessage { to, data }: &OutgoingMessage,
-        timeouts: Timeouts,
-    ) -> Result<(), Failure> {
-        let connection = self.begin_transaction(!data.is_ascii(), timeouts).await?;
+    pub async fn send(&self, message: &OutgoingMessage, kind: EmailKind, timeouts: Timeouts) -> Result<(), Failure> {
+        let slow = if kind == EmailKind::Code { &self.slow_code } else { &self.slow_email };
+        self.limit.run(timeouts.command, || self.send_once(message, slow, timeouts)).await
+    }
 
-        // Whoever owns the recipient's domain can slow down its lookup. A reply about another recipient shows the
-        // watchdog that the server works.
-        let cross_check = async {
-            sleep(timeouts.stall / 2).await;
-            let _ = Box::pin(self.check_recipient(&self.settings.from.email)).await;
-            pending().await
-        };
-        let mut connection = tokio::select! {
-            result = self.add_recipient(connection, to, timeouts) => result?,
-            never = cross_check => never,
-        };
+    async fn send_once(&self, message: &OutgoingMessage, slow: &Semaphore, timeouts: Timeouts) -> Result<(), Failure> {
+        let OutgoingMessage { to, data } = message;
+        let connection = self.begin_transaction(!data.is_ascii(), timeouts).await?;
+        let mut connection = self.add_recipient(connection, to, slow, timeouts).await?;
 
         let content = async {
             run(Step::Content, timeouts.data, connection.smtp.command(Data)).await?;
@@ -90,7 +93,7 @@ impl Pool {
             // has acknowledged the rest, which a delayed ACK postpones by 40 ms.
             run(Step::Content, timeouts.confirmation, connection.smtp.command(data)).await
         };
-        if let Err(failure) = self.watchdog.watch(Step::Content, timeouts.stall, content).await {
+        if let Err(failure) = content.await {
             return Err(self.abort(connection, failure).await);
         }
 
@@ -99,17 +102,23 @@ impl Pool {
     }
 
     /// Asks whether the server accepts a recipient. Nothing is sent to it.
-    pub async fn check_recipient(&self, to: &Address) -> Result<(), Failure> {
-        let connection = self.begin_transaction(false, Timeouts::URGENT).await?;
-        let connection = self.add_recipient(connection, to, Timeouts::URGENT).await?;
-        self.reset(connection).await;
-        Ok(())
+    pub async fn check_recipient(&self, to: &Address, timeouts: Timeouts) -> Result<(), Failure> {
+        let session = || async {
+            let connection = self.begin_transaction(false, timeouts).await?;
+            let connection = self.add_recipient(connection, to, &self.slow_email, timeouts).await?;
+            self.reset(connection).await;
+            Ok(())
+        };
+        self.limit.run(timeouts.command, session).await
     }
 
     /// Asks whether the server accepts the login and the sender.
     pub async fn check_sender(&self) -> Result<(), Failure> {
-        self.begin_transaction(false, Timeouts::URGENT).await?.quit().await;
-        Ok(())
+        let session = || async {
+            self.begin_transaction(false, Timeouts::URGENT).await?.quit().await;
+            Ok(())
+        };
+        self.limit.run(Timeouts::URGENT.command, session).await
     }
 
     pub fn close_idle_connections(&self) {
@@ -137,16 +146,31 @@ impl Pool {
         }
     }
 
-    /// Returns the connection if `RCPT TO` was accepted.
+    /// Returns the connection if `RCPT TO` was accepted. Waiting long for the reply needs a permit from `slow`.
     async fn add_recipient(
         &self,
         mut connection: Box<Connection>,
         to: &Address,
+        slow: &Semaphore,
         timeouts: Timeouts,
     ) -> Result<Box<Connection>, Failure> {
         let command = run(Step::Recipient, timeouts.command, connection.smtp.command(Rcpt::new(to.clone(), vec![])));
-        let reply = self.watchdog.watch(Step::Recipient, timeouts.stall, command).await;
-        match reply {
+        let reply = async {
+            let mut command = pin!(command);
+            if let Ok(reply) = timeout(timeouts.slow_recipient, &mut command).await {
+                self.is_slow_for_all.store(false, Ordering::Relaxed);
+                return reply;
+            }
+
+            self.is_slow_for_all.fetch_or(*to == self.settings.from.email, Ordering::Relaxed);
+            let permit = slow.try_acquire();
+            if permit.is_err() && !self.is_slow_for_all.load(Ordering::Relaxed) {
+                return Err(Failure::Timeout(Step::Recipient, timeouts.slow_recipient));
+            }
+            command.await
+        };
+
+        match reply.await {
             Ok(_) => Ok(connection),
             Err(failure) => Err(self.abort(connection, failure).await),
         }
@@ -154,10 +178,6 @@ impl Pool {
 
     /// Returns a connection on which `MAIL FROM` was accepted.
     async fn begin_transaction(&self, is_8bit: bool, timeouts: Timeouts) -> Result<Box<Connection>, Failure> {
-        self.watchdog.watch(Step::Sender, timeouts.stall, Box::pin(self.reuse_or_connect(is_8bit, timeouts))).await
-    }
-
-    async fn reuse_or_connect(&self, is_8bit: bool, timeouts: Timeouts) -> Result<Box<Connection>, Failure> {
         self.close_idle_connections();
         let idle = self.idle.lock().pop();
         // The server may have closed the connection, or may limit the emails on each. Trying it saves the round trip of

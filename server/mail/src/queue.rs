@@ -3,9 +3,7 @@
 //! Delivery is *at least once*: if the process dies between the mail server's reply and [`Store::finish`], the lease
 //! expires and the email is sent again. Duplicates are accepted, since a lost email could lock a person out.
 //!
-//! Urgent emails go first: while one is due, no bulk email is leased, and some of the parallel deliveries are reserved
-//! for them. The number of parallel deliveries follows the [`ConcurrencyLimit`]. During an outage, [`MailHealth`] sets
-//! the pace.
+//! Each lane has a fixed number of workers, so no lane waits for another. During an outage, [`MailHealth`] sets the pace.
 
 use std::pin::pin;
 use std::sync::Arc;
@@ -20,40 +18,33 @@ use postern_core::port::{Clock, DeliveryError, JobId, Lane, LeasedJob, MailServe
 use postern_platform::telemetry::RateLimit;
 use postern_platform::telemetry::metrics::EMAILS;
 use sha2::{Digest, Sha256};
-use tokio::sync::Notify;
+use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
-use super::concurrency::ConcurrencyLimit;
 use super::due_lanes::DueLanes;
 use super::health::MailHealth;
+use super::outage::Cause;
+use super::outcomes::MAX_WAIT;
 use super::source::{EmailSource, OpenEmailError};
 use super::transport::Transport;
 
 /// The maximum retry delay for an email that the server has refused on its own.
 const MAX_DEFERRAL: Duration = Duration::from_hours(1);
 
-/// How long invitations and reminders wait after one was deferred, so that an import cannot run into a rate limit at
-/// full speed.
-const INVITATION_PAUSE: Duration = Duration::from_secs(1);
+/// The lanes, most urgent first, with their number of workers. Postfix accepts 50 connections from a client by default.
+const WORKERS: [(Lane, usize); 4] =
+    [(Lane::Urgent, 32), (Lane::Notification, 6), (Lane::Service, 6), (Lane::Invitation, 3)];
 
-/// How long a code waits for the result of another attempt, where only one should be made at a time: at the start and
+/// How long an email waits for the result of another attempt, where only one should be made at a time: at the start and
 /// during an outage. That attempt may take minutes.
 const MAX_WAIT_FOR_ATTEMPT: Duration = Duration::from_secs(10);
-
-/// How long all slots may be taken by the same deliveries before the urgent ones give up theirs. Otherwise new codes
-/// would expire while older ones wait for a confirmation.
-const MAX_STANDSTILL: Duration = Duration::from_mins(1);
-
-/// The most parallel deliveries for services. Strangers choose their recipients, and with slow ones could otherwise take
-/// all connections that the mail server allows.
-const MAX_SERVICE_DELIVERIES: usize = 6;
 
 /// Timing options for the mail queue worker.
 #[derive(Clone, Copy, Debug)]
 pub struct QueueOptions {
-    /// How often the worker checks its pauses, limits and connections, and repeats a failed update of the store.
+    /// How often the worker checks its pauses, verdicts and connections, and repeats a failed update of the store.
     pub poll_interval: Duration,
     /// Initial retry delay, doubled after each failure.
     pub initial_backoff: Duration,
@@ -111,92 +102,34 @@ impl QueueOptions {
     }
 }
 
-/// What a delivery has shown about the mail server's capacity.
-#[derive(Clone, Copy, Debug)]
-enum Feedback {
-    Accepted,
-    /// The server failed or refused to serve this portal, possibly because it gets too much from it.
-    Objected,
-    /// The server has refused an email of this lane for now.
-    Deferred(Lane),
-    /// The server was not asked, or its reply concerned only this email.
-    None,
-}
-
-/// The deliveries in progress.
+/// The deliveries and probes in progress.
 #[derive(Default)]
-struct Deliveries {
-    urgent: JoinSet<Feedback>,
-    notifications: JoinSet<Feedback>,
-    services: JoinSet<Feedback>,
-    invitations: JoinSet<Feedback>,
+struct Attempts {
+    tasks: JoinSet<()>,
     /// When the latest of them began.
     started_at: Option<Timestamp>,
-    /// When an invitation or a reminder was last deferred.
-    invitation_deferred_at: Option<Timestamp>,
+    /// When one last began or ended.
+    changed_at: Option<Instant>,
 }
 
-impl Deliveries {
-    fn len(&self) -> usize {
-        self.urgent.len() + self.bulk_len()
-    }
-
-    fn bulk_len(&self) -> usize {
-        self.notifications.len() + self.services.len() + self.invitations.len()
-    }
-
-    fn is_empty(&self) -> bool {
-        self.len() == 0
-    }
-
-    fn spawn(&mut self, lane: Lane, delivery: impl Future<Output = Feedback> + Send + 'static, now: Timestamp) {
-        let tasks = match lane {
-            Lane::Urgent => &mut self.urgent,
-            Lane::Service => &mut self.services,
-            Lane::Invitation => &mut self.invitations,
-            _ => &mut self.notifications,
-        };
-        tasks.spawn(delivery);
+impl Attempts {
+    fn spawn(&mut self, attempt: impl Future<Output = ()> + Send + 'static, now: Timestamp) {
+        self.tasks.spawn(attempt);
         self.started_at = Some(now);
+        self.changed_at = Some(Instant::now());
     }
 
-    /// Returns whether it is this lane's turn during an outage, when emails are tried one at a time. A code waits no
-    /// longer than [`MAX_WAIT_FOR_ATTEMPT`] for that.
-    fn has_turn(&self, lane: Lane, now: Timestamp) -> bool {
-        self.is_empty() || (lane == Lane::Urgent && !self.has_started_within(MAX_WAIT_FOR_ATTEMPT, now))
+    /// Returns whether another may begin during an outage.
+    fn has_turn(&self, now: Timestamp) -> bool {
+        self.tasks.is_empty() || self.started_at.is_none_or(|at| at.abs_diff(now) >= MAX_WAIT_FOR_ATTEMPT)
     }
 
-    fn has_started_within(&self, period: Duration, now: Timestamp) -> bool {
-        self.started_at.is_some_and(|at| (at..at + period).contains(&now))
-    }
-
-    /// Returns whether the share of bulk emails has room for this lane. Other slow emails cannot take it all from
-    /// notifications.
-    fn has_room_for(&self, lane: Lane, limit: &ConcurrencyLimit) -> bool {
-        match lane {
-            Lane::Urgent => true,
-            Lane::Notification if self.notifications.is_empty() => true,
-            Lane::Service if self.services.len() >= MAX_SERVICE_DELIVERIES => false,
-            _ => self.bulk_len() < limit.bulk(),
-        }
-    }
-
-    /// Returns how many deliveries count towards the limit. Slow bulk emails that began under a higher limit do not take
-    /// the share of urgent ones.
-    fn slots_in_use(&self, limit: &ConcurrencyLimit) -> usize {
-        self.urgent.len() + self.bulk_len().min(limit.bulk())
-    }
-
-    /// Waits for a delivery to end. Returns `None` if there is none.
-    async fn join_next(&mut self) -> Option<Feedback> {
-        let result = tokio::select! {
-            Some(result) = self.urgent.join_next() => result,
-            Some(result) = self.notifications.join_next() => result,
-            Some(result) = self.services.join_next() => result,
-            Some(result) = self.invitations.join_next() => result,
-            else => return None,
-        };
-        Some(result.unwrap_or(Feedback::None))
+    /// Waits until at least one has ended. Returns `None` if there is none.
+    async fn join(&mut self) -> Option<()> {
+        let _ = self.tasks.join_next().await?;
+        while self.tasks.try_join_next().is_some() {}
+        self.changed_at = Some(Instant::now());
+        Some(())
     }
 }
 
@@ -208,8 +141,6 @@ pub struct Queue {
     clock: Arc<dyn Clock>,
     source: Arc<dyn EmailSource>,
     due: Arc<DueLanes>,
-    /// Ends the urgent deliveries in progress: see [`MAX_STANDSTILL`].
-    standstill: Arc<Notify>,
     health: Arc<MailHealth>,
     options: QueueOptions,
 }
@@ -227,16 +158,7 @@ impl Queue {
     ) -> Self {
         // Initialise every counter to zero, so that Prometheus sees the first increment.
         drop(["delivered", "deferred", "rejected", "expired", "corrupt"].map(result_counter));
-        Self {
-            store,
-            transport,
-            clock,
-            source: Arc::new(source),
-            due,
-            standstill: Arc::default(),
-            health: Arc::default(),
-            options,
-        }
+        Self { store, transport, clock, source: Arc::new(source), due, health: Arc::default(), options }
     }
 
     pub fn health(&self) -> Arc<MailHealth> {
@@ -252,122 +174,89 @@ impl Queue {
     /// Unfinished emails are sent again after their leases have expired.
     pub fn run(self, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
         Box::pin(async move {
-            let mut deliveries = Deliveries::default();
-            let mut limit = ConcurrencyLimit::new();
+            let lanes = WORKERS.map(|(lane, count)| (lane, Arc::new(Semaphore::new(count))));
+            let mut attempts = Attempts::default();
             let log_limit = RateLimit::default();
-            let mut last_attempt = None;
 
             // With a wrong password, the waiting emails would otherwise fail several logins at once.
-            if self.is_probe_due(last_attempt) {
-                deliveries.spawn(Lane::Notification, self.clone().probe(shutdown.clone()), self.clock.now());
-                let _ = timeout(MAX_WAIT_FOR_ATTEMPT, deliveries.join_next()).await;
-                last_attempt = Some(Instant::now());
-            }
+            self.start_probe_if_due(&mut attempts, &shutdown);
+            let _ = timeout(MAX_WAIT_FOR_ATTEMPT, attempts.join()).await;
 
             while !shutdown.is_cancelled() {
-                self.source.set_outage(self.health.refuses_services(self.clock.now()));
-
-                // The store logs its own failures; this line reports the effect on emails.
-                if let Err(error) = self.start_due_deliveries(&mut deliveries, &limit).await
-                    && log_limit.permit().is_some()
-                {
-                    tracing::warn!(target: "postern::mail", %error, "email delivery paused: the store is unavailable");
+                for (lane, workers) in &lanes {
+                    // The store logs its own failures; this line reports the effect on emails.
+                    if let Err(error) = self.start_delivery(*lane, workers, &mut attempts).await
+                        && log_limit.permit().is_some()
+                    {
+                        tracing::warn!(target: "postern::mail", %error, "email delivery paused: the store is unavailable");
+                    }
                 }
 
-                if deliveries.is_empty() && self.is_probe_due(last_attempt) {
-                    deliveries.spawn(Lane::Notification, self.clone().probe(shutdown.clone()), self.clock.now());
-                }
-                if !deliveries.is_empty() {
-                    last_attempt = Some(Instant::now());
-                }
-                self.health.set_stalled(self.transport.is_stalled());
+                self.start_probe_if_due(&mut attempts, &shutdown);
+                self.update_verdicts().await;
                 self.transport.close_idle_connections();
-
-                let now = self.clock.now();
-                let is_at_limit = deliveries.len() >= limit.total() || deliveries.bulk_len() >= limit.bulk();
-                if is_at_limit {
-                    limit.raise_if_stalled(now);
-                }
-                if deliveries.slots_in_use(&limit) >= limit.total()
-                    && !deliveries.has_started_within(MAX_STANDSTILL, now)
-                {
-                    self.standstill.notify_waiters();
-                }
 
                 tokio::select! {
                     () = shutdown.cancelled() => break,
-                    Some(feedback) = deliveries.join_next() => {
-                        limit.record_progress();
-                        match feedback {
-                            Feedback::Accepted if is_at_limit => limit.raise(self.clock.now()),
-                            Feedback::Objected => limit.lower(self.clock.now()),
-                            Feedback::Deferred(Lane::Invitation) => deliveries.invitation_deferred_at = Some(self.clock.now()),
-                            Feedback::Accepted | Feedback::Deferred(_) | Feedback::None => {}
-                        }
-                    }
+                    Some(()) = attempts.join() => {}
                     () = self.due.wait() => {}
                     () = sleep(self.options.poll_interval) => {}
                 }
             }
 
-            let drain = async { while deliveries.join_next().await.is_some() {} };
+            let drain = async { while attempts.join().await.is_some() {} };
             if timeout(self.options.grace, drain).await.is_err() {
                 tracing::warn!(target: "postern::mail", "stopping during deliveries; unfinished emails are sent again when their leases expire");
             }
         })
     }
 
-    /// Starts the delivery of due emails, up to the limits.
-    async fn start_due_deliveries(
+    /// Starts to deliver one due email, if its lane has a free worker and does not have to wait.
+    async fn start_delivery(
         &self,
-        deliveries: &mut Deliveries,
-        limit: &ConcurrencyLimit,
+        lane: Lane,
+        workers: &Arc<Semaphore>,
+        attempts: &mut Attempts,
     ) -> Result<(), StoreError> {
-        while deliveries.slots_in_use(limit) < limit.total() {
-            let Some(job) = self.lease_next(deliveries, limit).await? else { break };
-            deliveries.spawn(job.id.lane, self.clone().process(job), self.clock.now());
+        let Ok(worker) = Arc::clone(workers).try_acquire_owned() else { return Ok(()) };
+        self.health.update_outcomes(lane, |outcomes| outcomes.blocked_since = None);
+
+        let now = self.clock.now();
+        let has_turn = self.health.outage().is_none() || attempts.has_turn(now);
+        if !has_turn || self.health.is_paused(lane, now) || !self.due.take(lane) {
+            return Ok(());
         }
+
+        let Some(job) = self.store.lease(lane, now + self.options.lease, now).await? else { return Ok(()) };
+        if job.has_more {
+            self.due.add(lane);
+        }
+
+        let queue = self.clone();
+        let delivery = async move {
+            queue.process(job).await;
+            drop(worker);
+        };
+        attempts.spawn(delivery, now);
         Ok(())
     }
 
-    /// Leases the most urgent email for which there is room.
-    async fn lease_next(
-        &self,
-        deliveries: &Deliveries,
-        limit: &ConcurrencyLimit,
-    ) -> Result<Option<LeasedJob>, StoreError> {
-        for lane in [Lane::Urgent, Lane::Notification, Lane::Service, Lane::Invitation] {
-            if deliveries.has_room_for(lane, limit)
-                && let Some(job) = self.lease(lane, deliveries).await?
-            {
-                return Ok(Some(job));
-            }
-        }
-        Ok(None)
-    }
-
-    /// Leases a due email, unless its lane has to wait.
-    async fn lease(&self, lane: Lane, deliveries: &Deliveries) -> Result<Option<LeasedJob>, StoreError> {
+    /// Updates the verdicts that depend on the time or on other instances.
+    async fn update_verdicts(&self) {
+        let sent_at = if self.health.is_up() { None } else { self.source.last_sent_at().await };
         let now = self.clock.now();
-        let is_paused = lane == Lane::Invitation
-            && deliveries.invitation_deferred_at.is_some_and(|at| (at..at + INVITATION_PAUSE).contains(&now));
-        if is_paused || !self.health.allows_delivery(lane, deliveries.has_turn(lane, now), now) {
-            return Ok(None);
-        }
 
-        if !self.due.take(lane) {
-            return Ok(None);
-        }
-        let job = self.store.lease(lane, now + self.options.lease, now).await?;
-        if job.as_ref().is_some_and(|job| job.has_more) {
-            self.due.put_back(lane);
-        }
-        Ok(job)
+        self.health.update(|state| {
+            state.portal_codes.update(self.due.contains(Lane::Urgent), now);
+            state.service_codes.update(self.due.contains(Lane::Service), now);
+            state.record_last_sent(sent_at);
+            self.source.set_outage(state.refuses_services(sent_at, now));
+        });
     }
 
-    async fn process(self, job: LeasedJob) -> Feedback {
+    async fn process(&self, job: LeasedJob) {
         match self.source.open(&job).await {
-            Ok(Some(email)) => return self.attempt(&job, &email).await,
+            Ok(Some(email)) => self.attempt(&job, &email).await,
             Ok(None) => self.finish(job.id).await,
             Err(OpenEmailError::Transient(error)) => {
                 tracing::warn!(target: "postern::mail", %error, "cannot decrypt a queued email; will retry");
@@ -384,51 +273,61 @@ impl Queue {
                 self.finish(job.id).await;
             }
         }
-
-        Feedback::None
     }
 
-    async fn attempt(&self, job: &LeasedJob, email: &Email) -> Feedback {
+    async fn attempt(&self, job: &LeasedJob, email: &Email) {
+        let lane = job.id.lane;
+        let started_at = self.clock.now();
+        let is_first = job.lease_count == 1;
+        let is_late = is_first && email.created_at.until(started_at) >= MAX_WAIT;
+        // The new codes of services are leased before any retry, so a retry shows that none of them waits.
+        if is_first || lane == Lane::Service {
+            self.health.update_outcomes(lane, |outcomes| outcomes.is_late = is_late && job.has_more);
+        }
+
+        // In a long backlog, every code would otherwise leave in its last seconds, and arrive too late.
+        let margin = if is_late { MAX_WAIT } else { Duration::ZERO };
         let expires_at = email.expires_at.min(job.expires_at);
-        if expires_at <= self.clock.now() {
+        if expires_at <= started_at + margin {
             tracing::warn!(target: "postern::mail", to = ?email.to, "an email expired before it was sent");
             result_counter("expired").increment(1);
             self.finish(job.id).await;
-            return Feedback::None;
+            return;
         }
 
         let id = message_id(job);
-        let result = tokio::select! {
-            result = self.with_lease_renewal(job, self.transport.deliver(email, &id)) => result,
-            () = self.standstill.notified(), if job.id.lane == Lane::Urgent => {
-                Err(DeliveryError::Unattributed("the server has finished no email for a minute".to_owned()))
-            }
-        };
+        let result = self.with_lease_renewal(job, self.transport.deliver(email, &id)).await;
         // Read once, so that the reported failure and the next attempt are based on the same time.
         let now = self.clock.now();
-        self.update_health(email, &result, now).await;
+        self.update_health(email, &result, started_at, now).await;
+        self.health.update_outcomes(lane, |outcomes| match &result {
+            Ok(()) => outcomes.record_delivery(),
+            Err(error) if is_first && Cause::of(error).is_none() => {
+                outcomes.record_failure(&email.to, error.reason(), now);
+            }
+            Err(_) => {}
+        });
 
-        let feedback = match &result {
+        match &result {
             Ok(()) => {
                 result_counter("delivered").increment(1);
                 self.source.on_sent(job).await;
                 tracing::info!(target: "postern::mail", to = ?email.to, attempts = job.lease_count, "email delivered");
                 self.finish(job.id).await;
-                // A service must not raise the parallel deliveries until the server refuses the portal's connections.
-                if job.id.lane == Lane::Service { Feedback::None } else { Feedback::Accepted }
             }
             Err(DeliveryError::Permanent(error)) => {
                 result_counter("rejected").increment(1);
                 tracing::warn!(target: "postern::mail", to = ?email.to, %error, "email rejected permanently");
                 self.finish(job.id).await;
-                Feedback::None
             }
             Err(DeliveryError::RecipientDeferred(error) | DeliveryError::Unattributed(error)) => {
-                if job.lease_count == 1 {
+                if lane == Lane::Invitation {
+                    self.health.update(|state| state.record_deferred_invitation(now));
+                }
+                if is_first {
                     tracing::warn!(target: "postern::mail", to = ?email.to, %error, "email not accepted; will retry");
                 }
                 self.retry_at(job, email, expires_at, error, now + self.options.retry_after_refusal(job)).await;
-                Feedback::Deferred(job.id.lane)
             }
             Err(
                 DeliveryError::Transient(error)
@@ -436,24 +335,21 @@ impl Queue {
                 | DeliveryError::SenderRefused(error),
             ) => {
                 self.retry_at(job, email, expires_at, error, now + self.options.retry_after(job)).await;
-                Feedback::Objected
             }
-        };
+        }
 
         self.source.on_attempted(email, result.as_ref().copied()).await;
-        feedback
     }
 
-    async fn update_health(&self, email: &Email, result: &Result<(), DeliveryError>, now: Timestamp) {
-        self.health.set_stalled(self.transport.is_stalled());
-        match result {
-            Ok(()) => self.health.record_delivery(now),
-            Err(error @ DeliveryError::Unattributed(_)) if email.kind != EmailKind::ServiceCode => {
-                let account = self.source.recipient_account(email).await;
-                self.health.record_failed_delivery(error, account, now);
-            }
-            Err(error) => self.health.record_failed_delivery(error, None, now),
-        }
+    async fn update_health(&self, email: &Email, result: &Result<(), DeliveryError>, start: Timestamp, now: Timestamp) {
+        let needs_account =
+            matches!(result, Err(DeliveryError::Unattributed(_))) && email.kind != EmailKind::ServiceCode;
+        let account = if needs_account { self.source.recipient_account(email).await } else { None };
+
+        self.health.update(|state| match result {
+            Ok(()) => state.record_delivery(now),
+            Err(error) => state.record_failed_delivery(error, account, start.until(now), now),
+        });
     }
 
     /// Renews the lease until `work` is done, so that leases can be short. If the store is unavailable, the lease
@@ -499,23 +395,24 @@ impl Queue {
         }
     }
 
-    /// `last_attempt` is when a delivery or a probe was last in progress.
-    fn is_probe_due(&self, last_attempt: Option<Instant>) -> bool {
-        let interval = if self.health.is_pacing() {
-            self.health.pause_before_probe().map(|pause| pause.max(self.options.probe_interval))
-        } else {
-            self.options.idle_probe_interval
+    fn start_probe_if_due(&self, attempts: &mut Attempts, shutdown: &CancellationToken) {
+        let interval = match self.health.outage() {
+            Some(outage) if outage.needs_delivery => None,
+            Some(outage) => Some(outage.pause.max(self.options.probe_interval)),
+            None => self.options.idle_probe_interval,
         };
-        interval.is_some_and(|interval| last_attempt.is_none_or(|at| at.elapsed() >= interval))
+
+        let now = self.clock.now();
+        let is_due = interval.is_some_and(|interval| attempts.changed_at.is_none_or(|at| at.elapsed() >= interval));
+        if is_due && attempts.has_turn(now) {
+            attempts.spawn(self.clone().probe(shutdown.clone()), now);
+        }
     }
 
-    async fn probe(self, shutdown: CancellationToken) -> Feedback {
-        let result = tokio::select! {
-            result = self.transport.probe() => result,
-            () = shutdown.cancelled() => return Feedback::None,
-        };
-        self.health.record_probe(result, self.clock.now());
-        Feedback::None
+    async fn probe(self, shutdown: CancellationToken) {
+        if let Some(result) = shutdown.run_until_cancelled(self.transport.probe()).await {
+            self.health.update(|state| state.record_probe(result, self.clock.now()));
+        }
     }
 }
 
@@ -523,8 +420,10 @@ impl Queue {
 #[async_trait]
 impl Mailer for Queue {
     async fn deliver(&self, email: &Email, id: &str) -> Result<(), DeliveryError> {
+        let started_at = self.clock.now();
         let result = self.transport.deliver(email, id).await;
-        self.update_health(email, &result, self.clock.now()).await;
+
+        self.update_health(email, &result, started_at, self.clock.now()).await;
         result
     }
 }
@@ -544,47 +443,21 @@ fn message_id(job: &LeasedJob) -> String {
 mod tests {
     use super::*;
 
-    #[tokio::test]
-    async fn slow_recipients_of_services_leave_connections_for_the_portal() {
-        let now = Timestamp::from_secs(0);
-        let mut limit = ConcurrencyLimit::new();
-        let mut deliveries = Deliveries::default();
-        while deliveries.has_room_for(Lane::Service, &limit) {
-            deliveries.spawn(Lane::Service, std::future::pending(), now);
-            limit.raise(now);
-        }
-
-        assert_eq!(deliveries.len(), 6);
-        assert!(deliveries.has_room_for(Lane::Invitation, &limit));
+    fn job(lane: Lane, lease_count: u32) -> LeasedJob {
+        let id = JobId { lane, number: 1 };
+        LeasedJob { id, value: Vec::new(), lease_count, has_more: false, expires_at: Timestamp::from_secs(0) }
     }
 
     #[test]
     fn backoff_doubles_up_to_per_priority_maximum() {
-        let options = QueueOptions::default();
-        let backoff_secs = |lane, lease| {
-            let id = JobId { lane, number: 1 };
-            options
-                .retry_after(&LeasedJob {
-                    id,
-                    value: Vec::new(),
-                    lease_count: lease,
-                    has_more: false,
-                    expires_at: Timestamp::from_secs(0),
-                })
-                .as_secs()
-        };
+        let backoff_secs = |lane, lease| QueueOptions::default().retry_after(&job(lane, lease)).as_secs();
         assert_eq!([1, 2, 3, 4, 5, 40].map(|lease| backoff_secs(Lane::Urgent, lease)), [1, 2, 4, 8, 15, 15]);
         assert_eq!([1, 5, 10, 11, 40].map(|lease| backoff_secs(Lane::Notification, lease)), [1, 16, 512, 600, 600]);
     }
 
     #[test]
     fn backoff_of_a_refused_email_triples_up_to_an_hour() {
-        let backoff_secs = |lease_count| {
-            let id = JobId { lane: Lane::Urgent, number: 1 };
-            let job =
-                LeasedJob { id, value: Vec::new(), lease_count, has_more: false, expires_at: Timestamp::from_secs(0) };
-            QueueOptions::default().retry_after_refusal(&job).as_secs()
-        };
+        let backoff_secs = |lease| QueueOptions::default().retry_after_refusal(&job(Lane::Urgent, lease)).as_secs();
         assert_eq!([1, 2, 5, 6, 40].map(backoff_secs), [1, 3, 81, 243, 3_600]);
     }
 }

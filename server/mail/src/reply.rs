@@ -10,7 +10,7 @@ use postern_core::port::DeliveryError;
 use postern_platform::tls_error;
 
 /// A step of an SMTP session (RFC 5321 §3.3).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Step {
     /// Connection, greeting and TLS.
     Greeting,
@@ -49,6 +49,17 @@ impl Failure {
     /// Returns whether the server has replied, and keeps the connection open (RFC 5321 §3.8, RFC 7504 §3).
     pub fn is_refusal(&self) -> bool {
         self.reply().is_some_and(|(code, _)| !matches!(code, 421 | 521))
+    }
+
+    /// Returns whether the server may have too many connections from this client. Exchange says so with 432.
+    pub fn is_busy(&self) -> bool {
+        match self.step() {
+            _ if self.is_permanent() || matches!(self, Self::Timeout(..)) => false,
+            Step::Greeting | Step::Sender => true,
+            Step::Login => !self.is_refusal(),
+            Step::Recipient => false,
+            Step::Content => matches!(self.reply(), Some((432, _))),
+        }
     }
 
     /// Returns whether the status code says that the recipient does not exist (RFC 3463 §3.2, RFC 7505 §4.1).

@@ -76,16 +76,21 @@ impl Smtp {
         if others.is_empty() && failure.is_bad_address() {
             return failure.for_one_email();
         }
+        // Any reply shows that the server does not hang, and the known recipients may be slow too.
+        if !failure.has_reply() {
+            others.clear();
+        }
         // A server that has stopped relaying still accepts its own addresses.
         if others.is_empty() || !failure.is_recipient_policy() {
             others.push(self.pool.settings.from.email.clone());
         }
 
         for other in &others {
-            match self.pool.check_recipient(other).await {
+            match self.pool.check_recipient(other, (self.timeouts)(EmailKind::Test)).await {
                 Ok(()) => return failure.for_one_email(),
-                Err(check) if check.step() == Step::Recipient => {}
-                Err(check) => return self.outage(&check),
+                Err(check) if check.step() != Step::Recipient => return self.outage(&check),
+                Err(check) if check.has_reply() && !failure.has_reply() => return failure.for_one_email(),
+                Err(_) => {}
             }
         }
         // These mailboxes may not exist either.
@@ -107,7 +112,7 @@ impl Smtp {
             return DeliveryError::Unattributed(failure.reason());
         };
 
-        match self.pool.send(&message, Timeouts::URGENT).await {
+        match self.pool.send(&message, EmailKind::Test, Timeouts::URGENT).await {
             Ok(()) => {
                 checks.record(id, Instant::now());
                 failure.for_one_email()
@@ -140,7 +145,7 @@ impl Mailer for Smtp {
         let message = OutgoingMessage::new(email, &self.pool.settings.from, id)
             .map_err(|error| DeliveryError::Permanent(format!("cannot build the message: {error}")))?;
 
-        let Err(failure) = self.pool.send(&message, (self.timeouts)(email.kind)).await else {
+        let Err(failure) = self.pool.send(&message, email.kind, (self.timeouts)(email.kind)).await else {
             if email.kind != EmailKind::ServiceCode {
                 self.remember_recipient(message.to);
             }
@@ -162,10 +167,6 @@ impl Mailer for Smtp {
 impl Transport for Smtp {
     async fn probe(&self) -> Result<(), DeliveryError> {
         self.pool.check_sender().await.map_err(|failure| self.outage(&failure))
-    }
-
-    fn is_stalled(&self) -> bool {
-        self.pool.watchdog.is_stalled()
     }
 
     fn close_idle_connections(&self) {

@@ -29,6 +29,11 @@ pub trait EmailSource: Send + Sync + 'static {
     /// Called after each attempt, once the queue has been updated.
     async fn on_attempted(&self, _email: &Email, _result: Result<(), &DeliveryError>) {}
 
+    /// Returns when any instance last delivered an email, to the minute.
+    async fn last_sent_at(&self) -> Option<Timestamp> {
+        None
+    }
+
     /// Called in each round of the worker, with whether the codes of services should be refused.
     fn set_outage(&self, _has_outage: bool) {}
 }
@@ -89,6 +94,10 @@ impl EmailSource for QueuedEmails {
         if result.is_ok() {
             best_effort("last email", self.emails.record_sent().await);
         }
+    }
+
+    async fn last_sent_at(&self) -> Option<Timestamp> {
+        self.emails.last_sent_at().await.ok().flatten()
     }
 
     fn set_outage(&self, has_outage: bool) {

@@ -15,8 +15,8 @@ pub struct Timeouts {
     pub confirmation: Duration,
     /// For the first reply on a reused connection, which a firewall may have dropped silently.
     pub reuse: Duration,
-    /// Until a step without progress is reported as an outage. The client keeps waiting.
-    pub stall: Duration,
+    /// For `RCPT TO`, if another delivery is already waiting for a slow recipient.
+    pub slow_recipient: Duration,
 }
 
 impl Timeouts {
@@ -26,11 +26,16 @@ impl Timeouts {
         data: Duration::from_mins(2),
         confirmation: Duration::from_mins(10),
         reuse: Duration::from_secs(4),
-        stall: Duration::from_mins(1),
+        slow_recipient: Duration::from_secs(10),
     };
 
     /// For codes and checks. A code lives 5 minutes, so a new connection serves it better than a long wait.
-    pub const URGENT: Self = Self { command: Duration::from_mins(1), data: Duration::from_mins(1), ..Self::STANDARD };
+    pub const URGENT: Self = Self {
+        command: Duration::from_mins(1),
+        data: Duration::from_mins(1),
+        confirmation: Duration::from_mins(1),
+        ..Self::STANDARD
+    };
 
     pub const fn for_email(kind: EmailKind) -> Self {
         if matches!(kind, EmailKind::Code | EmailKind::ServiceCode | EmailKind::Test) {

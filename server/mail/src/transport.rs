@@ -21,11 +21,6 @@ pub trait Transport: Mailer {
         Ok(())
     }
 
-    /// Returns whether the server has stopped making progress with emails.
-    fn is_stalled(&self) -> bool {
-        false
-    }
-
     /// Closes the connections that have not been used for a while. The queue worker calls this regularly.
     fn close_idle_connections(&self) {}
 
@@ -96,10 +91,6 @@ impl Mailer for ReloadableTransport {
 impl Transport for ReloadableTransport {
     async fn probe(&self) -> Result<(), DeliveryError> {
         self.current().probe().await
-    }
-
-    fn is_stalled(&self) -> bool {
-        self.current().is_stalled()
     }
 
     fn close_idle_connections(&self) {

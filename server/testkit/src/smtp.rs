@@ -3,8 +3,8 @@
 
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use mail_parser::MessageParser;
@@ -46,6 +46,10 @@ pub enum SmtpBehavior {
     RepliesAfter(Duration),
     /// Accepts emails on this many connections at a time, and greets further ones with 421.
     LimitsConnections(usize),
+    /// Allows three connections, and never replies to `RCPT TO` for an address that begins with `slow`.
+    HasThreeConnectionsAndSlowRecipients,
+    /// Accepts this many emails at a time, and ends further ones with 432, as Exchange does.
+    LimitsTransactions(usize),
     /// Rejects `RCPT TO` with this reply code, except for the sender's own address.
     RejectsRecipient(u16),
     /// Gives this reply at a stage of each email whose recipient contains the text.
@@ -62,6 +66,8 @@ pub enum SmtpBehavior {
     Silent,
     /// Processes the lines that begin with this text, but does not reply to them.
     HangsAt(&'static str),
+    /// Like `HangsAt`, but replies once the behaviour is changed.
+    DelaysAt(&'static str),
     /// Does not reply until there is a second connection, as if a firewall had dropped the first.
     LosesFirstConnection,
 }
@@ -123,7 +129,7 @@ pub struct SmtpServer {
     connection_count: Arc<watch::Sender<usize>>,
     open_connections: Arc<AtomicUsize>,
     read_count: Arc<AtomicUsize>,
-    behavior: Arc<Mutex<SmtpBehavior>>,
+    behavior: watch::Sender<SmtpBehavior>,
     running: Option<JoinHandle<()>>,
 }
 
@@ -157,7 +163,7 @@ impl SmtpServer {
             connection_count: Arc::new(watch::Sender::default()),
             open_connections: Arc::default(),
             read_count: Arc::default(),
-            behavior: Arc::new(Mutex::new(SmtpBehavior::Accepts)),
+            behavior: watch::Sender::new(SmtpBehavior::Accepts),
             running: None,
         };
         server.start_again().await;
@@ -169,6 +175,7 @@ impl SmtpServer {
         let listener = TcpListener::bind(self.address).await.expect("the port is free");
         self.address = listener.local_addr().expect("bound");
         let shared = SharedState {
+            open_transactions: Arc::default(),
             encryption: self.encryption,
             requires_auth: self.requires_auth,
             acceptor: self.acceptor.clone(),
@@ -198,7 +205,7 @@ impl SmtpServer {
     }
 
     pub fn set_behavior(&self, behavior: SmtpBehavior) {
-        *self.behavior.lock().unwrap_or_else(PoisonError::into_inner) = behavior;
+        self.behavior.send_replace(behavior);
     }
 
     /// Returns the value for `POSTERN_SMTP_URL`.
@@ -267,6 +274,8 @@ impl Drop for SmtpServer {
 /// The state that all connections share.
 #[derive(Clone)]
 struct SharedState {
+    /// How many emails are between `DATA` and the final dot.
+    open_transactions: Arc<AtomicUsize>,
     encryption: SmtpEncryption,
     requires_auth: bool,
     acceptor: TlsAcceptor,
@@ -274,23 +283,27 @@ struct SharedState {
     connection_count: Arc<watch::Sender<usize>>,
     open_connections: Arc<AtomicUsize>,
     read_count: Arc<AtomicUsize>,
-    behavior: Arc<Mutex<SmtpBehavior>>,
+    behavior: watch::Sender<SmtpBehavior>,
 }
 
 impl SharedState {
     fn behavior(&self) -> SmtpBehavior {
-        *self.behavior.lock().unwrap_or_else(PoisonError::into_inner)
+        *self.behavior.borrow()
     }
 
     async fn serve(self, mut stream: TcpStream) {
         self.connection_count.send_modify(|count| *count += 1);
         let already_open = self.open_connections.fetch_add(1, Ordering::SeqCst);
+        let limit = match self.behavior() {
+            SmtpBehavior::LimitsConnections(limit) => limit,
+            SmtpBehavior::HasThreeConnectionsAndSlowRecipients => 3,
+            _ => usize::MAX,
+        };
+
         // A client that closes the connection does not fail the test.
         let _ = match self.behavior() {
             SmtpBehavior::Silent => std::future::pending().await,
-            SmtpBehavior::LimitsConnections(limit) if already_open >= limit => {
-                stream.write_all(b"421 4.7.0 too many connections\r\n").await
-            }
+            _ if already_open >= limit => stream.write_all(b"421 4.7.0 too many connections\r\n").await,
             _ => self.serve_encrypted(stream).await,
         };
         self.open_connections.fetch_sub(1, Ordering::SeqCst);
@@ -343,8 +356,13 @@ impl SharedState {
             }
             self.read_count.fetch_add(needs_read.into(), Ordering::SeqCst);
             let reply = session.process(&line);
+            let is_delayed =
+                |behavior| matches!(behavior, SmtpBehavior::DelaysAt(start) if line.starts_with(start.as_bytes()));
+            let _ = self.behavior.subscribe().wait_for(|behavior| !is_delayed(*behavior)).await;
+
             let is_withheld = match self.behavior() {
                 SmtpBehavior::HangsAt(start) => line.starts_with(start.as_bytes()),
+                SmtpBehavior::HasThreeConnectionsAndSlowRecipients => line.starts_with(b"RCPT TO:<slow"),
                 SmtpBehavior::LosesFirstConnection => *self.connection_count.borrow() == 1,
                 _ => false,
             };
@@ -415,6 +433,7 @@ impl Handler for SmtpHandler {
     fn data_start(&mut self, _: &str, _: &str, _: bool, to: &[String]) -> Response {
         self.to = to.to_vec();
         self.raw = Vec::new();
+        self.shared.open_transactions.fetch_add(1, Ordering::SeqCst);
         self.refusal(SmtpStage::Data, &to.concat()).unwrap_or(response::OK)
     }
 
@@ -424,7 +443,14 @@ impl Handler for SmtpHandler {
     }
 
     fn data_end(&mut self) -> Response {
-        if let Some(mut refusal) = self.refusal(SmtpStage::EndOfData, &self.to.concat()) {
+        let open = self.shared.open_transactions.fetch_sub(1, Ordering::SeqCst);
+        let refusal = match self.shared.behavior() {
+            SmtpBehavior::LimitsTransactions(limit) if open > limit => {
+                Some(Response::custom(432, "4.3.2 too many at once".to_owned()))
+            }
+            _ => self.refusal(SmtpStage::EndOfData, &self.to.concat()),
+        };
+        if let Some(mut refusal) = refusal {
             // After an error, mailin would take further commands for content.
             refusal.is_error = false;
             return refusal;

@@ -1,4 +1,4 @@
-//! Email priorities, parallel deliveries and lease renewal.
+//! The workers of each lane, waiting codes, and lease renewal.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -58,156 +58,59 @@ fn email_with_subject(subject: &str, clock: &ManualClock) -> Email {
 }
 
 #[tokio::test]
-async fn notification_overtakes_queued_invitations() {
+async fn each_lane_has_its_own_workers_however_full_the_others_are() {
     let store = Arc::new(MemoryStore::default());
     let clock = Arc::new(ManualClock::default());
-    for _ in 0..20 {
-        enqueue_in(&*store, Lane::Invitation, &email_with_subject("invitation", &clock), &clock).await;
-    }
-    enqueue_in(&*store, Lane::Notification, &email_with_subject("news", &clock), &clock).await;
     let mailer = BlockingMailer::new();
-    let worker = Worker::start(&store, mailer.clone(), &clock);
-    mailer.wait_for_started(3).await;
-    assert_eq!(mailer.subjects(), ["news", "invitation", "invitation"]);
-    mailer.permits.add_permits(21);
-    worker.stop().await;
-}
+    let options = QueueOptions { grace: Duration::ZERO, ..OPTIONS };
+    let worker = Worker::with_options(&store, mailer.clone(), &clock, options);
 
-#[tokio::test]
-async fn urgent_email_overtakes_queued_bulk_email() {
-    let store = Arc::new(MemoryStore::default());
-    let clock = Arc::new(ManualClock::default());
-    for _ in 0..4_800 {
-        enqueue_in(&*store, Lane::Notification, &email_with_subject("news", &clock), &clock).await;
-    }
-    let mailer = BlockingMailer::new();
-    let worker = Worker::start(&store, mailer.clone(), &clock);
-    mailer.wait_for_started(3).await;
-    wait_for_polls(&store).await;
-    assert_eq!(mailer.subjects(), ["news"; 3], "bulk email never takes every delivery");
-    // An urgent delivery starts while the bulk deliveries are still blocked.
-    for _ in 0..5 {
-        enqueue(&*store, &email_with_subject("code", &clock), &clock).await;
-    }
-    mailer.wait_for_started(4).await;
-    assert_eq!(mailer.subjects(), ["news", "news", "news", "code"]);
-    // Deliveries that become free go to urgent emails first.
-    mailer.permits.add_permits(4);
-    mailer.wait_for_started(12).await;
-    assert_eq!(mailer.subjects()[4..8], ["code"; 4]);
-    assert_eq!(mailer.subjects()[8..], ["news"; 4]);
-    mailer.permits.add_permits(4_800);
-    worker.stop().await;
-}
-
-#[tokio::test]
-async fn flood_of_a_service_adds_no_deliveries_and_holds_up_neither_a_code_nor_a_notification() {
-    let store = Arc::new(MemoryStore::default());
-    let clock = Arc::new(ManualClock::default());
-    for _ in 0..50 {
-        enqueue_in(&*store, Lane::Service, &email_with_subject("shop", &clock), &clock).await;
-    }
-    let mailer = BlockingMailer::new();
-    let worker = Worker::start(&store, mailer.clone(), &clock);
-    mailer.permits.add_permits(10);
-    mailer.wait_for_started(13).await;
-
-    enqueue_in(&*store, Lane::Notification, &email_with_subject("news", &clock), &clock).await;
-    mailer.wait_for_started(14).await;
-    enqueue(&*store, &email_with_subject("code", &clock), &clock).await;
-    mailer.wait_for_started(15).await;
-
-    assert_eq!(mailer.subjects()[13..], ["news", "code"]);
-    mailer.permits.add_permits(50);
-    worker.stop().await;
-}
-
-#[tokio::test]
-async fn code_gets_past_stalled_deliveries() {
-    let store = Arc::new(MemoryStore::default());
-    let clock = Arc::new(ManualClock::default());
-    for _ in 0..6 {
-        enqueue(&*store, &email(&clock), &clock).await;
-    }
-    let mailer = BlockingMailer::new();
-    let worker = Worker::start(&store, mailer.clone(), &clock);
-    mailer.wait_for_started(4).await;
-    wait_for_polls(&store).await;
-
-    clock.advance(Duration::from_secs(1));
-    mailer.wait_for_started(6).await;
-    mailer.permits.add_permits(6);
-    worker.stop().await;
-}
-
-#[tokio::test]
-async fn stalled_deliveries_that_fill_their_share_hold_up_neither_a_code_nor_a_notification() {
-    for (stalled_lane, share, lane) in [(Lane::Urgent, 32, Lane::Urgent), (Lane::Invitation, 24, Lane::Notification)] {
-        let store = Arc::new(MemoryStore::default());
-        let clock = Arc::new(ManualClock::default());
-        for _ in 0..share {
-            enqueue_in(&*store, stalled_lane, &email(&clock), &clock).await;
+    let mut expected = Vec::new();
+    for (lane, subject, workers) in [
+        (Lane::Invitation, "invitation", 3),
+        (Lane::Service, "shop", 6),
+        (Lane::Urgent, "code", 32),
+        (Lane::Notification, "news", 6),
+    ] {
+        for _ in 0..50 {
+            enqueue_in(&*store, lane, &email_with_subject(subject, &clock), &clock).await;
         }
-        let mailer = BlockingMailer::new();
-        let options = QueueOptions { lease: Duration::from_mins(2), grace: Duration::ZERO, ..OPTIONS };
-        let worker = Worker::with_options(&store, mailer.clone(), &clock, options);
-        mailer.wait_for_started(3).await;
-        wait_for_polls(&store).await;
-        clock.advance(Duration::from_secs(1));
-        mailer.wait_for_started(share).await;
+        expected.extend([subject].repeat(workers));
 
-        enqueue_in(&*store, lane, &email_with_subject("new", &clock), &clock).await;
-        clock.advance(Duration::from_mins(1));
-
-        mailer.wait_for_started(share + 1).await;
-        assert_eq!(mailer.subjects()[share], "new");
-        worker.stop().await;
+        mailer.wait_for_started(expected.len()).await;
+        worker.wait_for_rounds().await;
+        assert_eq!(mailer.subjects(), expected);
     }
+    worker.stop().await;
 }
 
 #[tokio::test]
-async fn parallel_deliveries_double_while_emails_are_waiting() {
-    for (lane, rounds) in [(Lane::Urgent, [4, 8, 16, 32, 32]), (Lane::Notification, [3, 5, 9, 15, 24])] {
+async fn backlog_that_keeps_moving_is_a_problem_once_its_codes_have_waited_a_minute() {
+    for (lane, workers) in [(Lane::Urgent, 32), (Lane::Service, 6)] {
         let store = Arc::new(MemoryStore::default());
         let clock = Arc::new(ManualClock::default());
-        for _ in 0..200 {
+        for _ in 0..50 {
             enqueue_in(&*store, lane, &email(&clock), &clock).await;
         }
         let mailer = BlockingMailer::new();
-        let worker = Worker::start(&store, mailer.clone(), &clock);
-        let mut started = 0;
-        for parallel in rounds {
-            started += parallel;
-            mailer.wait_for_started(started).await;
-            wait_for_polls(&store).await;
-            assert_eq!(mailer.subjects().len(), started, "{lane:?}");
-            mailer.permits.add_permits(parallel);
+        let options = QueueOptions { lease: Duration::from_mins(2), ..OPTIONS };
+        let worker = Worker::with_options(&store, mailer.clone(), &clock, options);
+        mailer.wait_for_started(workers).await;
+
+        for delivered in 1..=3 {
+            assert_eq!(worker.health.problem(), None);
+            clock.advance(Duration::from_secs(20));
+            mailer.permits.add_permits(1);
+            mailer.wait_for_started(workers + delivered).await;
+            worker.wait_for_rounds().await;
         }
-        mailer.permits.add_permits(200);
+        assert!(worker.health.problem().is_some());
+        assert_eq!(worker.health.is_up(), lane == Lane::Service, "pages announce only the portal's own delays");
+
+        mailer.permits.add_permits(50);
+        until("the backlog has gone", async || worker.health.problem().is_none()).await;
         worker.stop().await;
     }
-}
-
-#[tokio::test]
-async fn emails_that_do_not_have_to_wait_add_no_parallel_deliveries() {
-    let store = Arc::new(MemoryStore::default());
-    let clock = Arc::new(ManualClock::default());
-    let mailer = BlockingMailer::new();
-    let worker = Worker::start(&store, mailer.clone(), &clock);
-    mailer.permits.add_permits(10);
-    for count in 1..=10 {
-        enqueue(&*store, &email(&clock), &clock).await;
-        mailer.wait_for_started(count).await;
-    }
-    wait_for_polls(&store).await;
-    for _ in 0..20 {
-        enqueue(&*store, &email(&clock), &clock).await;
-    }
-    mailer.wait_for_started(14).await;
-    wait_for_polls(&store).await;
-    assert_eq!(mailer.subjects().len(), 14);
-    mailer.permits.add_permits(20);
-    worker.stop().await;
 }
 
 #[tokio::test]

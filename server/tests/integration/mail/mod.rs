@@ -1,6 +1,7 @@
 //! Email delivery to a real SMTP server.
 
 mod lanes;
+mod outcomes;
 mod queue;
 mod refusals;
 mod setup;
@@ -19,7 +20,7 @@ use postern_mail::{Outbox, Smtp, Timeouts, Transport};
 use postern_sign_in::factors;
 use postern_testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 use testkit::smtp::{ReceivedEmail, SmtpBehavior, SmtpEncryption, SmtpServer, SmtpStage};
-use testkit::wait::{until, within};
+use testkit::wait::within;
 
 fn email(clock: &ManualClock) -> Email {
     Email {
@@ -291,18 +292,19 @@ async fn connection_that_died_silently_is_replaced_without_the_full_wait() {
 }
 
 #[tokio::test]
-async fn slow_recipient_does_not_leave_the_server_stalled() {
+async fn server_that_is_slow_for_every_recipient_gets_parallel_deliveries() {
     let server = SmtpServer::start().await;
-    server.set_behavior(SmtpBehavior::HangsAt("RCPT TO:<Ada"));
-    let timeouts = |_| Timeouts { stall: Duration::ZERO, command: Duration::MAX, ..Timeouts::URGENT };
-    let transport = transport(&server).with_timeouts(timeouts);
+    server.set_behavior(SmtpBehavior::RepliesAfter(Duration::from_millis(50)));
+    let transport =
+        transport(&server).with_timeouts(|_| Timeouts { slow_recipient: Duration::ZERO, ..Timeouts::URGENT });
     let email = email(&ManualClock::default());
+    let deliver_three = || futures::future::join_all(["a", "b", "c"].map(|id| transport.deliver(&email, id)));
 
-    let is_cross_checked = async || server.connection_count() == 2 && !transport.is_stalled();
-    tokio::select! {
-        result = transport.deliver(&email, "email-id") => panic!("stopped waiting: {result:?}"),
-        () = until("another recipient is accepted", is_cross_checked) => {}
-    }
+    // These find out that the sender's address is just as slow.
+    deliver_three().await;
+
+    let results = deliver_three().await;
+    assert!(results.iter().all(Result::is_ok), "{results:?}");
 }
 
 #[tokio::test]

@@ -43,10 +43,6 @@ impl<T: Transport> Transport for CountsRounds<T> {
         self.0.probe().await
     }
 
-    fn is_stalled(&self) -> bool {
-        self.0.is_stalled()
-    }
-
     fn close_idle_connections(&self) {
         self.1.fetch_add(1, Ordering::SeqCst);
         self.0.close_idle_connections();
@@ -116,7 +112,7 @@ impl Worker {
     }
 
     /// Like [`wait_for_polls`], for an outage, during which the worker may not ask the store.
-    async fn wait_for_rounds(&self) {
+    pub async fn wait_for_rounds(&self) {
         let before = self.rounds.load(Ordering::SeqCst);
         until("the worker runs again", async || self.rounds.load(Ordering::SeqCst) > before + 1).await;
     }
@@ -193,25 +189,23 @@ async fn two_workers_deliver_each_email_exactly_once() {
 }
 
 #[tokio::test]
-async fn worker_opens_fewer_connections_when_the_server_refuses_some() {
-    let store = Arc::new(MemoryStore::default());
-    let clock = Arc::new(ManualClock::default());
-    let server = SmtpServer::start().await;
-    server.set_behavior(SmtpBehavior::LimitsConnections(2));
-    for _ in 0..100 {
-        enqueue(&*store, &email(&clock), &clock).await;
+async fn server_that_allows_three_connections_gets_every_email_at_the_first_attempt() {
+    for behavior in [SmtpBehavior::LimitsConnections(3), SmtpBehavior::LimitsTransactions(3)] {
+        let store = Arc::new(MemoryStore::default());
+        let clock = Arc::new(ManualClock::default());
+        let server = SmtpServer::start().await;
+        server.set_behavior(behavior);
+        for lane in [Lane::Urgent, Lane::Notification, Lane::Service, Lane::Invitation].repeat(50) {
+            enqueue_in(&*store, lane, &email(&clock), &clock).await;
+        }
+
+        let worker = Worker::start(&store, transport(&server), &clock);
+        server.wait_for(200).await;
+
+        assert_eq!(worker.health.state().last_failure, None);
+        assert!(server.connection_count() < 100, "{} connections", server.connection_count());
+        worker.stop().await;
     }
-    let worker = Worker::start(&store, transport(&server), &clock);
-    let refused = || server.connection_count().saturating_sub(2);
-    until("every email was tried", async || server.received().len() + refused() >= 100).await;
-    worker.stop().await;
-    assert!((2..10).contains(&refused()), "{} connections were refused", refused());
-    server.set_behavior(SmtpBehavior::Accepts);
-    clock.advance(OPTIONS.initial_backoff);
-    let worker = Worker::start(&store, transport(&server), &clock);
-    server.wait_for(100).await;
-    worker.stop().await;
-    assert!(is_empty(&*store, &clock).await);
 }
 
 #[tokio::test]
@@ -352,21 +346,24 @@ async fn shutdown_abandons_a_stalled_delivery_and_another_worker_retries_it() {
 
 #[tokio::test]
 async fn server_that_hangs_at_any_step_is_reported_until_an_email_gets_through() {
+    const LIMIT: Duration = Duration::from_secs(1);
+
     for line in ["EHLO", "MAIL", "RCPT", "DATA", "."] {
         let store = Arc::new(MemoryStore::default());
         let clock = Arc::new(ManualClock::default());
         let server = SmtpServer::start().await;
         server.set_behavior(SmtpBehavior::HangsAt(line));
-        let timeouts = |_| Timeouts { stall: Duration::from_millis(50), ..Timeouts::URGENT };
-        let options = QueueOptions { grace: Duration::ZERO, ..OPTIONS };
+        let timeouts = |_| Timeouts { command: LIMIT, data: LIMIT, confirmation: LIMIT, ..Timeouts::URGENT };
+        let options = QueueOptions { lease: Duration::from_mins(2), probe_interval: Duration::MAX, ..OPTIONS };
         let worker = Worker::with_options(&store, transport(&server).with_timeouts(timeouts), &clock, options);
 
         enqueue(&*store, &email(&clock), &clock).await;
-        until(line, async || worker.health.failure().is_some_and(|reason| reason.contains("no progress"))).await;
-        assert!(!worker.health.is_up());
+        server.wait_for_connections(1).await;
+        clock.advance(Duration::from_mins(1));
+        until(line, async || worker.health.failure().is_some_and(|reason| reason.contains("timed out"))).await;
 
         server.set_behavior(SmtpBehavior::Accepts);
-        enqueue(&*store, &email(&clock), &clock).await;
+        clock.advance(OPTIONS.initial_backoff);
         until("mail is known to be up", async || worker.health.is_up()).await;
         worker.stop().await;
     }
@@ -436,7 +433,7 @@ async fn outage_at_the_start_is_detected_without_an_email() {
     let options = QueueOptions { idle_probe_interval: Some(Duration::MAX), probe_interval: Duration::MAX, ..OPTIONS };
     let worker = Worker::with_options(&store, transport(&server), &clock, options);
     until("mail is known to be down", async || !worker.health.is_up()).await;
-    wait_for_polls(&store).await;
+    worker.wait_for_rounds().await;
     worker.stop().await;
     assert_eq!(server.connection_count(), 1, "the next probe waits for its interval");
 }

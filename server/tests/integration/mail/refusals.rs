@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use postern_core::model::{Email, EmailKind};
 use postern_core::port::{Clock as _, DeliveryError, Lane, Mailer as _};
-use postern_mail::{Queue, QueueOptions};
+use postern_mail::{Queue, QueueOptions, Timeouts};
 use postern_testing::{ManualClock, MemoryStore};
 use testkit::smtp::SmtpStage::{Data, EndOfData, Recipient};
 use testkit::smtp::{SmtpBehavior, SmtpEncryption, SmtpServer};
@@ -143,8 +143,56 @@ async fn wrong_password_is_tried_once_in_each_pause_however_many_emails_wait() {
     let worker = Worker::with_options(&store, smtp, &clock, options);
     let has_failed_now = async || worker.health.state().last_failure.is_some_and(|(at, _)| at == clock.now());
     until("the probe fails", &has_failed_now).await;
-    clock.advance(Duration::from_secs(15));
+    clock.advance(Duration::from_secs(45));
     until("an email fails", &has_failed_now).await;
     worker.stop().await;
     assert_eq!(server.connection_count(), 2);
+}
+
+#[tokio::test]
+async fn slow_recipients_in_any_lane_do_not_stop_the_portal_even_on_three_connections() {
+    for (lane, kind) in [
+        (Lane::Urgent, EmailKind::Code),
+        (Lane::Notification, EmailKind::Notification),
+        (Lane::Service, EmailKind::ServiceCode),
+    ] {
+        let store = Arc::new(MemoryStore::default());
+        let clock = Arc::new(ManualClock::default());
+        let server = SmtpServer::start().await;
+        server.set_behavior(SmtpBehavior::HasThreeConnectionsAndSlowRecipients);
+        for n in 0..33 {
+            enqueue_in(&*store, lane, &Email { kind, ..email_to(&format!("slow@evil{n}.example")) }, &clock).await;
+        }
+
+        let timeouts = |_| Timeouts { slow_recipient: Duration::from_millis(250), command: DAY, ..Timeouts::URGENT };
+        let options = QueueOptions { grace: Duration::ZERO, ..OPTIONS };
+        let worker = Worker::with_options(&store, transport(&server).with_timeouts(timeouts), &clock, options);
+        server.wait_for_connections(4).await;
+
+        enqueue(&*store, &email(&clock), &clock).await;
+        enqueue_in(&*store, Lane::Notification, &email(&clock), &clock).await;
+        server.wait_for(2).await;
+
+        assert!(worker.health.is_up(), "{lane:?}");
+        worker.stop().await;
+    }
+}
+
+#[tokio::test]
+async fn invented_domains_are_reported_for_an_hour_and_only_to_operators() {
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
+    let server = SmtpServer::start().await;
+    server.set_behavior(SmtpBehavior::RejectsRecipient(550));
+    for n in 0..3 {
+        enqueue(&*store, &email_to(&format!("x@evil{n}.example")), &clock).await;
+    }
+
+    let worker = Worker::start(&store, transport(&server), &clock);
+    until("the problem is reported", async || worker.health.problem().is_some()).await;
+    assert!(worker.health.is_up());
+
+    clock.advance(Duration::from_hours(1));
+    until("the report ends", async || worker.health.problem().is_none()).await;
+    worker.stop().await;
 }

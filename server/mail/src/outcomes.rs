@@ -1,0 +1,59 @@
+//! Judges a lane of codes by how long they wait, and by whether they leave.
+//!
+//! Only first attempts count. Retries would show an idle instance nothing but the failures of the others.
+
+use std::collections::HashSet;
+use std::time::Duration;
+
+use postern_core::model::{EmailAddress, Timestamp};
+
+/// How long a code may wait before that is a problem.
+pub(super) const MAX_WAIT: Duration = Duration::from_mins(1);
+
+/// For how many domains codes must fail in a row. One or two can be typing mistakes.
+const SEVERAL_DOMAINS: usize = 3;
+
+/// How long failures are reported after the last one. The next code may leave through another instance.
+const FAILURE_LIFETIME: Duration = Duration::from_hours(1);
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Outcomes {
+    /// Whether codes wait [`MAX_WAIT`] or longer for their first attempt.
+    pub is_late: bool,
+    /// Since when a code has been due while no worker became free.
+    pub blocked_since: Option<Timestamp>,
+    failed_domains: HashSet<String>,
+    last_failure: Option<(Timestamp, String)>,
+}
+
+impl Outcomes {
+    /// Accounts for the passing of time. `has_backlog` says that a code is waiting for a worker.
+    pub fn update(&mut self, has_backlog: bool, now: Timestamp) {
+        self.blocked_since = has_backlog.then(|| self.blocked_since.unwrap_or(now));
+        self.is_late = self.blocked_since.is_some_and(|since| self.is_late || since.until(now) >= MAX_WAIT);
+        self.last_failure.take_if(|(at, _)| at.abs_diff(now) >= FAILURE_LIFETIME);
+    }
+
+    pub fn record_delivery(&mut self) {
+        self.failed_domains.clear();
+    }
+
+    pub fn record_failure(&mut self, to: &EmailAddress, reason: &str, now: Timestamp) {
+        if self.failed_domains.len() < SEVERAL_DOMAINS
+            && let Some((_, domain)) = to.normalized().rsplit_once('@')
+        {
+            self.failed_domains.insert(domain.to_owned());
+        }
+        self.last_failure = Some((now, reason.to_owned()));
+    }
+
+    /// Describes the problem, if there is one, in a sentence whose subject is `codes`.
+    pub fn problem(&self, codes: &str) -> Option<String> {
+        if self.is_late {
+            return Some(format!("{codes} wait a minute or more for the mail server (smtp.url)"));
+        }
+
+        let (_, reason) = self.last_failure.as_ref().filter(|_| self.failed_domains.len() >= SEVERAL_DOMAINS)?;
+        Some(format!("{codes} for several domains have failed, and none has left since: {reason}"))
+    }
+}

@@ -1,0 +1,203 @@
+//! What `doctor`, the metrics, `/readyz` and a service see when the real binary's mail server fails.
+
+use postern_admin::checks::Check;
+use postern_core::port::Clock as _;
+use postern_platform::SystemClock;
+use serde_json::json;
+use testkit::browser::{Browser, TestResponse};
+use testkit::process::{MASTER_KEY, Process};
+use testkit::prometheus::Scrape;
+use testkit::redis::RedisServer;
+use testkit::service::Service;
+use testkit::smtp::{SmtpBehavior, SmtpServer};
+use testkit::wait::until;
+
+/// An instance on Redis with a frozen clock, and a service that sends codes through it.
+struct Instance {
+    process: Process,
+    shop: Service,
+    now: u64,
+    customers: u32,
+}
+
+fn start_process(redis: &RedisServer, smtp_url: &str, now: u64) -> Process {
+    let mut process = Process::new(&[
+        ("POSTERN_REDIS_URL", &redis.url()),
+        ("POSTERN_MASTER_KEY", MASTER_KEY),
+        ("POSTERN_SMTP_URL", smtp_url),
+        ("POSTERN_MAIL_FROM", "mfa@example.org"),
+        ("POSTERN_METRICS_ADDRESS", "127.0.0.1:0"),
+    ]);
+    process.set_clock(now);
+    process.start_again();
+    process
+}
+
+/// Starts a portal that has delivered one email.
+async fn start() -> (Instance, SmtpServer, RedisServer) {
+    let redis = RedisServer::start();
+    let mail = SmtpServer::start().await;
+    let now = SystemClock.now().unix_secs();
+    let mut process = start_process(&redis, &mail.url(), now);
+
+    let http = Browser::api_client(process.address, &process.origin());
+    let shop = Service::register(&http, &mail, "shop@example.org").await;
+    process.wait_for_line("email delivered");
+
+    let args = ["api-keys", "allow-email", &shop.key, "--name", "Shop", "--per-day", "100000"];
+    let output = process.command(&args).output().expect("the binary is built");
+    assert!(output.status.success(), "{output:?}");
+
+    (Instance { process, shop, now, customers: 0 }, mail, redis)
+}
+
+impl Instance {
+    /// Starts a second instance of the same portal.
+    fn start_another(&self, redis: &RedisServer, smtp_url: &str) -> Self {
+        let process = start_process(redis, smtp_url, self.now);
+        let http = Browser::api_client(process.address, &process.origin());
+        Self { process, shop: Service { http, ..self.shop.clone() }, now: self.now, customers: 1_000_000 }
+    }
+
+    fn advance(&mut self, secs: u64) {
+        self.now += secs;
+        self.process.set_clock(self.now);
+    }
+
+    /// Requests a code for a new customer at a new domain.
+    async fn request_code(&mut self) -> TestResponse {
+        self.customers += 1;
+        self.shop.post("/email-code", json!({ "email": format!("customer@home{}.example", self.customers) })).await
+    }
+
+    async fn send_codes(&mut self, count: usize) {
+        for _ in 0..count {
+            self.request_code().await.expect(200);
+        }
+    }
+
+    async fn wait_for_status(&mut self, status: u16) {
+        until("the service gets the status", async || self.request_code().await.status == status).await;
+    }
+
+    async fn wait_for_results(&self, result: &str, count: u64) {
+        let scrape = async || Scrape::fetch(self.process.metrics()).await;
+        until(result, async || scrape().await.sum("postern_emails_total", &[("result", result)]) >= count).await;
+    }
+
+    /// Waits until the gauge and `doctor` report this problem, or none. The instance must be ready either way.
+    async fn expect_problem(&mut self, expected: Option<&str>) {
+        let is_up = async || Scrape::fetch(self.process.metrics()).await.sum("postern_mail_up", &[]) == 1;
+        until("the gauge has the verdict", async || is_up().await == expected.is_none()).await;
+
+        let report = self.process.doctor();
+        assert_eq!(report.has_problem(Check::Mail), expected.is_some(), "{report:?}");
+        if let Some(text) = expected {
+            assert!(report.findings().iter().any(|finding| finding.text.contains(text)), "{report:?}");
+        }
+
+        self.shop.http.get("/readyz").await.expect(200);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn backlog_at_a_slow_server_refuses_services_and_its_stale_codes_are_counted() {
+    let (mut portal, mail, _redis) = start().await;
+    mail.set_behavior(SmtpBehavior::DelaysAt(".\r\n"));
+    portal.send_codes(16).await;
+    mail.wait_for(7).await;
+    portal.expect_problem(None).await;
+
+    portal.advance(60);
+    portal.expect_problem(Some("services' codes wait a minute")).await;
+    portal.request_code().await.problem(503, "mail-outage");
+
+    portal.advance(230);
+    mail.set_behavior(SmtpBehavior::Accepts);
+    portal.wait_for_results("expired", 10).await;
+    portal.process.wait_for_line("an email expired before it was sent");
+
+    portal.expect_problem(None).await;
+    portal.wait_for_status(200).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn denied_relaying_is_a_problem_until_a_code_leaves_but_refuses_no_service() {
+    let (mut portal, mail, _redis) = start().await;
+    mail.set_behavior(SmtpBehavior::RelaysOnlyTo("@example.org"));
+    portal.send_codes(2).await;
+    portal.wait_for_results("deferred", 2).await;
+    portal.expect_problem(None).await;
+
+    portal.send_codes(1).await;
+    portal.wait_for_results("deferred", 3).await;
+    portal.expect_problem(Some("Relay access denied")).await;
+
+    // The portal's emails to its own domain still leave, and do not hide the problem.
+    portal.advance(90);
+    portal.shop.request_key_by_email(&mail, "ada@example.org").await;
+    portal.wait_for_results("deferred", 6).await;
+    portal.expect_problem(Some("Relay access denied")).await;
+    assert_eq!(portal.shop.http.get("/readyz").await.expect(200)["mail"], "up");
+
+    mail.set_behavior(SmtpBehavior::Accepts);
+    portal.send_codes(1).await;
+    portal.expect_problem(None).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn server_that_has_been_down_for_a_minute_refuses_services_until_it_is_back() {
+    let (mut portal, mut mail, _redis) = start().await;
+    mail.stop().await;
+    portal.send_codes(1).await;
+    portal.expect_problem(Some("refused")).await;
+    portal.send_codes(1).await;
+
+    portal.advance(60);
+    portal.wait_for_status(503).await;
+
+    mail.start_again().await;
+    portal.advance(15);
+    portal.wait_for_status(200).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn instance_without_a_connection_admits_services_while_another_delivers() {
+    let (mut first, _mail, redis) = start().await;
+    let mut second = first.start_another(&redis, "smtp://127.0.0.1:1");
+    second.expect_problem(Some("refused")).await;
+
+    first.advance(60);
+    second.advance(60);
+    second.wait_for_status(503).await;
+
+    // The second instance can take one of them before it pauses.
+    first.send_codes(2).await;
+    second.wait_for_status(200).await;
+    second.expect_problem(Some("refused")).await;
+}
+
+mod slow {
+    use super::*;
+
+    /// Takes a minute, because SMTP timeouts run in real time.
+    #[tokio::test(flavor = "multi_thread")]
+    async fn services_recover_although_six_connections_hang_at_the_final_dot() {
+        let (mut portal, mail, _redis) = start().await;
+        mail.set_behavior(SmtpBehavior::HangsAt(".\r\n"));
+        portal.send_codes(7).await;
+        mail.wait_for(7).await;
+        portal.expect_problem(None).await;
+
+        mail.set_behavior(SmtpBehavior::Accepts);
+        let mut last_customer = mail.inbox("customer@home7.example");
+        portal.advance(60);
+        portal.expect_problem(Some("services' codes wait a minute")).await;
+        portal.request_code().await.problem(503, "mail-outage");
+
+        last_customer.next_code().await;
+        portal.wait_for_results("deferred", 6).await;
+        portal.wait_for_status(200).await;
+        portal.expect_problem(None).await;
+    }
+}
