@@ -46,6 +46,15 @@ groups:
           description: The console's overview and `postern doctor` say what to do.
           runbook: docs/reference/checks.md#monitored-checks
 
+      # Refusing services clears a backlog before PosternCheckFailed fires, and then the backlog returns.
+      - alert: PosternMailFlapping
+        expr: changes(postern_check_status{check="mail"}[1h]) >= 6
+        labels: { severity: warning }
+        annotations:
+          summary: "Email delivery on {{ $labels.instance }} keeps failing and recovering"
+          description: The mail server may be too slow. Search the log for "mail delivery fails".
+          runbook: docs/emergencies/email.md#codes-wait-or-fail
+
       # Long enough to ignore a Redis failover.
       - alert: PosternStoreFaults
         expr: sum by (instance) (increase(postern_store_errors_total[5m])) > 0

@@ -31,6 +31,16 @@ tests:
         eval_time: 10m
         exp_samples: [{ labels: '{alertname="PosternCheckFailed", instance="ill", check="mail"}', value: 1 }]
 
+  - name: a backlog of emails keeps returning
+    interval: 1m
+    input_series:
+      - { series: 'postern_check_status{instance="ill", check="mail"}', values: "0 2 2 0 2 2 0 2 2 0 0" }
+      - { series: 'postern_check_status{instance="restarted", check="mail"}', values: "0 2 0 2 0x6" }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 10m
+        exp_samples: [{ labels: '{alertname="PosternMailFlapping", instance="ill", check="mail"}', value: 1 }]
+
   - name: data was lost
     interval: 1m
     input_series:
