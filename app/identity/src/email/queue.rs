@@ -101,7 +101,7 @@ impl EmailQueue {
         tx.commit_once().await
     }
 
-    /// Queues a service's code. The job has the address, so it expires with the code.
+    /// Queues a service's code.
     ///
     /// # Errors
     /// Fails if the email exceeds its size limit.
@@ -110,7 +110,7 @@ impl EmailQueue {
         let due = self.virtual_clocks.lock().next_due_time(key, now);
         let job = self.job(Lane::Service, &EmailJob::Email(email), due, expires_at)?;
 
-        self.backend.enqueue_job(NewJob { expires_at, ..job }, now).await?;
+        self.backend.enqueue_job(job, now).await?;
         (self.on_email_queued)(Lane::Service);
         Ok(())
     }

@@ -177,6 +177,20 @@ async fn instance_without_a_connection_admits_services_while_another_delivers() 
     second.expect_problem(Some("refused")).await;
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn code_of_a_service_that_expires_in_the_store_is_counted() {
+    let (mut portal, mut mail, _redis) = start().await;
+    mail.stop().await;
+    portal.send_codes(1).await;
+    portal.process.kill();
+
+    portal.advance(600);
+    mail.start_again().await;
+    portal.process.start_again();
+
+    portal.wait_for_results("expired", 1).await;
+}
+
 mod slow {
     use super::*;
 
