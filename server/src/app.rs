@@ -507,6 +507,7 @@ pub(crate) fn command_services(config: &Config, services: &Services) -> CommandS
         setup: services.setup.clone(),
         upkeep: services.upkeep.clone(),
         backup: backup_source(config, services),
+        backup_bucket: config.backup.as_ref().and_then(|backup| backup.bucket.clone()),
     }
 }
 

@@ -24,6 +24,34 @@ fn is_unaudited(key: &Key) -> bool {
     vault_of(key).is_some() || is_sealed_by_api_secret(key.name())
 }
 
+/// Collects the revocations and other lasting changes that backups and journal files have, and a store lacks.
+pub struct LostChanges {
+    sealer: BackupSealer,
+    events: AuditDifference,
+}
+
+impl LostChanges {
+    pub fn new(sealer: BackupSealer) -> Self {
+        Self { sealer, events: AuditDifference::default() }
+    }
+
+    /// Adds a value of a file.
+    pub fn add(&mut self, value: &StoredValue) {
+        self.events.add(value, &self.sealer.sealer, AuditEvent::is_lasting_change);
+    }
+
+    /// Returns the changes that the audit log of `store` lacks.
+    pub async fn finish(mut self, store: &dyn Store, now: Timestamp) -> Result<AuditDifference, StoreError> {
+        let mut scan = store.scan(Scope::Everything, now).await?;
+        while let Some(values) = scan.next().await? {
+            for value in &values {
+                self.events.subtract(value, &self.sealer.sealer);
+            }
+        }
+        Ok(self.events)
+    }
+}
+
 /// Compares a backup with a store.
 pub struct Comparison {
     sealer: BackupSealer,

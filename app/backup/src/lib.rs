@@ -28,7 +28,7 @@ mod upgrade;
 mod version;
 
 pub use backup::{BackupSealer, is_unique_key, undo_move};
-pub use changes::{Comparison, is_change};
+pub use changes::{Comparison, LostChanges, is_change};
 pub use clock::Timekeeper;
 pub use damage::{DamagedRecord, REPAIR_ADVICE};
 pub use demo::{check_not_demo, check_not_portal, stage_demo_marker};

@@ -32,10 +32,10 @@ use super::replay::{Replay, ReplayError};
 const ABANDONED_DIR: &str = "abandoned";
 
 /// How long a backup or `doctor` waits for the list of the bucket.
-const LIST_TIMEOUT: Duration = Duration::from_secs(30);
+pub(super) const LIST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// How many backups, and how many journal files, one comparison downloads at most. Hourly files then cover a day.
-const MAX_DOWNLOADS: usize = 30;
+pub(super) const MAX_DOWNLOADS: usize = 30;
 
 /// Looks for files in `dir` that continue a store with changes. Writes nothing, and works on every store version. An
 /// unreadable directory counts as empty, and the schedule reports it.
@@ -115,7 +115,7 @@ impl BackupDirectory {
     }
 
     /// Returns the newest journal files of a bucket that are missing or shorter here, and were not pruned.
-    fn missing_journals<'a>(
+    pub(super) fn missing_journals<'a>(
         &self,
         remote: &'a Listing,
         local: &Catalog,
@@ -164,7 +164,7 @@ impl BackupDirectory {
         marked.map_err(io::Error::other)
     }
 
-    async fn history(&self) -> io::Result<History> {
+    pub(super) async fn history(&self) -> io::Result<History> {
         self.maintenance.history().await.map_err(io::Error::other)
     }
 

@@ -20,6 +20,7 @@ mod format;
 mod health;
 mod journal;
 mod loss;
+mod lost_changes;
 mod offline;
 mod replay;
 mod retention;

@@ -185,7 +185,8 @@ enum Command {
     Restore(RestoreArgs),
     /// Goes on with the store as it is, after it has lost data
     ///
-    /// Ends the alert, and moves the files of other histories to the folder `abandoned` in backup.dir. Deletes nothing.
+    /// Ends the alert, lists the changes that are given up, and moves the files of other histories to the folder
+    /// `abandoned` in backup.dir. Deletes nothing.
     #[command(after_help = examples(&["accept-loss"]))]
     AcceptLoss,
     /// Backs up the store of an earlier version, and migrates it

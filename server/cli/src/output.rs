@@ -3,6 +3,9 @@
 use std::fmt;
 use std::io::{self, ErrorKind, Write as _};
 
+use itertools::Itertools as _;
+use postern_identity::audit::{AuditEvent, AuditRecord};
+
 /// Like `println!`, with [`print`]. Makes the commands in the text [pasteable](crate::pasteable).
 macro_rules! outln {
     ($($arguments:tt)+) => {
@@ -24,4 +27,11 @@ pub(super) fn print(text: impl fmt::Display) {
     if let Err(error) = write!(io::stdout(), "{text}") {
         assert!(error.kind() == ErrorKind::BrokenPipe, "cannot write to standard output: {error}");
     }
+}
+
+/// Formats an item in a list of changes that the operator may have to repeat.
+pub(super) fn change_line(event: &AuditEvent) -> String {
+    let AuditRecord { time, action, subject, address, application, detail, .. } = event.clone().into();
+    let about = [subject, address, application, detail].into_iter().flatten().join("  ");
+    format!("  {time}  {action}  {}", about.replace(char::is_control, " "))
 }

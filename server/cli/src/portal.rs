@@ -17,6 +17,7 @@ use postern_mfa_api::MfaApi;
 use postern_platform::telemetry::Logger;
 use postern_setup::Setup;
 use postern_store::OpenStore;
+use url::Url;
 
 /// Assembles the portal for a command. A command runs on the main thread, so its future need not be `Send`.
 #[async_trait(?Send)]
@@ -55,6 +56,7 @@ pub struct CommandServices {
     pub setup: Setup,
     pub upkeep: Upkeep,
     pub backup: BackupSource,
+    pub backup_bucket: Option<Url>,
 }
 
 impl CommandServices {

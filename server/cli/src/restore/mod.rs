@@ -8,7 +8,6 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
-use itertools::Itertools as _;
 use postern_backup::{
     OfflineBackup, OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_outdated, is_too_old, undo_move,
 };
@@ -17,13 +16,13 @@ use postern_config::Config;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Store};
 use postern_core::seal::MasterBytes;
-use postern_identity::audit::{Action, ActorKind, AuditDifference, AuditRecord};
+use postern_identity::audit::{Action, ActorKind, AuditDifference};
 use postern_platform::{SystemClock, process};
 use postern_store::{EmbeddedStore, OpenStore};
 
 use self::source::{Source, require_partial_flag};
 use super::{progress, scratch};
-use crate::output::{errln, outln};
+use crate::output::{change_line, errln, outln};
 use crate::portal::Portal;
 
 /// Subdirectory of the data directory in which the restored store is built.
@@ -321,9 +320,7 @@ fn print_undone_changes(changes: &AuditDifference) {
         _ => outln!("This restore undoes the following changes:"),
     }
     for event in changes.events() {
-        let AuditRecord { time, action, subject, address, application, detail, .. } = event.clone().into();
-        let about = [subject, address, application, detail].into_iter().flatten().join("  ");
-        outln!("  {time}  {action}  {}", about.replace(char::is_control, " "));
+        outln!("{}", change_line(event));
     }
 }
 

@@ -260,6 +260,21 @@ mod slow {
     }
 
     #[tokio::test]
+    async fn accept_loss_lists_only_the_changes_that_it_gives_up() {
+        for (postern, backups) in
+            [(Postern::embedded().await, 0), (Postern::embedded().await, 1), (Postern::redis(), 2)]
+        {
+            let (postern, _dir) = with_older_store(postern, backups).await;
+
+            let (status, output) = postern.run(&["accept-loss"], &[], &[]);
+
+            let changes: Vec<_> = output.lines().filter(|line| line.starts_with("  ")).collect();
+            assert_eq!(status, 0, "{output}");
+            assert!(matches!(changes[..], [change] if change.contains("account.disabled  ada")), "{output}");
+        }
+    }
+
+    #[tokio::test]
     async fn accepted_loss_is_audited_and_leaves_one_history() {
         for postern in [Postern::embedded().await, Postern::redis()] {
             let (mut postern, dir) = with_older_store(postern, 1).await;

@@ -51,6 +51,12 @@ fn succeed(process: &Process, args: &[&str]) {
     assert!(output.status.success(), "{output:?}");
 }
 
+#[track_caller]
+fn assert_accept_loss_lists(process: &Process, text: &str) {
+    let output = process.command(&["accept-loss"]).output().expect("the binary is built");
+    assert!(output.status.success() && String::from_utf8_lossy(&output.stdout).contains(text), "{output:?}");
+}
+
 fn serve_until_uploaded(process: &mut Process) {
     process.start_again();
     process.wait_for_line("backups copied");
@@ -168,7 +174,9 @@ fn instance_without_files_notices_an_older_or_emptied_redis() {
     assert!(!has_lost_data("backups copied"));
 
     redis.cli(&["flushall"]);
-    assert!(has_lost_data("an emptied store is not backed up"));
+    let (emptied, _key) = start_instance("an emptied store is not backed up");
+    assert!(emptied.doctor().has_problem(Check::DataLoss));
+    assert_accept_loss_lists(&emptied, "joiner");
 }
 
 #[test]
@@ -192,7 +200,7 @@ fn new_machine_and_snapshot_are_behind_the_journal_in_the_bucket() {
 
     new.start_again();
     assert!(new.wait_for_line("went back to older data").contains(".journal --replace"));
-    succeed(&new, &["accept-loss"]);
+    assert_accept_loss_lists(&new, "joiner");
     new.stop();
     serve_until_uploaded(&mut new);
     assert!(!new.doctor().has_problem(Check::DataLoss));

@@ -5,6 +5,8 @@
 
 mod checks;
 mod directory;
+mod keep_alive;
+mod loss;
 mod organisation;
 
 use data_encoding::BASE64;
@@ -60,23 +62,6 @@ pub(super) async fn execute(
     upkeep::finish(&services.upkeep).await;
     // The caller may have disconnected.
     let _ = replies.send(reply).await;
-}
-
-async fn abandon_other_histories(services: &CommandServices) -> Reply {
-    let mut lines = vec!["The store goes on as it is. Repeat any revocation that it has lost.\n".to_owned()];
-    if let Some(directory) = &services.backup.directory {
-        let target = match directory.abandon_other_histories().await {
-            Ok(target) => target,
-            Err(error) => return failed(&format!("cannot move files in {}: {error}", directory.path.display())),
-        };
-        lines.extend(target.map(|target| {
-            format!(
-                "The files of other histories are now in {}. Move them aside in the bucket and other copies too.\n",
-                target.display()
-            )
-        }));
-    }
-    Reply::Done(Output::new(&lines, |lines| lines.concat()))
 }
 
 /// Returns the last reply. Streaming stops early if the caller disconnects.
@@ -161,7 +146,7 @@ async fn dispatch(
             if !is_recorded {
                 maintenance.accept_loss().await.map_err(InternalError::from)?;
             }
-            return Ok(abandon_other_histories(services).await);
+            return Ok(Box::pin(loss::abandon_other_histories(services, replies)).await);
         }
         Request::RotateKeys { drop_old } => {
             match maintenance.rotate_keys(drop_old, |records| _ = replies.try_send(Reply::Progress(records))).await? {

@@ -1,0 +1,137 @@
+//! Reads the files of other histories, for the list of changes that `postern accept-loss` gives up.
+
+use std::io;
+use std::path::Path;
+
+use postern_backup::{BackupSealer, History, LostChanges};
+use postern_core::port::{Content, LoadedRecord, Revision, StoredValue};
+use postern_store::Change;
+use tokio::task::spawn_blocking;
+use tokio::time::timeout;
+use url::Url;
+
+use super::backup::Backup;
+use super::bucket::{Bucket, BucketError};
+use super::catalog::Catalog;
+use super::directory::{BackupDirectory, LIST_TIMEOUT, MAX_DOWNLOADS};
+use super::files::{is_journal, is_named_after};
+use super::format::FormatError;
+use super::journal::JournalReader;
+
+impl BackupDirectory {
+    /// Collects the changes in the files outside of the store's history, here and in `bucket`. Also returns a reason for
+    /// each file or bucket that it could not read.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the directory cannot be read.
+    pub async fn read_other_histories(&self, bucket: Option<&Url>) -> io::Result<(LostChanges, Vec<String>)> {
+        let catalog = self.catalog().await?;
+        let history = self.history().await?;
+        let sealer = self.maintenance.backup_sealer();
+        let mut collector = Collector {
+            changes: LostChanges::new(sealer.clone()),
+            sealer,
+            covered: vec![history.clone()],
+            problems: Vec::new(),
+        };
+
+        for path in catalog.files_outside(&history) {
+            collector = collector.read(path, path).await?;
+        }
+
+        if let Some(url) = bucket {
+            match self.list_remote_files(url, &catalog, &history).await {
+                Ok((bucket, names)) => collector = collector.download(&bucket, names, &self.path).await?,
+                Err(error) => collector.problems.push(format!("{url}: {error}")),
+            }
+        }
+        Ok((collector.changes, collector.problems))
+    }
+
+    /// Returns the newest files that only the bucket has, unless their names show them to be ancestors.
+    async fn list_remote_files(
+        &self,
+        url: &Url,
+        catalog: &Catalog,
+        history: &History,
+    ) -> Result<(Bucket, Vec<String>), BucketError> {
+        let bucket = Bucket::open(url)?;
+        let remote = timeout(LIST_TIMEOUT, bucket.list()).await.map_err(io::Error::from)??;
+
+        let backups = remote.keys().rev().filter(|name| !is_journal(Path::new(name)));
+        let (own, others): (Vec<_>, Vec<_>) = backups.partition(|name| is_named_after(name, history));
+
+        let mut names = self.missing_journals(&remote, catalog, history, !own.is_empty());
+        names.extend(others.into_iter().filter(|name| !self.path.join(name).exists()).take(MAX_DOWNLOADS));
+        Ok((bucket, names.into_iter().cloned().collect()))
+    }
+}
+
+struct Collector {
+    sealer: BackupSealer,
+    changes: LostChanges,
+    /// The histories of the store and of the backups that were read. Their ancestors have no further changes.
+    covered: Vec<History>,
+    problems: Vec<String>,
+}
+
+impl Collector {
+    async fn download(mut self, bucket: &Bucket, names: Vec<String>, dir: &Path) -> io::Result<Self> {
+        for name in names {
+            if self.covered.iter().any(|history| is_named_after(&name, history)) {
+                continue;
+            }
+            match bucket.download(&name, dir).await {
+                Ok(copy) => self = self.read(Path::new(&name), copy.path()).await?,
+                Err(error) => self.problems.push(error.to_string()),
+            }
+        }
+        Ok(self)
+    }
+
+    /// Reads the file at `path`, which is `name` or a copy of it.
+    async fn read(mut self, name: &Path, path: &Path) -> io::Result<Self> {
+        let name = name.to_owned();
+        let path = path.to_owned();
+
+        let task = spawn_blocking(move || {
+            let result = if is_journal(&name) { self.read_journal(&path) } else { self.read_backup(&path) };
+            if let Err(error) = result {
+                self.problems.push(format!("{}: {error}", name.display()));
+            }
+            self
+        });
+        Ok(task.await?)
+    }
+
+    fn read_journal(&mut self, path: &Path) -> Result<(), FormatError> {
+        let mut reader = JournalReader::open(path)?;
+        while let Some(entry) = reader.next(|hash, sealed| self.sealer.is_authentic(hash, sealed))? {
+            for change in entry.changes {
+                let Change::Written { key, value, expires_at } = change else { continue };
+                let record = LoadedRecord { value: value.into_vec(), revision: Revision(0) };
+                self.changes.add(&StoredValue { key, content: Content::Record(record, expires_at) });
+            }
+        }
+        Ok(())
+    }
+
+    fn read_backup(&mut self, path: &Path) -> Result<(), FormatError> {
+        let backup = Backup::open(path)?;
+        if backup.end.is_some_and(|end| self.covered.iter().any(|history| history.contains(end))) {
+            return Ok(());
+        }
+
+        let on_page = |page: Vec<StoredValue>| {
+            for value in &page {
+                self.changes.add(value);
+            }
+            Ok::<_, FormatError>(())
+        };
+        backup.read(|hash, sealed| self.sealer.is_authentic(hash, sealed), on_page)?;
+
+        self.covered.extend(Backup::read_history(path).map(|(history, _)| history));
+        Ok(())
+    }
+}

@@ -1,0 +1,22 @@
+//! Keeps a command waiting during work that can take longer than its timeout for a reply.
+
+use std::pin::pin;
+use std::time::Duration;
+
+use tokio::sync::mpsc::Sender;
+use tokio::time::timeout;
+
+use crate::commands::protocol::Reply;
+
+const INTERVAL: Duration = Duration::from_secs(30);
+
+pub async fn keep_alive<T>(replies: &Sender<Reply>, work: impl Future<Output = T>) -> T {
+    let mut work = pin!(work);
+    loop {
+        if let Ok(output) = timeout(INTERVAL, &mut work).await {
+            return output;
+        }
+        // The caller may have disconnected.
+        let _ = replies.try_send(Reply::Progress(0));
+    }
+}
