@@ -5,7 +5,6 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use super::string_conversions::string_conversions;
 use super::typed_text::{is_invisible, trim_invisible};
 
 /// An email address that Postern can send to: `local@domain` with an ASCII dot-atom before the `@` (RFC 5321 §4.1.2; no
@@ -33,6 +32,39 @@ pub enum AddressError {
 }
 
 impl EmailAddress {
+    /// Parses an address that is stored, or that only looks up a stored one. Unlike `parse`, it accepts `=?`, as
+    /// version 0.5.0 did.
+    ///
+    /// # Errors
+    /// Fails if the text is not an address.
+    pub fn parse_existing(text: &str) -> Result<Self, AddressError> {
+        // UTS 46 (section 4) ignores invisible characters in domains, except the joiners that some words need.
+        let is_visible = |c: &char| !is_invisible(*c) || matches!(c, '\u{200c}' | '\u{200d}');
+        let original: String = trim_invisible(text).chars().filter(is_visible).collect();
+        let (local, domain) = original.rsplit_once('@').ok_or(AddressError::Malformed)?;
+        if original.len() > 254 || local.len() > 64 {
+            return Err(AddressError::TooLong);
+        }
+        if !local.is_ascii() {
+            return Err(AddressError::NonAsciiLocalPart);
+        }
+
+        let is_dot_atom = local.split('.').all(|atom| !atom.is_empty() && atom.bytes().all(is_atext));
+        let a_labels = idna::domain_to_ascii_strict(domain).map_err(|_| AddressError::Malformed)?;
+        let labels = a_labels.split('.').collect::<Vec<_>>();
+        let is_host_name = labels.len() >= 2 && labels.iter().all(|label| !label.is_empty()) && a_labels.len() <= 253;
+        let has_numeric_tld = labels.last().is_some_and(|label| label.bytes().all(|b| b.is_ascii_digit()));
+        if !is_dot_atom || !is_host_name || has_numeric_tld {
+            return Err(AddressError::Malformed);
+        }
+        if local.len() + 1 + a_labels.len() > 254 {
+            return Err(AddressError::TooLong);
+        }
+
+        let at_index = local.len();
+        Ok(Self { original, at_index, domain: a_labels })
+    }
+
     /// Returns the local part (before the `@`) in its original case.
     pub fn local(&self) -> &str {
         &self.original[..self.at_index]
@@ -67,32 +99,10 @@ impl EmailAddress {
 impl FromStr for EmailAddress {
     type Err = AddressError;
 
+    /// Also refuses the start of an encoded word (RFC 2047 §2), which mail programs would decode to any other text.
     fn from_str(text: &str) -> Result<Self, AddressError> {
-        // UTS 46 (section 4) ignores invisible characters in domains, except the joiners that some words need.
-        let is_visible = |c: &char| !is_invisible(*c) || matches!(c, '\u{200c}' | '\u{200d}');
-        let original: String = trim_invisible(text).chars().filter(is_visible).collect();
-        let (local, domain) = original.rsplit_once('@').ok_or(AddressError::Malformed)?;
-        if original.len() > 254 || local.len() > 64 {
-            return Err(AddressError::TooLong);
-        }
-        if !local.is_ascii() {
-            return Err(AddressError::NonAsciiLocalPart);
-        }
-
-        let is_dot_atom = local.split('.').all(|atom| !atom.is_empty() && atom.bytes().all(is_atext));
-        let a_labels = idna::domain_to_ascii_strict(domain).map_err(|_| AddressError::Malformed)?;
-        let labels = a_labels.split('.').collect::<Vec<_>>();
-        let is_host_name = labels.len() >= 2 && labels.iter().all(|label| !label.is_empty()) && a_labels.len() <= 253;
-        let has_numeric_tld = labels.last().is_some_and(|label| label.bytes().all(|b| b.is_ascii_digit()));
-        if !is_dot_atom || !is_host_name || has_numeric_tld {
-            return Err(AddressError::Malformed);
-        }
-        if local.len() + 1 + a_labels.len() > 254 {
-            return Err(AddressError::TooLong);
-        }
-
-        let at_index = local.len();
-        Ok(Self { original, at_index, domain: a_labels })
+        let address = Self::parse_existing(text)?;
+        if address.local().contains("=?") { Err(AddressError::Malformed) } else { Ok(address) }
     }
 }
 
@@ -102,7 +112,19 @@ fn is_atext(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || b"#$&'*+-/=?^_`{|}~".contains(&byte)
 }
 
-string_conversions!(EmailAddress);
+impl From<EmailAddress> for String {
+    fn from(address: EmailAddress) -> Self {
+        address.original
+    }
+}
+
+impl TryFrom<String> for EmailAddress {
+    type Error = AddressError;
+
+    fn try_from(stored: String) -> Result<Self, AddressError> {
+        Self::parse_existing(&stored)
+    }
+}
 
 impl fmt::Display for EmailAddress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -198,6 +220,16 @@ mod tests {
         for routed in ["mallory%evil.test@example.org", "evil.test!eve@example.org", "eve@evil.test@example.org"] {
             assert_eq!(parse(routed), Err(AddressError::Malformed), "{routed}");
         }
+    }
+
+    #[test]
+    fn encoded_word_is_rejected_as_input_but_readable_when_stored() {
+        let encoded = "=?utf-8?q?ceo?=@example.org";
+        assert_eq!(parse(encoded), Err(AddressError::Malformed));
+        assert_eq!(parse("=\u{200b}?utf-8?q?ceo?=@example.org"), Err(AddressError::Malformed));
+
+        let stored: EmailAddress = serde_json::from_value(encoded.into()).expect("a readable address");
+        assert_eq!(stored.to_string(), encoded);
     }
 
     #[test]

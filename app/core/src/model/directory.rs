@@ -45,7 +45,7 @@ impl DirectoryLink {
 /// Returns the form in which login names are compared. All spellings of an address are one name, so that none of them
 /// can go to another account.
 pub fn normalized_login_name(name: &str) -> String {
-    match name.parse::<EmailAddress>() {
+    match EmailAddress::parse_existing(name) {
         Ok(address) => address.normalized(),
         Err(_) => name.to_ascii_lowercase(),
     }

@@ -42,7 +42,7 @@ impl AllowListEntry {
         let text = text.trim();
         let domain = text.strip_prefix('@').unwrap_or(text);
         if domain.contains('@') {
-            return Ok(Self::Address(text.parse::<EmailAddress>()?.normalized()));
+            return Ok(Self::Address(EmailAddress::parse_existing(text)?.normalized()));
         }
         let placeholder: EmailAddress = format!("anybody@{domain}").parse()?;
         Ok(Self::Domain(domain_of(&placeholder.normalized()).to_owned()))

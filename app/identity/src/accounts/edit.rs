@@ -94,7 +94,7 @@ impl Derived {
         let earlier = before.row.as_ref()?;
         // The first was the current address, which only an invited account forgets.
         let mut former = earlier.addresses.iter().skip(1);
-        former.find(|address| !known.contains(address))?.parse().ok()
+        EmailAddress::parse_existing(former.find(|address| !known.contains(address))?).ok()
     }
 
     fn own_address(&self) -> Option<&str> {

@@ -76,7 +76,7 @@ impl Principal {
         let has_second_factor = strongest > FactorLevel::Mail;
         Some(Self {
             id,
-            address: row.addresses.first()?.parse().ok()?,
+            address: EmailAddress::parse_existing(row.addresses.first()?).ok()?,
             groups: groups.names(&row.groups),
             is_disabled: row.standing.state == LifecycleState::Disabled,
             ends_at: row.ends_at,

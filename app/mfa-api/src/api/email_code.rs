@@ -2,7 +2,7 @@
 
 use std::net::IpAddr;
 
-use postern_core::model::{AddressError, EmailAddress, Language, Network};
+use postern_core::model::{EmailAddress, Language, Network};
 use postern_web::api::prelude::*;
 use postern_web::api::problem_kind::NOT_AN_ADDRESS;
 
@@ -86,10 +86,8 @@ async fn send(
     Ok(Json(ClientEmailCode { uuid: id.to_string(), digits: pending.digits, expires_at: pending.expires_at.rfc3339() }))
 }
 
-/// Refuses an encoded word (RFC 2047 §2), which mail programs would show as any text, such as a link.
 fn parse_address(text: &str) -> ApiResult<EmailAddress> {
-    let address = if text.contains("=?") { Err(AddressError::Malformed) } else { text.parse() };
-    address.map_err(|error| Problem::new(NOT_AN_ADDRESS, format!("email must be valid: {error}")))
+    text.parse().map_err(|error| Problem::new(NOT_AN_ADDRESS, format!("email must be valid: {error}")))
 }
 
 #[derive(Deserialize, IntoParams)]

@@ -19,7 +19,7 @@ pub(crate) fn is_outside(backend: &Backend, address: &EmailAddress) -> bool {
 pub(crate) fn permissions_to_enable(backend: &Backend, catalog: &Catalog, id: UserId, user: &User) -> Vec<Permission> {
     let Some(row) = PersonRow::of(user) else { return Vec::new() };
     let has_group = row.groups.iter().any(|group| !catalog.groups().is_deleted(*group));
-    let is_colleague = row.address.parse().is_ok_and(|address: EmailAddress| !is_outside(backend, &address));
+    let is_colleague = EmailAddress::parse_existing(&row.address).is_ok_and(|address| !is_outside(backend, &address));
 
     let mut permissions = Vec::new();
     permissions.extend((has_group || !is_colleague).then_some(ManageAccounts));

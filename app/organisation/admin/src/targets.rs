@@ -74,7 +74,7 @@ impl Targets {
         let text = account.to_string();
         let mut ids = Vec::new();
 
-        if let Ok(address) = text.parse::<EmailAddress>() {
+        if let Ok(address) = EmailAddress::parse_existing(&text) {
             ids.extend(self.people.with_address(&address).await?);
             let current = self.repository.find_by_address(&address, self.backend.now()).await?;
             ids.extend(current.map(|found| found.id).filter(|id| !ids.contains(id)));
@@ -109,7 +109,7 @@ impl Targets {
     /// it now: what is meant for the next `cfo@example.org` must not go to the last one.
     pub(crate) async fn find_target(&self, permission: Permission, account: AccountRef<'_>) -> Result<FoundAccount> {
         self.admin.require(permission)?;
-        let found = match account.to_string().parse::<EmailAddress>() {
+        let found = match EmailAddress::parse_existing(&account.to_string()) {
             Ok(address) => self.find_by_current_address(&address).await?,
             Err(_) => self.find_account(account).await?,
         };

@@ -27,7 +27,8 @@ pub(super) async fn resolve_addresses(
 
     for entry in entries {
         let Ok(Member::Listed(AllowListEntry::Address(text))) = entry.parse::<Member>() else { continue };
-        let address: EmailAddress = text.parse().map_err(|_| AdminRefusal::InvalidApplication(InvalidField::Who))?;
+        let address =
+            EmailAddress::parse_existing(&text).map_err(|_| AdminRefusal::InvalidApplication(InvalidField::Who))?;
         let found = repository.find_by_address(&address, now).await?;
         let account: Member = Member::Account(found.ok_or(AdminRefusal::UnknownAddress(text))?.id);
         *entry = account.to_string();
