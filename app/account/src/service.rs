@@ -154,30 +154,26 @@ impl Accounts {
 
     /// Returns the address that the directory has for the account, if the owner can change to it.
     pub fn proposed_address<'s>(&self, state: &'s SessionState) -> Option<&'s EmailAddress> {
+        if self.policy.is_reserved_for_admins(OwnerAction::ChangeAddress, state.user()) {
+            return None;
+        }
         proposed_address(state.user()).filter(|address| self.backend.settings.sign_up.allows_change_to(address))
     }
 
-    /// Checks that the session may change the address to `new`.
-    async fn authorize_address_change(
-        &self,
-        context: &SessionContext,
-        new: Option<&EmailAddress>,
-    ) -> Result<SessionState> {
+    async fn authorize_address_change(&self, context: &SessionContext) -> Result<SessionState> {
         let state = self.sessions.load_state(context).await?;
         state.require_account()?;
-        self.policy.authorize(address_action(state.user(), new), context, state.user(), state.now)?;
+        self.policy.authorize(OwnerAction::ChangeAddress, context, state.user(), state.now)?;
         Ok(state)
     }
 
-    /// Sends a verification code to the new email address. If owners may not change their address, it must be the one
-    /// that the directory proposes.
+    /// Sends a verification code to the new email address.
     ///
     /// # Errors
     /// Fails if the address is invalid, unchanged or disallowed, a rate limit is hit, or a step-up is needed.
     pub async fn begin_address_change(&self, context: &SessionContext, address: &str) -> Result<SendReceipt> {
-        let new = address.parse::<EmailAddress>();
-        let state = self.authorize_address_change(context, new.as_ref().ok()).await?;
-        let new = new.map_err(Refusal::from)?;
+        let state = self.authorize_address_change(context).await?;
+        let new: EmailAddress = address.parse().map_err(Refusal::from)?;
         if has_address(state.user(), &new)? {
             return Err(Refusal::AddressOfAccount.into());
         }
@@ -194,8 +190,7 @@ impl Accounts {
     /// Fails if the code is wrong or expired, the address is taken, or a step-up is needed.
     pub async fn finish_address_change(&self, context: &SessionContext, code: &Code) -> Result<EmailAddress> {
         // Authorise first, so that a rejected request does not consume the code.
-        let pending = self.email_codes.pending(context, Purpose::ChangeAddress).await?;
-        self.authorize_address_change(context, pending.as_ref().map(|code| &code.to)).await?;
+        self.authorize_address_change(context).await?;
         let outcome = match self.email_codes.consume(context, Purpose::ChangeAddress, code).await {
             Ok(address) => self.change_address(context, address).await,
             Err(error) => Err(error),
@@ -209,7 +204,7 @@ impl Accounts {
 
         self.editor
             .update(context, |user, effects| {
-                let level = self.policy.authorize(address_action(user, Some(&address)), context, user, effects.now)?;
+                let level = self.policy.authorize(OwnerAction::ChangeAddress, context, user, effects.now)?;
                 effects.notify(user, context, &AccountChange::AddressReplaced(address.masked()))?;
 
                 let previous = user.find_by_kind(&EMAIL).filter(|record| record.id != new_id).cloned();
@@ -421,13 +416,5 @@ impl Accounts {
                 effects.record(user, context, &EMAIL, &AccountChange::AppPasswordRemoved(name))
             })
             .await
-    }
-}
-
-/// Returns the action that a change to the address `new` is.
-fn address_action(user: &User, new: Option<&EmailAddress>) -> OwnerAction {
-    match proposed_address(user).zip(new) {
-        Some((proposed, new)) if proposed.normalized() == new.normalized() => OwnerAction::ConfirmProposedAddress,
-        _ => OwnerAction::ChangeAddress,
     }
 }

@@ -29,8 +29,6 @@ pub enum OwnerAction {
     ApproveKey,
     /// Changing or releasing an email address.
     ChangeAddress,
-    /// Changing the address to the one that the directory proposes.
-    ConfirmProposedAddress,
     /// Deleting the account.
     Delete,
     /// Creating an app password with the given maximum access level.
@@ -111,7 +109,7 @@ fn needed_level(action: OwnerAction, user: &User) -> FactorLevel {
             suspended.map(review_level).or_else(|| user.factor(id).map(factor_level))
         }
         OwnerAction::ApproveKey => Some(FactorLevel::Key),
-        OwnerAction::ChangeAddress | OwnerAction::ConfirmProposedAddress | OwnerAction::Delete => Some(required),
+        OwnerAction::ChangeAddress | OwnerAction::Delete => Some(required),
         OwnerAction::CreateAppPassword(level) => Some(FactorLevel::from_number(level)),
     };
     needed.unwrap_or_default().max(required.min(FactorLevel::Code))

@@ -34,7 +34,8 @@ const test = base.extend<{ slapd: Slapd }>({
     await use(slapd);
     await slapd.stop();
   },
-  settings: async ({ slapd }, use) => use({ ...slapd.settings, POSTERN_LDAP_INVITE: "true" }),
+  settings: async ({ slapd }, use) =>
+    use({ ...slapd.settings, POSTERN_LDAP_INVITE: "true", POSTERN_ACCOUNTS_ALLOW_ADDRESS_CHANGE: "true" }),
 });
 
 test.use({ mailDelivery: "mail server", rules: RULES, ignoreHTTPSErrors: true });

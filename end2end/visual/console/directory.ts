@@ -49,7 +49,7 @@ export async function causeHold(admin: AdminConsole, slapd: Slapd) {
 export async function withDirectory(admin: AdminConsole, steps: (slapd: Slapd) => Promise<void>) {
   const slapd = await Slapd.start(["staff", "engineering"], PEOPLE);
   try {
-    await admin.company.portal.restartWith(slapd.settings);
+    await admin.company.portal.restartWith({ ...slapd.settings, POSTERN_ACCOUNTS_ALLOW_ADDRESS_CHANGE: "true" });
     // The first scheduled run begins at once, and no other can start until it has ended.
     await expect(async () => {
       await admin.go("/directory");

@@ -7,14 +7,10 @@ use postern_identity::Settings;
 
 use super::{account, follow_ada_and_bob};
 use crate::harness::accounts::{MINUTE, STEP_UP_WINDOW, email_account, with_recovery_codes, with_totp};
-use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, Visitor, code};
+use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, Visitor};
 
 const PROPOSED: &str = "ada.king@example.org";
 const OTHER: &str = "ada@example.net";
-
-async fn portal_without_address_changes() -> TestApp {
-    TestApp::with(Settings { allow_address_change: false, ..Settings::default() }).await
-}
 
 async fn propose(app: &TestApp, directory: &FakeDirectory, address: &str) {
     directory.edit("ada", |entry| entry.addresses = vec![address.to_owned()]);
@@ -41,43 +37,32 @@ async fn owner_changes_the_name_only_while_the_entry_has_none() {
 }
 
 #[tokio::test]
-async fn owner_who_may_not_change_the_address_can_confirm_only_the_proposed_one() {
-    let app = portal_without_address_changes().await;
-    let ada = email_account(&app).await;
+async fn owner_who_may_not_change_the_address_cannot_do_so_through_the_directory() {
+    let app = TestApp::with(Settings { allow_address_change: false, ..Settings::default() }).await;
+    let (ada, ..) = with_recovery_codes(&app).await;
     let directory = follow_ada_and_bob(&app).await;
-    let accounts = &app.portal.accounts;
-    assert_eq!(accounts.begin_address_change(&ada.context, PROPOSED).await.refusal(), Refusal::AdminOnly);
 
     propose(&app, &directory, PROPOSED).await;
-    assert_eq!(accounts.begin_address_change(&ada.context, OTHER).await.refusal(), Refusal::AdminOnly);
-    assert_eq!(accounts.release_former_address(&ada.context, PROPOSED).await.refusal(), Refusal::AdminOnly);
-    ada.change_address(PROPOSED).await;
-    let changed = account(&app, PROPOSED).await;
-    assert_eq!(changed.address.address, PROPOSED);
-    assert_eq!(changed.directory.expect("a link").proposed_address, None);
+
+    assert_eq!(app.portal.accounts.begin_address_change(&ada.context, PROPOSED).await.refusal(), Refusal::AdminOnly);
+    assert_eq!(suggestion(&ada).await, Some(Suggestion::AddPasskey { needed_by: None }));
 }
 
 #[tokio::test]
-async fn code_for_an_address_that_is_no_longer_proposed_changes_nothing() {
-    for replacement in [OTHER, ADA] {
-        let app = portal_without_address_changes().await;
-        let ada = email_account(&app).await;
-        let directory = follow_ada_and_bob(&app).await;
-        propose(&app, &directory, PROPOSED).await;
-        app.advance(MINUTE);
-        app.portal.accounts.begin_address_change(&ada.context, PROPOSED).await.done();
-        let digits = code(&ada.emailed_code().await);
+async fn changing_to_the_proposed_address_ends_the_proposal() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    let directory = follow_ada_and_bob(&app).await;
+    propose(&app, &directory, PROPOSED).await;
 
-        propose(&app, &directory, replacement).await;
-        let refused = app.portal.accounts.finish_address_change(&ada.context, &digits).await;
-        assert_eq!(refused.refusal(), Refusal::AdminOnly, "{replacement}");
-        assert_eq!(account(&app, ADA).await.former_addresses, Vec::<String>::new());
-    }
+    ada.change_address(PROPOSED).await;
+
+    assert_eq!(account(&app, PROPOSED).await.directory.expect("a link").proposed_address, None);
 }
 
 #[tokio::test]
 async fn confirming_a_proposed_address_needs_a_fresh_second_factor() {
-    let app = portal_without_address_changes().await;
+    let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
     let directory = follow_ada_and_bob(&app).await;
     propose(&app, &directory, PROPOSED).await;
