@@ -1,14 +1,19 @@
 //! Email codes for the users of a service. No account is looked up.
 
+use postern_core::engine::InternalError;
 use postern_core::factor::email_code::{GUESSES, KIND, LIFETIME, PendingEmailCode};
-use postern_core::model::{Code, EmailAddress, EmailPermission, Language, Network, Refusal, SubjectId, Timestamp};
+use postern_core::metrics;
+use postern_core::model::{
+    ApiKeyRecord, Code, EmailAddress, EmailPermission, Language, Network, Refusal, SubjectId, Timestamp,
+};
 use postern_core::rules::throttle::{Attempt, Policy};
-use postern_identity::email::{self, Envelope};
-use postern_identity::{CodeSlot, i18n};
+use postern_identity::email::{self, ApiKeyAlert, Envelope};
+use postern_identity::{CodeSlot, accounts, i18n};
 
 use super::error::{MfaApiRefusal, Result, UseCaseError};
 use super::records::{Caller, DAY, daily_emails, next_midnight};
 use super::service::MfaApi;
+use super::tables;
 
 /// The user to whom a service sends a code.
 pub struct Recipient {
@@ -38,18 +43,55 @@ impl MfaApi {
         // The daily limit is checked first and counted last, so that a refused request uses up nothing.
         let now = self.backend.now();
         let today = daily_emails(&self.backend, api_key, now);
-        let used_up = MfaApiRefusal::DailyLimit { until: next_midnight(now) };
-        if today.state(now).await?.failures >= per_day {
-            return Err(used_up.into());
+        let limit = if to.is_known_browser { per_day } else { limit_for_new_browsers(per_day) };
+        let sent = today.state(now).await?.failures;
+        if sent >= limit {
+            return Err(self.refuse_for_today(api_key, sent, now).await.into());
         }
         self.emails
             .count_service_send(api_key.email_scope(), &to.address, to.network, to.is_known_browser, now)
             .await?;
-        let policy = Policy { blocked_at: per_day, ttl: 2 * DAY, ..GUESSES };
-        let Attempt::Allowed(number) = today.count(&policy, now).await? else { return Err(used_up.into()) };
+        let policy = Policy { blocked_at: limit, ttl: 2 * DAY, ..GUESSES };
+        let Attempt::Allowed(number) = today.count(&policy, now).await? else {
+            return Err(self.refuse_for_today(api_key, limit, now).await.into());
+        };
 
         let queued = self.queue_code(caller, to, service, now).await;
         today.refund_on_error(number, queued, now).await
+    }
+
+    /// Alerts people, and returns the refusal for a key that has `sent` emails today. If the alert fails, the next
+    /// refusal repeats it.
+    async fn refuse_for_today(&self, api_key: &ApiKeyRecord, sent: u32, now: Timestamp) -> MfaApiRefusal {
+        let until = next_midnight(now);
+        metrics::best_effort("daily limit alert", self.alert_of_daily_limit(api_key, sent, until).await);
+        MfaApiRefusal::DailyLimit { until }
+    }
+
+    /// Emails the owner and the administrators, once a day for each of the two limits.
+    async fn alert_of_daily_limit(
+        &self,
+        api_key: &ApiKeyRecord,
+        sent: u32,
+        until: Timestamp,
+    ) -> Result<(), InternalError> {
+        let Some(EmailPermission { service, per_day }) = &api_key.email_permission else { return Ok(()) };
+        let stops_known_browsers = sent >= *per_day;
+        let limit = if stops_known_browsers { *per_day } else { limit_for_new_browsers(*per_day) };
+        let marker = tables::daily_limit_alert(api_key, until, limit);
+        let alert = ApiKeyAlert::DailyLimit { service, stops_known_browsers, until };
+
+        let mut tx = self.backend.begin();
+        let now = tx.now;
+        while tx.get(&marker).await?.is_none() {
+            let administrators = tx.get(&accounts::tables::administrators()).await?.unwrap_or_default();
+            self.stage_alert(&mut tx, &api_key.key, alert, &[&api_key.address], &administrators).await?;
+            tx.put(&marker, &now, Some(until))?;
+            if tx.commit().await?.is_done() {
+                break;
+            }
+        }
+        Ok(())
     }
 
     async fn queue_code(
@@ -75,6 +117,11 @@ impl MfaApi {
         tracing::info!(target: "postern::auth", client = %caller.api_key.id, factor = %KIND, result = "asked");
         Ok((id, pending))
     }
+}
+
+/// Keeps the last fifth of the daily limit for known browsers, so that strangers cannot close a service.
+const fn limit_for_new_browsers(per_day: u32) -> u32 {
+    per_day - per_day / 5
 }
 
 impl Caller {

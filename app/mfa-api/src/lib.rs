@@ -17,6 +17,7 @@
 #[macro_use]
 extern crate postern_identity;
 
+mod alerts;
 mod api;
 mod email_codes;
 mod error;

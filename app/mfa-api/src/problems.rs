@@ -26,7 +26,8 @@ problem_kinds! {
     ROTATED_ELSEWHERE: CONFLICT "rotated-elsewhere" "Conflicting rotation"
         "One of the API keys is part of another rotation that is not finished, or both keys are the same. `detail` gives the reason.";
     EMAIL_NOT_ALLOWED: FORBIDDEN "email-not-allowed" "Email codes not allowed" "An administrator must allow email codes for this API key.";
-    DAILY_LIMIT: TOO_MANY_REQUESTS "daily-limit" "Daily limit reached" "The API key can send no more emails until midnight UTC." retryable;
+    DAILY_LIMIT: TOO_MANY_REQUESTS "daily-limit" "Daily limit reached"
+        "The API key has reached its daily limit, which ends at midnight UTC. The last fifth is only for requests with `knownBrowser`." retryable;
     MAIL_OUTAGE: SERVICE_UNAVAILABLE "mail-outage" "Mail server unavailable" "No email was queued or counted." retryable;
 }
 

@@ -117,6 +117,12 @@ pub(super) fn daily_emails(api_key: &ApiKeyRecord, midnight: Timestamp) -> Key {
     Key::new(api_key.email_scope(), format_args!("daily-emails/{}", midnight.unix_secs()))
 }
 
+/// When people were told that an API key had sent `limit` emails on the day that ends at `midnight`.
+pub(super) fn daily_limit_alert(api_key: &ApiKeyRecord, midnight: Timestamp, limit: u32) -> RecordKey<Timestamp> {
+    let name = format!("daily-limit-alert/{}/{limit}", midnight.unix_secs());
+    RecordKey::new(Key::identity_slot(api_key.email_scope()), name, KIB)
+}
+
 /// The log of an API key's users with a long back-off. Each entry is the slot of a user.
 pub(super) fn backoff(api_key_hash: &str) -> RecordKey<String> {
     RecordKey::new(api_key_hash, "backoff", KIB)

@@ -1,6 +1,7 @@
 //! Outgoing email. `invitation`, `notification` and `template` write emails, `layout` renders them, and `queue` limits
 //! and queues them for the server's mail worker. In the demo, `outbox` stores them instead.
 
+mod api_key_alert;
 mod expiring;
 mod factor_summary;
 mod invitation;
@@ -19,6 +20,7 @@ mod template;
 mod tests;
 mod virtual_clocks;
 
+pub use api_key_alert::ApiKeyAlert;
 pub(crate) use expiring::ExpiringCredential;
 pub use factor_summary::FactorSummary;
 pub use invitation::InvitationEmail;

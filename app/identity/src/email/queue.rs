@@ -135,7 +135,10 @@ impl EmailQueue {
     }
 
     /// Like [`Self::stage`], for an email that must not wait behind invitations.
-    pub(crate) fn stage_alert(&self, tx: &mut Transaction<'_>, email: Email) -> Result<(), InternalError> {
+    ///
+    /// # Errors
+    /// Fails if the email exceeds its size limit.
+    pub fn stage_alert(&self, tx: &mut Transaction<'_>, email: Email) -> Result<(), InternalError> {
         let expires_at = email.expires_at;
         self.stage_job(tx, Lane::Notification, &EmailJob::Email(email), expires_at)
     }
@@ -384,6 +387,12 @@ impl EmailQueue {
         limits.retain(|(limit, ..)| *limit != SendLimit::Portal);
         for (_, key, _) in &mut limits {
             *key = tables::for_service(key, service);
+        }
+
+        // All services together get half of the global limit, because they share the mail provider's quota.
+        if !is_known_browser && let Some((_, window)) = self.global_limit() {
+            let half = Window { limit: window.limit.div_ceil(2), ..window };
+            limits.push((SendLimit::Portal, tables::all_service_sends(), half));
         }
 
         // Checks first, so that a refused request uses up no other limit, and creates no counter.

@@ -102,6 +102,11 @@ pub(super) fn all_sends() -> Key {
     Key::new(SLOT, "sends")
 }
 
+/// The window of the codes that all services have sent to new browsers.
+pub(super) fn all_service_sends() -> Key {
+    Key::new(SLOT, "service-sends")
+}
+
 /// The window of all requests that are served only for known addresses.
 pub(super) fn all_known_address_sends() -> Key {
     Key::new(SLOT, "known-address-sends")

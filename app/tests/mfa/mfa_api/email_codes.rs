@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use postern_core::model::{Code, EmailAddress, Language, Refusal, SendLimit, SubjectId};
+use postern_core::model::{Code, EmailAddress, Language, Refusal, Role, SendLimit, SubjectId};
 use postern_identity::Settings;
 use postern_mfa_api::{MfaApiRefusal, Recipient, Result};
 
 use super::setup::{ADA, MINUTE, SharedRefusal, TestApiKey, handle};
 use crate::harness::accounts::BOB;
 use crate::harness::restore::{back_up, restore_over};
-use crate::harness::{ResultExt, TestApp, address, code, concurrently, network};
+use crate::harness::{ResultExt, TestApp, address, code, concurrently, network, sign_in_admin};
 
 const BYRON: &str = "byron@example.org";
 
@@ -32,6 +32,10 @@ fn user(email: &str, host: u8) -> Recipient {
         network: Some(network(host)),
         is_known_browser: false,
     }
+}
+
+fn known_user(email: &str) -> Recipient {
+    Recipient { is_known_browser: true, ..user(email, 1) }
 }
 
 async fn open_shop(app: &TestApp, per_day: u32) -> TestApiKey {
@@ -134,7 +138,7 @@ async fn codes_requested_in_advance_allow_ten_short_guesses_under_that_key() {
 
 #[tokio::test]
 async fn flooded_mailbox_stops_no_pending_code_known_browser_other_key_or_portal() {
-    let app = TestApp::with(Settings { emails_per_hour: Some(5), ..Settings::default() }).await;
+    let app = TestApp::open().await;
     let shop = open_shop(&app, 99).await;
     let first = shop.send(user(BYRON, 1)).await;
     for host in 2..=20 {
@@ -196,6 +200,47 @@ async fn daily_limit_holds_for_concurrent_requests_until_midnight() {
     app.advance(app.now().until(until));
     shop.send(user(BOB, 1)).await;
     assert_eq!(shop.emails_today().await, 1);
+}
+
+#[tokio::test]
+async fn last_fifth_of_the_daily_limit_is_for_known_browsers_and_each_stage_alerts_once() {
+    let app = TestApp::open().await;
+    sign_in_admin(&app, BOB, Role::Administrator).await;
+    let shop = open_shop(&app, 5).await;
+    let assert_refused_with_alert = async |to: fn() -> Recipient, text: &str| {
+        for _ in 0..2 {
+            assert!(matches!(shop.request(to()).await.refusal(), MfaApiRefusal::DailyLimit { .. }));
+        }
+
+        let alerts = app.take_emails().await;
+        assert_eq!(alerts.iter().map(|email| email.to.to_string()).collect::<Vec<_>>(), [ADA, BOB]);
+        assert!(alerts.iter().all(|email| email.text.expose().contains(text)));
+    };
+
+    for _day in 0..2 {
+        for host in 1..=4 {
+            shop.send(user(BYRON, host)).await;
+        }
+        assert_refused_with_alert(|| user(BYRON, 5), "four fifths").await;
+
+        shop.send(known_user(BYRON)).await;
+        assert_refused_with_alert(|| known_user(BOB), "Nobody gets a code").await;
+        app.advance(Duration::from_hours(24));
+    }
+}
+
+#[tokio::test]
+async fn services_share_half_of_the_hourly_limit_which_stops_no_known_browser_or_portal() {
+    let app = TestApp::with(Settings { emails_per_hour: Some(4), ..Settings::default() }).await;
+    let shop = open_shop(&app, 99).await;
+    let other = open_shop(&app, 99).await;
+    shop.send(user(BYRON, 1)).await;
+    other.send(user(BYRON, 1)).await;
+
+    assert_eq!(shop.reached_limit(user(BOB, 2)).await, SendLimit::Portal);
+
+    shop.send(known_user(BOB)).await;
+    app.visitor().await.request_code(BYRON).await.done();
 }
 
 #[tokio::test]

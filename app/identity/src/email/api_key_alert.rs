@@ -1,0 +1,50 @@
+//! The emails that tell people what has happened to an MFA API key.
+
+use postern_core::model::{ApiKey, Email, EmailAddress, Timestamp};
+
+use super::layout::{Content, Envelope, Panel, Sender};
+
+/// An event that the owner of an MFA API key must know about.
+#[derive(Clone, Copy)]
+pub enum ApiKeyAlert<'a> {
+    /// The daily limit has refused an email code.
+    DailyLimit {
+        /// The name that an administrator has given the service.
+        service: &'a str,
+        /// Whether the share of known browsers is used up too.
+        stops_known_browsers: bool,
+        /// When the count starts again.
+        until: Timestamp,
+    },
+}
+
+impl ApiKeyAlert<'_> {
+    /// Renders the email about `key` in the current language. It shows only the first characters of a key.
+    pub fn render(self, from: Sender<'_>, to: EmailAddress, key: &ApiKey, now: Timestamp) -> Email {
+        let mut details = vec![
+            t!("mail-api-key-prefix", prefix = key.prefix()),
+            t!("notification-when", time = from.day_and_time(now)),
+        ];
+
+        let content = match self {
+            Self::DailyLimit { service, stops_known_browsers, until } => {
+                details.push(t!("mail-daily-limit", "until", time = from.day_and_time(until)));
+                let text = if stops_known_browsers {
+                    t!("mail-daily-limit", "all", service = service)
+                } else {
+                    t!("mail-daily-limit", "new-browsers", service = service)
+                };
+
+                Content {
+                    heading: t!("mail-daily-limit"),
+                    text,
+                    notes: vec![t!("mail-daily-limit", "note")],
+                    ..Content::default()
+                }
+            }
+        };
+
+        Content { panel: Panel { details, ..Panel::default() }, ..content }
+            .render(from, Envelope::notification(to, now))
+    }
+}
