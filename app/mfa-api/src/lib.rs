@@ -33,6 +33,7 @@ mod rotation;
 mod secrets;
 mod service;
 mod tables;
+mod transfer;
 mod user;
 
 pub use email_codes::Recipient;
@@ -44,8 +45,9 @@ pub use ownership::Ownership;
 pub use pages::samples::samples;
 pub use portable::{Export, ImportSummary, PortableApiKey, PortableKeys, PortableTotp, PortableUser, SkippedItem};
 pub use records::Caller;
-pub use rotation::{Initiator, Rotation};
+pub use rotation::Initiator;
 pub use service::{ApiCredentials, ApiKeySummary, MfaApi, OwnedApiKey};
+pub use transfer::Rotation;
 
 use postern_sign_in::factors::email::EmailCodes;
 use postern_web::ui::Routes;

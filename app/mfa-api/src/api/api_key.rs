@@ -13,8 +13,9 @@ use utoipa::openapi::schema::{Object, ObjectBuilder, SchemaType, Type};
 use super::shared::{API_KEY, API_SECRET};
 use crate::problems::{self, ApiKeyActivation, ApiKeyRequest, ApiKeyRotation, MfaApiRoute};
 use crate::records::Caller;
-use crate::rotation::{Initiator, Rotation};
+use crate::rotation::Initiator;
 use crate::service::{ApiCredentials, MfaApi};
+use crate::transfer::Rotation;
 
 const TAG: Tag = Tag {
     name: "API keys",

@@ -6,8 +6,9 @@ use postern_web::ui::prelude::*;
 
 use super::shared::{BackToKeys, CredentialFields, SCRIPTS, credential_inputs, refusal_note};
 use crate::paths;
-use crate::rotation::{Initiator, Rotation};
+use crate::rotation::Initiator;
 use crate::service::{ApiCredentials, MfaApi};
+use crate::transfer::Rotation;
 
 const PAGE: Page = paths::ROTATE_API_KEY;
 

@@ -17,8 +17,8 @@ use super::shared::KeyOutcome;
 use crate::error::MfaApiRefusal;
 use crate::issuing::ShownSecret;
 use crate::paths;
-use crate::rotation::Rotation;
 use crate::service::OwnedApiKey;
+use crate::transfer::Rotation;
 
 const KEY: &str = "3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2";
 const OWNER_EMAIL: &str = "ada@example.org";
