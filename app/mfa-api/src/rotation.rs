@@ -268,6 +268,10 @@ async fn finish(from: &Caller, to: &Caller) -> Result<()> {
         {
             // Keeps the sum that names the email codes of the target.
             target.code_generation += source.code_generation;
+            // An admin may have suspended the source after its permission had moved.
+            if source.needs_admin_to_resume() && target.inherited_email_scope == Some(source.email_scope()) {
+                target.set_email_permission(None);
+            }
             to.slot.put(&mut tx, &target)?;
         }
         if tx.commit().await?.is_done() {
@@ -287,7 +291,7 @@ async fn take_back_email_permission(
     if let Some(mut aborted) = tx.get(&slot.key).await?
         && aborted.inherited_email_scope.take() == Some(source.email_scope())
     {
-        source.email_permission = aborted.email_permission.take();
+        source.email_permission = aborted.email_permission.take().filter(|_| !aborted.needs_admin_to_resume());
         slot.put(tx, &aborted)?;
     }
     Ok(())

@@ -282,6 +282,11 @@ impl ApiKeyRecord {
         self.is_owner_disabled || self.suspended_by.is_some()
     }
 
+    /// Returns whether only an admin can resume the key.
+    pub const fn needs_admin_to_resume(&self) -> bool {
+        !matches!(self.suspended_by, None | Some(SuspensionCause::Report))
+    }
+
     /// Returns whether the key is suspended because it no longer belongs to an account.
     pub const fn is_orphaned(&self) -> bool {
         matches!(self.suspended_by, Some(SuspensionCause::Deletion | SuspensionCause::ForgottenAddress))
@@ -320,8 +325,9 @@ impl ApiKeyRecord {
     }
 
     /// Gives up the email permission in a rotation. `target` gets it if it has the same owner, and none of its own.
+    /// The permission ends if only an admin can resume this key.
     pub fn move_email_permission(&mut self, target: &mut Self) {
-        let permission = self.email_permission.take();
+        let permission = self.email_permission.take().filter(|_| !self.needs_admin_to_resume());
         if permission.is_some() && target.email_permission.is_none() && self.has_same_owner(target) {
             target.email_permission = permission;
             target.inherited_email_scope = Some(self.email_scope());

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_core::model::{Code, EmailAddress, Language, Refusal, Role, SendLimit, SubjectId};
 use postern_identity::Settings;
-use postern_mfa_api::{MfaApiRefusal, Recipient, Result};
+use postern_mfa_api::{Initiator, MfaApiRefusal, Recipient, Result};
 
 use super::setup::{ADA, MINUTE, SharedRefusal, TestApiKey, handle};
 use crate::harness::accounts::BOB;
@@ -274,14 +274,30 @@ async fn rotation_moves_permission_and_counts_only_to_the_same_owner() {
 }
 
 #[tokio::test]
+async fn rotation_does_not_bring_back_the_permission_of_a_suspended_key() {
+    for has_begun in [false, true] {
+        let app = TestApp::open().await;
+        let ada = app.account(ADA).await;
+        let old = open_shop(&app, 9).await;
+        let new = app.service(ADA).await;
+        if has_begun {
+            old.rotate_without_finishing(&new).await;
+        }
+        app.portal.admin.api_keys().suspend(&handle(&old)).await.done();
+
+        old.rotate_as(Initiator::Session(&ada.context), &new).await.done();
+
+        assert_eq!(new.request(user(BYRON, 1)).await.refusal(), MfaApiRefusal::EmailNotAllowed);
+    }
+}
+
+#[tokio::test]
 async fn permission_follows_the_users_after_a_rollback() {
     let app = TestApp::open().await;
     let old = open_shop(&app, 9).await;
     let abandoned = app.service(ADA).await;
     let new = app.service(ADA).await;
-    app.store.set_tallies_down(true);
-    old.rotate_to(&abandoned).await.internal_error();
-    app.store.set_tallies_down(false);
+    old.rotate_without_finishing(&abandoned).await;
     abandoned.disable().await;
 
     old.rotate_to(&new).await.done();
@@ -294,9 +310,7 @@ async fn suspending_the_source_of_a_rotation_voids_codes_but_finishing_it_does_n
     let app = TestApp::open().await;
     let old = open_shop(&app, 9).await;
     let new = app.service(ADA).await;
-    app.store.set_tallies_down(true);
-    old.rotate_to(&new).await.internal_error();
-    app.store.set_tallies_down(false);
+    old.rotate_without_finishing(&new).await;
 
     let before = new.send(user(BYRON, 1)).await;
     app.portal.admin.api_keys().suspend(&handle(&old)).await.done();

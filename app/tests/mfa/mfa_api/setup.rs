@@ -30,6 +30,8 @@ pub struct TestApiKey {
 impl TestApp {
     /// Requests an API key and extracts it from the email.
     pub async fn emailed_api_key(&self, address: &str) -> String {
+        // Delivers earlier emails, so that the one with the key is the last.
+        self.emails().await;
         self.portal.mfa_api.request_key(network(1), address, None).await.done();
         self.advance(MINUTE);
         let email = self.take_emails().await.pop().expect("an email").text;
@@ -115,6 +117,13 @@ impl TestApiKey {
 
     pub async fn rotate_as(&self, initiator: Initiator<'_>, new: &Self) -> Result<Rotation> {
         self.app.portal.mfa_api.rotate(initiator, self.pair(), new.pair()).await
+    }
+
+    /// Begins a rotation, which copies the users but fails before it deletes their originals.
+    pub async fn rotate_without_finishing(&self, new: &Self) {
+        self.app.store.set_tallies_down(true);
+        assert!(!self.rotate_to(new).await.is_ok_and(|rotation| rotation.is_complete()));
+        self.app.store.set_tallies_down(false);
     }
 
     pub async fn disable(&self) {

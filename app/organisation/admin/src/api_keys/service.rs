@@ -121,7 +121,7 @@ impl ApiKeyService {
         let mut tx = self.backend.begin();
         loop {
             let mut api_key = self.load(&mut tx, handle).await?;
-            if matches!(api_key.suspended_by, None | Some(SuspensionCause::Report)) {
+            if !api_key.needs_admin_to_resume() {
                 api_key.suspended_by = Some(SuspensionCause::Admin);
                 self.save(&mut tx, &api_key, self.event(Action::ApiKeySuspended, &api_key)).await?;
             }
