@@ -33,6 +33,9 @@ pub enum MfaApiRefusal {
          third key as the old one until no records are left"
     )]
     RotationUnfinished,
+    /// Deleting the API key would end the recovery of the key that begins with `prefix`.
+    #[error("users have moved to this API key from the key {prefix}…")]
+    NeededForRecovery { prefix: String },
     #[error("an API key that was handed over cannot replace another one, and only its new owner's can replace it")]
     HandedOver,
     /// The email address belongs to an account, so managing its API keys requires signing in.
@@ -95,7 +98,9 @@ impl ToProblem for MfaApiRefusal {
             Self::AlreadyActivated | Self::SecretReplaced => problems::ALREADY_ACTIVATED,
             Self::GatewayRequired => problems::GATEWAY,
             Self::TooManyApiKeys => problems::TOO_MANY_API_KEYS,
-            Self::RotatedElsewhere | Self::RotationUnfinished => problems::ROTATED_ELSEWHERE,
+            Self::RotatedElsewhere | Self::RotationUnfinished | Self::NeededForRecovery { .. } => {
+                problems::ROTATED_ELSEWHERE
+            }
             Self::AddressHasAccount | Self::AddressNotProved => problems::NOT_THE_OWNER,
             Self::EmailNotAllowed => problems::EMAIL_NOT_ALLOWED,
             Self::UnknownCode => problem_kind::NO_CODE,

@@ -7,7 +7,7 @@ use std::time::Duration;
 use postern_core::engine::{AttemptCounter, InternalError, RecordKey, Records, Transaction};
 use postern_core::factor::Factors;
 use postern_core::metrics;
-use postern_core::model::{ApiKey, ApiKeyRecord, Network, Timestamp, Usage};
+use postern_core::model::{ApiKey, ApiKeyId, ApiKeyRecord, Network, Timestamp, Usage};
 use postern_core::port::{Expect, Key, Revision, Tally, WriteOutcome};
 use postern_core::rules::limits::{API_KEY_ACTIVATION_PERIOD, ROTATED_API_KEY_RETENTION, SUBJECT};
 use postern_core::rules::throttle::ThrottleState;
@@ -63,6 +63,27 @@ pub(super) async fn is_target(
     let Some(marker) = &api_key.incoming else { return Ok(false) };
     let slot = ApiKeySlot::new(backend, marker.key.as_str());
     Ok(tx.get(&slot.key).await?.is_some_and(|source| source.is_rotating_to(api_key.id)))
+}
+
+/// Leads from an API key to another one that may have taken its users.
+pub(super) struct Link<'a> {
+    pub id: ApiKeyId,
+    pub key: &'a ApiKey,
+    /// The other key's derived keys, which the secret of the first one decrypts.
+    pub wrapped_keys: &'a [u8],
+}
+
+impl<'a> Link<'a> {
+    /// Users leave a key by its own rotation. They also leave a disabled key when a rotation to it is rolled back.
+    pub fn of(api_key: &'a ApiKeyRecord) -> Option<Self> {
+        if let Some(rotated) = &api_key.rotated {
+            let target = rotated.target.as_ref().filter(|_| rotated.is_reversible)?;
+            return Some(Self { id: rotated.to, key: &target.key, wrapped_keys: &target.keys });
+        }
+
+        let marker = api_key.incoming.as_ref().filter(|_| api_key.disabled_at.is_some())?;
+        Some(Self { id: marker.from, key: &marker.key, wrapped_keys: &marker.keys })
+    }
 }
 
 /// Returns the counter of today's emails. Unlike a sliding window, it does not grow with the limit.

@@ -6,7 +6,8 @@
 //! 1. one commit marks the source as rotating and the target as receiving. Each stores the other's keys, encrypted with
 //!    its own secret;
 //! 2. each user is frozen, copied and deleted. Several requests can do this at the same time;
-//! 3. one commit marks the source as done and removes the target's marker.
+//! 3. one commit marks the source as done and removes the target's marker. Unless the command line has rotated it, the
+//!    source keeps the target's keys until it expires, so that `recovery` can take the users back.
 //!
 //! The target's marker is valid only while the source is rotating to it: the source may have been deleted, or rotated
 //! to a third API key. A target cannot itself be rotated until the incoming rotation has finished or been rolled back.
@@ -16,11 +17,12 @@ use std::sync::Arc;
 use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction};
 use postern_core::model::{
-    ApiKeyId, ApiKeyOptions, ApiKeyRecord, IncomingRotation, Network, OutgoingRotation, RotationTarget, SessionContext,
-    Timestamp, UserId,
+    ApiKeyId, ApiKeyOptions, ApiKeyRecord, EventSource, IncomingRotation, Network, OutgoingRotation, RotationTarget,
+    SessionContext, Timestamp, UserId,
 };
 use postern_identity::Backend;
 use postern_identity::audit::{Action, Actor, ActorKind};
+use postern_identity::email::ApiKeyAlert;
 use strum::IntoEnumIterator as _;
 
 use super::error::{MfaApiRefusal, Result, UseCaseError};
@@ -28,7 +30,7 @@ use super::ownership::{key_event, next_issuer};
 use super::records::{ApiKeySlot, Caller, delete_all, ensure_not_target, is_stopped};
 use super::service::{ApiCredentials, MfaApi};
 use super::tables::{UserKind, credential_index};
-use super::transfer::{Rotation, Transfer, set_frozen};
+use super::transfer::{Purpose, Rotation, Transfer, set_frozen};
 use super::user::ApiKeyUser;
 
 /// Who asks for a rotation. Each of them must also present the secrets of both keys.
@@ -41,6 +43,10 @@ pub enum Initiator<'a> {
 }
 
 impl Initiator<'_> {
+    const fn is_admin(self) -> bool {
+        matches!(self, Self::Admin(_))
+    }
+
     const fn network(self) -> Network {
         match self {
             Self::Anonymous(network) => network,
@@ -109,9 +115,9 @@ async fn begin_or_resume(mfa_api: &MfaApi, initiator: Initiator<'_>, from: &Call
             // Nothing to migrate: a rotated API key cannot create users.
             NextStep::Done => return Ok(Rotation::default()),
             NextStep::MoveUsers => {
-                let rotation = Transfer { from, to, is_rollback: false }.move_all(started_at).await?;
+                let rotation = Transfer { from, to, purpose: Purpose::Rotation }.move_all(started_at).await?;
                 if rotation.is_complete() {
-                    finish(from, to).await?;
+                    finish(initiator, from, to).await?;
                 }
                 return Ok(rotation);
             }
@@ -168,37 +174,67 @@ async fn begin(
             let other = other.target.as_ref().ok_or(MfaApiRefusal::RotatedElsewhere)?;
             let other = ApiKeySlot::new(backend, other.key.as_str()).get().await?;
             // A rollback takes the users of the earlier target, so the secret of the source must not undo its suspension.
-            let is_admin = matches!(initiator, Initiator::Admin(_));
-            let is_abandoned =
-                other.is_none_or(|api_key| api_key.disabled_at.is_some() || (is_admin && api_key.is_suspended()));
+            let is_abandoned = other.is_none_or(|api_key| {
+                api_key.disabled_at.is_some() || (initiator.is_admin() && api_key.is_suspended())
+            });
             return if is_abandoned { Ok(NextStep::RollBack) } else { Err(MfaApiRefusal::RotatedElsewhere.into()) };
         }
 
         target.incoming =
             Some(IncomingRotation { from: source.id, key: source.key.clone(), keys: to.wrap_keys(from)? });
-        if target.name.is_none() {
-            target.name.clone_from(&source.name);
-        }
-        if target.options == ApiKeyOptions::default() {
-            target.options = source.options;
-        }
+        inherit_settings(&source, &mut target);
         if rolled_back.is_some() {
             take_back_email_permission(backend, &mut tx, &mut source).await?;
         }
+        let could_send = source.email_permission.is_some();
         source.move_email_permission(&mut target);
         to.slot.put(&mut tx, &target)?;
 
-        let target = Some(RotationTarget { key: target.key, keys: from.wrap_keys(to)?, is_aborted: false });
-        source.rotated = Some(OutgoingRotation { to: to.api_key.id, started_at: tx.now, finished_at: None, target });
+        source.rotated = Some(OutgoingRotation {
+            to: target.id,
+            started_at: tx.now,
+            finished_at: None,
+            target: Some(RotationTarget { key: target.key.clone(), keys: from.wrap_keys(to)?, is_aborted: false }),
+            is_reversible: !initiator.is_admin(),
+        });
         source.incoming = None;
         from.slot.put(&mut tx, &source)?;
 
-        let event = key_event(&mfa_api.audit, Action::ApiKeyRotated, &actor, Some(initiator.network()), &source);
-        mfa_api.audit.stage(&mut tx, event.change("key", Some(source.key.prefix()), Some(to.api_key.key.prefix())))?;
+        announce(mfa_api, &mut tx, initiator, &actor, &source, &target, could_send).await?;
         if tx.commit().await?.is_done() {
             return Ok(NextStep::MoveUsers);
         }
     }
+}
+
+/// Gives `target` the name and the options of `source`, unless it has its own.
+pub(super) fn inherit_settings(source: &ApiKeyRecord, target: &mut ApiKeyRecord) {
+    if target.name.is_none() {
+        target.name.clone_from(&source.name);
+    }
+    if target.options == ApiKeyOptions::default() {
+        target.options = source.options;
+    }
+}
+
+/// Stages the audit event of a rotation, and an email to the owners of both keys: either secret may be the stolen one.
+/// `could_send` is whether the source had the permission to send email codes.
+pub(super) async fn announce(
+    mfa_api: &MfaApi,
+    tx: &mut Transaction<'_>,
+    initiator: Initiator<'_>,
+    actor: &Actor,
+    source: &ApiKeyRecord,
+    target: &ApiKeyRecord,
+    could_send: bool,
+) -> Result<(), InternalError> {
+    let event = key_event(&mfa_api.audit, Action::ApiKeyRotated, actor, Some(initiator.network()), source);
+    mfa_api.audit.stage(tx, event.change("key", Some(source.key.prefix()), Some(target.key.prefix())))?;
+
+    let origin = if initiator.is_admin() { EventSource::Admin } else { initiator.network().into() };
+    let ends_email_codes = could_send && target.email_permission.is_none();
+    let alert = ApiKeyAlert::Rotated { target: &target.key, source: &origin, ends_email_codes };
+    mfa_api.stage_alert(tx, &source.key, alert, &[&source.address, &target.address], &[]).await
 }
 
 /// Returns the actor of a rotation. The secret of a suspended key may have leaked, so only its signed-in owner or an
@@ -245,22 +281,29 @@ pub(super) fn is_inherited(api_key: &ApiKeyRecord, account: UserId) -> bool {
 }
 
 /// Deletes the old API key's credential index and counters, and marks the rotation as finished.
-async fn finish(from: &Caller, to: &Caller) -> Result<()> {
+async fn finish(initiator: Initiator<'_>, from: &Caller, to: &Caller) -> Result<()> {
     delete_all(from.backend(), &credential_index(&from.api_key)).await?;
     from.slot.reset_usage().await?;
 
     let mut tx = from.backend().begin();
     loop {
         let mut source = tx.get(&from.slot.key).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
-        // A suspension during the request keeps the way back open, in case a thief began the rotation.
+        // A suspension during the request keeps the target stopped, in case a thief began the rotation.
         if source.is_suspended() && !from.api_key.is_suspended() {
             return Err(MfaApiRefusal::InvalidCredentials.into());
+        }
+        // A rollback may have returned users to the source since they were moved.
+        if source.is_rotating(to.api_key.id, true) {
+            return Err(MfaApiRefusal::RotatedElsewhere.into());
         }
         let rotated = source.rotated.as_mut().filter(|rotated| rotated.to == to.api_key.id);
         let rotated = rotated.ok_or(MfaApiRefusal::RotatedElsewhere)?;
 
         rotated.finished_at.get_or_insert(tx.now);
-        rotated.target = None;
+        rotated.is_reversible &= !initiator.is_admin();
+        if !rotated.is_reversible {
+            rotated.target = None;
+        }
         from.slot.put(&mut tx, &source)?;
 
         if let Some(mut target) = tx.get(&to.slot.key).await?
@@ -318,7 +361,7 @@ async fn roll_back(source: &Caller, started_at: Timestamp) -> Result<(ApiKeyId, 
     let slot = ApiKeySlot::new(source.backend(), target.key.as_str());
     let Some(api_key) = slot.get().await? else { return Ok((id, Rotation::default())) };
     let target = source.unwrap_keys(slot, api_key, &target.keys)?;
-    let rotation = Transfer { from: &target, to: source, is_rollback: true }.move_all(started_at).await?;
+    let rotation = Transfer { from: &target, to: source, purpose: Purpose::Rollback }.move_all(started_at).await?;
     if rotation.is_complete() {
         target.slot.reset_usage().await?;
     }

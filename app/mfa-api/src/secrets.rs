@@ -5,7 +5,7 @@ use postern_core::model::{ApiSecret, Secret};
 use serde::{Deserialize, Serialize};
 use sha2::Sha256;
 
-/// Encryption and lookup keys derived from an API secret. Persisted only during a key rotation, wrapped with the other
+/// Encryption and lookup keys derived from an API secret. Persisted only for a key rotation, wrapped with the other
 /// API key's encryption key.
 #[derive(Serialize, Deserialize)]
 pub(super) struct DerivedKeys {

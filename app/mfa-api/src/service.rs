@@ -23,7 +23,7 @@ use subtle::ConstantTimeEq as _;
 
 use super::error::{MfaApiRefusal, Result, UseCaseError};
 use super::ownership::{Ownership, key_event, next_issuer};
-use super::records::{ApiKeySlot, Caller, delete_all, ensure_not_target, is_stopped};
+use super::records::{ApiKeySlot, Caller, Link, delete_all, ensure_not_target, is_stopped};
 use super::secrets::{DerivedKeys, verifier};
 use super::tables::{self, UserKind, credential_index};
 
@@ -345,12 +345,14 @@ impl MfaApi {
     /// # Errors
     ///
     /// `UnknownApiKey`, or `RotationUnfinished` for the target of a rotation, whose source would lose users.
+    /// `NeededForRecovery` while another key can take its users back from this one.
     pub async fn delete_for_admin(&self, key: &str, actor: &Actor) -> Result<()> {
         let slot = self.slot(key);
         let mut tx = self.backend.begin();
         let api_key = loop {
             let mut api_key = tx.get(&slot.key).await?.ok_or(MfaApiRefusal::UnknownApiKey)?;
             ensure_not_target(&self.backend, &mut tx, &api_key).await?;
+            self.ensure_not_linked(&api_key).await?;
             self.stage_disabling(&mut tx, &mut api_key, actor, None)?;
             if tx.commit().await?.is_done() {
                 break api_key;
@@ -378,14 +380,31 @@ impl MfaApi {
         Ok(())
     }
 
+    async fn ensure_not_linked(&self, api_key: &ApiKeyRecord) -> Result<()> {
+        for other in self.load_all().await? {
+            // The target of an unfinished rotation cannot be deleted first, so it must not hold up its source.
+            if Link::of(&other).is_some_and(|link| link.id == api_key.id) && !api_key.is_rotating_to(other.id) {
+                return Err(MfaApiRefusal::NeededForRecovery { prefix: other.key.prefix().to_owned() }.into());
+            }
+        }
+        Ok(())
+    }
+
     /// Returns all API keys, oldest first. Unreadable records are logged and skipped.
     pub async fn list(&self) -> Result<Vec<ApiKeySummary>, InternalError> {
+        self.summarize(self.load_all().await?).await
+    }
+
+    pub(super) async fn load_all(&self) -> Result<Vec<ApiKeyRecord>, InternalError> {
         let mut api_keys: Vec<ApiKeyRecord> = Vec::new();
         for entry in self.backend.records.range_all(&tables::api_keys(None), self.backend.now()).await? {
             api_keys.extend(InternalError::skip_unreadable::<Option<ApiKeyRecord>>(entry.record.map(Some))?);
         }
         api_keys.sort_by_key(|api_key| api_key.requested_at);
+        Ok(api_keys)
+    }
 
+    pub(super) async fn summarize(&self, api_keys: Vec<ApiKeyRecord>) -> Result<Vec<ApiKeySummary>, InternalError> {
         let mut summaries = Vec::new();
         for api_key in api_keys {
             let is_suspended =

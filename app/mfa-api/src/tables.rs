@@ -148,7 +148,7 @@ pub(super) fn scanned(slot: &str, name: &str) -> Key {
     Key::new(slot, name)
 }
 
-/// The associated data of the keys of `other`, which `api_key` keeps in its record during their rotation.
+/// The associated data of the keys of `other`, which `api_key` keeps in its record for their rotation.
 pub(super) fn wrapped_keys(api_key: ApiKeyId, other: ApiKeyId) -> RecordKey<DerivedKeys> {
     RecordKey::new(api_key, format_args!("rotation/{other}"), KIB)
 }

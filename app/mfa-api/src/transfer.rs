@@ -1,9 +1,11 @@
 //! Moves users from one API key to another. Each user is frozen, copied and deleted, so that one copy always exists.
 
-use futures::stream::{self, StreamExt as _};
+use std::ops::AddAssign;
+
+use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS};
 use postern_core::factor::security_key::usable_credentials;
-use postern_core::model::{ApiKeyRecord, SubjectId, Timestamp, TransferState, User};
+use postern_core::model::{ApiKeyId, ApiKeyRecord, ApiKeyState, Subject, SubjectId, Timestamp, TransferState, User};
 use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
@@ -22,6 +24,9 @@ const TIME_BUDGET_SECS: u64 = 50;
 /// Cap on the failure count copied for a migrated user. The backoff is already at its maximum by then.
 const MAX_COPIED_FAILURES: u32 = 60;
 
+/// How many of its former API keys a user remembers. That is enough for a rotation every day.
+const MAX_FORMER_KEYS: usize = 32;
+
 const NO_BACK_OFF: Policy = Policy { free_attempts: u32::MAX, ..limits::SUBJECT };
 
 /// Key rotation progress: users migrated by this request, and users remaining.
@@ -36,6 +41,15 @@ pub struct Rotation {
 impl Rotation {
     pub const fn is_complete(&self) -> bool {
         self.totp_incomplete == 0 && self.keys_incomplete == 0
+    }
+}
+
+impl AddAssign for Rotation {
+    fn add_assign(&mut self, other: Self) {
+        self.totp_complete += other.totp_complete;
+        self.totp_incomplete += other.totp_incomplete;
+        self.keys_complete += other.keys_complete;
+        self.keys_incomplete += other.keys_incomplete;
     }
 }
 
@@ -64,8 +78,10 @@ impl Caller {
                 self.source = Some(Box::new(self.unwrap_keys(slot, source, &marker.keys)?));
             }
             _ => {
-                // After a conflict, the next request removes the marker.
+                // After a conflict, the next request removes the marker. A disabled key keeps it, because it leads to
+                // the users that a rollback has taken.
                 if let Some((mut api_key, revision)) = self.slot.load().await?
+                    && api_key.disabled_at.is_none()
                     && api_key.incoming.take_if(|current| *current == *marker).is_some()
                 {
                     self.slot.write(&api_key, Expect::Revision(revision)).await?.ignore_conflict();
@@ -75,10 +91,25 @@ impl Caller {
         Ok(())
     }
 
+    /// Passes the slot and the record of each user of a kind to `select`, and collects the results. Unreadable records
+    /// are logged and skipped.
+    pub(super) async fn select_users<T: Send>(
+        &self,
+        kind: UserKind,
+        select: impl Fn(String, User) -> Option<T> + Copy + Send + Sync,
+    ) -> Result<Vec<T>, InternalError> {
+        let loads = self.user_slots(kind).await?.into_iter().map(|slot| async move {
+            let loaded = ApiKeyUser::in_slot(self, kind, &slot).update().load().await;
+            InternalError::skip_unreadable(loaded).map(|user| select(slot, user?))
+        });
+        let selected: Vec<Option<T>> = stream::iter(loads).buffer_unordered(CONCURRENCY).try_collect().await?;
+        Ok(selected.into_iter().flatten().collect())
+    }
+
     /// Returns a user handle, first migrating the user on demand if a key rotation is in progress.
     pub(super) async fn user(&self, kind: UserKind, id: &SubjectId) -> Result<ApiKeyUser<'_>> {
         if let Some(from) = &self.source {
-            let transfer = Transfer { from, to: self, is_rollback: false };
+            let transfer = Transfer { from, to: self, purpose: Purpose::Rotation };
             // Rejected only if this API key was disabled mid-request and the rotation was rolled back.
             let moved = transfer.move_user(&ApiKeyUser::new(from, kind, id)).await;
             moved.map_err(|error| error.map_refusal(|_| MfaApiRefusal::InvalidCredentials))?;
@@ -87,11 +118,21 @@ impl Caller {
     }
 }
 
-/// Migrates users between two API keys during a key rotation or its rollback.
+/// Why users are moved.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Purpose {
+    Rotation,
+    /// Empties the target of an aborted rotation into its source.
+    Rollback,
+    /// Moves only the users who belong to this API key, or have left it.
+    Recovery(ApiKeyId),
+}
+
+/// Migrates users between two API keys.
 pub(super) struct Transfer<'a> {
     pub from: &'a Caller,
     pub to: &'a Caller,
-    pub is_rollback: bool,
+    pub purpose: Purpose,
 }
 
 impl Transfer<'_> {
@@ -103,9 +144,11 @@ impl Transfer<'_> {
 
     /// Returns how many users were moved, and how many are left because of the time limit or an error.
     async fn move_kind(&self, kind: UserKind, started_at: Timestamp) -> Result<(u64, u64)> {
-        let slots = self.from.user_slots(kind).await?;
+        // A recovery reads other users too, and a thief could add enough of them to use up any time budget.
+        let has_time_budget = !matches!(self.purpose, Purpose::Recovery(_));
+        let slots = self.slots_to_move(kind).await?;
         let moves = slots.into_iter().map(|slot| async move {
-            if started_at.secs_until(self.from.now()) >= TIME_BUDGET_SECS {
+            if has_time_budget && started_at.secs_until(self.from.now()) >= TIME_BUDGET_SECS {
                 return false;
             }
             let moved = self.move_user(&ApiKeyUser::in_slot(self.from, kind, &slot)).await;
@@ -119,17 +162,44 @@ impl Transfer<'_> {
         Ok((moved, results.len() as u64 - moved))
     }
 
+    async fn slots_to_move(&self, kind: UserKind) -> Result<Vec<String>, InternalError> {
+        match self.purpose {
+            Purpose::Recovery(origin) if origin != self.from.api_key.id => {
+                let select = |slot, user: User| user.subject?.has_left(origin).then_some(slot);
+                self.from.select_users(kind, select).await
+            }
+            _ => self.from.user_slots(kind).await,
+        }
+    }
+
+    /// Returns whether the stored API keys still call for this transfer.
+    async fn is_current(&self) -> Result<bool, InternalError> {
+        let Self { from, to, .. } = self;
+        Ok(match self.purpose {
+            Purpose::Rotation => from.slot.get().await?.is_some_and(|source| source.is_rotating(to.api_key.id, false)),
+            Purpose::Rollback => to.slot.get().await?.is_some_and(|source| source.is_rotating(from.api_key.id, true)),
+            Purpose::Recovery(_) => to.slot.get().await?.is_some_and(|target| target.state() == ApiKeyState::Active),
+        })
+    }
+
     async fn move_user(&self, old: &ApiKeyUser<'_>) -> Result<()> {
         let backend = self.from.backend();
         let now = backend.now();
+        let is_rollback = self.purpose == Purpose::Rollback;
+        let is_recovery = matches!(self.purpose, Purpose::Recovery(_));
+
         let Some((mut user_record, revision)) = set_frozen(old, true).await? else { return Ok(()) };
         // Re-check the rotation state after freezing the user, since a rollback may have started meanwhile.
-        let (source, target) = if self.is_rollback { (self.to, self.from) } else { (self.from, self.to) };
-        if !source.slot.get().await?.is_some_and(|source| source.is_rotating(target.api_key.id, self.is_rollback)) {
+        if !self.is_current().await? {
             return Err(MfaApiRefusal::RotatedElsewhere.into());
         }
         let Some(subject) = &mut user_record.subject else { return Ok(()) };
         subject.transfer = None;
+        if is_recovery {
+            subject.former_keys.clear();
+        } else {
+            remember_key(subject, self.from.api_key.id, now);
+        }
         let new = ApiKeyUser::new(self.to, old.kind, &subject.id);
 
         // An interrupted request may have left a record at the destination. Keep it, as it may be newer, except in a
@@ -139,16 +209,16 @@ impl Transfer<'_> {
             copy_attempts(old, &new).await?;
         }
 
-        let expect = existing.filter(|_| self.is_rollback).map_or(Expect::Absent, Expect::Revision);
+        let expect = existing.filter(|_| is_rollback).map_or(Expect::Absent, Expect::Revision);
         let is_written = new.write(&user_record, expect).await?.is_done();
-        if self.is_rollback && !is_written {
+        if is_rollback && !is_written {
             return Err(InternalError::Contended.into());
         }
 
         for credential in usable_credentials(&user_record)? {
             new.move_credential(self.from, &credential).await?;
         }
-        if is_written && is_confirmed(&user_record) && !self.is_rollback {
+        if is_written && is_confirmed(&user_record) && !is_rollback {
             self.to.slot.add_usage(old.kind.counter(), 1).await?;
         }
 
@@ -157,8 +227,24 @@ impl Transfer<'_> {
         if deletion.is_conflict() && backend.exists(&old.key).await? {
             return Err(InternalError::Contended.into());
         }
+        // A key that users are recovered from can keep others, so its counters are not reset.
+        if is_recovery && deletion.is_done() && is_confirmed(&user_record) {
+            self.from.slot.record_usage(old.kind.counter(), -1).await;
+        }
         old.attempts().reset().await?;
         Ok(())
+    }
+}
+
+/// Records that a user leaves an API key. A full list keeps its earlier entries, because a thief could otherwise push
+/// out the victim's key by rotating again and again.
+fn remember_key(subject: &mut Subject, api_key: ApiKeyId, now: Timestamp) {
+    subject.former_keys.retain(|(former, _)| *former != api_key);
+    if subject.former_keys.len() >= MAX_FORMER_KEYS {
+        subject.former_keys.retain(|(_, left_at)| now < *left_at + limits::ROTATED_API_KEY_RETENTION);
+    }
+    if subject.former_keys.len() < MAX_FORMER_KEYS {
+        subject.former_keys.push((api_key, now));
     }
 }
 

@@ -167,7 +167,11 @@ impl<'a> ApiKeyUser<'a> {
     pub async fn try_remove(&self, update: &Update<'_, User>, user_record: &User) -> Result<WriteOutcome<()>> {
         let is_removed = match (&self.caller.source, &user_record.subject) {
             (Some(_), Some(subject)) => {
-                let subject = Some(Subject { transfer: Some(TransferState::Removed), ..*subject });
+                let subject = Some(Box::new(Subject {
+                    id: subject.id,
+                    transfer: Some(TransferState::Removed),
+                    former_keys: Vec::new(),
+                }));
                 let tombstone = User { subject, ..User::default() };
                 let now = self.caller.now();
                 update.write(&tombstone, Some(now + TOMBSTONE_TTL)).await?.is_done()

@@ -416,11 +416,14 @@ pub struct OutgoingRotation {
     pub started_at: Timestamp,
     /// When the last record was moved.
     pub finished_at: Option<Timestamp>,
-    /// The new API key's credentials, kept until the rotation finishes.
+    /// The new API key's credentials, kept until the rotation finishes, or for as long as it is reversible.
     pub target: Option<RotationTarget>,
+    /// Whether the command line can take the users back with the old secret. Rotations by command are not reversible.
+    #[serde(default)]
+    pub is_reversible: bool,
 }
 
-/// The new API key's credentials during a rotation.
+/// The new API key's credentials, which only the old secret decrypts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RotationTarget {
     /// The new API key's value.

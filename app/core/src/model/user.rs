@@ -4,9 +4,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Account, ActionCounts, AdminToken, BrowserName, DeviceHandle, FactorId, FactorKind, FactorLevel, FactorRecord,
-    HashedSessionId, Issuer, OpenedApplications, PendingInvitation, Role, RoleGrant, Session, SessionContext,
-    SessionHandle, SessionKind, SubjectId, Timestamp,
+    Account, ActionCounts, AdminToken, ApiKeyId, BrowserName, DeviceHandle, FactorId, FactorKind, FactorLevel,
+    FactorRecord, HashedSessionId, Issuer, OpenedApplications, PendingInvitation, Role, RoleGrant, Session,
+    SessionContext, SessionHandle, SessionKind, SubjectId, Timestamp,
 };
 
 /// A successful factor verification in a session. Used to compute access levels and step-up requirements.
@@ -104,7 +104,7 @@ pub struct User {
     /// Account data, if the user has an account.
     pub account: Option<Account>,
     /// Set if the user belongs to an API key.
-    pub subject: Option<Subject>,
+    pub subject: Option<Box<Subject>>,
     /// The [generation](Session::generation) of the session id that a visitor got for verifying the address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub address_generation: Option<u32>,
@@ -117,6 +117,16 @@ pub struct Subject {
     pub id: SubjectId,
     /// Set while an API key rotation is migrating this record.
     pub transfer: Option<TransferState>,
+    /// The API keys that the user has left in rotations, and when, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub former_keys: Vec<(ApiKeyId, Timestamp)>,
+}
+
+impl Subject {
+    /// Returns whether a rotation has moved the user away from this API key.
+    pub fn has_left(&self, api_key: ApiKeyId) -> bool {
+        self.former_keys.iter().any(|(former, _)| *former == api_key)
+    }
 }
 
 /// A user record's migration state during API key rotation. Ensures that at least one copy exists and only one is
@@ -137,7 +147,7 @@ impl User {
 
     /// Creates an MFA API user with no factors.
     pub fn new_subject(id: SubjectId) -> Self {
-        Self { subject: Some(Subject { id, transfer: None }), ..Self::default() }
+        Self { subject: Some(Box::new(Subject { id, transfer: None, former_keys: Vec::new() })), ..Self::default() }
     }
 
     /// Returns the migration state if an API key rotation is moving this record.

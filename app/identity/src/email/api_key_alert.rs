@@ -1,12 +1,22 @@
 //! The emails that tell people what has happened to an MFA API key.
 
-use postern_core::model::{ApiKey, Email, EmailAddress, Timestamp};
+use postern_core::model::{ApiKey, Email, EmailAddress, EventSource, Timestamp};
 
-use super::layout::{Content, Envelope, Panel, Sender};
+use super::layout::{Advice, Content, Envelope, Panel, Sender};
+use crate::i18n;
 
 /// An event that the owner of an MFA API key must know about.
 #[derive(Clone, Copy)]
 pub enum ApiKeyAlert<'a> {
+    /// A rotation has begun.
+    Rotated {
+        /// The key that gets the users.
+        target: &'a ApiKey,
+        /// Who has asked for the rotation.
+        source: &'a EventSource,
+        /// Whether the old key could send email codes, and the new one cannot.
+        ends_email_codes: bool,
+    },
     /// The daily limit has refused an email code.
     DailyLimit {
         /// The name that an administrator has given the service.
@@ -27,6 +37,23 @@ impl ApiKeyAlert<'_> {
         ];
 
         let content = match self {
+            Self::Rotated { target, source, ends_email_codes } => {
+                details.push(t!("notification-from", source = i18n::event_source(source)));
+                let mut notes = vec![t!("mail-api-key-rotated", "backups")];
+                notes.extend(ends_email_codes.then(|| t!("mail-api-key-rotated", "email-codes")));
+                let advice = match source {
+                    EventSource::Network(_) => t!("mail-api-key-rotated", "unexpected", contact = from.contact()),
+                    EventSource::Admin => t!("mail-contact", contact = from.contact()),
+                };
+
+                Content {
+                    heading: t!("mail-api-key-rotated"),
+                    text: t!("mail-api-key-rotated", "text", prefix = target.prefix()),
+                    notes,
+                    if_unexpected: Some(Advice::new(advice)),
+                    ..Content::default()
+                }
+            }
             Self::DailyLimit { service, stops_known_browsers, until } => {
                 details.push(t!("mail-daily-limit", "until", time = from.day_and_time(until)));
                 let text = if stops_known_browsers {

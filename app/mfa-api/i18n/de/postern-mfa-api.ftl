@@ -116,6 +116,7 @@ api-keys-rotated-title = API-Schlüssel ersetzt
 api-keys-rotated-heading = Ihr Schlüssel wurde ersetzt
 api-keys-rotated-note = Ab jetzt funktionieren nur noch der neue Schlüssel und das neue Secret.
     .text = Der alte Schlüssel bleibt 30 Tage in Ihrer Liste und wird dann gelöscht.
+api-keys-rotated-backups = Bitten Sie { $contact }, dieses Portal jetzt zu sichern. Bewahren Sie das alte Secret auf, solange es ältere Sicherungen gibt. Ohne dieses Secret sind die Nutzer darin nicht lesbar.
 api-keys-partly-heading = Einige Personen müssen noch übertragen werden
 api-keys-partly-note = Ihr Dienst muss ab jetzt den neuen Schlüssel und das neue Secret verwenden.
     .text = Geben Sie zum Abschluss dieselben Schlüssel und Secrets noch einmal ein. Ist der alte Schlüssel ausgesetzt, funktioniert der neue erst danach.

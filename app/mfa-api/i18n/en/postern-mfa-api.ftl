@@ -116,6 +116,7 @@ api-keys-rotated-title = API key replaced
 api-keys-rotated-heading = Your key was replaced
 api-keys-rotated-note = Only the new key and secret work from now on.
     .text = The old key stays in your list for 30 days and is then deleted.
+api-keys-rotated-backups = Ask { $contact } to back up this portal now. Keep the old secret for as long as older backups exist, because their users cannot be read without it.
 api-keys-partly-heading = Some users still have to be moved
 api-keys-partly-note = Your service must use the new key and secret from now on.
     .text = To finish, enter the same keys and secrets again. If the old key is suspended, the new one works only after that.

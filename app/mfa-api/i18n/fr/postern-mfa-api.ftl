@@ -116,6 +116,7 @@ api-keys-rotated-title = Clé d’API remplacée
 api-keys-rotated-heading = Votre clé a été remplacée
 api-keys-rotated-note = Seuls la nouvelle clé et son secret fonctionnent désormais.
     .text = L’ancienne clé restera 30 jours dans votre liste, puis sera supprimée.
+api-keys-rotated-backups = Contactez { $contact } pour faire sauvegarder ce portail maintenant. Conservez l’ancien secret tant qu’il existe des sauvegardes antérieures. Sans lui, leurs utilisateurs sont illisibles.
 api-keys-partly-heading = Il reste des utilisateurs à transférer
 api-keys-partly-note = Votre service doit désormais utiliser la nouvelle clé et son secret.
     .text = Pour terminer, saisissez à nouveau les mêmes clés et secrets. Si l’ancienne clé est suspendue, la nouvelle ne fonctionnera qu’ensuite.

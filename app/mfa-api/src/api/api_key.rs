@@ -249,6 +249,9 @@ enum RotationCounts {
 /// respond 401. The new key works for all users, moved or not. A call takes 50 seconds at most: repeat it while records
 /// are left, or after a call was interrupted. Until then the new key cannot be rotated itself (409). If it is disabled
 /// before that, the old key can be rotated to another one, with its users and those of the disabled key.
+///
+/// The owners of both keys get an email. Have the portal backed up afterwards, and keep the old secret for as long as
+/// older backups exist.
 #[utoipa::path(
     post,
     path = "/api-key/rotate",

@@ -91,6 +91,8 @@ pub fn RotatedPage(rotation: Rotation) -> impl IntoView {
         |moved: u64, remaining: u64| [t!("api-keys-moved", count = moved), t!("api-keys-remaining", count = remaining)];
     let totp_counts = counts(rotation.totp_complete, rotation.totp_incomplete).join(", ");
     let webauthn_counts = counts(rotation.keys_complete, rotation.keys_incomplete).join(", ");
+    let backup_advice =
+        is_done.then(|| view! { <p class="panel">{t!("api-keys-rotated-backups", contact = contact())}</p> });
 
     view! {
         <CardPage>
@@ -101,6 +103,7 @@ pub fn RotatedPage(rotation: Rotation) -> impl IntoView {
                     <Fact name=t!("api-keys-apps")>{totp_counts}</Fact>
                     <Fact name=t!("api-keys-security-keys")>{webauthn_counts}</Fact>
                 </Facts>
+                {backup_advice}
                 <div class="actions">
                     {(!is_done).then(|| view! { <ButtonLink label=t!("api-keys-rotate-again") href=PAGE.path() /> })}
                     <ButtonLink label=t!("api-keys-to-keys") href=Page::API_KEYS.path() kind />

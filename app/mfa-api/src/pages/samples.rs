@@ -41,8 +41,9 @@ fn named_api_key() -> ApiKeyRecord {
 /// Returns a list with one API key in each lifecycle state.
 fn list() -> KeyList {
     let other_api_key = |digit| api_key(&"c07d55e1b2a3948fd6e7081b9c2a3f4450617283".replace('c', digit));
-    let rotated =
-        |finished_at| Some(OutgoingRotation { to: [1; 16].into(), started_at: at(), finished_at, target: None });
+    let rotated = |finished_at| {
+        Some(OutgoingRotation { to: [1; 16].into(), started_at: at(), finished_at, target: None, is_reversible: false })
+    };
     let unsaved = api_key(KEY).activated.map(|activation| Activation { unsaved: vec![[0; 32]], ..activation });
     let row = |api_key, last_used_secs: Option<i64>, [totp, keys, failures]: [u64; 3], throttled_users| {
         let api_key = ApiKeyRecord { last_used_at: last_used_secs.map(in_secs), ..api_key };

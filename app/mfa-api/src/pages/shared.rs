@@ -82,8 +82,9 @@ pub fn refusal_note(flash: &FlashMessage, fields: CredentialFields, now: Timesta
             wait(t!("api-keys-sent-too-soon-title"), countdown!("api-keys-sent-too-soon"), until)
         }
         MfaApiRefusal::Shared(refusal) => describe(&refusal, now, &fields),
-        // Only JSON routes have these.
+        // Only JSON routes and commands have these.
         MfaApiRefusal::EmailNotAllowed
+        | MfaApiRefusal::NeededForRecovery { .. }
         | MfaApiRefusal::DailyLimit { .. }
         | MfaApiRefusal::MailOutage
         | MfaApiRefusal::UnknownCode => return None,

@@ -11,17 +11,12 @@ use postern_identity::admission::Invitee;
 use postern_identity::audit::Actor;
 use postern_mfa_api::{Initiator, MfaApiRefusal};
 
-use super::setup::{ADA, MINUTE, TestApiKey, handle};
+use super::setup::{ADA, MINUTE, TestApiKey, create, handle};
 use crate::harness::accounts::{BOB, report, ticket};
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{Interleaved, Options, ResultExt, TestApp, address, network};
 
 const OUTSIDER: &str = "ada@home.example";
-
-async fn create(app: &TestApp, owner: &str) -> TestApiKey {
-    let (key, secret) = app.portal.mfa_api.create_for_admin(&address(owner), &Actor::ANONYMOUS).await.done();
-    TestApiKey { app: app.clone(), key: key.to_string(), secret: secret.to_text().expose().clone() }
-}
 
 async fn hand_to_bob(api_key: &TestApiKey) {
     api_key.app.portal.admin.api_keys().hand_over(&handle(api_key), &BOB).await.done();

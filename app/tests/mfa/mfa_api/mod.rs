@@ -8,6 +8,7 @@ mod email_codes;
 mod flash_messages;
 mod import;
 mod owners;
+mod recovery;
 mod rotation;
 mod rotation_model;
 mod rotation_targets;

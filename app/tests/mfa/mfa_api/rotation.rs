@@ -107,7 +107,7 @@ async fn old_credentials_are_rejected_once_rotation_starts() {
     let caller = old.caller().await;
     old.app.advance(MINUTE);
     // Fails the store just after both API keys are marked as rotating.
-    old.app.store.fail_after(5);
+    old.app.store.fail_after(6);
     let _ = old.rotate_to(&new).await;
     old.app.store.set_down(false);
     assert_eq!(old.authenticate().await.map(drop).refusal(), MfaApiRefusal::InvalidCredentials);

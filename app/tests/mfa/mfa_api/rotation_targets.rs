@@ -61,7 +61,7 @@ async fn users_stay_reachable_after_interrupted_rotation() {
 #[tokio::test]
 async fn credential_of_unmigrated_user_cannot_be_registered_again() {
     let (old, new, _, (id, mut key)) = fixture().await;
-    interrupt_rotation(&old, &new, 5).await;
+    interrupt_rotation(&old, &new, 6).await;
     assert!(!is_authorized(&old).await);
     assert_eq!(new.register(SHOP, None, &mut key.clone()).await.shared_refusal(), Refusal::AlreadyEnrolled);
     new.log_in(SHOP, &id, &mut key).await.done();
@@ -247,7 +247,7 @@ async fn leavers_rotation_into_an_outside_key_is_named_and_stops() {
     let outside = old.app.service("ada@home.example").await;
     let admin = &old.app.portal.admin;
     old.app.account(ADA).await;
-    interrupt_rotation(&old, &outside, 8).await;
+    interrupt_rotation(&old, &outside, 10).await;
     let source = admin.api_keys().get(&handle(&old)).await.done();
 
     let stopping = admin.api_keys().depending_on(source.account.as_slice()).await.done();
@@ -275,7 +275,7 @@ async fn target_of_unfinished_rotation_cannot_be_deleted_before_source() {
 
 #[tokio::test]
 async fn user_removed_during_a_rotation_stays_removed() {
-    for calls in 5.. {
+    for calls in 6.. {
         let (old, new, phones, (id, mut key)) = fixture().await;
         let finished = interrupt_rotation(&old, &new, calls).await;
         new.caller().await.remove_totp(&phones[0].id).await.done();

@@ -5,6 +5,7 @@ use std::time::Duration;
 use postern_core::factor::security_key::{AuthenticationResponse, RegistrationResponse, RelyingParty};
 use postern_core::factor::totp::Setting;
 use postern_core::model::{KeyResponseError, Refusal, Secret, SubjectId, Timestamp};
+use postern_identity::audit::Actor;
 use postern_mfa_api::{
     ApiCredentials, Caller, CeremonyParams, CredentialId, Initiator, MfaApiRefusal, Preference, Result, Rotation,
     TotpEnrolment,
@@ -12,7 +13,7 @@ use postern_mfa_api::{
 use postern_testing::Authenticator;
 use serde_json::Value;
 
-use crate::harness::{ResultExt, TestApp, network};
+use crate::harness::{ResultExt, TestApp, address, network};
 
 pub const ADA: &str = "ada@example.org";
 pub const SHOP: &str = "https://shop.example";
@@ -136,6 +137,12 @@ impl TestApiKey {
         let owned = owned.into_iter().find(|owned| owned.api_key.key.to_string() == self.key).expect("this API key");
         (owned.usage.totp, owned.usage.keys, owned.usage.failures)
     }
+}
+
+/// Creates an API key as the command line does, without emails or their rate limits.
+pub async fn create(app: &TestApp, owner: &str) -> TestApiKey {
+    let (key, secret) = app.portal.mfa_api.create_for_admin(&address(owner), &Actor::ANONYMOUS).await.done();
+    TestApiKey { app: app.clone(), key: key.to_string(), secret: secret.to_text().expose().clone() }
 }
 
 /// Returns what admins name the API key by.

@@ -61,6 +61,9 @@ pub enum ApiKeysSubcommand {
     #[command(flatten)]
     Request(ApiKeysCommand),
     /// Moves all users to another API key, and ends the old one
+    ///
+    /// If the old key was rotated by API or page in the last 30 days, this takes its users back, and suspends the keys
+    /// that have them. A rotation by command cannot be undone.
     #[command(after_help = examples(&["api-keys rotate $OLD_KEY old-secret $NEW_KEY new-secret"]))]
     Rotate(RotateArgs),
     /// Imports users and their methods from serverless-mfa-api or Postern

@@ -15,7 +15,7 @@ use postern_core::model::{
 };
 use postern_directory::{LinkStatus, LinkView};
 use postern_identity::audit::Verification;
-use postern_mfa_api::ApiKeySummary;
+use postern_mfa_api::{AddedFactor, ApiKeySummary, Review};
 use postern_platform::shell;
 use postern_setup::IssuedSetupLink;
 use postern_sso::oidc::DeviceView;
@@ -212,6 +212,39 @@ pub fn groups(groups: &BTreeMap<GroupName, BTreeSet<String>>) -> String {
     let members = groups.iter().flat_map(|(group, accounts)| accounts.iter().map(move |account| (group, account)));
     let rows = members.map(|(group, account)| [group.to_string(), sanitize(account)]);
     table(["GROUP", "ACCOUNT"], rows)
+}
+
+pub fn review(Review { since, methods, keys }: &Review) -> String {
+    let row = |method: &AddedFactor| {
+        let hash = method.key_handle_hash.clone().unwrap_or_default();
+        [method.uuid.to_string(), method.kind.to_string(), method.added_at.clone(), hash]
+    };
+
+    let mut paragraphs = Vec::new();
+    if methods.is_empty() {
+        paragraphs.push(format!("No methods were added since {since}.\n"));
+    } else {
+        let methods = table(["USER", "METHOD", "ADDED", "KEY HANDLE HASH"], methods.iter().map(row));
+        paragraphs.push(format!("Have the service review these methods, which were added since {since}:\n{methods}"));
+    }
+    if !keys.is_empty() {
+        paragraphs.push(format!(
+            "These keys had the users, or are new. They keep their other users.\n\
+             Suspend any active one that the owner does not recognise:\n{}",
+            api_keys(keys)
+        ));
+    }
+    paragraphs.join("\n")
+}
+
+pub fn steps_after_rotation(can_send_email: bool) -> String {
+    let email_codes =
+        if can_send_email { "" } else { "If it sends email codes, allow them with `api-keys allow-email`.\n" };
+    format!(
+        "Give the service the new key.\n{email_codes}\
+         Back up now. Keep the old secret for as long as you keep older backups,\n\
+         because their users cannot be read without it.\n"
+    )
 }
 
 pub fn api_keys(api_keys: &[ApiKeySummary]) -> String {

@@ -48,7 +48,7 @@ fn read_secret(file: &Path) -> Result<Secret<String>> {
 #[derive(Debug, Args)]
 #[command(override_usage = "postern api-keys rotate <OLD_KEY> <OLD_FILE> <NEW_KEY> <NEW_FILE>")]
 pub struct RotateArgs {
-    /// The API key that has the users
+    /// The API key that has or had the users
     #[arg(value_parser = parse_api_key)]
     old_key: ApiKey,
     /// A file that contains only its secret

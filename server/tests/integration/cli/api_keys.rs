@@ -66,6 +66,9 @@ async fn suspended_key_fails_authentication_and_is_rotated_with_its_users() {
     let rotation = postern.api_keys_json(&["rotate", &key, "old-secret", member("key"), "new-secret"]);
     assert_eq!(rotation, json!({ "moved": 1, "left": 0 }));
     assert_eq!(postern.api_keys_json(&["list"])[0]["state"], "rotated");
+
+    let text = postern.api_keys(&["rotate", &key, "old-secret", member("key"), "new-secret"]).expect("a repeat");
+    assert!(text.contains("Back up now. Keep the old secret"), "{text}");
 }
 
 #[tokio::test]

@@ -9,6 +9,9 @@ mod keep_alive;
 mod loss;
 mod organisation;
 
+use std::pin::pin;
+use std::time::Duration;
+
 use data_encoding::BASE64;
 use postern_admin::status_api::Process;
 use postern_admin::{AdminError, AdminRefusal, Administration};
@@ -17,17 +20,20 @@ use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::metrics::best_effort;
 use postern_core::model::Refusal;
 use postern_identity::audit::Action;
-use postern_mfa_api::{ApiCredentials, Initiator, MfaApi, MfaApiRefusal, Rotation};
+use postern_mfa_api::{AdminRotation, ApiCredentials, MfaApi, MfaApiRefusal};
 use postern_store::Reads;
 use postern_tasks::upkeep;
 use postern_web::api::ToProblem as _;
 use serde_json::json;
 use tokio::sync::mpsc::Sender;
+use tokio::time::timeout;
 
 use super::protocol::{ApiKeysCommand, Failure, Output, Reply, Request};
 use super::text;
 use crate::portal::CommandServices;
 use crate::start_conditions::StartConditions;
+
+const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(30);
 
 /// Executes and logs a request. `user` names the caller's Unix user, and who ran `sudo`. `process` is `None` unless
 /// this process serves the portal.
@@ -104,7 +110,7 @@ async fn dispatch(
         Request::RotateApiKey { old_key, old_secret, new_key, new_secret } => {
             let old = ApiCredentials { key: old_key.as_str(), secret: old_secret.expose() };
             let new = ApiCredentials { key: new_key.as_str(), secret: new_secret.expose() };
-            rotation_progress(mfa_api.rotate(Initiator::Admin(actor), old, new).await?)
+            rotation_result(with_heartbeat(Box::pin(mfa_api.rotate_for_admin(actor, old, new)), replies).await?)
         }
         Request::Import { key, secret, api_key, users, dry_run } => {
             let pair = ApiCredentials { key: &key.to_string(), secret: secret.expose() };
@@ -185,16 +191,35 @@ async fn api_keys(mfa_api: &MfaApi, admin: &Administration, command: ApiKeysComm
     })
 }
 
-fn rotation_progress(rotation: Rotation) -> Output {
-    let moved = rotation.totp_complete + rotation.keys_complete;
-    let left = rotation.totp_incomplete + rotation.keys_incomplete;
-    let next_step = if rotation.is_complete() { "Give the service the new key." } else { "Run the command again." };
-
-    Output {
-        text: format!("Users moved: {moved}. Users left: {left}. {next_step}\n"),
-        json: json!({ "moved": moved, "left": left }),
-        has_failed: !rotation.is_complete(),
+/// Awaits `work`, and meanwhile sends replies so that the caller does not time out.
+async fn with_heartbeat<T>(work: impl Future<Output = T>, replies: &Sender<Reply>) -> T {
+    let mut work = pin!(work);
+    loop {
+        if let Ok(result) = timeout(HEARTBEAT_INTERVAL, &mut work).await {
+            return result;
+        }
+        // The work goes on if the caller has disconnected.
+        let _ = replies.try_send(Reply::Progress(0));
     }
+}
+
+fn rotation_result(AdminRotation { progress, can_send_email, review }: AdminRotation) -> Output {
+    let moved = progress.totp_complete + progress.keys_complete;
+    let left = progress.totp_incomplete + progress.keys_incomplete;
+    let mut paragraphs = vec![format!("Users moved: {moved}. Users left: {left}.\n")];
+    let mut json = json!({ "moved": moved, "left": left });
+
+    if let Some(review) = review {
+        paragraphs.push(text::review(&review));
+        json["review"] = json!(review);
+    }
+    if progress.is_complete() {
+        paragraphs.push(text::steps_after_rotation(can_send_email));
+    } else {
+        paragraphs.push("Run the command again.\n".to_owned());
+    }
+
+    Output { text: paragraphs.join("\n"), json, has_failed: !progress.is_complete() }
 }
 
 /// Why a request has failed.
@@ -247,13 +272,16 @@ impl From<UseCaseError<MfaApiRefusal>> for CommandError {
                  comes from a stranger's key, delete that key with its remaining users"
                     .to_owned()
             }
+            MfaApiRefusal::RotatedElsewhere => format!("{refusal}. A rotation by command cannot be undone"),
+            MfaApiRefusal::NeededForRecovery { .. } => {
+                format!("{refusal}: take them back with `api-keys rotate`. To give them up, delete that key first")
+            }
             MfaApiRefusal::Shared(Refusal::AccountDisabled) => {
                 "the owner's account is disabled: enable it, or choose another owner".to_owned()
             }
-            MfaApiRefusal::InvalidCredentials
-            | MfaApiRefusal::RotatedElsewhere
-            | MfaApiRefusal::HandedOver
-            | MfaApiRefusal::TooManyApiKeys => refusal.to_string(),
+            MfaApiRefusal::InvalidCredentials | MfaApiRefusal::HandedOver | MfaApiRefusal::TooManyApiKeys => {
+                refusal.to_string()
+            }
             other => format!("refused: {}", other.code()),
         };
         Self::Refused { code: refusal.code(), message }

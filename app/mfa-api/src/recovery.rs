@@ -1,0 +1,278 @@
+//! Recovery: the command line takes back the users of an API key that somebody else has rotated or disabled.
+//!
+//! Each [`Link`] decrypts the next, so the old secret opens the whole chain of keys through which its users have
+//! passed. Only users who remember the old key are moved, because a thief can merge several services into one key.
+//! The first link is removed last, so an interrupted recovery can be repeated.
+
+use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction};
+use postern_core::factor::security_key;
+use postern_core::model::{
+    ApiKeyRecord, ApiKeyState, FactorKind, Network, OutgoingRotation, SubjectId, SuspensionCause, Timestamp, User,
+};
+use postern_core::rules::limits::API_KEY_ACTIVATION_PERIOD;
+use postern_identity::audit::{Action, Actor};
+use serde::Serialize;
+use strum::IntoEnumIterator as _;
+
+use super::error::{MfaApiRefusal, Result};
+use super::factors::CredentialId;
+use super::ownership::key_event;
+use super::records::{Caller, Link, delete_all, ensure_not_target};
+use super::rotation::{Initiator, announce, inherit_settings};
+use super::service::{ApiCredentials, ApiKeySummary, MfaApi};
+use super::tables::{UserKind, credential_index};
+use super::transfer::{Purpose, Rotation, Transfer};
+
+/// How many passes over an unchanged chain find every user. One pass can miss a user whom another request is moving.
+const STABLE_PASSES: u32 = 2;
+
+/// The result of a rotation by command.
+#[derive(Debug)]
+pub struct AdminRotation {
+    pub progress: Rotation,
+    /// Whether the new key may send email codes.
+    pub can_send_email: bool,
+    /// Set when a recovery has finished.
+    pub review: Option<Review>,
+}
+
+/// The methods and keys that a thief may have added.
+#[derive(Debug, Serialize)]
+pub struct Review {
+    /// When the old key was rotated or disabled (RFC 3339).
+    pub since: String,
+    /// The methods that the new key's users have gained since then, oldest first.
+    pub methods: Vec<AddedFactor>,
+    /// The keys that the users have passed through, and those requested for the owner from a day before `since`.
+    pub keys: Vec<ApiKeySummary>,
+}
+
+/// A factor, with the ids by which the service can delete it.
+#[derive(Debug, Serialize)]
+pub struct AddedFactor {
+    pub uuid: SubjectId,
+    pub kind: FactorKind,
+    pub key_handle_hash: Option<String>,
+    /// RFC 3339.
+    pub added_at: String,
+}
+
+impl MfaApi {
+    /// Like [`rotate`](Self::rotate), but also accepts an `old` key that is disabled, or was rotated by API or page.
+    /// The keys that have its users are then suspended, and keep any other users.
+    ///
+    /// # Errors
+    ///
+    /// As `rotate`, with `RotatedElsewhere` if another command has already moved the users.
+    pub async fn rotate_for_admin(
+        &self,
+        actor: &Actor,
+        old: ApiCredentials<'_>,
+        new: ApiCredentials<'_>,
+    ) -> Result<AdminRotation> {
+        let (from, _) = self.verify(Network::LOCAL, old).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
+        let (to, _) = self.verify_enabled(Network::LOCAL, new).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
+
+        let (progress, review) = match lost_at(&from.api_key).filter(|_| !from.api_key.is_rotating_to(to.api_key.id)) {
+            Some(since) => Box::pin(Recovery { mfa_api: self, actor, old, from: &from, to: &to, since }.run()).await?,
+            None => (Box::pin(self.rotate(Initiator::Admin(actor), old, new)).await?, None),
+        };
+
+        let can_send_email = to.slot.get().await?.is_some_and(|api_key| api_key.email_permission.is_some());
+        Ok(AdminRotation { progress, can_send_email, review })
+    }
+}
+
+/// Returns when a key stopped serving its users, if a recovery can bring them back.
+fn lost_at(api_key: &ApiKeyRecord) -> Option<Timestamp> {
+    match &api_key.rotated {
+        Some(rotated) => rotated.is_reversible.then_some(rotated.started_at),
+        None => api_key.disabled_at,
+    }
+}
+
+fn may_have_users(api_key: &ApiKeyRecord) -> bool {
+    api_key.rotated.as_ref().is_none_or(|rotated| rotated.finished_at.is_none())
+}
+
+struct Recovery<'a> {
+    mfa_api: &'a MfaApi,
+    actor: &'a Actor,
+    /// The credentials of `from`.
+    old: ApiCredentials<'a>,
+    from: &'a Caller,
+    to: &'a Caller,
+    since: Timestamp,
+}
+
+impl Recovery<'_> {
+    async fn run(&self) -> Result<(Rotation, Option<Review>)> {
+        let mut chain = self.load_chain().await?;
+        self.begin(&chain).await?;
+
+        let mut progress = Rotation::default();
+        let mut stable_passes = 0;
+        for _ in 0..MAX_WRITE_ATTEMPTS {
+            self.move_users(&chain, &mut progress).await?;
+            if !progress.is_complete() {
+                return Ok((progress, None));
+            }
+
+            let current = self.load_chain().await?;
+            stable_passes = if has_same_rotations(&chain, &current) { stable_passes + 1 } else { 0 };
+            chain = current;
+
+            if stable_passes == STABLE_PASSES {
+                let review = self.review(&chain).await?;
+                self.finish().await?;
+                return Ok((progress, Some(review)));
+            }
+        }
+        Err(InternalError::Contended.into())
+    }
+
+    /// Returns the old key and the keys that its links lead to. The chain ends before the new key, before a key that a
+    /// command has rotated, and before any key would repeat.
+    async fn load_chain(&self) -> Result<Vec<Caller>> {
+        let (first, _) =
+            self.mfa_api.verify(Network::LOCAL, self.old).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
+        let mut chain = vec![first];
+
+        while let Some(last) = chain.last()
+            && let Some(link) = Link::of(&last.api_key)
+            && link.id != self.to.api_key.id
+            && chain.iter().all(|earlier| earlier.api_key.id != link.id)
+        {
+            let slot = self.mfa_api.slot(link.key.as_str());
+            let Some(api_key) = slot.get().await?.filter(|api_key| api_key.id == link.id) else { break };
+            if api_key.rotated.as_ref().is_some_and(|rotated| !rotated.is_reversible) {
+                break;
+            }
+
+            let next = last.unwrap_keys(slot, api_key, link.wrapped_keys)?;
+            chain.push(next);
+        }
+        Ok(chain)
+    }
+
+    /// Checks that the users can be reached and that the new key can take them, and announces the rotation.
+    async fn begin(&self, chain: &[Caller]) -> Result<()> {
+        let leads_to_new_key = |api_key| Link::of(api_key).is_some_and(|link| link.id == self.to.api_key.id);
+        if !chain.iter().any(|caller| may_have_users(&caller.api_key) || leads_to_new_key(&caller.api_key)) {
+            return Err(MfaApiRefusal::RotatedElsewhere.into());
+        }
+        let could_send = chain.iter().any(|caller| caller.api_key.email_permission.is_some());
+        let source = &self.from.api_key;
+
+        let mut tx = self.mfa_api.backend.begin();
+        loop {
+            let mut target = self.load_target(&mut tx).await?;
+            inherit_settings(source, &mut target);
+            self.to.slot.put(&mut tx, &target)?;
+
+            announce(self.mfa_api, &mut tx, Initiator::Admin(self.actor), self.actor, source, &target, could_send)
+                .await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    async fn load_target(&self, tx: &mut Transaction<'_>) -> Result<ApiKeyRecord> {
+        let target = tx.get(&self.to.slot.key).await?.filter(|target| target.state() == ApiKeyState::Active);
+        let target = target.ok_or(MfaApiRefusal::RotatedElsewhere)?;
+        ensure_not_target(&self.mfa_api.backend, tx, &target).await?;
+
+        if self.from.api_key.accepts_target(&target) { Ok(target) } else { Err(MfaApiRefusal::HandedOver.into()) }
+    }
+
+    /// Makes one pass over the chain, and adds its counts to `progress`.
+    async fn move_users(&self, chain: &[Caller], progress: &mut Rotation) -> Result<()> {
+        let holders: Vec<&Caller> = chain.iter().filter(|caller| may_have_users(&caller.api_key)).collect();
+        for holder in &holders {
+            self.suspend(holder).await?;
+        }
+
+        for from in holders {
+            let transfer = Transfer { from, to: self.to, purpose: Purpose::Recovery(self.from.api_key.id) };
+            *progress += transfer.move_all(from.now()).await?;
+        }
+        Ok(())
+    }
+
+    async fn suspend(&self, holder: &Caller) -> Result<()> {
+        let audit = &self.mfa_api.audit;
+        let mut tx = self.mfa_api.backend.begin();
+        while let Some(mut api_key) = tx.get(&holder.slot.key).await?.filter(|api_key| !api_key.needs_admin_to_resume())
+        {
+            api_key.suspended_by = Some(SuspensionCause::Admin);
+            holder.slot.put(&mut tx, &api_key)?;
+            audit.stage(&mut tx, key_event(audit, Action::ApiKeySuspended, self.actor, None, &api_key))?;
+            if tx.commit().await?.is_done() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    async fn review(&self, chain: &[Caller]) -> Result<Review> {
+        let mut methods = Vec::new();
+        for kind in UserKind::iter() {
+            let added = self.to.select_users(kind, |_, user| added_factors(&user, self.since)).await?;
+            methods.extend(added.into_iter().flatten());
+        }
+        methods.sort_by(|one, other| one.added_at.cmp(&other.added_at));
+
+        let mut keys = self.mfa_api.load_all().await?;
+        keys.retain(|api_key| ![self.from.api_key.id, self.to.api_key.id].contains(&api_key.id));
+        keys.retain(|api_key| {
+            // A thief requests keys before the rotation, which ends the old secret.
+            let is_recent = api_key.requested_at + API_KEY_ACTIVATION_PERIOD >= self.since;
+            let is_in_chain = chain.iter().any(|caller| caller.api_key.id == api_key.id);
+            is_in_chain || (is_recent && api_key.is_owned_by(&self.from.api_key.address))
+        });
+
+        Ok(Review { since: self.since.rfc3339(), methods, keys: self.mfa_api.summarize(keys).await? })
+    }
+
+    /// Marks the old key as rotated to the new one, without a link.
+    async fn finish(&self) -> Result<()> {
+        delete_all(self.from.backend(), &credential_index(&self.from.api_key)).await?;
+        self.from.slot.reset_usage().await?;
+
+        let now = self.from.now();
+        let to = self.to.api_key.id;
+        let unlink = |api_key: &mut ApiKeyRecord| {
+            api_key.rotated = Some(OutgoingRotation {
+                to,
+                started_at: now,
+                finished_at: Some(now),
+                target: None,
+                is_reversible: false,
+            });
+            api_key.incoming = None;
+            api_key.set_email_permission(None);
+            Ok(())
+        };
+        self.from.slot.update(unlink).await?;
+
+        tracing::info!(target: "postern::auth", client = %self.from.api_key.id, %to, result = "recovered", "client");
+        Ok(())
+    }
+}
+
+fn has_same_rotations(one: &[Caller], other: &[Caller]) -> bool {
+    one.iter().map(|caller| &caller.api_key.rotated).eq(other.iter().map(|caller| &caller.api_key.rotated))
+}
+
+/// Returns the factors that were added at `since` or later, or `None` if the record is not an API key's user.
+fn added_factors(user: &User, since: Timestamp) -> Option<Vec<AddedFactor>> {
+    let uuid = user.subject.as_ref()?.id;
+    let added = user.factors.iter().filter(|factor| factor.added_at >= since).map(|factor| AddedFactor {
+        uuid,
+        kind: factor.kind.clone(),
+        key_handle_hash: security_key::State::of(factor).map(|key| CredentialId(key.credential_id).hash()),
+        added_at: factor.added_at.rfc3339(),
+    });
+    Some(added.collect())
+}

@@ -1,0 +1,238 @@
+//! A rotation loses no users: the command line takes them back from a thief who had the API secret.
+
+use std::time::Duration;
+
+use postern_identity::audit::Actor;
+use postern_mfa_api::{AdminRotation, MfaApiRefusal, Result};
+use postern_testing::Authenticator;
+
+use super::rotation::{assert_users_work, fixture};
+use super::setup::{ADA, MINUTE, SHOP, TestApiKey, create};
+use crate::harness::restore::{back_up, restore_over};
+use crate::harness::{ResultExt, TestApp};
+
+const THIEF: &str = "eve@evil.example";
+const DAY: Duration = Duration::from_hours(24);
+
+impl TestApiKey {
+    async fn rotate_by_command(&self, new: &Self) -> Result<AdminRotation> {
+        self.app.portal.mfa_api.rotate_for_admin(&Actor::ANONYMOUS, self.pair(), new.pair()).await
+    }
+
+    /// Rotates to a new key of the thief over the API, and returns that key.
+    async fn steal(&self) -> Self {
+        let thiefs = create(&self.app, THIEF).await;
+        assert!(self.rotate_to(&thiefs).await.done().is_complete());
+        thiefs
+    }
+
+    /// Takes the users without rotating this key, by rolling back a rotation to it.
+    async fn steal_by_rollback(&self) {
+        let decoy = create(&self.app, THIEF).await;
+        decoy.rotate_without_finishing(self).await;
+        self.disable().await;
+        decoy.steal().await;
+    }
+}
+
+#[tokio::test]
+async fn rotation_emails_an_owner_without_an_account_once() {
+    let (old, new, ..) = fixture().await;
+
+    old.rotate_without_finishing(&new).await;
+    old.rotate_to(&new).await.done();
+
+    let email = old.app.take_email().await;
+    let text = email.text.expose();
+    assert_eq!(email.to.to_string(), ADA);
+    for key in [&old.key, &new.key] {
+        assert!(text.contains(&key[..8]) && !text.contains(key), "{text}");
+    }
+}
+
+#[tokio::test]
+async fn command_takes_users_back_and_lists_the_thiefs_additions() {
+    let (old, new, phones, (id, mut key)) = fixture().await;
+    let spare = create(&old.app, ADA).await;
+    old.app.advance(MINUTE);
+    let thiefs = old.steal().await;
+    thiefs.register(SHOP, Some(id), &mut Authenticator::new(2)).await.done();
+
+    let review = old.rotate_by_command(&new).await.done().review.expect("a review");
+
+    let keys: Vec<_> = review.keys.iter().map(|key| (&key.key, key.state.as_str(), key.totp)).collect();
+    assert_eq!(keys, [(&spare.key, "active", 0), (&thiefs.key, "suspended", 0)]);
+    assert_eq!(new.usage().await, (2, 1, 0));
+
+    let [added] = &review.methods[..] else { panic!("{review:?}") };
+    new.caller().await.remove_credential(&added.uuid, added.key_handle_hash.as_ref().expect("a hash")).await.done();
+    assert_users_work(&new, &phones, (id, &mut key)).await;
+}
+
+#[tokio::test]
+async fn long_chain_of_disabled_keys_hides_no_user_even_the_second_time() {
+    let (mut old, _, phones, (id, mut key)) = fixture().await;
+
+    for round in 0..2 {
+        let mut last = old.clone();
+        for _ in 0..40 {
+            let next = create(&old.app, &format!("eve{round}@evil.example")).await;
+            last.rotate_to(&next).await.done();
+            last.disable().await;
+            last = next;
+        }
+        last.disable().await;
+
+        let new = create(&old.app, ADA).await;
+        old.rotate_by_command(&new).await.done();
+        assert_users_work(&new, &phones, (id, &mut key)).await;
+        old = new;
+    }
+}
+
+#[tokio::test]
+async fn unfinished_rotation_to_a_disabled_key_hides_no_user() {
+    for is_first_rotation in [true, false] {
+        let (old, new, phones, (id, mut key)) = fixture().await;
+        let source = if is_first_rotation { old.clone() } else { old.steal().await };
+        let target = create(&old.app, THIEF).await;
+        source.rotate_without_finishing(&target).await;
+        target.log_in(SHOP, &id, &mut key).await.done();
+        target.disable().await;
+        source.disable().await;
+
+        old.rotate_by_command(&new).await.done();
+
+        assert_users_work(&new, &phones, (id, &mut key)).await;
+    }
+}
+
+#[tokio::test]
+async fn rollback_of_another_rotation_hides_no_user() {
+    for is_rotated_first in [false, true] {
+        let (old, new, phones, (id, mut key)) = fixture().await;
+        let holder = if is_rotated_first { old.steal().await } else { old.clone() };
+        holder.steal_by_rollback().await;
+        // An export removes stale markers, but must leave this one.
+        old.app.portal.mfa_api.begin_export(holder.pair()).await.done();
+
+        old.rotate_by_command(&new).await.done();
+
+        assert_users_work(&new, &phones, (id, &mut key)).await;
+    }
+}
+
+#[tokio::test]
+async fn merged_services_each_get_back_only_their_own_users() {
+    let (shop, new_shop, phones, (id, mut key)) = fixture().await;
+    let bank = create(&shop.app, ADA).await;
+    let new_bank = create(&shop.app, ADA).await;
+    let customer = bank.totp_user().await;
+    let thiefs = shop.steal().await;
+    bank.rotate_to(&thiefs).await.done();
+    thiefs.totp_user().await;
+
+    assert_eq!(shop.rotate_by_command(&new_shop).await.done().progress.totp_complete, 2);
+    assert_eq!(bank.rotate_by_command(&new_bank).await.done().progress.totp_complete, 1);
+
+    assert_users_work(&new_shop, &phones, (id, &mut key)).await;
+    new_bank.verify(&customer.id, &customer.code(bank.app.now())).await.done();
+}
+
+#[tokio::test]
+async fn old_secret_takes_nothing_back_over_the_api() {
+    let (old, new, ..) = fixture().await;
+    let thiefs = create(&old.app, ADA).await;
+    old.rotate_to(&new).await.done();
+    new.disable().await;
+
+    assert_eq!(old.rotate_to(&thiefs).await.refusal(), MfaApiRefusal::RotatedElsewhere);
+}
+
+#[tokio::test]
+async fn rotation_by_command_keeps_no_way_back() {
+    let (first, second, ..) = fixture().await;
+    let third = create(&first.app, ADA).await;
+    let fourth = create(&first.app, ADA).await;
+    let other = create(&first.app, ADA).await;
+    first.rotate_to(&second).await.done();
+    second.rotate_by_command(&third).await.done();
+    third.steal().await;
+    third.rotate_by_command(&fourth).await.done();
+
+    for old in [first, second, third] {
+        assert_eq!(old.rotate_by_command(&other).await.refusal(), MfaApiRefusal::RotatedElsewhere);
+    }
+}
+
+#[tokio::test]
+async fn way_back_survives_a_restore_and_lasts_30_days() {
+    for (days, is_possible) in [(29, true), (31, false)] {
+        let (old, new, ..) = fixture().await;
+        let app = &old.app;
+        let backup = back_up(&app.portal, app.now()).await;
+        old.steal().await;
+        restore_over(&*app.store, &backup, app.now()).await.expect("a restore");
+        app.advance(days * DAY);
+
+        let moved = old.rotate_by_command(&new).await.ok().map(|rotation| rotation.progress.totp_complete);
+
+        assert_eq!(moved, is_possible.then_some(2));
+    }
+}
+
+#[tokio::test]
+async fn thiefs_keys_can_be_deleted_only_after_the_recovery() {
+    let (old, new, ..) = fixture().await;
+    let first = old.steal().await;
+    let second = first.steal().await;
+    let mfa_api = &old.app.portal.mfa_api;
+
+    for thiefs in [&first, &second] {
+        let refusal = mfa_api.delete_for_admin(&thiefs.key, &Actor::ANONYMOUS).await.refusal();
+        assert!(matches!(refusal, MfaApiRefusal::NeededForRecovery { .. }));
+    }
+
+    old.rotate_by_command(&new).await.done();
+    for thiefs in [&first, &second] {
+        mfa_api.delete_for_admin(&thiefs.key, &Actor::ANONYMOUS).await.done();
+    }
+}
+
+#[tokio::test]
+async fn interrupted_recovery_is_completed_by_repeating_it() {
+    for calls in 0.. {
+        let (old, new, phones, (id, mut key)) = fixture().await;
+        old.steal().await;
+        old.app.store.fail_after(calls);
+        let is_finished = old.rotate_by_command(&new).await.is_ok_and(|rotation| rotation.progress.is_complete());
+        old.app.store.set_down(false);
+
+        old.rotate_by_command(&new).await.done();
+
+        assert_users_work(&new, &phones, (id, &mut key)).await;
+        if is_finished {
+            break;
+        }
+    }
+}
+
+#[tokio::test]
+async fn thief_who_rotates_during_the_recovery_keeps_no_user_from_it() {
+    for seed in 0..40 {
+        let app = TestApp::with_seed(seed).await;
+        let old = create(&app, ADA).await;
+        let new = create(&app, ADA).await;
+        let phones = [old.totp_user().await, old.totp_user().await];
+        let thiefs = old.steal().await;
+        let next = create(&app, THIEF).await;
+
+        let (recovery, _) = tokio::join!(Box::pin(old.rotate_by_command(&new)), Box::pin(thiefs.rotate_to(&next)));
+
+        assert!(recovery.done().progress.is_complete(), "with seed {seed}");
+        app.advance(MINUTE);
+        for phone in phones {
+            new.verify(&phone.id, &phone.code(app.now())).await.done();
+        }
+    }
+}
