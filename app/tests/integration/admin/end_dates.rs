@@ -213,7 +213,7 @@ async fn administrators_who_all_have_end_dates_can_remove_each_other() {
     }
     command_line.disable(&FOUNDER).await.done();
 
-    let accounts = ada.as_admin().await.expect("a role").accounts();
+    let accounts = ada.as_admin_with_assertion().await.accounts();
     accounts.set_end_date(&BOB, Some(app.now() + MINUTE)).await.done();
     app.advance(MINUTE);
 

@@ -104,7 +104,7 @@ async fn abandoned_password_is_announced_only_when_it_is_used_again() {
 async fn only_the_admin_token_that_was_used_is_announced() {
     let app = TestApp::open().await;
     let (ada, _) = sign_in_admin(&app, ADA, Role::Auditor).await;
-    let tokens = ada.as_admin().await.expect("an admin").admin_tokens();
+    let tokens = ada.as_admin_with_assertion().await.admin_tokens();
     let new = NewAdminToken { name: "Nightly", scopes: &[Permission::ReadAccounts], days: 90 };
     let used = tokens.create(new).await.done();
     tokens.create(NewAdminToken { name: "Spare", ..new }).await.done();

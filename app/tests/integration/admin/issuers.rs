@@ -37,7 +37,7 @@ async fn is_admitted(app: &TestApp, address: &str) -> bool {
 }
 
 async fn administrator(app: &TestApp) -> Administration {
-    sign_in_admin(app, ROGUE, Role::Administrator).await.0.as_admin().await.expect("a role")
+    sign_in_admin(app, ROGUE, Role::Administrator).await.0.as_admin_with_assertion().await
 }
 
 #[tokio::test]
@@ -332,7 +332,7 @@ async fn help_desk_neither_takes_over_nor_revives_an_invitation_of_an_administra
 #[tokio::test]
 async fn administrator_whose_factors_were_just_reset_cannot_do_the_same_to_the_other() {
     let app = TestApp::open().await;
-    let ada = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin().await.expect("a role");
+    let ada = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin_with_assertion().await;
     let mallory = administrator(&app).await;
     ada.accounts().reset_factors(&ROGUE).await.done();
     assert_eq!(mallory.accounts().reset_factors(&ADA).await.refusal(), AdminRefusal::Forbidden);

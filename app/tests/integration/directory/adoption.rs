@@ -211,7 +211,7 @@ async fn unlinking_an_account_with_a_role_needs_an_assertion_and_alerts_administ
 
     let by_cookie = carol.as_admin().await.expect("an administrator");
     assert!(by_cookie.directory().unlink(&ADA).await.refusal().is_step_up());
-    let by_token = with_token(&by_cookie, Permission::VARIANTS).await;
+    let by_token = with_token(&carol.as_admin_with_assertion().await, Permission::VARIANTS).await;
     assert_eq!(by_token.directory().unlink(&ADA).await.refusal(), AdminRefusal::NotWithToken);
 
     let directory = carol.as_admin_with_assertion().await.directory();

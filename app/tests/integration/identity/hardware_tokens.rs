@@ -261,7 +261,7 @@ async fn clock_drift_is_found_at_confirmation_and_then_tracked() {
 async fn administrator_cannot_take_away_their_own_confirmed_token() {
     let app = TestApp::open().await;
     let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
-    let tokens = ada.as_admin().await.expect("an administrator").hardware_tokens();
+    let tokens = ada.as_admin_with_assertion().await.hardware_tokens();
     import(&app, PLAIN, "").await.done();
     tokens.assign("TK0002", Some(&ADA)).await.done();
     confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
