@@ -94,7 +94,7 @@ struct EmailSignIn<'a> {
     /// The context after the sign-in.
     context: &'a SessionContext,
     address: &'a EmailAddress,
-    /// The account's `sign_in_epoch` when the mailbox was proved.
+    /// The account's `sign_in_epoch` when the mailbox was proved. A recovery does not depend on it.
     epoch: u64,
     device: SignInDevice,
     proof: MailboxProof,
@@ -288,7 +288,8 @@ impl SignIn {
         let origin =
             Some(SessionOrigin { is_remembered, is_recovery, recovery_issuer, ..session_origin(context, device) });
         let entry = SessionEntry { origin, ..session_entry(context, device, user.find_by_kind(&EMAIL), tx.now)? };
-        let new_session = NewAccountSession::new(entry, attempt.epoch, attempt.device);
+        let epoch = user.sign_in_epoch().filter(|_| is_recovery).unwrap_or(attempt.epoch);
+        let new_session = NewAccountSession::new(entry, epoch, attempt.device);
 
         // Recheck, because a second factor may have been added or the email address changed concurrently.
         let may_sign_in = !is_remembered || self.trusts_browser(user, context, tx.now);
@@ -365,7 +366,9 @@ impl SignIn {
     /// Fails if a factor cannot be decoded.
     pub async fn pending(&self, context: &SessionContext) -> Result<Option<PendingSignInState>> {
         let now = self.backend.now();
-        let Some((pending, user)) = self.pending_account(context, now).await? else { return Ok(None) };
+        let Some((pending, user)) = self.pending_account(context, now).await? else {
+            return self.pending_recovery(context).await;
+        };
         let needs_recovery = assurance::kinds_with_level(&user, FactorLevel::Code).is_empty();
         let choices = self.choices(context, pending.user, &user, now).await?;
         let has_access_code = self.redeemable_link(&pending, &user).await?.is_some();

@@ -105,6 +105,20 @@ impl SessionService {
         context: &'v SessionContext,
         now: Timestamp,
     ) -> Result<Option<(&'v PendingSignIn, User)>, InternalError> {
+        let found = self.pending_sign_in_or_recovery(context, now).await?;
+        Ok(found.filter(|(pending, user)| user.sign_in_epoch() == Some(pending.epoch)))
+    }
+
+    /// Like [`Self::pending_sign_in`], but also returns a sign-in that was ended while the account has a recovery link.
+    /// Only that link may complete it. An intruder could otherwise hold off the recovery by ending all sign-ins.
+    ///
+    /// # Errors
+    /// Fails if the account's address is unreadable.
+    pub async fn pending_sign_in_or_recovery<'v>(
+        &self,
+        context: &'v SessionContext,
+        now: Timestamp,
+    ) -> Result<Option<(&'v PendingSignIn, User)>, InternalError> {
         let pending = context.session.pending.as_ref().filter(|pending| now < pending.expires_at);
         let Some(pending) = pending else { return Ok(None) };
         let Some((user, _)) = self.repository.load(pending.user, now).await? else { return Ok(None) };
@@ -113,7 +127,8 @@ impl SessionService {
             Some(_) => restored_address(pending, &user, now).is_some(),
             None => has_address(&user, &pending.address)?,
         };
-        let is_valid = epoch == Some(pending.epoch) && owns_address && !user.has_ended(now);
+        let has_link = user.account.as_ref().is_some_and(|account| account.recovery_link.is_some());
+        let is_valid = (epoch == Some(pending.epoch) || has_link) && owns_address && !user.has_ended(now);
         Ok(is_valid.then_some((pending, user)))
     }
 

@@ -15,7 +15,7 @@ use postern_identity::accounts::{AuthEvent, FoundAccount, address_of, log_result
 use postern_identity::email::CodeForm;
 use postern_identity::sessions::{RECOVER, SignedIn};
 
-use super::{MailboxProof, SignIn, is_valid_link};
+use super::{FactorsToReview, MailboxProof, PendingSignInState, SignIn, is_valid_link};
 use crate::factors::email::SendReceipt;
 
 /// The rate limit on entering access codes. A wait is shorter than the lifetime of a pending sign-in.
@@ -79,6 +79,25 @@ impl SignIn {
         self.presented_recovery_link(context, pending.user, user).await
     }
 
+    /// Returns a sign-in that was ended, if a recovery link or its access code can still complete it.
+    pub(super) async fn pending_recovery(&self, context: &SessionContext) -> Result<Option<PendingSignInState>> {
+        let found = self.sessions.pending_sign_in_or_recovery(context, self.backend.now()).await?;
+        let Some((pending, user)) = found else { return Ok(None) };
+        if self.redeemable_link(pending, &user).await?.is_none() {
+            return Ok(None);
+        }
+
+        let link = self.link_of_pending_recovery(context, pending, &user).await?;
+        Ok(Some(PendingSignInState {
+            address: pending.address.clone(),
+            expires_at: pending.expires_at,
+            choices: Vec::new(),
+            needs_recovery: true,
+            has_access_code: true,
+            review: link.map(|_| FactorsToReview::of(&user)),
+        }))
+    }
+
     /// Completes a pending sign-in that has presented a recovery link or its access code. One commit redeems the link and
     /// removes the factors that fail the `review`, so that an intruder cannot sign in between the two.
     ///
@@ -87,7 +106,8 @@ impl SignIn {
     /// [`Refusal::NoSignIn`] if no such sign-in is pending, or its link no longer works.
     pub async fn finish_recovery(&self, context: &SessionContext, review: FactorReview) -> Result<SignedIn> {
         let now = self.backend.now();
-        let (pending, user) = self.sessions.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
+        let (pending, user) =
+            self.sessions.pending_sign_in_or_recovery(context, now).await?.ok_or(Refusal::NoSignIn)?;
         let ticket = self.link_of_pending_recovery(context, pending, &user).await?.ok_or(Refusal::NoSignIn)?;
 
         let found = FoundAccount { id: pending.user, user };
@@ -142,7 +162,8 @@ impl SignIn {
 
     async fn redeem_access_code(&self, context: &SessionContext, code: &AccessCode) -> Result<Option<SignedIn>> {
         let now = self.backend.now();
-        let (pending, user) = self.sessions.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
+        let (pending, user) =
+            self.sessions.pending_sign_in_or_recovery(context, now).await?.ok_or(Refusal::NoSignIn)?;
         let attempts_left = self.count_access_code_attempt(context, pending, now).await?;
 
         let ticket = self.redeemable_link(pending, &user).await?;

@@ -5,7 +5,7 @@ use postern_core::factor::{email_code, totp};
 use postern_core::model::Refusal;
 use postern_testing::Authenticator;
 
-use crate::harness::accounts::{HOUR, with_recovery_codes, with_totp};
+use crate::harness::accounts::{self, HOUR, with_recovery_codes, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};
 
 #[tokio::test]
@@ -53,4 +53,19 @@ async fn email_code_without_the_recovery_link_neither_lists_nor_removes_factors(
     assert!(reader.review_factors(|_| true).await.is_err());
     let outcome = app.portal.sign_in.finish_recovery(&reader.context, FactorReview::default()).await;
     assert_eq!(outcome.refusal(), Refusal::NoSignIn);
+}
+
+#[tokio::test]
+async fn intruder_cannot_hold_off_a_recovery_by_ending_all_sign_ins() {
+    let app = TestApp::open().await;
+    let (thief, phone) = with_totp(&app).await;
+    let link = app.portal.admin.accounts().issue_recovery_link(&ADA).await.done();
+    let ada = app.visitor().await.begin_sign_in(ADA).await;
+
+    app.portal.accounts.end_other_sessions(&thief.context).await.done();
+
+    let code = accounts::totp(&phone.code(app.now()));
+    assert_eq!(ada.submit_factor(&code).await.refusal(), Refusal::NoSignIn);
+    ada.submit_access_code(link.code.expose()).await.done();
+    assert!(!thief.has_valid_session().await);
 }
