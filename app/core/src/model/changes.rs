@@ -25,6 +25,12 @@ impl ChangeNumber {
     pub const fn first_at(time: Timestamp) -> Self {
         Self(time.as_millis())
     }
+
+    /// Returns the lowest number that a later change can have.
+    #[must_use]
+    pub const fn successor(self) -> Self {
+        Self(self.0 + 1)
+    }
 }
 
 impl fmt::Display for ChangeNumber {
@@ -96,7 +102,7 @@ impl ChangeHistory {
 
     /// Returns the lowest number that a future change can have.
     pub const fn upcoming(&self) -> ChangeNumber {
-        ChangeNumber(self.latest.0 + 1)
+        self.latest.successor()
     }
 
     /// Allocates the next change number.

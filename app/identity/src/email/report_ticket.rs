@@ -21,7 +21,8 @@ const LOOK_BACK: Duration = Duration::from_hours(7 * 24);
 pub struct EarlierFactor {
     /// How the owner recognises it.
     pub factor: FactorSummary,
-    /// Where a report must start to suspend this factor and all younger ones.
+    /// Where a report of this factor and all younger ones starts: right after the last one that the owner accepts. In
+    /// between, the intruder may have issued API keys or invitations with a factor that has since been removed.
     pub start: ChangeNumber,
 }
 
@@ -69,11 +70,14 @@ impl ReportTicket {
         factors.sort_by_key(|factor| (factor.confirmed_at, factor.provenance.added_by));
 
         // Keeping or approving a factor gives it a new change number, so a younger factor can have a lower one.
-        let mut start = self.scope.since;
+        let numbers: Vec<_> = factors.iter().map(|factor| factor.provenance.added_by).collect();
+
         let mut earlier = Vec::new();
-        for factor in factors.into_iter().rev() {
-            start = start.min(factor.provenance.added_by);
-            earlier.insert(0, EarlierFactor { factor: FactorSummary::new(user, factor), start });
+        for (index, factor) in factors.into_iter().enumerate() {
+            let first_disowned = numbers[index..].iter().min();
+            let last_accepted = numbers.iter().filter(|number| Some(*number) < first_disowned).max();
+            let start = last_accepted.map_or(earliest, |number| number.successor());
+            earlier.push(EarlierFactor { factor: FactorSummary::new(user, factor), start });
         }
         earlier
     }

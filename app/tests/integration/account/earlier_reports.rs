@@ -2,12 +2,13 @@
 
 use postern_core::engine::Result;
 use postern_core::factor::{hotp, totp};
-use postern_core::model::{ChangeNumber, Refusal};
+use postern_core::model::{ChangeNumber, Language, Refusal, Role};
+use postern_identity::admission::Invitee;
 use postern_identity::email::{EarlierFactor, ReportEffects};
 use postern_testing::Authenticator;
 
-use crate::harness::accounts::{HOUR, MINUTE, report, report_latest, ticket, with_totp};
-use crate::harness::{ADA, ResultExt, TestApp};
+use crate::harness::accounts::{BOB, HOUR, MINUTE, invitation_token, report, report_latest, ticket, with_totp};
+use crate::harness::{ADA, ResultExt, TestApp, address, sign_in_admin};
 
 async fn earlier_factors(app: &TestApp, link: &str) -> Vec<EarlierFactor> {
     app.portal.reports.earlier_factors(&app.visitor().await.context, link).await.done()
@@ -91,4 +92,21 @@ async fn report_from_a_factor_that_was_kept_later_suspends_the_younger_ones_too(
     let earlier = earlier_factors(&app, &link).await;
     assert_eq!(earlier[1].factor.id, oldest);
     assert_eq!(report_from(&app, &link, earlier[1].start).await.done().suspended.len(), 2);
+}
+
+#[tokio::test]
+async fn report_voids_an_invitation_that_the_intruder_sent_before_adding_the_reported_factor() {
+    let app = TestApp::open().await;
+    let (thief, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
+    let invitations = thief.as_admin().await.expect("an admin").invitations();
+    invitations.invite(Invitee::new(address(BOB), Language::English)).await.done();
+    let invitation = invitation_token(&app).await;
+
+    thief.register(&mut Authenticator::new(1)).await;
+    app.portal.accounts.export(&thief.context).await.done();
+    let link = ticket(&app).await;
+
+    let start = earlier_factors(&app, &link).await[1].start;
+    assert_eq!(report_from(&app, &link, start).await.done().suspended.len(), 1);
+    assert!(app.portal.sign_in.read_invitation(&invitation).await.is_err());
 }
