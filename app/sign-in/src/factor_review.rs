@@ -48,7 +48,7 @@ pub fn view(review: &FactorsToReview, flash: &FlashMessage, now: Timestamp) -> A
                 {methods}
                 <label class="tick">
                     <input type="checkbox" name=field!(ReviewFactors.all_mine) value="yes" />
-                    {all_are_mine()}
+                    <span class="tick-name">{t!("recovery-review", "none")}</span>
                 </label>
                 <p class="hint">{t!("recovery-review", "consequence")}</p>
             </fieldset>

@@ -407,10 +407,14 @@ remove-factor-opened-this = Sie haben sich mit dieser Methode angemeldet und mü
 ## “This wasn’t me” reports
 
 report-unnamed-factor = Anmeldemethode
-report-earlier = Gehören diese Anmeldemethoden Ihnen?
-    .intro = Sie wurden kurz vor der E-Mail hinzugefügt. Wer eine hinzugefügt hat, kann sich damit anmelden, bis Sie sie melden.
+report-earlier = Gehören diese Methoden Ihnen?
+    .intro = Sie wurden in den 7 Tagen vor der E-Mail hinzugefügt. Wer eine hinzugefügt hat, kann sich damit anmelden, bis Sie sie melden.
     .question = Wählen Sie die früheste, die Sie nicht hinzugefügt haben.
     .continue = Weiter
+    .none = Ich habe alle hinzugefügt
+    .issued = MFA-API-Schlüssel, Einladungen und Links zur Wiederherstellung aus dieser Zeit oder danach funktionieren nicht mehr.
+report-secure = Sichern Sie Ihr Konto
+    .intro = Noch wurde nichts geändert. Prüfen Sie die Folgen und bestätigen Sie dann.
 report-heading = Waren Sie das?
 report-intro = Wenn ja, schließen Sie diese Seite. Wenn Sie das nicht waren, sichern Sie unten Ihr Konto.
 report-what = Was

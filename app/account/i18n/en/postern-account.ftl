@@ -407,10 +407,14 @@ remove-factor-opened-this = You signed in with this method, so you must sign in 
 ## “This wasn’t me” reports
 
 report-unnamed-factor = a sign-in method
-report-earlier = Are these sign-in methods yours?
-    .intro = They were added shortly before the email. Somebody who has added one can sign in with it until you report it.
+report-earlier = Are these methods yours?
+    .intro = They were added in the 7 days before the email. Somebody who has added one can sign in with it until you report it.
     .question = Select the earliest one that you did not add.
     .continue = Continue
+    .none = I added all of these
+    .issued = Any MFA API keys, invitations and recovery links from around that time or later stop working.
+report-secure = Secure your account
+    .intro = Nothing has changed yet. Check what will happen, then confirm.
 report-heading = Was this you?
 report-intro = If it was, close this page. If you did not do this, secure your account below.
 report-what = What

@@ -407,10 +407,14 @@ remove-factor-opened-this = Vous avez ouvert cette session avec cette méthode. 
 ## “This wasn’t me” reports
 
 report-unnamed-factor = une méthode de connexion
-report-earlier = Ces méthodes de connexion sont-elles à vous ?
-    .intro = Elles ont été ajoutées peu avant l’e-mail. La personne qui en a ajouté une peut l’utiliser tant que vous ne l’avez pas signalée.
+report-earlier = Ces méthodes sont-elles à vous ?
+    .intro = Elles ont été ajoutées dans les 7 jours précédant l’e-mail. La personne qui en a ajouté une peut l’utiliser tant que vous ne l’avez pas signalée.
     .question = Sélectionnez la plus ancienne que vous n’avez pas ajoutée.
     .continue = Continuer
+    .none = Je les ai toutes ajoutées
+    .issued = Les clés d’API MFA, invitations et liens de récupération créés depuis cette période cesseront de fonctionner.
+report-secure = Sécurisez votre compte
+    .intro = Rien n’a encore changé. Vérifiez les conséquences, puis confirmez.
 report-heading = Était-ce bien vous ?
 report-intro = Si oui, fermez cette page. Sinon, sécurisez votre compte ci-dessous.
 report-what = Événement

@@ -132,8 +132,8 @@ pub(super) fn ReportPage(
     let restore = restore.map(|requirement| restore_card(requirement, ticket.clone()));
     let support = support.as_deref();
     let content = match stage {
-        // Restoring the address first would leave the methods that were added before it was changed.
         Stage::ChooseStart(earlier) => start_choices(&earlier, ticket),
+        // Restoring the address first would leave the methods that were added before it was changed.
         Stage::Confirm(details, start) => confirmation(details, ticket, start),
         Stage::Done(effects) => result(&effects, restore, support),
         Stage::AlreadyReported => invalid_link(message!("report-used"), restore, support),
@@ -157,13 +157,14 @@ fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
     view! { <Card><h2>{t!("recovery-restore-title")}</h2>{content}</Card> }.into_any()
 }
 
-/// Nothing is preselected: "All of these are mine" would leave an intruder in, and any other choice could lock the owner out.
+/// Nothing is preselected: "I added all of these" would leave an intruder in, and any other choice could lock the owner out.
 fn start_choices(earlier: &[EarlierFactor], ticket: String) -> AnyView {
     let choice = |value: String, label: AnyView| {
         view! { <label class="tick"><input type="radio" name=field!(Report.start) value=value required />{label}</label> }
     };
     let methods: Vec<_> = earlier.iter().map(|it| choice(it.start.to_string(), kind_and_date(&it.factor))).collect();
-    let none = choice(ALL_MINE.to_owned(), all_are_mine());
+    let none =
+        choice(ALL_MINE.to_owned(), view! { <span class="tick-name">{t!("report-earlier", "none")}</span> }.into_any());
 
     view! {
         <Heading title=t!("report-earlier") lede=t!("report-earlier", "intro") />
@@ -194,9 +195,22 @@ fn confirmation(details: ReportLinkDetails, ticket: String, start: Option<Change
         .chain((effects.admin_tokens > 0).then(|| t!("end-sessions-admin-tokens")))
         .chain(effects.suspended.iter().map(|name| t!("report-will-suspend", name = defang(name))))
         .chain(effects.unconfirmed_keys.iter().map(|name| t!("report-will-unconfirm", name = defang(name))))
+        .chain(start.map(|_| t!("report-earlier", "issued")))
         .chain(needs_approval.then(|| t!("report-will-need-approval", contact = contact())))
         .chain(effects.needs_recovery.then(|| t!("report-will-need-recovery", contact = contact())));
     let consequences = consequences.map(|consequence| view! { <li>{consequence}</li> }).collect_view();
+
+    let button =
+        view! { <ButtonForm once=true action=Report::PATH label=t!("report-not-me") kind=Kind::Danger hidden /> };
+
+    // The email's own event may have been the owner's, so "Was this you?" would end the report.
+    if start.is_some() {
+        return view! {
+            <Heading title=t!("report-secure") lede=t!("report-secure", "intro") />
+            <Card><ul class="points">{consequences}</ul>{button}</Card>
+        }
+        .into_any();
+    }
 
     view! {
         <Heading title=t!("report-heading") lede=t!("report-intro") />
@@ -213,7 +227,7 @@ fn confirmation(details: ReportLinkDetails, ticket: String, start: Option<Change
                 <ul class="points">
                     {consequences}
                 </ul>
-                <ButtonForm once=true action=Report::PATH label=t!("report-not-me") kind=Kind::Danger hidden />
+                {button}
             </div>
         </Card>
     }

@@ -444,6 +444,7 @@ fn report(samples: &mut Samples) {
             Stage::Confirm(details(EventKind::AddressChanged), None),
             Some(RestoreRequirement::OlderFactor),
         ),
+        ("ask-earlier", Stage::Confirm(details(EventKind::Removed), Some(ChangeNumber::default())), None),
         ("done", Stage::Done(effects(false)), Some(RestoreRequirement::OlderFactor)),
         ("done-alone", Stage::Done(effects(true)), None),
         ("done-address", Stage::Done(effects(true)), Some(RestoreRequirement::Admin)),

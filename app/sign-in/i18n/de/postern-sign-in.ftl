@@ -307,12 +307,13 @@ step-up-confirmed = Identität bestätigt.
 
 recovery-address-restored = Ihre E-Mail-Adresse wurde wiederhergestellt.
     .text = Melden Sie sich an und fügen Sie einen zweiten Faktor hinzu.
-recovery-review = Prüfen Sie Ihre Anmeldemethoden
-    .intro = Wer eine davon hat, kann sie auch nach der Wiederherstellung verwenden.
+recovery-review = Prüfen Sie Ihre Methoden
+    .intro = Wer eine davon hat, kann sie verwenden, bis Sie sie entfernen.
     .question = Wählen Sie jede, die Sie verloren oder nicht hinzugefügt haben.
     .consequence = Gewählte Methoden werden entfernt. Öffnet eine davon einen Tresor, brauchen Sie danach seinen Geheimcode.
     .submit = Konto wiederherstellen
-    .missing = Wählen Sie entweder die zu entfernenden Methoden oder „Alle gehören mir“.
+    .missing = Wählen Sie entweder die zu entfernenden Methoden oder die letzte Option.
+    .none = Ich habe alle hinzugefügt und besitze sie noch
 recovery-title = Konto wiederherstellen
 recovery-intro = Wir senden einen Code an { $address }.
 recovery-have-factor-ready = Halten Sie Ihr Telefon oder Ihren Sicherheitsschlüssel bereit. Sie haben 10 Minuten Zeit, eine Methode hinzuzufügen.

@@ -307,12 +307,13 @@ step-up-confirmed = Identity confirmed.
 
 recovery-address-restored = Your email address has been restored.
     .text = Sign in and add a second factor.
-recovery-review = Check your sign-in methods
-    .intro = Whoever has one of these can still use it after the recovery.
+recovery-review = Check your methods
+    .intro = Whoever has one of these can use it until you remove it.
     .question = Select each one that you have lost or did not add.
     .consequence = Selected methods are removed. If one of them opens a vault, you then need the vault secret.
     .submit = Recover account
-    .missing = Select either the methods to remove or “All of these are mine”.
+    .missing = Select either the methods to remove or the last option.
+    .none = I added all of these and still have them
 recovery-title = Recover your account
 recovery-intro = We will email a code to { $address }.
 recovery-have-factor-ready = Have your phone or security key ready. You will have 10 minutes to add a method.

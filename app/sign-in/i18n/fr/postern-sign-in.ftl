@@ -307,12 +307,13 @@ step-up-confirmed = Identité confirmée.
 
 recovery-address-restored = Votre adresse e-mail a été rétablie.
     .text = Connectez-vous et ajoutez un second facteur.
-recovery-review = Vérifiez vos méthodes de connexion
-    .intro = Toute personne qui en détient une pourra encore l’utiliser après la récupération.
+recovery-review = Vérifiez vos méthodes
+    .intro = Toute personne qui en détient une peut l’utiliser tant que vous ne l’avez pas supprimée.
     .question = Sélectionnez celles que vous avez perdues ou que vous n’avez pas ajoutées.
     .consequence = Les méthodes sélectionnées seront supprimées. Si l’une d’elles ouvre un coffre, il vous faudra ensuite son code secret.
     .submit = Récupérer le compte
-    .missing = Sélectionnez soit les méthodes à supprimer, soit « Elles sont toutes à moi ».
+    .missing = Sélectionnez soit les méthodes à supprimer, soit la dernière option.
+    .none = Je les ai toutes ajoutées et je les ai encore
 recovery-title = Récupérer votre compte
 recovery-intro = Nous enverrons un code à { $address }.
 recovery-have-factor-ready = Préparez votre téléphone ou votre clé de sécurité. Vous aurez 10 minutes pour ajouter une méthode.

@@ -128,7 +128,6 @@ refusal-key-backup-withdrawn = Dieser Passkey kann nicht mehr synchronisiert wer
 refusal-key-untouched = Sie haben Ihren Sicherheitsschlüssel nicht berührt.
     .text = Versuchen Sie es noch einmal und berühren Sie ihn, wenn er blinkt.
 method-added-on = Hinzugefügt am { $time }
-methods-all-mine = Alle gehören mir
 refusal-key-unverified = Dieser Passkey allein kann Sie noch nicht anmelden.
     .text = Melden Sie sich einmal mit E-Mail-Code und Passkey an. Er muss dabei nach PIN, Fingerabdruck oder Gesicht fragen.
 refusal-key-signature = Die Signatur Ihres Passkeys ist ungültig.

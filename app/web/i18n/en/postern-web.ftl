@@ -128,7 +128,6 @@ refusal-key-backup-withdrawn = This passkey can no longer be synced, so it was r
 refusal-key-untouched = You did not touch your security key.
     .text = Try again, and touch it when it blinks.
 method-added-on = Added on { $time }
-methods-all-mine = All of these are mine
 refusal-key-unverified = This passkey can’t sign you in on its own yet.
     .text = Sign in once with an email code and the passkey. It must ask for a PIN, your fingerprint or your face.
 refusal-key-signature = Your passkey’s signature is not valid.

@@ -128,7 +128,6 @@ refusal-key-backup-withdrawn = Cette clé d’accès a été refusée, car elle 
 refusal-key-untouched = Vous n’avez pas touché votre clé de sécurité.
     .text = Réessayez et touchez-la lorsqu’elle clignote.
 method-added-on = Ajout le { $time }
-methods-all-mine = Elles sont toutes à moi
 refusal-key-unverified = Cette clé d’accès ne suffit pas encore pour vous connecter.
     .text = Connectez-vous une fois avec un code par e-mail et la clé d’accès. Elle doit vérifier un code PIN, votre empreinte ou votre visage.
 refusal-key-signature = La signature de votre clé d’accès n’est pas valide.

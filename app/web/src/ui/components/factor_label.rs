@@ -12,8 +12,3 @@ pub fn kind_and_date(factor: &FactorSummary) -> AnyView {
     view! { <span class="tick-words"><span class="tick-name">{kind}</span>" "<span class="quiet small">{added}</span></span> }
         .into_any()
 }
-
-/// Renders the label of the choice that disowns none of the listed methods.
-pub fn all_are_mine() -> AnyView {
-    view! { <span class="tick-name">{t!("methods-all-mine")}</span> }.into_any()
-}
