@@ -9,9 +9,6 @@ mod keep_alive;
 mod loss;
 mod organisation;
 
-use std::pin::pin;
-use std::time::Duration;
-
 use data_encoding::BASE64;
 use postern_admin::status_api::Process;
 use postern_admin::{AdminError, AdminRefusal, Administration};
@@ -26,14 +23,11 @@ use postern_tasks::upkeep;
 use postern_web::api::ToProblem as _;
 use serde_json::json;
 use tokio::sync::mpsc::Sender;
-use tokio::time::timeout;
 
 use super::protocol::{ApiKeysCommand, Failure, Output, Reply, Request};
 use super::text;
 use crate::portal::CommandServices;
 use crate::start_conditions::StartConditions;
-
-const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(30);
 
 /// Executes and logs a request. `user` names the caller's Unix user, and who ran `sudo`. `process` is `None` unless
 /// this process serves the portal.
@@ -110,7 +104,7 @@ async fn dispatch(
         Request::RotateApiKey { old_key, old_secret, new_key, new_secret } => {
             let old = ApiCredentials { key: old_key.as_str(), secret: old_secret.expose() };
             let new = ApiCredentials { key: new_key.as_str(), secret: new_secret.expose() };
-            rotation_result(with_heartbeat(Box::pin(mfa_api.rotate_for_admin(actor, old, new)), replies).await?)
+            rotation_result(keep_alive::keep_alive(replies, Box::pin(mfa_api.rotate_for_admin(actor, old, new))).await?)
         }
         Request::Import { key, secret, api_key, users, dry_run } => {
             let pair = ApiCredentials { key: &key.to_string(), secret: secret.expose() };
@@ -189,18 +183,6 @@ async fn api_keys(mfa_api: &MfaApi, admin: &Administration, command: ApiKeysComm
         ApiKeysCommand::Resume(api_key) => done(service.resume(&service.handle(&api_key.key)).await?),
         ApiKeysCommand::Delete(api_key) => done(mfa_api.delete_for_admin(api_key.target.key.as_str(), actor).await?),
     })
-}
-
-/// Awaits `work`, and meanwhile sends replies so that the caller does not time out.
-async fn with_heartbeat<T>(work: impl Future<Output = T>, replies: &Sender<Reply>) -> T {
-    let mut work = pin!(work);
-    loop {
-        if let Ok(result) = timeout(HEARTBEAT_INTERVAL, &mut work).await {
-            return result;
-        }
-        // The work goes on if the caller has disconnected.
-        let _ = replies.try_send(Reply::Progress(0));
-    }
 }
 
 fn rotation_result(AdminRotation { progress, can_send_email, review }: AdminRotation) -> Output {
