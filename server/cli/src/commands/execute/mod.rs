@@ -256,7 +256,10 @@ impl From<UseCaseError<MfaApiRefusal>> for CommandError {
             }
             MfaApiRefusal::RotatedElsewhere => format!("{refusal}. A rotation by command cannot be undone"),
             MfaApiRefusal::NeededForRecovery { .. } => {
-                format!("{refusal}: take them back with `api-keys rotate`. To give them up, delete that key first")
+                format!(
+                    "{refusal}: take them back with `api-keys rotate` and the service's original key. To give them \
+                     up, delete the earlier keys first"
+                )
             }
             MfaApiRefusal::Shared(Refusal::AccountDisabled) => {
                 "the owner's account is disabled: enable it, or choose another owner".to_owned()
