@@ -39,11 +39,11 @@ pub struct AdminRotation {
 /// The methods and keys that a thief may have added.
 #[derive(Debug, Serialize)]
 pub struct Review {
-    /// When the old key was rotated or disabled (RFC 3339).
+    /// A day before the old key was rotated or disabled (RFC 3339).
     pub since: String,
     /// The methods that the new key's users have gained since then, oldest first.
     pub methods: Vec<AddedFactor>,
-    /// The keys that the users have passed through, and those requested for the owner from a day before `since`.
+    /// The keys that the users have passed through, and those requested for the owner since then.
     pub keys: Vec<ApiKeySummary>,
 }
 
@@ -216,9 +216,12 @@ impl Recovery<'_> {
     }
 
     async fn review(&self, chain: &[Caller]) -> Result<Review> {
+        // A thief adds methods and requests keys before the rotation too.
+        let since = self.since - API_KEY_ACTIVATION_PERIOD;
+
         let mut methods = Vec::new();
         for kind in UserKind::iter() {
-            let added = self.to.select_users(kind, |_, user| added_factors(&user, self.since)).await?;
+            let added = self.to.select_users(kind, |_, user| added_factors(&user, since)).await?;
             methods.extend(added.into_iter().flatten());
         }
         methods.sort_by(|one, other| one.added_at.cmp(&other.added_at));
@@ -226,13 +229,12 @@ impl Recovery<'_> {
         let mut keys = self.mfa_api.load_all().await?;
         keys.retain(|api_key| ![self.from.api_key.id, self.to.api_key.id].contains(&api_key.id));
         keys.retain(|api_key| {
-            // A thief requests keys before the rotation, which ends the old secret.
-            let is_recent = api_key.requested_at + API_KEY_ACTIVATION_PERIOD >= self.since;
+            let is_recent = api_key.requested_at >= since;
             let is_in_chain = chain.iter().any(|caller| caller.api_key.id == api_key.id);
             is_in_chain || (is_recent && api_key.is_owned_by(&self.from.api_key.address))
         });
 
-        Ok(Review { since: self.since.rfc3339(), methods, keys: self.mfa_api.summarize(keys).await? })
+        Ok(Review { since: since.rfc3339(), methods, keys: self.mfa_api.summarize(keys).await? })
     }
 
     /// Marks the old key as rotated to the new one, without a link.

@@ -53,10 +53,11 @@ async fn rotation_emails_an_owner_without_an_account_once() {
 #[tokio::test]
 async fn command_takes_users_back_and_lists_the_thiefs_additions() {
     let (old, new, phones, (id, mut key)) = fixture().await;
+    old.app.advance(MINUTE * 60 * 24);
     let spare = create(&old.app, ADA).await;
+    old.register(SHOP, Some(id), &mut Authenticator::new(2)).await.done();
     old.app.advance(MINUTE);
     let thiefs = old.steal().await;
-    thiefs.register(SHOP, Some(id), &mut Authenticator::new(2)).await.done();
 
     let review = old.rotate_by_command(&new).await.done().review.expect("a review");
 
