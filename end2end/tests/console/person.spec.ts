@@ -56,6 +56,8 @@ test("recovery by telephone sends three emails besides the code", { tag: "@slow"
   await expect(field).toHaveValue(code.slice(1));
   await field.fill(code.replaceAll(" ", "-"));
   await recovery.press("Verify");
+  await bruno.page.getByLabel("I added all of these and still have them").check();
+  await recovery.press("Recover account");
   await bruno.addApp();
 
   const issued = await company.mail.read(BRUNO.address, /A recovery link was created/);

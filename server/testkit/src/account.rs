@@ -243,5 +243,6 @@ pub async fn verify_key(browser: &mut Browser, key: &mut Authenticator, interrup
     let challenge = browser.follow(interrupted).await;
     let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
     let answer = key.get(&options, &browser.origin, |_| {}).to_string();
-    browser.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await
+    let response = browser.post(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
+    browser.follow(response).await
 }

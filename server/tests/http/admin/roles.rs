@@ -80,6 +80,17 @@ pub async fn register_application(app: &TestApp, name: &str, is_public: bool) ->
     app.services().admin.applications().register(&fields).await.expect("an application").id
 }
 
+/// Submits a form that needs Ada's console passkey each time, and returns the page after that.
+pub async fn submit_with_key(
+    browser: &mut Browser,
+    page: &TestResponse,
+    action: &str,
+    inputs: Fields<'_>,
+) -> TestResponse {
+    let interrupted = browser.post(page, action, inputs).await;
+    verify_key(browser, &mut admin_key(), interrupted).await
+}
+
 /// Creates an admin token with all scopes of the admin's role.
 pub async fn create_token(browser: &mut Browser, role: Role) -> String {
     let mut fields = vec![("name", "Everything"), ("days", "30")];

@@ -6,7 +6,7 @@ use testkit::account::{ADA, verify_key};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
-use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key};
+use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key, submit_with_key};
 use crate::sign_in::step_up::STALE_SECS;
 
 const DETAILS: &str = "/forms/admin/person/details";
@@ -33,12 +33,12 @@ async fn name_and_address_are_saved_together_or_both_shown_again() {
     let (app, mut browser) = portal(JOSE).await;
     let page = browser.open(&format!("/admin/people/person/edit?id={}", id_of(&app, JOSE).await)).await;
 
-    let page = browser.submit(&page, DETAILS, &[("name", "José"), ("address", ADA)]).await;
+    let page = submit_with_key(&mut browser, &page, DETAILS, &[("name", "José"), ("address", ADA)]).await;
     assert_eq!(page.attributes("#name, #address", "value"), ["José", ADA]);
     assert_eq!(page.attributes("[aria-invalid]", "name"), ["address"]);
     assert_eq!(name_of(&app, JOSE).await, None);
 
-    browser.submit(&page, DETAILS, &[("name", "José"), ("address", "new@example.org")]).await;
+    submit_with_key(&mut browser, &page, DETAILS, &[("name", "José"), ("address", "new@example.org")]).await;
     assert_eq!(name_of(&app, "new@example.org").await.as_deref(), Some("José"));
 }
 
@@ -48,7 +48,7 @@ async fn untouched_name_does_not_undo_a_rename_in_another_tab() {
     let page = browser.open(&format!("/admin/people/person/edit?id={}", id_of(&app, JOSE).await)).await;
     app.services().admin.accounts().set_display_name(&JOSE, "José").await.expect("a name");
 
-    browser.submit(&page, DETAILS, &[("name", "Jose"), ("address", "new@example.org")]).await;
+    submit_with_key(&mut browser, &page, DETAILS, &[("name", "Jose"), ("address", "new@example.org")]).await;
     assert_eq!(name_of(&app, "new@example.org").await.as_deref(), Some("José"));
 }
 

@@ -9,7 +9,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::fake_directory::{FakeDirectory, entry};
 
-use crate::admin::roles::sign_in_admin_with_key;
+use crate::admin::roles::{sign_in_admin_with_key, submit_with_key};
 
 const PAGE: &str = "/admin/people/person?id=grace.hopper";
 const CHANGE: &str = "/forms/admin/person/change";
@@ -147,7 +147,7 @@ async fn administrator_confirms_the_address_that_was_shown_even_if_the_entry_has
     assert!(question.text().contains(PROPOSED) && question.text().contains("edit their own entry"));
 
     portal.sync([entry_with_address("mallory@example.org")]).await;
-    portal.administrator.submit(&question, CHANGE, &[]).await;
+    submit_with_key(&mut portal.administrator, &question, CHANGE, &[]).await;
     assert_eq!(portal.account().await.address.address, PROPOSED);
 }
 

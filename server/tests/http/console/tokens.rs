@@ -6,7 +6,7 @@ use serde_json::Value;
 use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 
-use crate::admin::roles::{call, create_token, sign_in_admin};
+use crate::admin::roles::{call, create_token, sign_in_admin, submit_with_key};
 use crate::sign_in::step_up::STALE_SECS;
 
 const ASSIGN: &str = "/forms/admin/hardware-tokens/assign";
@@ -75,7 +75,7 @@ async fn token_is_taken_only_from_the_person_whom_the_confirmation_named() {
     assert_eq!(inventory(&app).await, ["TK1:ada.byron", "TK2:"]);
 
     let confirmation = browser.open("/admin/hardware-tokens/take-back?id=TK1").await;
-    browser.submit(&confirmation, TAKE_BACK, &[]).await;
+    submit_with_key(&mut browser, &confirmation, TAKE_BACK, &[]).await;
     assert_eq!(inventory(&app).await, ["TK1:", "TK2:"]);
 }
 

@@ -215,8 +215,9 @@ impl Credentials {
             }
             CredentialKind::RecoveryLink => app.browser().open(&self.recovery_link).await.has_form(RECOVER),
             CredentialKind::PendingSignIn => {
-                let page = self.pending_sign_in.open("/sign-in").await;
-                [ACCESS_CODE_STEP, "Confirm with a second method"].iter().any(|heading| page.text().contains(*heading))
+                // The page alone would not tell, because it goes on offering the recovery.
+                let response = self.pending_sign_in.post_form(forms::TOTP, &[("code", "000000")]).await;
+                !self.pending_sign_in.follow(response).await.text().contains("This sign-in has expired")
             }
             CredentialKind::TrustedBrowser => {
                 let mut browser = app.browser();

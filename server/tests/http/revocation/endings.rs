@@ -141,7 +141,8 @@ async fn recover(app: &TestApp, link: &str) {
     let earlier_codes = codes_sent_to(app, ADA).len();
     let page = browser.open(link).await;
     let page = browser.submit(&page, RECOVER, &[]).await;
-    browser.submit(&page, forms::CHECK, &[("code", &wait_for_code(app, ADA, earlier_codes).await)]).await;
+    let page = browser.submit(&page, forms::CHECK, &[("code", &wait_for_code(app, ADA, earlier_codes).await)]).await;
+    browser.submit(&page, "/forms/sign-in/review", &[("all_mine", "yes")]).await;
 }
 
 /// Appoints a successor first, because the last administrator gets no end date. Does not run the upkeep.

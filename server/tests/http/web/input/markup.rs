@@ -29,7 +29,7 @@ const PAYLOADS: [&str; 5] = [
 ];
 
 /// Actions and field names of forms that the crawler cannot reach. These are posted directly.
-const UNLINKED_FORMS: [(&str, &[&str]); 33] = [
+const UNLINKED_FORMS: [(&str, &[&str]); 34] = [
     ("/forms/account/keep", &["keep", "shown", "shown_address"]),
     ("/forms/account/keep/send", &["address"]),
     ("/forms/account/keep/check", &["code"]),
@@ -58,6 +58,7 @@ const UNLINKED_FORMS: [(&str, &[&str]); 33] = [
     ("/forms/not-me", &["ticket"]),
     ("/forms/not-me/restore", &["ticket"]),
     ("/forms/recover", &["ticket"]),
+    ("/forms/sign-in/review", &["disown", "all_mine", "as_of"]),
     ("/forms/invitation", &["ticket"]),
     ("/forms/setup/details", &["display_name", "address", "username"]),
     ("/forms/setup/passkey", &["answer"]),
