@@ -241,7 +241,7 @@ async fn guesses_without_valid_pending_code_do_not_lengthen_codes() {
 }
 
 #[tokio::test]
-async fn code_of_a_quiet_service_overtakes_a_backlog_that_expires_with_its_codes() {
+async fn code_of_a_quiet_service_overtakes_a_backlog_that_the_store_drops_a_day_after_its_codes() {
     let app = TestApp::open().await;
     app.visitor().await.request_code(ADA).await.done();
     let email = app.take_emails().await.remove(0);
@@ -258,5 +258,6 @@ async fn code_of_a_quiet_service_overtakes_a_backlog_that_expires_with_its_codes
     let second = lease(app.now()).await.expect("the second job");
 
     assert_eq!(queue.open_job(&second).await.expect("a readable job").expect("an email").to, late.to);
-    assert_eq!(lease(email.expires_at).await, None);
+    assert!(lease(email.expires_at).await.is_some(), "the worker counts an expired code");
+    assert_eq!(lease(email.expires_at + HOUR * 24).await, None);
 }
