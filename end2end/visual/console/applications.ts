@@ -111,7 +111,6 @@ export const applicationsScenarios: Record<string, ConsoleScenario> = {
     await admin.go("/applications/new/recipe?id=nextcloud");
     await checkpoint("console-application-new-recipe");
     await admin.submit("applications/add-from-recipe", { url: "cloud.example.org", group: ["staff"] });
-    await admin.verifyPasskey();
     await checkpoint("console-application-recipe");
   },
 

@@ -124,8 +124,8 @@ impl Admin {
         if edit.involves_role() { self.require_assertion() } else { Ok(()) }
     }
 
-    /// Adds the admin's change of an account to the transaction. All use cases save accounts through this function, so
-    /// none can forget [the check](Self::check_change). It comes last, so that nobody verifies a passkey for invalid input.
+    /// Adds the admin's change of an account to the transaction. Use cases save accounts through this function, so that
+    /// none forgets [the check](Self::check_change). It comes last, so that nobody verifies a passkey for invalid input.
     pub(crate) async fn save(&self, tx: &mut Transaction<'_>, edit: UserEdit<'_>) -> Result<()> {
         self.check_change(&edit)?;
         Ok(Box::pin(self.editor.save(tx, edit)).await?)

@@ -9,7 +9,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::visit::assert_shows;
 
-use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key, submit_with_key};
+use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key};
 use crate::sign_in::step_up::STALE_SECS;
 use crate::sso::gate::flow;
 use crate::sso::oidc::client::{
@@ -43,7 +43,7 @@ async fn open(browser: &mut Browser, page: &str, parameters: &[(&str, &str)]) ->
 /// Adds Grafana with its recipe, and returns the page with its secret.
 async fn add_grafana(browser: &mut Browser, address: &str) -> TestResponse {
     let form = open(browser, "new/recipe", &[("id", "grafana")]).await;
-    submit_with_key(browser, &form, ADD_FROM_RECIPE, &[("url", address)]).await
+    browser.post(&form, ADD_FROM_RECIPE, &[("url", address)]).await
 }
 
 /// Follows the link to a page below the list of applications.
@@ -570,7 +570,7 @@ async fn steps_of_a_recipe_have_the_secret_only_while_it_is_new() {
     let form = open(&mut browser, "new/recipe", &[("id", "grafana")]).await;
     let form = browser.submit(&form, ADD_FROM_RECIPE, &[("url", "example.org/;id")]).await;
     assert_eq!(form.attributes("[aria-invalid]", "value"), ["example.org/;id"]);
-    assert!(!lacks_secret(&submit_with_key(&mut browser, &form, ADD_FROM_RECIPE, &[("url", "example.org")]).await));
+    assert!(!lacks_secret(&browser.post(&form, ADD_FROM_RECIPE, &[("url", "example.org")]).await));
 
     let later = open(&mut browser, "application", &[("id", "Grafana"), ("tab", "connection")]).await;
     assert!(lacks_secret(&later));

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use postern_core::engine::Transaction;
 use postern_core::model::{Account, Group, GroupName, MAX_MEMBERSHIPS, UserId};
+use postern_identity::accounts::UserEdit;
 use postern_identity::applications::Groups;
 use postern_identity::audit::Action;
 
@@ -56,16 +57,15 @@ impl GroupService {
         let mut tx = self.backend.begin();
         loop {
             let StagedGroups { created, all, .. } = self.stage_groups(&mut tx, change.create).await?;
-            if !self.stage_memberships(&mut tx, id, change, &all).await? {
-                return Ok(false);
-            }
+            let Some(edit) = self.edit_memberships(&mut tx, id, change, &all).await? else { return Ok(false) };
+            self.admin.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(!created.is_empty());
             }
         }
     }
 
-    /// Like [`Self::add_member`], as a part of another change. Returns all groups as they are after the commit.
+    /// Like [`Self::add_member`], as a part of adding an application. Returns all groups as they are after the commit.
     pub(crate) async fn stage_member(
         &self,
         tx: &mut Transaction<'_>,
@@ -76,30 +76,36 @@ impl GroupService {
         let group = slice::from_ref(group);
         let staged = self.stage_groups(tx, group).await?;
 
-        self.stage_memberships(tx, id, MembershipChange { create: group, join: group, leave: &[] }, &staged.all)
-            .await?;
+        let change = MembershipChange { create: group, join: group, leave: &[] };
+        let Some(edit) = self.edit_memberships(tx, id, change, &staged.all).await? else { return Ok(staged.all) };
+
+        // "Me" in a recipe needs no assertion: the new group opens only the application that the admin is adding.
+        if self.admin.actor().id == Some(id) && !staged.created.is_empty() {
+            self.editor.save(tx, edit).await?;
+        } else {
+            self.admin.save(tx, edit).await?;
+        }
         Ok(staged.all)
     }
 
-    /// Returns whether the account's groups change.
-    async fn stage_memberships(
+    /// Returns `None` if the account's groups stay as they are.
+    async fn edit_memberships(
         &self,
         tx: &mut Transaction<'_>,
         id: UserId,
         change: MembershipChange<'_>,
         groups: &Groups,
-    ) -> Result<bool> {
+    ) -> Result<Option<UserEdit<'_>>> {
         let mut edit = self.targets.edit(tx, id).await?;
         let changes = change.apply(account_mut(&mut edit.user)?, groups)?;
         if changes.is_empty() {
-            return Ok(false);
+            return Ok(None);
         }
 
         for (action, group) in changes {
             record_change(&mut edit, self.admin.event(action).detail(&group.name).into())?;
         }
-        self.admin.save(tx, edit).await?;
-        Ok(true)
+        Ok(Some(edit))
     }
 }
 

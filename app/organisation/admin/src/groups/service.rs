@@ -9,6 +9,7 @@ use postern_core::model::{Group, GroupId, GroupName};
 use postern_core::rules::gate::{Requirement, Rule};
 use postern_directory::DirectorySync;
 use postern_identity::Backend;
+use postern_identity::accounts::AccountEditor;
 use postern_identity::applications::{Application, Catalog, Groups, Registry, Source};
 use postern_identity::audit::{Action, AuditLog, detail};
 use postern_identity::people::People;
@@ -37,6 +38,7 @@ pub struct GroupService {
     pub(super) admin: Admin,
     pub(super) targets: Targets,
     pub(super) backend: Arc<Backend>,
+    pub(super) editor: Arc<AccountEditor>,
     people: People,
     audit: AuditLog,
     registry: Registry,
@@ -50,6 +52,7 @@ impl Administration {
             admin: self.caller().clone(),
             targets: self.targets(),
             backend: self.dependencies.backend.clone(),
+            editor: self.dependencies.editor.clone(),
             people: self.dependencies.people.clone(),
             audit: self.dependencies.audit.clone(),
             registry: self.dependencies.registry.clone(),
