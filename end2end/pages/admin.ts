@@ -58,11 +58,6 @@ export class Admin extends BasePage {
     await this.submitForm(this.page.locator(`form[action^="/forms/admin/${action}"]`).first(), fields);
   }
 
-  /** Answers the step-up that a change has asked for. */
-  async verifyPasskey() {
-    await this.submitForm(this.page.locator('form[action="/forms/step-up/security-key"]'));
-  }
-
   /** Submits the page's search form. */
   async filter(fields: Fields) {
     const form = this.page.locator('main form[method="get"], main form:has([role="search"])').first();

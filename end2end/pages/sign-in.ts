@@ -26,6 +26,12 @@ export class SignIn extends BasePage {
     this.second = new SecondStep(page, monitor, "/sign-in");
   }
 
+  /** Answers the list of methods that a recovery shows. */
+  async keepAllMethods() {
+    await this.page.getByLabel("I added all of these and still have them").check();
+    await this.press("Recover account");
+  }
+
   get address() {
     return this.page.getByLabel(t("Email address"));
   }

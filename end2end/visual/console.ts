@@ -80,6 +80,16 @@ export class AdminConsole extends Admin {
     await this.page.context().addCookies(await page.context().cookies());
   }
 
+  /** Answers a step-up in the administrator's browser, which has her passkey. Returns the page with the result. */
+  async verifyPasskey() {
+    const { page, stepUp } = this.administrator;
+    await page.context().addCookies(await this.page.context().cookies());
+    await stepUp.open();
+    await stepUp.touch();
+    await this.page.context().addCookies(await page.context().cookies());
+    return page;
+  }
+
   /** Does `steps` from the overview, and checks the number of their clicks. Form fields do not count. */
   async task<Result>(steps: () => Promise<Result>, maxClicks = MAX_CLICKS): Promise<Result> {
     await this.open();

@@ -23,6 +23,8 @@ test("suspend an API key, hand it over and resume it", { tag: "@slow" }, async (
     await admin.main.getByRole("radio", { name: /Ada Okafor/ }).check();
     await admin.click(admin.button("Hand over"));
   });
+  await admin.verifyPasskey();
+  await admin.go("/api-keys");
   await expect(admin.rows).toHaveText([/ada@example.org.*Suspended/]);
 
   await admin.click(admin.link(`Resume: ${prefix}`));

@@ -113,6 +113,7 @@ test.describe(() => {
       await recovery.open();
       await recovery.navigate(() => first.page.getByRole("main").getByRole("button").click());
       await first.signIn.type(await first.readCode(PERSON_1));
+      await first.signIn.keepAllMethods();
       await first.enrolTotp();
       await expect(await openWiki()).toHaveText(`Hello ${PERSON_1}`);
     });

@@ -23,6 +23,7 @@ test("help with a lost phone", { tag: "@slow" }, async ({ adminConsole: admin, c
   await link.open();
   await link.press("Send code");
   await newPhone.signIn.type(await newPhone.readCode(BRUNO.address));
+  await newPhone.signIn.keepAllMethods();
   await newPhone.addApp();
   await admin.click(admin.link(`Back to ${BRUNO.name}`));
   await expect(admin.main).toContainText("Bruno Keller can sign in. They have a second factor, but no passkey.");
@@ -56,8 +57,7 @@ test("recovery by telephone sends three emails besides the code", { tag: "@slow"
   await expect(field).toHaveValue(code.slice(1));
   await field.fill(code.replaceAll(" ", "-"));
   await recovery.press("Verify");
-  await bruno.page.getByLabel("I added all of these and still have them").check();
-  await recovery.press("Recover account");
+  await bruno.signIn.keepAllMethods();
   await bruno.addApp();
 
   const issued = await company.mail.read(BRUNO.address, /A recovery link was created/);

@@ -243,6 +243,7 @@ test.describe("with scripts", () => {
     await enter(admin, button("Add to group"));
     await type(page.getByRole("combobox", { name: "Group" }), "staff");
     await enter(admin, button("Add to group"));
+    await enter(admin, button(texts.useKey));
     await admin.expectMessage("added to staff");
 
     await enter(admin, section("People"));

@@ -89,9 +89,9 @@ export const groupsScenarios: Record<string, ConsoleScenario> = {
     await admin.submit("api-tokens/create", { name: "Personnel system" });
     await checkpoint("console-api-token-no-scope");
     await admin.submit("api-tokens/create", { scope: ["accounts:read", "accounts:support"] });
-    await admin.verifyPasskey();
-    await expect(admin.secret).toBeVisible();
-    await checkpoint("console-api-token-created");
+    const created = await admin.verifyPasskey();
+    await expect(created.locator("#secret")).toBeVisible();
+    await checkpoint("console-api-token-created", created);
     await admin.go("/api-tokens");
     await checkpoint("console-api-tokens");
     await admin.follow("/api-tokens/revoke");

@@ -28,7 +28,8 @@ export const peopleScenarios: Record<string, ConsoleScenario> = {
     await admin.submit("people/change");
     await checkpoint("group missing");
     await admin.submit("people/change", { to: "sales" });
-    await checkpoint("results");
+    await checkpoint("passkey for a role");
+    await checkpoint("results", await admin.verifyPasskey());
     await admin.go("/people/change?action=disable&all=yes&search=ar");
     await checkpoint("confirm disabling");
     await admin.go("/people/change?action=remind&all=yes");
