@@ -15,7 +15,7 @@ use postern_identity::sessions::SignedIn;
 use postern_web::session::address_cookie;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{Destination, ReturnAddress, ReturnApplication, return_application};
+use postern_web::ui::{ReturnApplication, pending_authorization, return_application};
 
 use super::api::KEY_OPTIONS;
 use super::challenge::{Challenge, Flow, SCRIPTS, read_challenge_response, verification_routes};
@@ -123,8 +123,7 @@ async fn load_later_step(
 
 /// Returns the `login_hint` email address, if an OpenID Connect client has redirected the browser here.
 fn login_hint() -> Option<String> {
-    let Destination::Authorization(pending) = ReturnAddress::current()?.destination else { return None };
-    pending.login_hint().map(|address| address.to_string())
+    pending_authorization()?.login_hint().map(|address| address.to_string())
 }
 
 /// Returns the email address that this browser last signed in with, to prefill the form. Returns `None` if the account

@@ -10,7 +10,9 @@ use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::flash::{FlashContent, FormRefusal};
 use postern_web::ui::path::SWITCH_ACCOUNT;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{Destination, PendingStepUp, RefusedForm, ReturnAddress, ReturnApplication, return_application};
+use postern_web::ui::{
+    PendingStepUp, RefusedForm, ReturnAddress, ReturnApplication, pending_authorization, return_application,
+};
 
 use super::challenge::{
     Challenge, FACTOR_PARAM, Flow, SCRIPTS, SwitchFactor, read_challenge_response, verification_routes,
@@ -55,10 +57,8 @@ async fn load_page(sign_in: SignIn) -> UiResult {
     let flash = request.flash(PAGE).await?;
     let challenge = load_challenge(&request, &sign_in, &state, &kinds, &flash).await?;
     let step = challenge_step(form.as_ref(), reason.filter(|_| flash.refusal().is_none()), challenge);
-    let switchable_account = match ReturnAddress::current().map(|address| address.destination) {
-        Some(Destination::Authorization(pending)) if pending.accepts_any_account() => {
-            Some(state.account_address()?.to_string())
-        }
+    let switchable_account = match pending_authorization() {
+        Some(pending) if pending.accepts_any_account() => Some(state.account_address()?.to_string()),
         _ => None,
     };
     Ok(Reply::page(t!("step-up-title"), SCRIPTS, view! { <StepUpPage step switchable_account /> }))

@@ -64,7 +64,8 @@ pub use pending_step_up::{PendingStepUp, StepUpFactor, handle_refusal};
 pub use refused_form::{ActionSummary, RefusedForm};
 pub use reply::{Reply, UiError, UiResult, extract, sign_in_first};
 pub use return_address::{
-    ReturnAddress, ReturnApplication, next_page, return_application, returning_to, with_return_address,
+    ReturnAddress, ReturnApplication, next_page, pending_authorization, return_application, returning_to,
+    with_return_address,
 };
 pub use route_options::{FormRoute, PageRoute, ServerForm};
 pub use routes::Routes;

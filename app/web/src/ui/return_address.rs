@@ -7,7 +7,7 @@ use leptos::prelude::{provide_context, use_context};
 use postern_core::engine::InternalError;
 use postern_core::rules::gate::Target;
 
-use super::destination::Destination;
+use super::destination::{Destination, PendingAuthorization};
 use super::path::{Page, RETURN_PARAMETER, parameter};
 use super::site::Site;
 use super::tables;
@@ -90,6 +90,12 @@ pub fn returning_to(url: impl std::fmt::Display, then: Page) -> String {
 /// Returns the page on which this tab continues after a sign-in or an enrolment.
 pub fn next_page() -> Page {
     ReturnAddress::current().map_or(Page::ACCOUNT, |address| address.page())
+}
+
+/// Returns the OpenID Connect request that the current request returns to.
+pub fn pending_authorization() -> Option<PendingAuthorization> {
+    let Destination::Authorization(pending) = ReturnAddress::current()?.destination else { return None };
+    Some(pending)
 }
 
 /// The application that a return address leads to.

@@ -15,7 +15,8 @@ use postern_web::api::media_type;
 use postern_web::ui::path::{self, MAX_URL_LEN};
 use postern_web::ui::prelude::*;
 use postern_web::ui::{
-    Destination, ErrorPage, Follow, Notice, PendingAuthorization, PendingId, ReturnAddress, Site, request_parts,
+    Destination, ErrorPage, Follow, Notice, PendingAuthorization, PendingId, ReturnAddress, Site,
+    pending_authorization, request_parts,
 };
 use url::form_urlencoded;
 
@@ -85,7 +86,7 @@ async fn switch_account() -> UiResult {
     request()?.switch_account().await?;
 
     // The hint would fill in the address that the person has just declined.
-    if let Some(Destination::Authorization(pending)) = ReturnAddress::current().map(|address| address.destination) {
+    if let Some(pending) = pending_authorization() {
         ReturnAddress::new(&site(), Destination::Authorization(pending.without_login_hint()))?.set_current();
     }
     Ok(Reply::redirect(Page::AUTHORIZATION).forget_address())
@@ -94,12 +95,8 @@ async fn switch_account() -> UiResult {
 /// The parameters come from the encrypted return address, so the browser cannot have changed them. A confirmation is
 /// never kept there, because the program that sent the request could then make one for itself.
 async fn resume(provider: &Provider, is_confirmed: bool) -> UiResult {
-    match ReturnAddress::current().map(|address| address.destination) {
-        Some(Destination::Authorization(pending)) => {
-            handle(provider, &Parameters::parse(pending.query.as_bytes()), Some(pending), is_confirmed).await
-        }
-        _ => Ok(gate::expired_link(&site())),
-    }
+    let Some(pending) = pending_authorization() else { return Ok(gate::expired_link(&site())) };
+    handle(provider, &Parameters::parse(pending.query.as_bytes()), Some(pending), is_confirmed).await
 }
 
 async fn handle(
