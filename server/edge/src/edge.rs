@@ -25,7 +25,7 @@ use postern_platform::telemetry::request_id::{self, RequestId};
 use postern_sso::oidc;
 use postern_store::Reads;
 use postern_web::api::set_retry_after;
-use postern_web::session::{EndedSession, LazySession, SessionLoader};
+use postern_web::session::{LazySession, ReportsChange, SessionLoader};
 use postern_web::ui::Site;
 use postern_web::ui::path::Page;
 use tower::layer::layer_fn;
@@ -200,7 +200,7 @@ impl Edge {
 
         let (result, reads) = Reads::track(dispatch).await;
         let response = result?;
-        let reports_change = summary.may_report_change() || response.extensions().get::<EndedSession>().is_some();
+        let reports_change = summary.may_report_change() || response.extensions().get::<ReportsChange>().is_some();
         let has_failed = response.status().is_server_error() || response.status() == StatusCode::TOO_MANY_REQUESTS;
         if !reports_change || has_failed {
             return Ok(response);

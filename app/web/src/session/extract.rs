@@ -27,9 +27,10 @@ struct Inner {
     loaded: Mutex<Option<SessionControl>>,
 }
 
-/// A response extension: the request had the cookie of a session that has ended, so the browser now looks signed out.
+/// A response extension: the response makes a change look done, such as the end of the request's session. The server
+/// holds it back until what the request has read is stored safely.
 #[derive(Clone, Copy)]
-pub struct EndedSession;
+pub struct ReportsChange;
 
 impl LazySession {
     /// Prepares the session of one request from `network`, without reading the store.
@@ -59,7 +60,7 @@ impl LazySession {
             return Ok(());
         }
         if session.has_ended() {
-            response.extensions_mut().insert(EndedSession);
+            response.extensions_mut().insert(ReportsChange);
         }
         session.commit(response.headers_mut()).await
     }

@@ -16,7 +16,7 @@ mod submissions;
 mod tables;
 
 pub use demo_token::DemoToken;
-pub use extract::{Creator, EndedSession, LazySession, StartSession};
+pub use extract::{Creator, LazySession, ReportsChange, StartSession};
 pub use lifecycle::{ActiveSession, NoSession, SessionControl, SessionLoader};
 pub(crate) use notes::NOTE_LIFETIME;
 pub use notes::Notes;

@@ -40,7 +40,7 @@ use super::return_address::ReturnAddress;
 use super::site::Site;
 use super::submission::submit_once;
 use crate::api::media_type;
-use crate::session::{ActiveSession, LazySession, NoSession, StartSession};
+use crate::session::{ActiveSession, LazySession, NoSession, ReportsChange, StartSession};
 
 /// A response extension that asks the server not to separate the window from its opener. An application may open the
 /// sign-in in a pop-up, and needs the opener to receive the result.
@@ -219,17 +219,28 @@ async fn has_role(request: &Parts) -> bool {
     session.is_ok_and(|session| session.state.is_some_and(|state| state.user().role().is_some()))
 }
 
+/// Redirects from the URL of a form to its `page`, or to the `next` step if it has one.
+///
+/// "Try again" leads here after a change that may not have reached a replica. The page would show it as done, so the
+/// session and its account are read here, for the server to confirm.
+async fn leave_action_url(site: Site, parts: Parts, page: Page, next: Option<Page>) -> Response {
+    if let Err(error) = ActiveSession::signed_in(&parts).await {
+        return error_reply(&error, &site, path::target(&parts.uri)).into_response();
+    }
+
+    let address = ReturnAddress::from_query(&site, parts.uri.query().unwrap_or_default());
+    let page = next.map_or(page, |next| address.as_ref().map_or(next, ReturnAddress::page));
+    let url = address.map_or_else(|| page.to_string(), |address| address.append_to(page.path()));
+    (Extension(ReportsChange), Redirect::to(&url)).into_response()
+}
+
 impl Endpoint<FormHandler> {
     /// Builds the `POST` route, plus a `GET` redirect to the next step, the form's page or the parent path, since the
     /// action URL can end up in the address bar.
     pub fn into_route(self, has_page: bool) -> MethodRouter<Site> {
         let next = self.handler.next;
         let route = match self.handler.page {
-            Some(page) => get(async move |State(site): State<Site>, uri: Uri| {
-                let address = ReturnAddress::from_query(&site, uri.query().unwrap_or_default());
-                let page = next.map_or(page, |next| address.as_ref().map_or(next, ReturnAddress::page));
-                Redirect::to(&address.map_or_else(|| page.to_string(), |address| address.append_to(page.path())))
-            }),
+            Some(page) => get(move |State(site): State<Site>, parts: Parts| leave_action_url(site, parts, page, next)),
             None if has_page || self.guard.policy != SessionPolicy::Anonymous => MethodRouter::new(),
             None => get(async |uri: Uri| Redirect::to(uri.path().rsplit_once('/').map_or("/", |(parent, _)| parent))),
         };

@@ -176,6 +176,21 @@ mod slow {
     }
 
     #[tokio::test]
+    async fn try_again_after_a_form_leads_to_no_page_without_a_replica() {
+        let (postern, replica) = start_replicated(Postern::redis().with_account().await).await;
+        let mut browser = Browser::new(postern.process.address, &postern.process.origin());
+        browser.open("/sign-in").await;
+        assert_eq!(browser.get(forms::SIGN_OUT_DEVICE).await.status, 303);
+
+        replica.pause();
+
+        // The link on an error page loads the form's action.
+        for action in [forms::SIGN_OUT_DEVICE, "/forms/session/end"] {
+            assert_eq!(browser.get(action).await.status, 503, "{action}");
+        }
+    }
+
+    #[tokio::test]
     async fn request_with_nothing_to_do_gets_503_without_a_replica() {
         let (postern, key, secret) = Postern::redis().with_api_key().await;
         let (postern, replica) = start_replicated(postern).await;
