@@ -228,7 +228,9 @@ impl Flow<'_> {
         let account = state.session.user.to_string();
         let address = state.account_address()?.to_string();
         let is_native = authorization.is_native();
-        Ok(Reply::page(title, &[], view! { <ConfirmationPage name account address is_native /> }))
+        // No other account can answer a request whose `id_token_hint` names this one.
+        let can_switch = authorization.subject != Some(state.session.user);
+        Ok(Reply::page(title, &[], view! { <ConfirmationPage name account address is_native can_switch /> }))
     }
 
     fn rate_limited(&self, authorization: &AuthorizationRequest, until: Timestamp) -> Reply {
@@ -284,12 +286,21 @@ impl Flow<'_> {
 
 /// Asks whether to sign in to the application `name` with the account that has this id and address.
 #[component]
-pub fn ConfirmationPage(name: String, account: String, address: String, is_native: bool) -> impl IntoView {
+pub fn ConfirmationPage(
+    name: String,
+    account: String,
+    address: String,
+    is_native: bool,
+    can_switch: bool,
+) -> impl IntoView {
     let hidden = vec![(field!(Proceed.account), account)];
     let label = t!("oidc-confirm", "continue", address = &address);
     let warning = is_native.then(|| t!("oidc-confirm", "program", name = &name));
     let title = t!("oidc-confirm", name = &name);
     let lede = t!("gate-signed-in-as", address = &address);
+    let switch = can_switch.then(|| {
+        view! { <ButtonForm action=SwitchAccount::PATH label=t!("gate-switch-account") kind=Kind::Outlined /> }
+    });
 
     view! {
         <CardPage>
@@ -299,7 +310,7 @@ pub fn ConfirmationPage(name: String, account: String, address: String, is_nativ
                 {warning.map(|warning| view! { <p>{warning}</p> })}
                 <div class="actions">
                     <ButtonForm action=Proceed::PATH label hidden />
-                    <ButtonForm action=SwitchAccount::PATH label=t!("gate-switch-account") kind=Kind::Outlined />
+                    {switch}
                 </div>
             </Card>
         </CardPage>

@@ -81,6 +81,21 @@ async fn prompt_login_with_id_token_hint_offers_no_other_account() {
 }
 
 #[tokio::test]
+async fn select_account_with_id_token_hint_offers_a_switch_only_to_other_accounts() {
+    let (app, client, mut ada) = portal().await;
+    let mut grace = signed_in(&app, GRACE).await;
+    let tokens = client.sign_in(&mut ada, &[]).await;
+    let parameters = [SELECT, ("id_token_hint", &tokens.id_token)];
+
+    for (browser, is_offered) in [(&mut ada, false), (&mut grace, true)] {
+        let page = client.authorize(browser, &parameters).await;
+
+        page.page(200, "Sign in to Wiki?");
+        assert_eq!(page.text().contains("Use a different account"), is_offered, "{}", page.text());
+    }
+}
+
+#[tokio::test]
 async fn select_account_does_not_ask_after_a_sign_in() {
     let (app, client, _) = portal().await;
     let mut browser = app.browser();
