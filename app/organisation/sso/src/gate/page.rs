@@ -96,15 +96,17 @@ async fn load_page(gate: Gate) -> UiResult {
     match cookie {
         Some(cookie) if !gate.can_set_cookie(cookie.domain.as_deref()) => {
             let images = gate.prefetch_urls(state.session.handle, &return_to, cookie.domain.clone())?;
-            // Only the page gives the other hosts their cookies, and nobody returns to it once this host has one.
-            let needs_page = !is_framed || images.len() > 1;
+            // Only a page gives the other hosts their cookies, and nobody returns to it once this host has one.
+            if is_framed && images.len() > 1 {
+                return Ok(notice.reply(&site));
+            }
             let follow = Follow::AfterPrefetch { images, target: return_to.to_string() };
 
             let nonce = nonce.unwrap_or_default();
             let grant = Grant { nonce, cookie, return_to: return_to.to_string(), is_prefetch: false };
             Ok(match gate.tokens.issue_code(state.session.user, &return_to, &grant).await? {
-                Some(href) if needs_page => Notice { href, follow, ..notice }.reply(&site),
-                Some(href) => Reply::redirect_to(&href),
+                Some(href) if is_framed => Reply::redirect_to(&href),
+                Some(href) => Notice { href, follow, ..notice }.reply(&site),
                 None => too_many_codes(&site, &return_to),
             })
         }

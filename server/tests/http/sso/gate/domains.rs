@@ -181,7 +181,7 @@ async fn same_site_frame_is_redirected_to_the_application_with_the_shared_cookie
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn frame_gets_no_cookie_for_one_of_several_hosts() {
+async fn frame_gets_no_code_for_one_of_several_hosts() {
     let (app, _rules) = open(Backend::Embedded, &NO_SHARING).await;
     let hosts = ["cam.example.org", "cam-api.example.org"];
     let camera = json!({ "name": "Camera", "hosts": hosts, "who": ["@example.org"], "level": 1 });
@@ -191,8 +191,7 @@ async fn frame_gets_no_cookie_for_one_of_several_hosts() {
 
     let response = load_frame(&app, "https://cam.example.org/", "same-site").await;
 
-    let images = response.attribute("main a", "data-images").unwrap_or_default();
-    assert!(images.contains("cam-api.example.org"), "{response:?}");
+    assert_eq!(response.attribute("main a", "href").as_deref(), Some("https://cam.example.org/"), "{response:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
