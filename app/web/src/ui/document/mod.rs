@@ -178,7 +178,7 @@ pub(super) fn to_html(view: impl RenderHtml) -> String {
     let mut stripped = String::with_capacity(html.len());
     let mut position = 0;
     // Searching for a rare character is much faster than `str::replace`.
-    for (index, _) in html.match_indices('!') {
+    for index in memchr::memchr_iter(b'!', html.as_bytes()) {
         let start = index.saturating_sub(1);
         if let Some(marker) = HYDRATION_MARKERS.iter().find(|it| html.as_bytes()[start..].starts_with(it.as_bytes())) {
             stripped.push_str(&html[position..start]);
