@@ -223,7 +223,7 @@ async fn has_role(request: &Parts) -> bool {
 ///
 /// "Try again" leads here after a change that may not have reached a replica. The page would show it as done, so the
 /// session and its account are read here, for the server to confirm.
-async fn leave_action_url(site: Site, parts: Parts, page: Page, next: Option<Page>) -> Response {
+async fn redirect_to_form_page(site: Site, parts: Parts, page: Page, next: Option<Page>) -> Response {
     if let Err(error) = ActiveSession::signed_in(&parts).await {
         return error_reply(&error, &site, path::target(&parts.uri)).into_response();
     }
@@ -240,7 +240,9 @@ impl Endpoint<FormHandler> {
     pub fn into_route(self, has_page: bool) -> MethodRouter<Site> {
         let next = self.handler.next;
         let route = match self.handler.page {
-            Some(page) => get(move |State(site): State<Site>, parts: Parts| leave_action_url(site, parts, page, next)),
+            Some(page) => {
+                get(move |State(site): State<Site>, parts: Parts| redirect_to_form_page(site, parts, page, next))
+            }
             None if has_page || self.guard.policy != SessionPolicy::Anonymous => MethodRouter::new(),
             None => get(async |uri: Uri| Redirect::to(uri.path().rsplit_once('/').map_or("/", |(parent, _)| parent))),
         };
