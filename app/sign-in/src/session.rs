@@ -7,8 +7,11 @@ use postern_web::ui::{ErrorPage, ReturnAddress, SignOutPage, after_sign_out, ses
 use crate::paths;
 
 pub fn routes() -> Routes {
+    // Without a session, the page says that the browser is signed out.
+    let sign_out_page = PageRoute::from(Page::SIGN_OUT).sign_in_step().reporting_change();
+
     Routes::new()
-        .page(PageRoute::from(Page::SIGN_OUT).sign_in_step(), Guard::START_OR_TRANSIENT, load_sign_out_page)
+        .page(sign_out_page, Guard::START_OR_TRANSIENT, load_sign_out_page)
         .page(paths::SESSION_ENDED, Guard::ANONYMOUS, || async {
             Ok(ErrorPage::Ended.reply(StatusCode::OK, &site(), "/"))
         })

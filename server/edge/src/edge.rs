@@ -22,12 +22,10 @@ use postern_listener::{FORWARD_AUTH_PATHS, InFlight};
 use postern_mfa_api::MfaApi;
 use postern_platform::telemetry::metrics::{REQUEST_DURATION, REQUESTS};
 use postern_platform::telemetry::request_id::{self, RequestId};
-use postern_sso::oidc;
 use postern_store::Reads;
 use postern_web::api::set_retry_after;
 use postern_web::session::{LazySession, ReportsChange, SessionLoader};
 use postern_web::ui::Site;
-use postern_web::ui::path::Page;
 use tower::layer::layer_fn;
 use tower::{ServiceExt as _, service_fn};
 use tracing::Instrument as _;
@@ -200,7 +198,7 @@ impl Edge {
 
         let (result, reads) = Reads::track(dispatch).await;
         let response = result?;
-        let reports_change = summary.may_report_change() || response.extensions().get::<ReportsChange>().is_some();
+        let reports_change = !summary.method.is_safe() || response.extensions().get::<ReportsChange>().is_some();
         let has_failed = response.status().is_server_error() || response.status() == StatusCode::TOO_MANY_REQUESTS;
         if !reports_change || has_failed {
             return Ok(response);
@@ -279,13 +277,6 @@ impl Summary {
     fn method(&self) -> &'static str {
         let known = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
         known.into_iter().find(|name| *name == self.method.as_str()).unwrap_or("other")
-    }
-
-    /// Returns whether the response may report a change as done. OpenID Connect signs out with `GET`, and the
-    /// sign-out page says so if it finds no session.
-    fn may_report_change(&self) -> bool {
-        let is_sign_out = [oidc::path::LOGOUT, Page::SIGN_OUT.path()].contains(&self.route());
-        !self.method.is_safe() || is_sign_out
     }
 
     /// Returns whether the response lets a request through to an application. It goes no further than the proxy, which

@@ -73,6 +73,7 @@ pub(super) struct PageHandler {
     pub load: Box<dyn Fn() -> BoxFuture<'static, UiResult> + Send + Sync>,
     pub is_compressed: bool,
     pub is_sign_in_step: bool,
+    pub reports_change: bool,
 }
 
 pub(super) struct FormHandler {
@@ -153,7 +154,8 @@ impl Endpoint<PageHandler> {
         let page = Arc::new(self);
         let route = get(move |State(site): State<Site>, request: Request| {
             let opener = page.handler.is_sign_in_step.then(|| keep_opener(&site, request.uri())).flatten();
-            page.render(site, request).map(move |response| (opener, response))
+            let change = page.handler.reports_change.then_some(Extension(ReportsChange));
+            page.render(site, request).map(move |response| (opener, change, response))
         });
         if is_compressed { route.layer(CompressionLayer::new().quality(CompressionLevel::Fastest)) } else { route }
     }

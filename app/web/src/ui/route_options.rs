@@ -21,11 +21,12 @@ pub struct PageRoute {
     pub(super) path: String,
     pub(super) is_compressed: bool,
     pub(super) is_sign_in_step: bool,
+    pub(super) reports_change: bool,
 }
 
 impl<P: Display> From<P> for PageRoute {
     fn from(path: P) -> Self {
-        Self { path: path.to_string(), is_compressed: false, is_sign_in_step: false }
+        Self { path: path.to_string(), is_compressed: false, is_sign_in_step: false, reports_change: false }
     }
 }
 
@@ -40,6 +41,11 @@ impl PageRoute {
     /// [keeps its opener](super::KeepOpener). Other pages never do, because anybody can get such a return address.
     pub fn sign_in_step(self) -> Self {
         Self { is_sign_in_step: true, ..self }
+    }
+
+    /// Marks a page that [reports a change](crate::session::ReportsChange), although it is loaded with `GET`.
+    pub fn reporting_change(self) -> Self {
+        Self { reports_change: true, ..self }
     }
 }
 

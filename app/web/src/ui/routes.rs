@@ -55,8 +55,9 @@ impl Routes {
     /// # let _ = routes.into_router(Default::default());
     /// ```
     pub fn page<S, L: Loader<S, Reply>>(mut self, route: impl Into<PageRoute>, guard: Guard, load: L) -> Self {
-        let PageRoute { path, is_compressed, is_sign_in_step } = route.into();
-        let handler = PageHandler { load: Box::new(move || load.run()), is_compressed, is_sign_in_step };
+        let PageRoute { path, is_compressed, is_sign_in_step, reports_change } = route.into();
+        let handler =
+            PageHandler { load: Box::new(move || load.run()), is_compressed, is_sign_in_step, reports_change };
         self.pages.push(Endpoint::new(path, guard, L::check, handler));
         self
     }

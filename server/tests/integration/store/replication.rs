@@ -145,15 +145,15 @@ mod slow {
     }
 
     #[tokio::test]
-    async fn sign_out_page_confirms_nothing_without_a_replica() {
+    async fn sign_out_pages_confirm_nothing_without_a_replica() {
         let (postern, replica) = start_replicated(Postern::redis().with_account().await).await;
         let mut browser = Browser::new(postern.process.address, &postern.process.origin());
         browser.open("/sign-in").await;
         lose(replica, &postern);
 
-        let response = browser.get("/sign-out").await;
-
-        assert_eq!(response.status, 503);
+        for path in ["/sign-out", "/oidc/logout"] {
+            assert_eq!(browser.get(path).await.status, 503, "{path}");
+        }
     }
 
     #[tokio::test]

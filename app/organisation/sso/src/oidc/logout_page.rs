@@ -19,11 +19,10 @@ use super::request::{Parameters, with_query};
 const PARAMETERS: [&str; 4] = ["id_token_hint", "client_id", "post_logout_redirect_uri", "state"];
 
 pub fn routes() -> Routes {
-    Routes::new().page(LOGOUT, Guard::START_OR_TRANSIENT, load_page).route(LOGOUT, redirect_post(LOGOUT)).form(
-        Page::SIGN_OUT,
-        Guard::START_OR_TRANSIENT,
-        form!(Confirm),
-    )
+    Routes::new()
+        .page(PageRoute::from(LOGOUT).reporting_change(), Guard::START_OR_TRANSIENT, load_page)
+        .route(LOGOUT, redirect_post(LOGOUT))
+        .form(Page::SIGN_OUT, Guard::START_OR_TRANSIENT, form!(Confirm))
 }
 
 /// A logout request that an application has verifiably sent, or that leads only to one of its own pages.
