@@ -5,7 +5,8 @@ use postern_core::model::Timestamp;
 use postern_core::port::{Commit, Content, Expect, Key, Store as _, StoredValue, Write};
 use postern_store::{Reads, RedisSettings, RedisStore};
 use reqwest::Method;
-use testkit::account::forms;
+use testkit::account::{GRACE, Owner, SECURITY, forms};
+use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 use testkit::commands::{ADA, Postern};
 use testkit::redis::RedisServer;
@@ -175,19 +176,28 @@ mod slow {
         }
     }
 
-    #[tokio::test]
-    async fn try_again_after_a_form_leads_to_no_page_without_a_replica() {
-        let (postern, replica) = start_replicated(Postern::redis().with_account().await).await;
-        let mut browser = Browser::new(postern.process.address, &postern.process.origin());
-        browser.open("/sign-in").await;
-        assert_eq!(browser.get(forms::SIGN_OUT_DEVICE).await.status, 303);
+    #[tokio::test(flavor = "multi_thread")]
+    async fn try_again_shows_a_device_as_signed_out_only_with_a_replica() {
+        let primary = RedisServer::start();
+        let replica = RedisServer::start_replica_of(&primary);
+        let store = connect(&primary).await;
+        let app = TestApp::with(Backend::Redis(primary), &[("POSTERN_REDIS_WAIT_REPLICAS", "1")]).await;
+        let owner = Owner::sign_up(&app, GRACE).await;
+        let mut laptop = owner.sign_in_again(&app, GRACE).await;
+        let page = laptop.open(SECURITY).await;
+        let device = page.attribute("input[name='device']", "value").expect("another device");
 
         replica.pause();
+        let failure = laptop.post_form(forms::SIGN_OUT_DEVICE, &[("device", &device)]).await;
+        assert_eq!(failure.status, 503);
+        let try_again = failure.attribute("main a", "href").expect("a link");
+        assert_eq!(laptop.get(&try_again).await.status, 503);
 
-        // The link on an error page loads the form's action.
-        for action in [forms::SIGN_OUT_DEVICE, "/forms/session/end"] {
-            assert_eq!(browser.get(action).await.status, 503, "{action}");
-        }
+        replica.resume();
+        until("the replica acknowledges", async || store.probe().await.is_ok()).await;
+        let page = laptop.open(&try_again).await;
+        page.page(200, "Security");
+        assert!(!page.has_form(forms::SIGN_OUT_DEVICE), "{}", page.text());
     }
 
     #[tokio::test]
