@@ -21,7 +21,7 @@ const SCRIPTS: &[&str] = &["copy.js", "countdown.js", "quorum/drill.js", QR_SCRI
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(RestartDrill::PATH, Guard::ANONYMOUS, load_page)
+        .page(PageRoute::from(RestartDrill::PATH).reporting_change(), Guard::ANONYMOUS, load_page)
         .form(None, Guard::ANONYMOUS, form!(CreateDrill))
         .form(None, Guard::ANONYMOUS, form!(RestartDrill))
         .form(None, Guard::ANONYMOUS, form!(AnswerDrill))

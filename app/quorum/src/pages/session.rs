@@ -27,7 +27,7 @@ const PRIVATE_KEY_COOKIE: &str = "postern-quorum";
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page("/quorum/{id}", Guard::ANONYMOUS, load_page)
+        .page(PageRoute::from("/quorum/{id}").reporting_change(), Guard::ANONYMOUS, load_page)
         .form(None, Guard::ANONYMOUS, form!(SubmitShare))
         .form(None, Guard::ANONYMOUS, form!(ReplaceShares))
         .form(None, Guard::ANONYMOUS, form!(EndSession))

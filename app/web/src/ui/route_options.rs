@@ -43,7 +43,8 @@ impl PageRoute {
         Self { is_sign_in_step: true, ..self }
     }
 
-    /// Marks a page that [reports a change](crate::session::ReportsChange), although it is loaded with `GET`.
+    /// Marks a page that [reports a change](crate::session::ReportsChange), although it is loaded with `GET`: it signs
+    /// out, or "Try again" leads to it from a form that has no session.
     pub fn reporting_change(self) -> Self {
         Self { reports_change: true, ..self }
     }

@@ -158,6 +158,17 @@ mod slow {
     }
 
     #[tokio::test]
+    async fn try_again_after_a_quorum_form_gets_503_without_a_replica() {
+        let (postern, replica) = start_replicated(Postern::redis().with_account().await).await;
+        let mut browser = Browser::new(postern.process.address, &postern.process.origin());
+        replica.pause();
+
+        for action in ["/quorum/AAAAAAAAAAAAAAAAAAAAAA/end", "/quorum/drills/AAAAAAAAAAAAAAAAAAAAAA/answers"] {
+            assert_eq!(browser.open(action).await.status, 503, "{action}");
+        }
+    }
+
+    #[tokio::test]
     async fn no_page_shows_the_end_of_a_session_without_a_replica() {
         let (postern, replica) = start_replicated(Postern::redis().with_account().await).await;
         let mut browser = Browser::new(postern.process.address, &postern.process.origin());
