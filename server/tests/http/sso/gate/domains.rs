@@ -5,7 +5,7 @@ use reqwest::Method;
 use serde_json::json;
 use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
-use testkit::browser::TestResponse;
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
 use crate::sign_in::step_up::add_key;
@@ -152,19 +152,19 @@ async fn level_3_gets_a_host_cookie_within_a_domain_that_shares_one() {
     assert_allowed(&follow(address, &redeemed.cookies()[0]).await, ADA, "3");
 }
 
-/// Signs in, and follows a frame from `url` to the portal. `site` is its `Sec-Fetch-Site`.
-async fn load_frame(app: &TestApp, url: &str, site: &str) -> TestResponse {
-    let mut ada = signed_in(app, ADA).await;
-    let path = portal_path(&navigate(app, &ada, url).await);
-    let request = ada.request(Method::GET, &path).header("sec-fetch-dest", "iframe").header("sec-fetch-site", site);
-    ada.send(request).await
+/// Follows a frame from `url` to the portal. `site` is its `Sec-Fetch-Site`.
+async fn load_frame(app: &TestApp, browser: &mut Browser, url: &str, site: &str) -> TestResponse {
+    let path = portal_path(&navigate(app, browser, url).await);
+    let request = browser.request(Method::GET, &path).header("sec-fetch-dest", "iframe").header("sec-fetch-site", site);
+    browser.send(request).await
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn same_site_frame_is_redirected_to_the_code_exchange() {
     let (app, _rules) = open(Backend::Embedded, &NO_SHARING).await;
+    let mut ada = signed_in(&app, ADA).await;
 
-    let response = load_frame(&app, WIKI, "same-site").await;
+    let response = load_frame(&app, &mut ada, WIKI, "same-site").await;
 
     let location = response.location().expect("a redirect");
     assert!(location.starts_with("https://wiki.example.org/postern-gate/pass/"), "{location}");
@@ -173,32 +173,39 @@ async fn same_site_frame_is_redirected_to_the_code_exchange() {
 #[tokio::test(flavor = "multi_thread")]
 async fn same_site_frame_is_redirected_to_the_application_with_the_shared_cookie() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
+    let mut ada = signed_in(&app, ADA).await;
 
-    let response = load_frame(&app, WIKI, "same-site").await;
+    let response = load_frame(&app, &mut ada, WIKI, "same-site").await;
 
     assert_eq!(response.header("location"), Some(WIKI));
     assert!(response.cookies().iter().any(|cookie| cookie.starts_with(GATE_COOKIE)), "{response:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn frame_gets_no_code_for_one_of_several_hosts() {
+async fn frames_of_an_application_with_several_hosts_use_up_no_codes() {
     let (app, _rules) = open(Backend::Embedded, &NO_SHARING).await;
     let hosts = ["cam.example.org", "cam-api.example.org"];
     let camera = json!({ "name": "Camera", "hosts": hosts, "who": ["@example.org"], "level": 1 });
     let camera = serde_json::from_value(camera).expect("settings");
     app.services().admin.applications().register(&camera).await.expect("valid settings");
     app.advance(2);
+    let mut ada = signed_in(&app, ADA).await;
 
-    let response = load_frame(&app, "https://cam.example.org/", "same-site").await;
+    for number in 0..=120 {
+        let url = format!("https://cam.example.org/{number}");
+        let response = load_frame(&app, &mut ada, &url, "same-site").await;
+        assert_eq!(response.attribute("main a", "href"), Some(url), "{response:?}");
+    }
 
-    assert_eq!(response.attribute("main a", "href").as_deref(), Some("https://cam.example.org/"), "{response:?}");
+    assert_eq!(load_frame(&app, &mut ada, WIKI, "same-site").await.status, 303);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn cross_site_frame_gets_a_page_that_cannot_be_framed() {
     let (app, _rules) = open(Backend::Embedded, &NO_SHARING).await;
+    let mut ada = signed_in(&app, ADA).await;
 
-    let response = load_frame(&app, WIKI, "cross-site").await;
+    let response = load_frame(&app, &mut ada, WIKI, "cross-site").await;
 
     assert_eq!(response.status, 200);
     assert!(response.header("content-security-policy").is_some_and(|it| it.contains("frame-ancestors 'none'")));

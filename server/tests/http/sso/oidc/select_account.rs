@@ -81,7 +81,7 @@ async fn prompt_login_with_id_token_hint_offers_no_other_account() {
 }
 
 #[tokio::test]
-async fn select_account_with_id_token_hint_offers_a_switch_only_to_other_accounts() {
+async fn select_account_offers_no_switch_away_from_the_account_of_id_token_hint() {
     let (app, client, mut ada) = portal().await;
     let mut grace = signed_in(&app, GRACE).await;
     let tokens = client.sign_in(&mut ada, &[]).await;
