@@ -27,8 +27,8 @@ struct Inner {
     loaded: Mutex<Option<SessionControl>>,
 }
 
-/// A response extension: the response makes a change look done, such as the end of the request's session. The server
-/// holds it back until what the request has read is stored safely.
+/// Marks a response that shows a change as done, such as the end of a session. The server sends the response only once
+/// the replicas have the data that the request has read.
 #[derive(Clone, Copy)]
 pub struct ReportsChange;
 

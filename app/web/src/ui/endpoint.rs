@@ -221,10 +221,11 @@ async fn has_role(request: &Parts) -> bool {
     session.is_ok_and(|session| session.state.is_some_and(|state| state.user().role().is_some()))
 }
 
-/// Redirects from the URL of a form to its `page`, or to the `next` step if it has one.
+/// Redirects from the URL of a form to its `page`. A form with a `next` step continues at the return address, or else
+/// at `next`.
 ///
 /// "Try again" leads here after a change that may not have reached a replica. The page would show it as done, so the
-/// session and its account are read here, for the server to confirm.
+/// session and its account are loaded, only so that [`ReportsChange`] has reads to wait for.
 async fn redirect_to_form_page(site: Site, parts: Parts, page: Page, next: Option<Page>) -> Response {
     if let Err(error) = ActiveSession::signed_in(&parts).await {
         return error_reply(&error, &site, path::target(&parts.uri)).into_response();

@@ -81,7 +81,7 @@ async fn load_page(gate: Gate) -> UiResult {
         return Ok(redirect_loop(&return_to, failed_cookie, is_shared).reply(&site));
     }
 
-    // No page of the portal can be framed, so a frame gets only redirects.
+    // No page of the portal can be framed, so a frame is redirected where possible.
     let is_framed = is_same_site_frame(&request_parts().headers);
 
     // A shared cookie opens other applications too, so this may be the only chance to ask for them.
@@ -96,7 +96,8 @@ async fn load_page(gate: Gate) -> UiResult {
     match cookie {
         Some(cookie) if !gate.can_set_cookie(cookie.domain.as_deref()) => {
             let images = gate.prefetch_urls(state.session.handle, &return_to, cookie.domain.clone())?;
-            // Only a page gives the other hosts their cookies, and nobody returns to it once this host has one.
+            // After a redirect, only this host would have a cookie, and the others would never get theirs. The browser
+            // blocks this page in a frame, so no code is spent on it.
             if is_framed && images.len() > 1 {
                 return Ok(notice.reply(&site));
             }
