@@ -156,6 +156,7 @@ fn progress(provided: usize, waiting: usize, dropped: Vec<QuorumRefusal>) -> Pro
         expires_at: Timestamp::from_secs(1_790_002_000),
         dropped,
         redeal: None,
+        can_end: true,
     }
 }
 

@@ -189,7 +189,7 @@ pub fn SessionPage(
     let summary =
         if is_requester { requester_summary(&progress, site.now) } else { custodian_summary(&progress, site.now) };
     let dropped = (is_requester && !progress.dropped.is_empty()).then(|| dropped_shares(&progress.dropped, site.now));
-    let end = is_requester.then(|| {
+    let end = (is_requester && progress.can_end).then(|| {
         view! { <ButtonForm once=true action={action::<EndSession>(id)} label=t!("quorum-end") kind=Kind::Danger /> }
     });
 

@@ -143,6 +143,8 @@ pub struct Progress {
     /// Set if this session asks to replace all shares with new ones. The new shares are withheld until the old ones are
     /// revoked.
     pub redeal: Option<Redeal>,
+    /// Whether [`Quorum::end`] is possible. It is not once new shares exist, even while they are withheld.
+    pub can_end: bool,
 }
 
 impl Progress {
@@ -343,7 +345,9 @@ impl Quorum {
     /// Fails if the session has ended or never existed.
     pub async fn progress(&self, id: &QuorumId) -> Result<Progress> {
         let session = self.find(id).await?;
-        let provided = session.provided();
+        let has_new_shares = session.has_new_shares();
+        // Creating the new shares deletes the submitted ones, and keeps only their indexes.
+        let provided = if has_new_shares { session.verified_indexes().len() } else { session.provided() };
         let Session {
             group, public_key, requester, reason, started_at, expires_at, waiting, dropped, mut redeal, ..
         } = session;
@@ -369,6 +373,7 @@ impl Quorum {
             expires_at,
             dropped: dropped.into_iter().map(QuorumRefusal::from).collect(),
             redeal,
+            can_end: !has_new_shares,
         })
     }
 
