@@ -6,12 +6,12 @@ use std::sync::Arc;
 use postern_core::model::Secret;
 use postern_quorum::Share;
 use testkit::app::{Backend, TestApp};
-use testkit::browser::Browser;
+use testkit::browser::{Browser, TestResponse};
 use testkit::faulty_store::{FailureMode, FaultyStore};
 use testkit::on_each_store;
 use testkit::portal::TestPortal;
 
-use crate::quorum::api::{KEY, age_encrypt};
+use crate::quorum::api::age_encrypt;
 use crate::quorum::pages::deal;
 
 /// The public keys of the new custodians.
@@ -107,31 +107,15 @@ async fn form_for_replacing_custodians_requires_a_public_key_for_each_new_custod
 mod slow {
     use super::*;
 
-    /// Submits the form that replaces the shares, while the store fails at `call`. Returns the requester's browser and
-    /// the request's path, or `None` if the form makes fewer calls.
-    async fn interrupt_redeal(
-        portal: &TestPortal,
-        store: &FaultyStore,
-        call: usize,
-        mode: FailureMode,
-    ) -> Option<(Browser, String)> {
-        let mut ada = portal.browser().await;
-        let mut byron = portal.browser().await;
-
-        let page = ada.get("/quorum/split").await;
-        let split = ada.post(&page, "/quorum/split", &[("key", KEY), ("size", "2"), ("threshold", "2")]).await;
-        let shares = split.texts("article code[role=group]");
-
-        let page = ada.get("/quorum/redeal").await;
+    /// Requests new custodians and approves the request. Returns the requester's page, which can replace the shares.
+    async fn approved_redeal_page(requester: &mut Browser, custodian: &mut Browser) -> TestResponse {
+        let shares = deal(requester, ("2", "2")).await;
+        let page = requester.get("/quorum/redeal").await;
         let inputs = [("share", &*shares[0]), ("ages", &*KEYS.join("\n")), ("threshold", "2")];
-        let path = ada.submit(&page, "/quorum/redeal", &inputs).await.path;
-        let custodian_page = byron.get(&path).await;
-        byron.submit(&custodian_page, &format!("{path}/shares"), &[("share", &shares[1])]).await;
-        let ready = ada.get(&path).await;
-
-        store.fail_at(call, mode);
-        ada.post(&ready, &format!("{path}/redeal"), &[]).await;
-        store.disarm().then_some((ada, path))
+        let path = requester.submit(&page, "/quorum/redeal", &inputs).await.path;
+        let custodian_page = custodian.get(&path).await;
+        custodian.submit(&custodian_page, &format!("{path}/shares"), &[("share", &shares[1])]).await;
+        requester.get(&path).await
     }
 
     /// The old shares are revoked permanently, so a store failure must never lose the new shares.
@@ -141,15 +125,24 @@ mod slow {
             for call in 0.. {
                 let store = Arc::new(FaultyStore::default());
                 let portal = TestPortal::new(store.clone(), false).await;
-                let Some((mut ada, path)) = interrupt_redeal(&portal, &store, call, mode).await else { break };
-                let replace = format!("{path}/redeal");
+                let mut ada = portal.browser().await;
+                let ready = approved_redeal_page(&mut ada, &mut portal.browser().await).await;
+                let replace = format!("{}/redeal", ready.path);
 
-                let mut page = ada.get(&path).await;
+                store.fail_at(call, mode);
+                ada.post(&ready, &replace, &[]).await;
+                let triggered = store.disarm();
+
+                let mut page = ada.get(&ready.path).await;
                 if page.has_form(&replace) {
                     assert_eq!(page.texts(".approvals [role=status]"), ["2 of 2"], "call {call}");
                     page = ada.submit(&page, &replace, &[]).await;
                 }
                 page.page(200, "The shares were replaced");
+
+                if !triggered {
+                    break;
+                }
             }
         }
     }
@@ -159,14 +152,20 @@ mod slow {
         for call in 0.. {
             let store = Arc::new(FaultyStore::default());
             let portal = TestPortal::new(store.clone(), false).await;
-            let interrupted = interrupt_redeal(&portal, &store, call, FailureMode::Unavailable).await;
-            let Some((mut ada, path)) = interrupted else { break };
-            let end = format!("{path}/end");
+            let mut ada = portal.browser().await;
+            let ready = approved_redeal_page(&mut ada, &mut portal.browser().await).await;
+            let end = format!("{}/end", ready.path);
 
-            let page = ada.get(&path).await;
+            store.fail_at(call, FailureMode::Unavailable);
+            ada.post(&ready, &format!("{}/redeal", ready.path), &[]).await;
+            if !store.disarm() {
+                break;
+            }
+
+            let page = ada.get(&ready.path).await;
             if page.has_form(&end) {
                 ada.submit(&page, &end, &[]).await;
-                ada.get(&path).await.page(410, "This request has ended");
+                ada.get(&ready.path).await.page(410, "This request has ended");
             }
         }
     }
