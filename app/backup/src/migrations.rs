@@ -12,8 +12,11 @@ use serde::de::DeserializeOwned;
 use super::scratch::{ValueKind, Values};
 
 /// All migrations, oldest first. Until the last one is released, a change of the layout adds its step there.
-pub const MIGRATIONS: &[Migration] =
-    &[Migration { from: 9, release: "0.4.0", steps: &[] }, Migration { from: 10, release: "0.5.0", steps: &[] }];
+pub const MIGRATIONS: &[Migration] = &[
+    Migration { from: 9, release: "0.4.0", steps: &[] },
+    Migration { from: 10, release: "0.5.0", steps: &[] },
+    Migration { from: 11, release: "0.6.0", steps: &[] },
+];
 
 /// The version of the stored data that this binary reads and writes.
 pub const STORE_VERSION: u32 = MIGRATIONS[MIGRATIONS.len() - 1].from + 1;
