@@ -417,7 +417,7 @@ def hardware_token():
 NO_SETTINGS = dict.fromkeys(
     "name description url who level level_from fresh hosts paths public redirect_uris post_logout_redirect_uris "
     "backchannel_logout_uri algorithm scopes refresh_lifetime allow_http allow_app_passwords radius_clients "
-    "require_message_authenticator radius_groups send_groups recipe remote_user".split()
+    "require_message_authenticator radius_groups send_groups recipe remote_user allowed_scopes".split()
 )
 
 

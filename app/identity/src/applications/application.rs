@@ -12,6 +12,7 @@ use super::openid::OpenIdConnection;
 use super::proxy::{PathAccess, ProxyConnection};
 use super::radius::RadiusConnection;
 use super::restriction::Restriction;
+use super::scope::{Scope, Scopes};
 use super::sent_groups::SentGroups;
 use crate::audit::AuditedApplication;
 
@@ -229,6 +230,7 @@ impl Application {
             epoch: self.epoch() + 1,
             requirement: self.requirement.clone(),
             refresh_lifetime: self.openid()?.refresh_lifetime,
+            allowed_scopes: self.openid()?.allowed_scopes.clone(),
             removed_redirect_uris: Vec::new(),
         })
     }
@@ -297,6 +299,18 @@ impl Application {
 }
 
 impl OpenIdApplication {
+    /// Returns the scopes that a request for `requested` gets. One that is not allowed is left out rather than refused
+    /// (RFC 6749 §3.3), because many applications send a fixed list.
+    pub fn granted_scopes(&self, requested: &Scopes) -> Scopes {
+        let mut scopes = requested | &self.connection.scopes;
+        scopes.retain(|scope| scope.is_allowed_by(&self.connection.allowed_scopes));
+        // A refresh token would let the application go on without the fresh factor that it needs.
+        if self.requirement.max_age.is_some() {
+            scopes.remove(&Scope::OfflineAccess);
+        }
+        scopes
+    }
+
     /// Returns the page at which people open the application. A native application has none.
     pub fn start_url(&self) -> Option<String> {
         self.url.clone().or_else(|| self.connection.origin())

@@ -19,7 +19,7 @@ use super::openid::{DEFAULT_REFRESH_LIFETIME, OpenIdConnection, SecretHash, is_r
 use super::proxy::{PathAccess, PathRule, ProxyConnection, RemoteUser};
 use super::radius::{GroupAttribute, RADIUS_LEVEL, RadiusConnection, parse_client};
 use super::recipe::RecipeChoice;
-use super::scope::Scope;
+use super::scope::{Scope, Scopes};
 use super::sent_groups::SentGroups;
 use crate::accounts::checked_name;
 use crate::audit::AuditValue;
@@ -88,6 +88,9 @@ pub struct ApplicationFields {
     pub algorithm: Option<String>,
     /// OpenID Connect: the scopes that are granted without being requested.
     pub scopes: Option<Vec<String>>,
+    /// OpenID Connect: the scopes that can be granted besides `openid`, so an empty list allows only that. Without
+    /// `offline_access`, the application gets no refresh tokens. Default: all.
+    pub allowed_scopes: Option<Vec<String>>,
     /// OpenID Connect: for how many seconds a refresh token works after its last use. Default: 30 days.
     pub refresh_lifetime: Option<u64>,
     /// OpenID Connect: whether redirect URIs may use http on a private network.
@@ -232,6 +235,7 @@ impl ApplicationFields {
             backchannel_logout_uri: self.backchannel_logout_uri.or(other.backchannel_logout_uri),
             algorithm: self.algorithm.or(other.algorithm),
             scopes: self.scopes.or(other.scopes),
+            allowed_scopes: self.allowed_scopes.or(other.allowed_scopes),
             refresh_lifetime: self.refresh_lifetime.or(other.refresh_lifetime),
             allow_http: self.allow_http.or(other.allow_http),
             recipe: self.recipe.or(other.recipe),
@@ -269,6 +273,7 @@ impl ApplicationFields {
         };
 
         check_reachable(&application.rules().unwrap_or_default())?;
+        check_allowed_scopes(&application)?;
         Ok(application)
     }
 
@@ -309,7 +314,7 @@ impl ApplicationFields {
             let parse = |uri: &str| is_redirect_uri(uri, allows_http).then(|| uri.to_owned());
             list(uris.as_deref().unwrap_or_default(), MAX_ENTRIES, parse)
         };
-        let scopes = list(self.scopes.as_deref().unwrap_or_default(), MAX_ENTRIES, Scope::from_name);
+        let allowed_scopes = optional(self.allowed_scopes.as_deref(), scopes, InvalidField::AllowedScopes)?;
         let lifetime = |secs| Some(Duration::from_secs(secs)).filter(|it| REFRESH_LIFETIMES.contains(it));
 
         Ok(OpenIdConnection {
@@ -327,7 +332,8 @@ impl ApplicationFields {
             )?,
             algorithm: optional(non_blank(self.algorithm.as_ref()), Algorithm::from_name, InvalidField::Algorithm)?
                 .unwrap_or_default(),
-            scopes: scopes.ok_or(InvalidField::Scopes)?.into_iter().collect(),
+            scopes: optional(self.scopes.as_deref(), scopes, InvalidField::Scopes)?.unwrap_or_default(),
+            allowed_scopes: allowed_scopes.map_or_else(Scope::optional, |allowed| &allowed & &Scope::optional()),
             refresh_lifetime: optional(self.refresh_lifetime, lifetime, InvalidField::RefreshLifetime)?
                 .unwrap_or(DEFAULT_REFRESH_LIFETIME),
             allows_http,
@@ -384,6 +390,7 @@ impl ApplicationFields {
             ("backchannel_logout_uri", self.backchannel_logout_uri.is_some()),
             ("algorithm", self.algorithm.is_some()),
             ("scopes", self.scopes.is_some()),
+            ("allowed_scopes", self.allowed_scopes.is_some()),
             ("refresh_lifetime", self.refresh_lifetime.is_some()),
             ("allow_http", self.allow_http.is_some()),
             ("recipe", self.recipe.is_some()),
@@ -459,7 +466,8 @@ impl From<&Application> for ApplicationFields {
             post_logout_redirect_uris: openid.map(|openid| openid.post_logout_redirect_uris.clone()),
             backchannel_logout_uri: openid.and_then(|openid| openid.backchannel_logout_uri.clone()),
             algorithm: openid.map(|openid| openid.algorithm.name().to_owned()),
-            scopes: openid.map(|openid| openid.scopes.iter().map(|scope| scope.name().to_owned()).collect()),
+            scopes: openid.map(|openid| scope_names(&openid.scopes)),
+            allowed_scopes: openid.map(|openid| scope_names(&openid.allowed_scopes)),
             refresh_lifetime: openid.map(|openid| openid.refresh_lifetime.as_secs()),
             allow_http: openid.map(|openid| openid.allows_http),
             recipe: openid.and_then(|openid| openid.recipe.clone()),
@@ -511,6 +519,26 @@ fn check_order(application: &Application, current: Option<&Application>) -> Resu
     let known = current.map(Application::opened_paths).unwrap_or_default();
     let opened = application.opened_paths().into_iter().find(|path| !known.contains(path));
     opened.map_or(Ok(()), |path| Err(InvalidField::ShadowedPath(path)))
+}
+
+/// Refuses allowed scopes that lack something which the application gets without asking for it.
+fn check_allowed_scopes(application: &Application) -> Result<(), InvalidField> {
+    let Some(OpenIdConnection { scopes, allowed_scopes, .. }) = application.openid() else { return Ok(()) };
+    if let Some(scope) = scopes.iter().find(|scope| !scope.is_allowed_by(allowed_scopes)) {
+        return Err(InvalidField::GrantedScopeNotAllowed(scope.name().to_owned()));
+    }
+    if !application.sent_groups.is_all() && !allowed_scopes.contains(&Scope::Groups) {
+        return Err(InvalidField::SentGroupsNotAllowed);
+    }
+    Ok(())
+}
+
+fn scopes(names: &[String]) -> Option<Scopes> {
+    list(names, MAX_ENTRIES, Scope::from_name).map(Scopes::from_iter)
+}
+
+fn scope_names(scopes: &Scopes) -> Vec<String> {
+    scopes.iter().map(|scope| scope.name().to_owned()).collect()
 }
 
 fn web_url(text: &str) -> Option<String> {

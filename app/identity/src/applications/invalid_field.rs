@@ -47,8 +47,14 @@ pub enum InvalidField {
     LocalBackchannelLogoutUri,
     /// The signature algorithm of tokens.
     Algorithm,
-    /// The scopes that the client may request.
+    /// The scopes that are granted without being requested.
     Scopes,
+    /// The scopes that can be granted.
+    AllowedScopes,
+    /// The allowed scopes lack this one, although it is granted without being requested.
+    GrantedScopeNotAllowed(String),
+    /// The allowed scopes lack `groups`, although the application has a list of groups to receive.
+    SentGroupsNotAllowed,
     /// The lifetime of refresh tokens.
     RefreshLifetime,
     /// The id of the recipe.
@@ -88,6 +94,7 @@ impl InvalidField {
             Self::BackchannelLogoutUri | Self::LocalBackchannelLogoutUri => "backchannel_logout_uri",
             Self::Algorithm => "algorithm",
             Self::Scopes => "scopes",
+            Self::AllowedScopes | Self::GrantedScopeNotAllowed(_) | Self::SentGroupsNotAllowed => "allowed_scopes",
             Self::RefreshLifetime => "refresh_lifetime",
             Self::Recipe => "recipe",
             Self::RecipeUrl => "recipe.url",
@@ -121,7 +128,9 @@ impl InvalidField {
             Self::Public => t!("application-expects-public"),
             Self::RedirectUris | Self::PostLogoutRedirectUris => t!("application-expects-redirect-uris"),
             Self::Algorithm => t!("application-expects-algorithm"),
-            Self::Scopes => t!("application-expects-scopes"),
+            Self::Scopes | Self::AllowedScopes => t!("application-expects-scopes"),
+            Self::GrantedScopeNotAllowed(scope) => t!("application-expects-granted-scope", scope = scope),
+            Self::SentGroupsNotAllowed => t!("application-expects-groups-scope"),
             Self::RefreshLifetime => t!("application-expects-refresh-lifetime"),
             Self::Recipe => t!("application-expects-recipe"),
             Self::RecipeUrl => t!("application-expects-recipe-url"),

@@ -11,7 +11,7 @@ use url::{Host, Url};
 
 use super::algorithm::Algorithm;
 use super::recipe::RecipeChoice;
-use super::scope::Scopes;
+use super::scope::{Scope, Scopes};
 
 pub(super) const DEFAULT_REFRESH_LIFETIME: Duration = Duration::from_hours(30 * 24);
 
@@ -44,6 +44,9 @@ pub struct OpenIdConnection {
     pub algorithm: Algorithm,
     /// The scopes that are granted without being requested.
     pub scopes: Scopes,
+    /// The scopes besides `openid` that can be granted. Applications from 0.6.0 and earlier may have all of them.
+    #[serde(default = "Scope::optional")]
+    pub allowed_scopes: Scopes,
     /// How long a refresh token works after its last use.
     pub refresh_lifetime: Duration,
     /// Whether redirect URIs may use http on a private network.
@@ -198,6 +201,7 @@ mod tests {
             backchannel_logout_uri: None,
             algorithm: Algorithm::Rs256,
             scopes: Scopes::new(),
+            allowed_scopes: Scope::optional(),
             refresh_lifetime: DEFAULT_REFRESH_LIFETIME,
             allows_http: false,
             recipe: None,

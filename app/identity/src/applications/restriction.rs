@@ -7,6 +7,8 @@ use postern_core::model::GroupName;
 use postern_core::rules::gate::Requirement;
 use serde::{Deserialize, Serialize};
 
+use super::scope::{Scope, Scopes};
+
 /// How many restrictions an application keeps. Beyond that, the grants from before the oldest one end.
 const MAX_RESTRICTIONS: usize = 16;
 
@@ -19,6 +21,9 @@ pub struct Restriction<G = GroupName> {
     pub requirement: Requirement<G>,
     /// How long refresh tokens could last.
     pub refresh_lifetime: Duration,
+    /// The scopes besides `openid` that tokens could have.
+    #[serde(default = "Scope::optional")]
+    pub allowed_scopes: Scopes,
     /// The redirect URIs that the change removed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub removed_redirect_uris: Vec<String>,
@@ -30,6 +35,7 @@ impl<G> Restriction<G> {
             epoch: self.epoch,
             requirement: self.requirement.map_groups(convert),
             refresh_lifetime: self.refresh_lifetime,
+            allowed_scopes: self.allowed_scopes.clone(),
             removed_redirect_uris: self.removed_redirect_uris.clone(),
         }
     }
@@ -44,6 +50,7 @@ impl Restriction {
             || *level > other.requirement.level
             || (max_age.is_some() && other.requirement.max_age.is_none())
             || self.refresh_lifetime < other.refresh_lifetime
+            || !self.allowed_scopes.is_superset(&other.allowed_scopes)
             || self.removed_redirect_uris.iter().any(|uri| !other.removed_redirect_uris.contains(uri))
     }
 

@@ -35,6 +35,16 @@ impl Scope {
         Self::iter().find(|scope| scope.name() == name)
     }
 
+    /// Returns the scopes that an application can be denied: all but `openid`.
+    pub fn optional() -> Scopes {
+        Self::iter().filter(|scope| *scope != Self::OpenId).collect()
+    }
+
+    /// Returns whether this is `openid`, which is always allowed, or one of the `allowed` scopes.
+    pub fn is_allowed_by(self, allowed: &Scopes) -> bool {
+        self == Self::OpenId || allowed.contains(&self)
+    }
+
     /// Parses a list of scopes. Unknown ones are ignored, and `openid` is implied.
     pub fn parse_list(text: &str) -> Scopes {
         let is_requested = |scope: &Self| *scope == Self::OpenId || text.split(' ').any(|name| name == scope.name());

@@ -47,7 +47,10 @@ pub fn explain(refusal: &AdminRefusal) -> String {
         InvalidField::Paths => t!("console-access-rules"),
         InvalidField::Who => return t!("console-access-too-many", count = MAX_MEMBERS),
         InvalidField::LevelFrom => return t!("console-access-invalid-date"),
-        InvalidField::ShadowedPath(_) | InvalidField::RuleForAllPaths => return field.expectation(),
+        InvalidField::ShadowedPath(_)
+        | InvalidField::RuleForAllPaths
+        | InvalidField::GrantedScopeNotAllowed(_)
+        | InvalidField::SentGroupsNotAllowed => return field.expectation(),
         _ => return refusal.message(),
     };
 

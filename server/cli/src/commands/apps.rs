@@ -148,6 +148,10 @@ pub struct AppSettings {
     /// Granted without a request (repeatable)
     #[arg(long = "scope", value_name = "SCOPE", help_heading = "OpenID Connect")]
     scopes: Vec<String>,
+    /// Grants no other scopes than these and openid (repeatable)
+    #[arg(long = "allowed-scope", value_name = "SCOPE", help_heading = "OpenID Connect")]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    allowed_scopes: Vec<String>,
     /// From a token's last use; 30d at first
     #[arg(long, value_name = "DURATION", value_parser = parse::seconds, help_heading = "OpenID Connect")]
     refresh_lifetime: Option<u64>,
@@ -191,6 +195,7 @@ impl From<AppSettings> for ApplicationFields {
             backchannel_logout_uri: settings.backchannel_logout_uri,
             algorithm: settings.algorithm,
             scopes: given(settings.scopes),
+            allowed_scopes: given(settings.allowed_scopes),
             refresh_lifetime: settings.refresh_lifetime,
             allow_http: settings.allow_http,
             radius_clients: given(settings.radius_clients),

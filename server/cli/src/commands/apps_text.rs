@@ -70,6 +70,10 @@ fn settings(application: &ApplicationView) -> String {
         ("redirect URIs", settings.redirect_uris.as_deref().map(list)),
         ("after logout", settings.post_logout_redirect_uris.as_deref().map(list)),
         ("back-channel logout", settings.backchannel_logout_uri.clone()),
+        (
+            "allowed scopes",
+            settings.allowed_scopes.as_deref().map(|others| list(&[&["openid".to_owned()], others].concat())),
+        ),
         ("default scopes", settings.scopes.as_deref().map(list)),
         ("refresh lifetime", settings.refresh_lifetime.map(format_seconds)),
         ("algorithm", settings.algorithm.clone()),

@@ -162,6 +162,8 @@ async fn invalid_setting_is_refused_with_its_name() {
         (forge(), "backchannel_logout_uri", json!("/logout")),
         (forge(), "algorithm", json!("none")),
         (forge(), "scopes", json!(["admin"])),
+        (forge(), "allowed_scopes", json!(["admin"])),
+        (notes(), "allowed_scopes", json!(["email"])),
         (forge(), "refresh_lifetime", json!(u64::MAX)),
     ] {
         settings[name] = value;

@@ -504,7 +504,8 @@ async fn scopes_and_refresh_lifetime_are_set_and_survive_other_changes() {
 
     // The list does not offer 2 hours.
     let others = [("refresh_lifetime", "7200"), ("algorithm", "ES256")];
-    browser.post_form(CHANGE, &[&required[..], &scopes.map(|scope| ("scope", scope)), &others].concat()).await;
+    let [granted, allowed] = ["scope", "allowed_scope"].map(|name| scopes.map(|scope| (name, scope)));
+    browser.post_form(CHANGE, &[&required[..], &granted, &allowed, &others].concat()).await;
     let before = saved().await;
     assert_eq!(before.scopes.as_deref().expect("a list"), scopes);
     assert_eq!(before.refresh_lifetime, Some(7200));
@@ -514,8 +515,11 @@ async fn scopes_and_refresh_lifetime_are_set_and_survive_other_changes() {
     browser.submit(&refused, CHANGE, &[("url", "")]).await;
     assert_eq!(saved().await, ApplicationFields { algorithm: Some("RS256".into()), ..before });
 
-    browser.post_form(CHANGE, &required).await;
-    assert_eq!(saved().await.scopes, Some(Vec::new()));
+    browser.post_form(CHANGE, &[&required[..], &[("allowed_scope", "email")]].concat()).await;
+    let after = serde_json::json!(saved().await);
+    assert_eq!([&after["scopes"], &after["allowed_scopes"]].map(ToString::to_string), ["[]", r#"["email"]"#]);
+    let connection = open(&mut browser, "application", &[("id", "Wiki"), ("tab", "connection")]).await;
+    assert_eq!(connection.texts("#scopes"), ["openid email"]);
 }
 
 #[tokio::test]

@@ -41,6 +41,7 @@ fn applications_are_loaded_with_defaults_or_all_keys() {
         send_groups = ['it=admin']
         description = 'Source code'
         scopes = ['groups']
+        allowed_scopes = ['openid', 'email', 'groups']
         refresh_lifetime = '90d'
         allow_http = true
         algorithm = 'ES256'"
@@ -71,6 +72,7 @@ fn applications_are_loaded_with_defaults_or_all_keys() {
         send_groups: texts(&["it=admin"]),
         algorithm: Some("ES256".into()),
         scopes: texts(&["groups"]),
+        allowed_scopes: texts(&["email", "groups"]),
         refresh_lifetime: Some(90 * 86_400),
         allow_http: Some(true),
         ..ApplicationFields::default()

@@ -96,9 +96,12 @@ pub fn client_values(issuer: &str, client_id: &str) -> AnyView {
     .into_any()
 }
 
-/// Returns the scopes that a client can request.
-pub fn scopes() -> AnyView {
-    copy("scopes", t!("console-app-scopes"), Scope::iter().map(Scope::name).join(" "))
+/// Returns the scopes that a client can request: `openid` and the `allowed` ones, or by default all.
+pub fn scopes(allowed: Option<&[String]>) -> AnyView {
+    let is_allowed = |scope: &Scope| {
+        *scope == Scope::OpenId || allowed.is_none_or(|names| names.iter().any(|name| name == scope.name()))
+    };
+    copy("scopes", t!("console-app-scopes"), Scope::iter().filter(is_allowed).map(Scope::name).join(" "))
 }
 
 fn secret(frame: &Frame, application: &ApplicationView) -> AnyView {
@@ -125,7 +128,8 @@ fn openid_tab(frame: &Frame, profile: &ApplicationProfile, settings: &Connection
         </Panel>
     }
     .into_any();
-    let values = (client_values(&settings.issuer, &application.id), scopes(), secret(frame, application)).into_any();
+    let scopes = scopes(application.settings.allowed_scopes.as_deref());
+    let values = (client_values(&settings.issuer, &application.id), scopes, secret(frame, application)).into_any();
     let panel = values_panel(frame, profile, t!("console-app-values"), values);
     view! { <Columns side>{panel}</Columns> }.into_any()
 }
@@ -135,7 +139,8 @@ pub fn recipe_tab(frame: &Frame, recipe: &AppliedRecipe<'_>, issuer: &str, group
     let application = recipe.application();
     let side = (recipe.groups_panel(frame, groups), recipe.settings_panel(frame)).into_any();
     let steps = recipe.steps_panel(frame);
-    let values = vec![client_values(issuer, &application.id), scopes(), endpoints(issuer)];
+    let scopes = scopes(application.settings.allowed_scopes.as_deref());
+    let values = vec![client_values(issuer, &application.id), scopes, endpoints(issuer)];
 
     view! {
         {warnings(frame, application)}

@@ -187,17 +187,30 @@ impl<'a> Fields<'a> {
         view! { <Disclosure summary=optional(&t!("console-app-logout")) open>{fields}</Disclosure> }.into_any()
     }
 
-    pub fn scopes(&self) -> AnyView {
-        let name = "scope";
-        let chosen = self.values(name, self.saved.scopes.as_deref());
+    pub fn allowed_scopes(&self) -> AnyView {
+        let legend = t!("console-app-scopes", "allowed");
+        self.scopes(
+            "allowed_scope",
+            self.saved.allowed_scopes.as_deref(),
+            legend,
+            t!("console-app-scopes", "allowed-hint"),
+        )
+    }
+
+    pub fn granted_scopes(&self) -> AnyView {
+        let legend = t!("console-app-scopes", "granted");
+        self.scopes("scope", self.saved.scopes.as_deref(), legend, t!("console-app-scopes", "hint"))
+    }
+
+    fn scopes(&self, name: &'static str, saved: Option<&[String]>, legend: String, hint: String) -> AnyView {
+        let chosen = self.values(name, saved);
         let chip = |scope: Scope| {
             let checked = chosen.iter().any(|it| it == scope.name());
             view! { <CheckboxChip name value=scope.name() label=scope.name() checked /> }.into_any()
         };
-        let chips: Vec<_> = Scope::iter().filter(|scope| *scope != Scope::OpenId).map(chip).collect();
+        let chips: Vec<_> = Scope::optional().into_iter().map(chip).collect();
 
-        let legend = t!("console-app-scopes", "granted");
-        view! { <Fieldset legend hint=t!("console-app-scopes", "hint")>{chips}</Fieldset> }.into_any()
+        view! { <Fieldset legend hint>{chips}</Fieldset> }.into_any()
     }
 
     pub fn refresh_lifetime(&self) -> AnyView {

@@ -167,6 +167,7 @@ fn forge() -> ApplicationView {
             send_groups: Some(vec!["it=admin".into()]),
             public: Some(false),
             redirect_uris: Some(vec!["https://forge.example.org/callback".into()]),
+            allowed_scopes: Some(["profile", "email", "groups"].map(Into::into).into()),
             ..ApplicationFields::default()
         },
         addresses: BTreeMap::new(),

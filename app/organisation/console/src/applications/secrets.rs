@@ -141,7 +141,7 @@ pub fn credentials_view(
         radius::credential_values(&settings.radius, secret.expose())
     } else {
         let secret = client_secret.map(|secret| secret.expose().clone()).unwrap_or_default();
-        vec![client_values(&settings.issuer, &id), scopes(), copy("secret", t!("console-app-secret"), secret)]
+        vec![client_values(&settings.issuer, &id), scopes(None), copy("secret", t!("console-app-secret"), secret)]
             .into_any()
     };
     let listener_off = warnings.iter().find(|warning| **warning == Warning::RadiusOff).map(Warning::describe);

@@ -16,10 +16,11 @@ use crate::prelude::*;
 const PAGE: Page = paths::APPLICATION_SETTINGS;
 
 /// The fields that are merged entry by entry after a conflict.
-const LISTS: [&str; 5] = [
+const LISTS: [&str; 6] = [
     field!(Change.hosts),
     field!(Change.redirect_uris),
     field!(Change.post_logout_redirect_uris),
+    field!(Change.allowed_scope),
     field!(Change.scope),
     field!(Change.radius_clients),
 ];
@@ -43,6 +44,7 @@ pub fn routes() -> Routes {
                 allow_http,
                 post_logout_redirect_uris,
                 backchannel_logout_uri,
+                allowed_scope,
                 scope,
                 refresh_lifetime,
                 algorithm,
@@ -79,6 +81,7 @@ async fn change(
     allow_http: Input,
     post_logout_redirect_uris: Input,
     backchannel_logout_uri: Input,
+    #[server(default)] allowed_scope: Vec<String>,
     #[server(default)] scope: Vec<String>,
     refresh_lifetime: Input,
     algorithm: Input,
@@ -108,6 +111,7 @@ async fn change(
             allow_http: Some(allow_http.is_checked()),
             post_logout_redirect_uris: Some(entries(&post_logout_redirect_uris)),
             backchannel_logout_uri: text(&backchannel_logout_uri),
+            allowed_scopes: Some(allowed_scope),
             scopes: Some(scope),
             refresh_lifetime: parse_lifetime(&refresh_lifetime)?,
             algorithm: text(&algorithm),
@@ -141,6 +145,8 @@ fn parse_lifetime(input: &Input) -> Result<Option<u64>, AdminRefusal> {
 async fn summarize_change(form: Change) -> UiResult<ActionSummary> {
     let lifetime = parse_lifetime(&form.refresh_lifetime)?.map(after_last_use);
     let remote_user = RemoteUser::from_name(form.remote_user.text()).map(remote_user_label);
+    // Only the form for OpenID Connect has redirect URIs.
+    let allowed_scopes = form.redirect_uris.optional().map(|_| with_openid(&form.allowed_scope)).unwrap_or_default();
     Ok(summarize(&form.console, t!("console-app-save"), &form.id)
         .await?
         .detail(t!("console-name"), form.name.text())
@@ -153,6 +159,7 @@ async fn summarize_change(form: Change) -> UiResult<ActionSummary> {
         .detail(t!("console-app-allow-http"), yes_if_checked(&form.allow_http))
         .detail(t!("console-app-post-logout-uris"), form.post_logout_redirect_uris.text())
         .detail(t!("console-app-backchannel-uri"), form.backchannel_logout_uri.text())
+        .detail(t!("console-app-scopes", "allowed"), allowed_scopes)
         .detail(t!("console-app-scopes", "granted"), form.scope.join(", "))
         .detail(t!("console-app-refresh-lifetime"), lifetime.unwrap_or_default())
         .detail(t!("console-app-algorithm"), form.algorithm.text())
@@ -160,8 +167,13 @@ async fn summarize_change(form: Change) -> UiResult<ActionSummary> {
         .detail(t!("console-radius-exception"), yes_if_checked(&form.allow_missing_message_authenticator)))
 }
 
+/// Lists the allowed scopes after `openid`, so that the strictest setting does not look as if it were unset.
+fn with_openid(allowed_scopes: &[String]) -> String {
+    [&["openid".to_owned()], allowed_scopes].concat().join(", ")
+}
+
 /// Returns the name and the words of each field, as the form shows the settings.
-fn form_values(settings: &ApplicationFields) -> [(&'static str, Vec<String>); 15] {
+fn form_values(settings: &ApplicationFields) -> [(&'static str, Vec<String>); 16] {
     let list = |entries: &Option<Vec<String>>| entries.clone().unwrap_or_default();
     let checkbox = |is_checked: bool| words(is_checked.then_some("yes"));
     [
@@ -175,6 +187,7 @@ fn form_values(settings: &ApplicationFields) -> [(&'static str, Vec<String>); 15
         (field!(Change.allow_http), checkbox(settings.allow_http == Some(true))),
         (field!(Change.post_logout_redirect_uris), list(&settings.post_logout_redirect_uris)),
         (field!(Change.backchannel_logout_uri), words(settings.backchannel_logout_uri.as_deref())),
+        (field!(Change.allowed_scope), list(&settings.allowed_scopes)),
         (field!(Change.scope), list(&settings.scopes)),
         (field!(Change.refresh_lifetime), settings.refresh_lifetime.iter().map(u64::to_string).collect()),
         (field!(Change.algorithm), words(settings.algorithm.as_deref())),
@@ -231,7 +244,8 @@ fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
             fields.redirect_uris(),
             fields.post_logout_uris(),
             fields.backchannel_uri(),
-            fields.scopes(),
+            fields.allowed_scopes(),
+            fields.granted_scopes(),
             fields.refresh_lifetime(),
             fields.algorithm(),
         ]
@@ -267,7 +281,7 @@ fn read_only(settings: &ApplicationFields) -> AnyView {
 }
 
 /// Returns the field and the label of each setting, and its value if it has one.
-fn labelled_settings(settings: &ApplicationFields) -> [(&'static str, String, Option<String>); 16] {
+fn labelled_settings(settings: &ApplicationFields) -> [(&'static str, String, Option<String>); 17] {
     let list = |entries: &Option<Vec<String>>| entries.as_ref().map(|entries| entries.join(", "));
     let yes_if = |is_set: bool| is_set.then(|| t!("console-settings-yes"));
     let labelled = [
@@ -299,6 +313,11 @@ fn labelled_settings(settings: &ApplicationFields) -> [(&'static str, String, Op
             settings.backchannel_logout_uri.clone(),
         ),
         (field!(Change.algorithm), t!("console-app-algorithm"), settings.algorithm.clone()),
+        (
+            field!(Change.allowed_scope),
+            t!("console-app-scopes", "allowed"),
+            settings.allowed_scopes.as_deref().map(with_openid),
+        ),
         (field!(Change.scope), t!("console-app-scopes", "granted"), list(&settings.scopes)),
         (
             field!(Change.refresh_lifetime),

@@ -104,11 +104,8 @@ impl Provider {
         let mut requirement = current.map_or(Requirement::NOBODY, |it| it.requirement.clone());
         let principal = principal_of(state, &catalog, &self.backend.settings)?;
 
-        let mut scopes = request.scopes.clone();
-        // A refresh token would let the application go on without the fresh factor that it needs.
-        scopes.retain(|scope| *scope != Scope::OfflineAccess || requirement.max_age.is_none());
         // A program's grant survives the browser's sign-out, so a stolen session must not be enough to get one.
-        let is_program = request.is_native() && scopes.contains(&Scope::OfflineAccess);
+        let is_program = request.is_native() && request.scopes.contains(&Scope::OfflineAccess);
         if is_program {
             requirement.max_age = Some(MAX_PROOF_AGE);
         }
@@ -167,7 +164,7 @@ impl Provider {
             application_epoch: application.epoch(),
             requested_uri: Some(request.redirect_uri.clone()),
             authentication,
-            scopes,
+            scopes: request.scopes.clone(),
             nonce: request.nonce.clone(),
             pending_id: request.pending_id,
             code: Code { hash: code.hash(), redirect_uri, challenge: request.challenge },

@@ -152,11 +152,14 @@ impl Presented {
                 refuse("the application requires a fresh factor")
             }
             Self::RefreshToken { .. } if !grant.can_refresh(application, now) => refuse("the refresh token is expired"),
-            Self::RefreshToken { scopes: Some(scopes) } if !scopes.is_subset(&grant.scopes) => {
-                Err(InvalidScope.because("scope exceeds what was granted"))
-            }
             Self::RefreshToken { scopes } => {
-                let scopes = scopes.clone().unwrap_or_else(|| grant.scopes.clone());
+                let mut scopes = scopes.clone().unwrap_or_else(|| grant.scopes.clone());
+                // Many clients repeat the scopes of their authorization request, including those that were left out.
+                scopes.retain(|scope| grant.may_have(*scope, application));
+                if !scopes.is_subset(&grant.scopes) {
+                    return Err(InvalidScope.because("scope exceeds what was granted"));
+                }
+
                 let decide = if application.connection.is_public() { decide_rotating } else { decide_fixed };
                 Ok(decide(hash, scopes, grant, now))
             }
@@ -221,6 +224,7 @@ impl Provider {
             }
 
             let mut grant = Grant::clone(&stored);
+            grant.narrow_scopes(application);
             let decision = presented.decide(token.hash(), &grant, application, now)?;
             let is_replay = matches!(decision, Decision::Replay);
             match decision {
@@ -424,7 +428,7 @@ impl Provider {
 
         let now = self.backend.now();
         let hash = token.hash();
-        let Some(stored) = grant.access_tokens.iter().find(|it| it.hash == hash && it.is_live(now)).cloned() else {
+        let Some(mut stored) = grant.access_tokens.iter().find(|it| it.hash == hash && it.is_live(now)).cloned() else {
             return Ok(None);
         };
 
@@ -433,6 +437,8 @@ impl Provider {
             return Ok(None);
         }
 
+        let Some(application) = catalog.client(&grant.client_id)? else { return Ok(None) };
+        stored.scopes.retain(|scope| grant.may_have(*scope, &application));
         let claims = claims::about(token.user, &user, &catalog, &grant.client_id, &stored.scopes)?;
         let expires_at = stored.expiry_for(&user);
         Ok(Some(ActiveToken { grant, stored, expires_at, claims }))

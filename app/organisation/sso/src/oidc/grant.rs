@@ -10,7 +10,7 @@ use postern_core::model::{
 use postern_core::rules::gate::Requirement;
 use postern_core::rules::level::PASSKEY;
 use postern_identity::Settings;
-use postern_identity::applications::{Catalog, OpenIdApplication, Principal, Scopes};
+use postern_identity::applications::{Catalog, OpenIdApplication, Principal, Scope, Scopes};
 use postern_web::ui::PendingId;
 use serde::{Deserialize, Serialize};
 
@@ -175,13 +175,33 @@ impl Grant {
         let restrictions = application.restrictions_after(self.application_epoch);
 
         self.refresh_token.is_some()
+            && self.may_have(Scope::OfflineAccess, application)
             && now < self.expires_at
             && idle < application.connection.refresh_lifetime
             && restrictions.iter().all(|it| idle < it.refresh_lifetime && it.requirement.max_age.is_none())
     }
 
+    /// Returns whether the application has been allowed a scope ever since the grant was authorised.
+    pub fn may_have(&self, scope: Scope, application: &OpenIdApplication) -> bool {
+        let restrictions = application.restrictions_after(self.application_epoch);
+        scope.is_allowed_by(&application.connection.allowed_scopes)
+            && restrictions.iter().all(|it| scope.is_allowed_by(&it.allowed_scopes))
+    }
+
+    /// Takes the scopes that the grant [may not have](Self::may_have) away from it and from its tokens.
+    pub fn narrow_scopes(&mut self, application: &OpenIdApplication) {
+        self.scopes = self.scopes.iter().copied().filter(|scope| self.may_have(*scope, application)).collect();
+        for token in &mut self.access_tokens {
+            token.scopes.retain(|scope| self.scopes.contains(scope));
+        }
+        if !self.scopes.contains(&Scope::OfflineAccess) {
+            self.refresh_token = None;
+        }
+    }
+
     /// Brings a redeemed grant up to date with the clock and with the settings of its application.
     pub fn reconcile(&mut self, application: &OpenIdApplication, time: TimeBounds) {
+        self.narrow_scopes(application);
         if time.now == time.latest {
             self.correct_times(application, time.now);
         }

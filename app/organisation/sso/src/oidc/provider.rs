@@ -199,14 +199,15 @@ impl Provider {
         result
     }
 
-    /// Returns the claims about an account that an application gets with all scopes.
+    /// Returns the claims about an account that an application gets if it requests all scopes.
     pub fn preview_claims(
         id: UserId,
         user: &User,
         catalog: &Catalog,
         client_id: &str,
     ) -> Result<Claims, InternalError> {
-        claims::about(id, user, catalog, client_id, &Scope::iter().collect())
+        let scopes = catalog.client(client_id)?.map(|application| application.granted_scopes(&Scope::optional()));
+        claims::about(id, user, catalog, client_id, &scopes.unwrap_or_default())
     }
 
     /// Returns when the newest signing keys began or will begin to sign, or `None` if there are none yet.

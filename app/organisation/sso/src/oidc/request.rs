@@ -130,6 +130,7 @@ impl Callback {
 #[derive(Clone, Debug)]
 pub struct AuthorizationRequest {
     pub(super) redirect_uri: String,
+    /// The scopes that the application gets, which may differ from those that it has asked for.
     pub(super) scopes: Scopes,
     pub(super) nonce: Option<String>,
     /// The PKCE challenge (RFC 7636 §4.2).
@@ -211,7 +212,7 @@ impl AuthorizationRequest {
 
         Ok(Self {
             redirect_uri: callback.redirect_uri.clone(),
-            scopes: &requested_scopes | &application.connection.scopes,
+            scopes: application.granted_scopes(&requested_scopes),
             nonce: nonce.map(str::to_owned),
             challenge: parse_challenge(parameters, application)?,
             levels: acr_values.filter_map(|value| (1..=3).find(|level| acr(*level) == value)).collect(),

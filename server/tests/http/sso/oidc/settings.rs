@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use testkit::account::{ADA, signed_in};
 use testkit::app::TestApp;
 
-use super::client::{ALL_SCOPES, CONTINUE_LINK, Client, SILENT, assert_error, click, portal};
+use super::client::{ALL_SCOPES, CONTINUE_LINK, Client, SILENT, TOKEN, assert_error, click, portal};
 
 const DAY_SECS: u64 = 24 * 60 * 60;
 
@@ -71,6 +71,62 @@ async fn application_with_fixed_scopes_gets_the_groups_as_written_by_its_setting
     let tokens = client.sign_in(&mut browser, &fixed).await;
     assert_eq!(tokens.claims["groups"], json!(["GrafanaAdmin", "staff"]));
     assert_eq!(client.userinfo(&tokens.access).await.expect(200)["groups"], tokens.claims["groups"]);
+}
+
+#[tokio::test]
+async fn application_gets_only_its_allowed_scopes() {
+    let (app, client, mut browser) = portal().await;
+    change_wiki(&app, json!({ "allowed_scopes": ["email"] })).await;
+
+    let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+
+    assert_eq!((tokens.body["scope"].as_str(), tokens.refresh.as_str()), (Some("openid email"), ""));
+    let (_, preview) = app.services().admin.applications().preview_claims("Wiki", &ADA).await.expect("claims");
+    for claims in [client.userinfo(&tokens.access).await.expect(200), tokens.claims, json!(preview)] {
+        assert_eq!(["email", "name", "groups"].map(|name| claims.get(name).is_some()), [true, false, false]);
+    }
+}
+
+#[tokio::test]
+async fn existing_tokens_lose_a_scope_for_good_when_it_is_no_longer_allowed() {
+    let (app, client, mut browser) = portal().await;
+    let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+    let code = client.code(&mut browser, &[ALL_SCOPES]).await;
+
+    change_wiki(&app, json!({ "allowed_scopes": ["profile", "offline_access"] })).await;
+    change_wiki(&app, json!({ "allowed_scopes": ["profile", "email", "offline_access"] })).await;
+
+    assert_eq!(client.userinfo(&tokens.access).await.expect(200).get("email"), None);
+    // Many libraries repeat their configured scopes in every refresh.
+    let scope = ("scope", "openid profile groups offline_access");
+    let refresh = [("grant_type", "refresh_token"), ("refresh_token", &tokens.refresh), scope];
+    for response in [client.post(TOKEN, &refresh).await, client.redeem(&code, &[]).await] {
+        assert_eq!(response.expect(200)["scope"], "openid profile offline_access");
+    }
+}
+
+#[tokio::test]
+async fn existing_refresh_token_ends_when_offline_access_is_no_longer_allowed() {
+    let (app, client, mut browser) = portal().await;
+    let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+
+    change_wiki(&app, json!({ "allowed_scopes": [] })).await;
+
+    assert_error(&client.refresh(&tokens.refresh).await, 400, "invalid_grant");
+    client.userinfo(&tokens.access).await.expect(200);
+}
+
+#[tokio::test]
+async fn allowed_scopes_must_include_what_the_application_always_gets() {
+    let (app, _, _) = portal().await;
+
+    for mut settings in [json!({ "scopes": ["groups"] }), json!({ "send_groups": ["*=user"] })] {
+        settings["allowed_scopes"] = json!(["email"]);
+        let result = app.services().admin.applications().change("Wiki", &fields(settings)).await.map(drop);
+
+        let Err(AdminError::Refused(AdminRefusal::InvalidApplication(field))) = result else { panic!("{result:?}") };
+        assert_eq!(field.name(), "allowed_scopes");
+    }
 }
 
 #[tokio::test]
