@@ -49,7 +49,7 @@ export const oidcScenarios: Record<string, Scenario> = {
     const terminal = {
       client_id: register("Terminal", LOOPBACK),
       redirect_uri: LOOPBACK,
-      scope: "offline_access",
+      scope: "profile email offline_access",
       ...PKCE,
     };
     // The page that follows would leave the portal by itself, so the form is posted without showing it.

@@ -104,6 +104,14 @@ oidc-completed = Sie sind angemeldet
 oidc-confirm = Bei { $name } anmelden?
     .program = Ein Programm auf diesem Gerät möchte Ihr Konto verwenden. Fahren Sie nur fort, wenn Sie diese Anmeldung gerade selbst in { $name } begonnen haben.
     .continue = Weiter als { $address }
+oidc-access = Das Programm kann dann Folgendes sehen:
+    .id = Ihre Konto-ID
+    .profile = Ihren Namen und Ihren Benutzernamen
+    .email = Ihre E-Mail-Adresse
+    .groups = Ihre Gruppen
+    .short = Das Programm behält diesen Zugriff höchstens { $lifetime } lang.
+    .offline = Das Programm behält diesen Zugriff höchstens { $lifetime } lang, auch wenn Sie sich in diesem Browser abmelden. Sie können das Programm in Ihrem Konto unter „Sicherheit“ abmelden.
+    .unused = Sein Zugriff endet auch, wenn Sie es { $period } lang nicht verwenden.
 oidc-bad-request = Dieser Anmeldelink funktioniert nicht
     .text = Die Anwendung, die Sie hierher geschickt hat, ist nicht richtig eingerichtet, oder der Link ist unvollständig. Wenn das wieder passiert, wenden Sie sich an { $contact } und nennen Sie diesen Fehler: { $error }.
 

@@ -104,6 +104,14 @@ oidc-completed = You are signed in
 oidc-confirm = Sign in to { $name }?
     .program = A program on this device asks to use your account. Continue only if you have just started this sign-in in { $name } yourself.
     .continue = Continue as { $address }
+oidc-access = The program will be able to see:
+    .id = Your account ID
+    .profile = Your name and user name
+    .email = Your email address
+    .groups = Your groups
+    .short = The program keeps this access for up to { $lifetime }.
+    .offline = The program keeps this access for up to { $lifetime }, even after you sign out in this browser. You can sign the program out under “Security” in your account.
+    .unused = Its access also ends if you don’t use it for { $period }.
 oidc-bad-request = This sign-in link does not work
     .text = The application that sent you here is misconfigured, or the link is incomplete. If this happens again, contact { $contact } and quote this error: { $error }.
 

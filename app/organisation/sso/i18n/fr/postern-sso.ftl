@@ -104,6 +104,14 @@ oidc-completed = Connexion réussie
 oidc-confirm = Se connecter à { $name } ?
     .program = Un programme de cet appareil demande à utiliser votre compte. Ne continuez que si vous venez de lancer vous-même cette connexion dans { $name }.
     .continue = Continuer avec { $address }
+oidc-access = Le programme pourra voir :
+    .id = L’identifiant de votre compte
+    .profile = Votre nom et votre nom d’utilisateur
+    .email = Votre adresse e-mail
+    .groups = Vos groupes
+    .short = Le programme conserve cet accès pendant { $lifetime } au plus.
+    .offline = Le programme conserve cet accès pendant { $lifetime } au plus, même après votre déconnexion de ce navigateur. Vous pouvez déconnecter le programme dans votre compte, sous « Sécurité ».
+    .unused = Son accès prend aussi fin si vous ne l’utilisez pas pendant { $period }.
 oidc-bad-request = Ce lien de connexion ne fonctionne pas
     .text = L’application d’où vous venez n’est pas configurée correctement, ou le lien est incomplet. Si cela se reproduit, contactez { $contact } en indiquant cette erreur : { $error }.
 

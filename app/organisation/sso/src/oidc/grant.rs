@@ -27,6 +27,11 @@ const MAX_LIFETIME_AT_LEVEL_3: Duration = Duration::from_hours(30 * 24);
 /// How long a refresh request may be repeated. Clients send several at once, or miss a response.
 pub(super) const REFRESH_GRACE: Duration = Duration::from_secs(30);
 
+/// Returns how long after its proof a grant ends, if it needs this level.
+pub(super) const fn max_lifetime(level: u8) -> Duration {
+    if level == PASSKEY { MAX_LIFETIME_AT_LEVEL_3 } else { MAX_LIFETIME }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Grant {
     pub id: GrantId,
@@ -285,8 +290,7 @@ impl Grant {
         let meets = |requirement: &Requirement| {
             let level = requirement.level.max(principal.minimum_level);
             let requirement = Requirement { level, max_age: None, ..requirement.clone() };
-            let lifetime = if level == PASSKEY { MAX_LIFETIME_AT_LEVEL_3 } else { MAX_LIFETIME };
-            self.is_proved_within(lifetime, now)
+            self.is_proved_within(max_lifetime(level), now)
                 && principal.check(&requirement, self.authentication.level, &[], now).is_ok()
         };
 

@@ -8,8 +8,8 @@ use axum::routing::{MethodRouter, post};
 use http::{HeaderMap, StatusCode};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::rules::gate::Shortfall;
-use postern_identity::applications::OpenIdApplication;
-use postern_identity::i18n::support_contact;
+use postern_identity::applications::{OpenIdApplication, Scope, Scopes};
+use postern_identity::i18n::{support_contact, time};
 use postern_identity::sessions::SessionState;
 use postern_web::api::media_type;
 use postern_web::ui::path::{self, MAX_URL_LEN};
@@ -25,6 +25,7 @@ use super::error::ErrorCode::{
     AccessDenied, ConsentRequired, InteractionRequired, LoginRequired, TemporarilyUnavailable,
 };
 use super::error::OAuthError;
+use super::grant::{TOKEN_LIFETIME, max_lifetime};
 use super::path::AUTHORIZE;
 use super::provider::Provider;
 use super::request::{AuthorizationRequest, Callback, Parameters, with_query};
@@ -227,10 +228,10 @@ impl Flow<'_> {
         let title = t!("oidc-confirm", name = &name);
         let account = state.session.user.to_string();
         let address = state.account_address()?.to_string();
-        let is_native = authorization.is_native();
+        let program = authorization.is_native().then(|| ProgramAccess::new(self.application, &authorization.scopes));
         // No other account can answer a request whose `id_token_hint` names this one.
         let can_switch = authorization.subject != Some(state.session.user);
-        Ok(Reply::page(title, &[], view! { <ConfirmationPage name account address is_native can_switch /> }))
+        Ok(Reply::page(title, &[], view! { <ConfirmationPage name account address program can_switch /> }))
     }
 
     fn rate_limited(&self, authorization: &AuthorizationRequest, until: Timestamp) -> Reply {
@@ -284,18 +285,71 @@ impl Flow<'_> {
     }
 }
 
+/// What a native program gets if the person confirms its request.
+pub struct ProgramAccess {
+    pub scopes: Scopes,
+    /// How long its refresh token works after the last use, if it gets one.
+    pub refresh_lifetime: Duration,
+    /// How long it can go on refreshing.
+    pub max_lifetime: Duration,
+}
+
+impl ProgramAccess {
+    fn new(application: &OpenIdApplication, granted: &Scopes) -> Self {
+        let mut scopes = granted.clone();
+        // An application with a list of groups receives them without the scope.
+        scopes.extend((!application.sent_groups.is_all()).then_some(Scope::Groups));
+        Self {
+            scopes,
+            refresh_lifetime: application.connection.refresh_lifetime,
+            max_lifetime: max_lifetime(application.requirement.level),
+        }
+    }
+
+    fn describe_duration(&self) -> String {
+        if !self.scopes.contains(&Scope::OfflineAccess) {
+            return t!("oidc-access", "short", lifetime = time::period(TOKEN_LIFETIME));
+        }
+
+        let lifetime = t!("oidc-access", "offline", lifetime = time::period(self.max_lifetime));
+        if self.refresh_lifetime >= self.max_lifetime {
+            return lifetime;
+        }
+        format!("{lifetime} {}", t!("oidc-access", "unused", period = time::period(self.refresh_lifetime)))
+    }
+
+    fn view(&self, name: &str) -> AnyView {
+        let details = self.scopes.iter().filter_map(|scope| match scope {
+            Scope::OpenId => Some(t!("oidc-access", "id")),
+            Scope::Profile => Some(t!("oidc-access", "profile")),
+            Scope::Email => Some(t!("oidc-access", "email")),
+            Scope::Groups => Some(t!("oidc-access", "groups")),
+            Scope::OfflineAccess => None,
+        });
+        let details = details.map(|text| view! { <li>{text}</li> }).collect_view();
+
+        view! {
+            <p>{t!("oidc-confirm", "program", name = name)}</p>
+            <p>{t!("oidc-access")}</p>
+            <ul class="points">{details}</ul>
+            <p>{self.describe_duration()}</p>
+        }
+        .into_any()
+    }
+}
+
 /// Asks whether to sign in to the application `name` with the account that has this id and address.
 #[component]
 pub fn ConfirmationPage(
     name: String,
     account: String,
     address: String,
-    is_native: bool,
+    program: Option<ProgramAccess>,
     can_switch: bool,
 ) -> impl IntoView {
     let hidden = vec![(field!(Proceed.account), account)];
     let label = t!("oidc-confirm", "continue", address = &address);
-    let warning = is_native.then(|| t!("oidc-confirm", "program", name = &name));
+    let access = program.map(|program| program.view(&name));
     let title = t!("oidc-confirm", name = &name);
     let lede = t!("gate-signed-in-as", address = &address);
     let switch = can_switch.then(|| {
@@ -307,7 +361,7 @@ pub fn ConfirmationPage(
             <ApplicationIcon name />
             <Heading title lede />
             <Card>
-                {warning.map(|warning| view! { <p>{warning}</p> })}
+                {access}
                 <div class="actions">
                     <ButtonForm action=Proceed::PATH label hidden />
                     {switch}

@@ -32,6 +32,27 @@ fn with_redirect_uri(name: &str, uri: &str) -> ApplicationFields {
 }
 
 #[tokio::test]
+async fn confirmation_says_what_the_program_gets_and_for_how_long() {
+    let (app, _, mut browser) = portal().await;
+    let terminal = Client::register_program(&app, settings("Terminal")).await;
+    let fields = ApplicationFields { fresh: Some(600), scopes: Some(vec!["email".to_owned()]), ..settings("Backup") };
+    let without_refresh_tokens = Client::register_program(&app, fields).await;
+
+    for prompt in ["", "select_account"] {
+        let request = |scope| [PKCE[0], PKCE[1], ("prompt", prompt), ("scope", scope)];
+
+        let page = terminal.authorize(&mut browser, &request(ALL_SCOPES.1)).await;
+        let expected = ["Your account ID", "Your name and user name", "Your email address", "Your groups"];
+        assert_eq!(page.texts(".points li"), expected);
+        assert!(page.text().contains("up to 365 days") && page.text().contains("for 30 days"), "{}", page.text());
+
+        let page = without_refresh_tokens.authorize(&mut browser, &request("offline_access")).await;
+        assert_eq!(page.texts(".points li"), ["Your account ID", "Your email address"]);
+        assert!(page.text().contains("up to 60 minutes") && !page.text().contains("days"), "{}", page.text());
+    }
+}
+
+#[tokio::test]
 async fn public_client_with_a_native_redirect_uri_needs_a_confirmation_every_time() {
     let (app, _, mut browser) = portal().await;
 
