@@ -64,6 +64,8 @@ struct Summary {
     network: Network,
     /// Replaces the configured origin. Only a demo sets it.
     origin: Option<PublicOrigin>,
+    /// The origin whose scripts may read the response (CORS).
+    allowed_origin: Option<HeaderValue>,
     format: ErrorFormat,
     is_forward_auth: bool,
 }
@@ -120,6 +122,7 @@ impl Edge {
             route: parts.extensions.get().cloned(),
             network: client.address.into(),
             origin: self.demo.as_ref().and_then(|demo| demo.origin(&parts)),
+            allowed_origin: headers::allowed_origin(&parts, &self.site),
             format: ErrorFormat::for_path(path),
             is_forward_auth: FORWARD_AUTH_PATHS.contains(&path),
         };
@@ -256,7 +259,7 @@ impl Edge {
     /// Adds the security headers and records the metrics of a request.
     fn finish(&self, summary: &Summary, response: &mut Response) {
         if !summary.is_allowed_by_gate(response) {
-            headers::add(response, summary.uri.path(), self.site.is_https());
+            headers::add(response, summary.uri.path(), self.site.is_https(), summary.allowed_origin.clone());
         }
         if self.has_metrics {
             let route = summary.route().to_owned();

@@ -1,11 +1,12 @@
 //! Sets the security headers of every response: no inline code, no foreign content, no frames, no caching.
 
 use axum::response::Response;
+use http::request::Parts;
 use http::{HeaderMap, HeaderName, HeaderValue, header};
 use postern_listener::FORWARD_AUTH_PATHS;
 use postern_sso::oidc;
-use postern_web::ui::KeepOpener;
 use postern_web::ui::path::{API_REFERENCE, Page, VAULT_OFFLINE, VAULT_WORKER};
+use postern_web::ui::{KeepOpener, Site};
 
 const DEFAULT_CSP: HeaderValue = HeaderValue::from_static(
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
@@ -77,20 +78,35 @@ const HSTS: HeaderValue = HeaderValue::from_static("max-age=63072000");
 
 const OPENER_POLICY: HeaderName = HeaderName::from_static("cross-origin-opener-policy");
 
-/// Lets scripts of any origin call an endpoint, but without cookies. Client libraries and tracing add headers of their
-/// own, so all are allowed. The wildcard does not cover `Authorization` (Fetch Standard, "CORS protocol").
-const CORS: [(HeaderName, HeaderValue); 3] = [
-    (header::ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*")),
+/// What scripts of an allowed origin may send and read. They send no cookies. Client libraries and tracing add headers
+/// of their own, so all are allowed. The wildcard does not cover `Authorization` (Fetch Standard, "CORS protocol").
+const CORS: [(HeaderName, HeaderValue); 2] = [
     (header::ACCESS_CONTROL_ALLOW_HEADERS, HeaderValue::from_static("authorization, *")),
     (header::ACCESS_CONTROL_EXPOSE_HEADERS, HeaderValue::from_static("www-authenticate, retry-after")),
 ];
 
+/// Returns the `Access-Control-Allow-Origin` for a request, or `None` if other origins may not read the response.
+///
+/// Userinfo returns personal data, so only the origins of registered applications may read it (OWASP ASVS 5.0, 3.4.2).
+pub fn allowed_origin(request: &Parts, site: &Site) -> Option<HeaderValue> {
+    let path = request.uri.path();
+    if path == oidc::path::USERINFO {
+        let origin = request.headers.get(header::ORIGIN)?;
+        return site.has_redirect_uri_at(origin.to_str().ok()?).then(|| origin.clone());
+    }
+    oidc::path::API.contains(&path).then_some(const { HeaderValue::from_static("*") })
+}
+
 /// Adds the security headers to the response to a request for `path`.
-pub fn add(response: &mut Response, path: &str, https: bool) {
+pub fn add(response: &mut Response, path: &str, https: bool, allowed_origin: Option<HeaderValue>) {
     let keeps_opener = keeps_opener(response, path);
     let headers = response.headers_mut();
-    if oidc::path::API.contains(&path) {
+    if let Some(origin) = allowed_origin {
+        headers.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, origin);
         headers.extend(CORS);
+    }
+    if path == oidc::path::USERINFO {
+        headers.append(header::VARY, const { HeaderValue::from_static("origin") });
     }
     if keeps_opener {
         headers.insert(OPENER_POLICY, const { HeaderValue::from_static("unsafe-none") });

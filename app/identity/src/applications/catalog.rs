@@ -1,6 +1,6 @@
 //! All applications and groups at one moment, arranged for the lookups that requests make.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::net::IpAddr;
 use std::sync::{Arc, OnceLock};
 
@@ -16,6 +16,7 @@ use sha2::{Digest as _, Sha256};
 use super::application::{Application, OpenIdApplication, Source};
 use super::declarations::{Declarations, GateSettings, host_id};
 use super::groups::Groups;
+use super::openid::with_any_port;
 use super::radius::RadiusConnection;
 use super::rule_index::RuleIndex;
 use crate::backend::Settings;
@@ -48,6 +49,7 @@ pub struct Catalog {
     radius_clients: Vec<(IpNet, Arc<Application>)>,
     rule_index: RuleIndex,
     token_rules_hash: OnceLock<String>,
+    client_origins: OnceLock<HashSet<String>>,
     /// When the last upcoming level that this catalog applies has started.
     pub valid_from: Option<Timestamp>,
     /// When the next upcoming level starts, which outdates this catalog.
@@ -117,6 +119,7 @@ impl Catalog {
             radius_clients: radius_clients(&applications),
             rule_index: RuleIndex::new(&applications),
             token_rules_hash: OnceLock::new(),
+            client_origins: OnceLock::new(),
             valid_from: level_starts.filter(|from| *from <= now).max(),
             valid_until: applications.iter().filter_map(|it| Some(it.upcoming_level?.from)).min(),
             declarations,
@@ -179,6 +182,14 @@ impl Catalog {
     /// Returns whether any application uses OpenID Connect.
     pub fn has_clients(&self) -> bool {
         !self.clients.is_empty() || !self.stored.unreadable.is_empty()
+    }
+
+    /// Returns whether the value of an `Origin` header is the origin of a redirect URI of any application.
+    pub fn has_redirect_uri_at(&self, origin: &str) -> bool {
+        let origins = self
+            .client_origins
+            .get_or_init(|| self.clients.values().flat_map(|client| client.connection.script_origins()).collect());
+        origins.contains(origin) || with_any_port(origin).is_some_and(|pattern| origins.contains(&pattern))
     }
 
     /// Returns a text that changes whenever an OpenID Connect application gets stricter.

@@ -7,7 +7,7 @@ use postern_core::rules::gate::is_within;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use subtle::ConstantTimeEq as _;
-use url::{Host, Url};
+use url::{Host, Position, Url};
 
 use super::algorithm::Algorithm;
 use super::recipe::RecipeChoice;
@@ -87,6 +87,16 @@ impl OpenIdConnection {
         Some(format!("{}/", first.origin().ascii_serialization()))
     }
 
+    /// Returns the origins of the redirect URIs (RFC 6454 §6.2). Where [any port is allowed](Self::allows), the port
+    /// is `*`.
+    pub(super) fn script_origins(&self) -> impl Iterator<Item = String> {
+        self.redirect_uris.iter().filter_map(|uri| match split_loopback(uri) {
+            Some(loopback) if self.is_public() || !loopback.has_port => with_any_port(uri),
+            // `Url::origin` is opaque for schemes such as `capacitor:`, but web views send those as they are.
+            _ => parse_uri(uri).filter(Url::has_host).map(|url| url[..Position::BeforePath].to_owned()),
+        })
+    }
+
     /// Returns whether a redirect URI is on a loopback address, whose port [may differ](Self::allows) in a request.
     pub fn has_loopback_redirect_uri(&self) -> bool {
         self.redirect_uris.iter().any(|uri| split_loopback(uri).is_some())
@@ -119,6 +129,11 @@ fn split_loopback(uri: &str) -> Option<LoopbackUri<'_>> {
     let is_port = |port: &str| port.len() <= 5 && !port.starts_with('+') && port.parse::<u16>().is_ok();
     let has_port = authority[host.len()..].strip_prefix(':').is_some_and(is_port);
     (has_port || authority == host).then_some(LoopbackUri { host, has_port, rest })
+}
+
+/// Returns the origin of a loopback URI with `*` as its port, or `None` for any other URI.
+pub(super) fn with_any_port(uri: &str) -> Option<String> {
+    split_loopback(uri).map(|loopback| format!("http://{}:*", loopback.host))
 }
 
 /// Parses an absolute URI without credentials, fragment or wildcard, which browsers and this parser read alike.

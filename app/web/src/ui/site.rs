@@ -94,6 +94,11 @@ impl SiteData {
         self.applications.last_known().icon_id(name).map(Assets::application_icon)
     }
 
+    /// Returns whether an OpenID Connect application has a redirect URI at this origin. Does not call the store.
+    pub fn has_redirect_uri_at(&self, origin: &str) -> bool {
+        self.applications.last_known().has_redirect_uri_at(origin)
+    }
+
     /// Returns the page with the walkthrough.
     pub const fn walkthrough(&self) -> Page {
         if self.walkthrough_is_home { Page::OVERVIEW } else { Page::WALKTHROUGH }

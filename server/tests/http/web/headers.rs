@@ -93,7 +93,13 @@ pub fn assert_headers(response: &TestResponse, context: &str) {
     if is_oauth || response.path.starts_with("/assets/") || sessionless_paths.contains(&response.path.as_str()) {
         assert!(response.cookies().is_empty(), "{context}");
     }
-    assert_eq!(response.header("access-control-allow-origin"), is_oauth.then_some("*"), "{context}");
+    let allowed_origin = response.header("access-control-allow-origin");
+    if response.path == "/oidc/userinfo" {
+        // The demo's sample application has a redirect URI at the portal's own origin.
+        assert!(matches!(allowed_origin, None | Some("http://localhost:3000")), "{context}");
+    } else {
+        assert_eq!(allowed_origin, is_oauth.then_some("*"), "{context}");
+    }
     for forbidden in ["server", "x-powered-by", "access-control-allow-credentials"] {
         assert!(response.header(forbidden).is_none(), "{context}: {forbidden}");
     }

@@ -20,7 +20,7 @@ pub const ENDPOINTS: [(&str, &str); 7] = [
     ("end_session_endpoint", LOGOUT),
 ];
 
-/// The endpoints that programs call. They use no cookies, so scripts of any origin may call them too.
+/// The endpoints that programs call. They use no cookies, so scripts of other origins may call them too.
 pub const API: [&str; 6] = [DISCOVERY, TOKEN, USERINFO, JWKS, INTROSPECT, REVOKE];
 
 /// The endpoints that applications send browsers to. A `POST` to them only redirects, so any site may send one.

@@ -23,6 +23,14 @@ const API: [(Method, &str); 6] = [
     (Method::POST, REVOKE),
 ];
 
+const WIKI_ORIGIN: &str = "https://wiki.example.org";
+
+/// Calls userinfo as a script at `origin` does.
+async fn userinfo_from(client: &Client, method: Method, origin: &str, token: &str) -> TestResponse {
+    let request = client.http.request(method, USERINFO).header("origin", origin).bearer_auth(token);
+    client.http.clone().send(request).await
+}
+
 #[tokio::test]
 async fn provider_is_off_while_no_application_is_registered() {
     let app = TestApp::open(Backend::Embedded).await;
@@ -238,10 +246,11 @@ async fn store_outage_gets_oauth_errors_and_uses_nothing_up() {
 
     let redeemed = client.redeem(&code, &[]);
     let refreshed = client.refresh(&tokens.refresh);
-    let (a, b, c, d) = tokio::join!(redeemed, refreshed, client.userinfo(&tokens.access), http.get(JWKS));
+    let userinfo = userinfo_from(&client, Method::GET, WIKI_ORIGIN, &tokens.access);
+    let (a, b, c, d) = tokio::join!(redeemed, refreshed, userinfo, http.get(JWKS));
     for response in [a, b, c, d] {
         assert_error(&response, 503, "temporarily_unavailable");
-        assert!(response.retry_after() > 0 && response.header("access-control-allow-origin") == Some("*"));
+        assert!(response.retry_after() > 0 && response.header("access-control-allow-origin").is_some());
     }
 
     app.redis().start_again();
@@ -256,9 +265,8 @@ async fn only_endpoints_for_programs_allow_other_origins() {
 
     for (method, path) in API {
         let mut http = app.api_client();
-        let request = |method| {
-            http.request(method, path).header("origin", "https://app.example").header("sec-fetch-site", "cross-site")
-        };
+        let request =
+            |method| http.request(method, path).header("origin", WIKI_ORIGIN).header("sec-fetch-site", "cross-site");
         let preflight = request(Method::OPTIONS).header("access-control-request-method", method.as_str());
         let actual = request(method);
         let preflight = http.send(preflight).await;
@@ -267,7 +275,8 @@ async fn only_endpoints_for_programs_allow_other_origins() {
         assert_eq!(preflight.header("access-control-allow-headers"), Some("authorization, *"));
         assert!(matches!(actual.status, 200 | 400 | 401), "{actual:?}");
         for response in [preflight, actual] {
-            assert_eq!(response.header("access-control-allow-origin"), Some("*"), "{path}");
+            let allowed = if path == USERINFO { WIKI_ORIGIN } else { "*" };
+            assert_eq!(response.header("access-control-allow-origin"), Some(allowed), "{path}");
             assert_eq!((response.header("access-control-allow-credentials"), response.cookies()), (None, vec![]));
         }
     }
@@ -278,6 +287,38 @@ async fn only_endpoints_for_programs_allow_other_origins() {
 
     let forged = browser.request(Method::POST, "/forms/oidc/logout").header("origin", "https://app.example");
     assert_eq!(browser.send(forged.form(&[("state", "x")])).await.status, 403);
+}
+
+#[tokio::test]
+async fn userinfo_is_readable_only_from_the_origins_of_redirect_uris() {
+    let (app, client, mut browser) = portal().await;
+    let token = client.sign_in(&mut browser, &[]).await.access;
+    let with_uris = |name, uris: &[&str]| {
+        let redirect_uris = Some(uris.iter().map(ToString::to_string).collect());
+        ApplicationFields { redirect_uris, ..settings(name) }
+    };
+    let uris = ["http://localhost:5173/callback", "capacitor://localhost/callback", "app.board:/callback"];
+    Client::register_public(&app, with_uris("Board", &uris)).await;
+    Client::register(&app, with_uris("Forge", &["http://127.0.0.1:8000/", "https://Forge.example.org:443/"])).await;
+
+    for (origin, is_allowed) in [
+        (WIKI_ORIGIN, true),
+        ("https://forge.example.org", true),
+        ("capacitor://localhost", true),
+        ("http://localhost:5174", true),
+        ("http://127.0.0.1:8000", true),
+        ("http://127.0.0.1:8001", false),
+        ("https://wiki.example.org:8443", false),
+        ("https://wiki.example.org.evil.example", false),
+        ("http://wiki.example.org", false),
+        ("null", false),
+    ] {
+        for method in [Method::OPTIONS, Method::GET] {
+            let response = userinfo_from(&client, method, origin, &token).await;
+            assert_eq!(response.header("access-control-allow-origin"), is_allowed.then_some(origin), "{origin}");
+            assert_eq!(response.header("vary"), Some("origin"));
+        }
+    }
 }
 
 #[tokio::test]
