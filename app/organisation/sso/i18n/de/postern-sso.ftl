@@ -112,6 +112,7 @@ oidc-access = Das Programm kann dann Folgendes sehen:
     .short = Das Programm behält diesen Zugriff höchstens { $lifetime } lang.
     .offline = Das Programm behält diesen Zugriff höchstens { $lifetime } lang, auch wenn Sie sich in diesem Browser abmelden. Sie können das Programm in Ihrem Konto unter „Sicherheit“ abmelden.
     .unused = Sein Zugriff endet auch, wenn Sie es { $period } lang nicht verwenden.
+oidc-too-many = Ihr Konto hat sich in den letzten Minuten zu oft bei Anwendungen angemeldet. Versuchen Sie es in { $duration } noch einmal.
 oidc-bad-request = Dieser Anmeldelink funktioniert nicht
     .text = Die Anwendung, die Sie hierher geschickt hat, ist nicht richtig eingerichtet, oder der Link ist unvollständig. Wenn das wieder passiert, wenden Sie sich an { $contact } und nennen Sie diesen Fehler: { $error }.
 

@@ -112,6 +112,7 @@ oidc-access = The program will be able to see:
     .short = The program keeps this access for up to { $lifetime }.
     .offline = The program keeps this access for up to { $lifetime }, even after you sign out in this browser. You can sign the program out under “Security” in your account.
     .unused = Its access also ends if you don’t use it for { $period }.
+oidc-too-many = Your account has signed in to applications too often in the last few minutes. Try again in { $duration }.
 oidc-bad-request = This sign-in link does not work
     .text = The application that sent you here is misconfigured, or the link is incomplete. If this happens again, contact { $contact } and quote this error: { $error }.
 

@@ -112,6 +112,7 @@ oidc-access = Le programme pourra voir :
     .short = Le programme conserve cet accès pendant { $lifetime } au plus.
     .offline = Le programme conserve cet accès pendant { $lifetime } au plus, même après votre déconnexion de ce navigateur. Vous pouvez déconnecter le programme dans votre compte, sous « Sécurité ».
     .unused = Son accès prend aussi fin si vous ne l’utilisez pas pendant { $period }.
+oidc-too-many = Votre compte s’est connecté trop souvent à des applications ces dernières minutes. Réessayez dans { $duration }.
 oidc-bad-request = Ce lien de connexion ne fonctionne pas
     .text = L’application d’où vous venez n’est pas configurée correctement, ou le lien est incomplet. Si cela se reproduit, contactez { $contact } en indiquant cette erreur : { $error }.
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 use axum::body::Bytes;
 use axum::response::{IntoResponse as _, Redirect};
 use axum::routing::{MethodRouter, post};
-use http::{HeaderMap, StatusCode};
+use http::{HeaderMap, StatusCode, header};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::rules::gate::Shortfall;
 use postern_identity::applications::{OpenIdApplication, Scope, Scopes};
@@ -15,8 +15,8 @@ use postern_web::api::media_type;
 use postern_web::ui::path::{self, MAX_URL_LEN};
 use postern_web::ui::prelude::*;
 use postern_web::ui::{
-    Destination, ErrorPage, Follow, Notice, PendingAuthorization, PendingId, ReturnAddress, Site,
-    pending_authorization, request_parts,
+    Destination, Follow, Notice, PendingAuthorization, PendingId, ReturnAddress, Site, pending_authorization,
+    request_parts,
 };
 use url::form_urlencoded;
 
@@ -239,8 +239,11 @@ impl Flow<'_> {
             return self.respond(Err(TemporarilyUnavailable.because("the account has sent too many requests")));
         }
         let site = &self.request.app;
-        let page = ErrorPage::RateLimited { wait_secs: site.now().secs_until(until) };
-        page.reply(StatusCode::TOO_MANY_REQUESTS, site, path::target(&request_parts().uri))
+        let wait_secs = site.now().secs_until(until);
+        let text = t!("oidc-too-many", duration = time::duration(wait_secs));
+        let target = path::target(&request_parts().uri).to_owned();
+        let notice = Notice::new(t!("gate-too-many"), text, t!("gate-try-again"), target);
+        notice.reply(site).status(StatusCode::TOO_MANY_REQUESTS).header(header::RETRY_AFTER, wait_secs)
     }
 
     /// Leads to the sign-in, a step-up or an enrolment, or says that the account has no access.

@@ -374,6 +374,7 @@ async fn browser_gets_100_authorization_codes_in_5_minutes_and_its_account_200()
 
     let refused = client.authorize(&mut browser, &[]).await;
     assert_eq!((refused.status, refused.location()), (429, None));
+    assert!(refused.text().contains("Your account has signed in") && refused.retry_after() > 0, "{}", refused.text());
     assert_eq!(client.error(&mut browser, &[SILENT]).await, "temporarily_unavailable");
 
     for _ in 0..100 {
