@@ -11,7 +11,7 @@ use postern_admin::status_api::HealthyProcess;
 use postern_identity::sessions::SignedIn;
 use postern_sign_in::factors;
 use postern_web::api::Description;
-use postern_web::session::{LazySession, SessionLoader, cookies};
+use postern_web::session::{LazySession, SessionLoader};
 use postern_web::ui::{Assets, SiteData};
 use scraper::{Html, Selector};
 use tower::ServiceExt as _;
@@ -19,7 +19,7 @@ use url::form_urlencoded::Serializer;
 
 use super::{ORIGIN, TestApp, Visitor};
 
-const SESSION_COOKIE: &str = cookies::session_name(true);
+const SESSION_COOKIE: &str = "__Host-postern";
 
 /// A browser's cookies, by name.
 #[derive(Clone, Default)]

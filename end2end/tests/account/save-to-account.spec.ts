@@ -1,5 +1,6 @@
 // Saving an anonymous session to an account keeps the selected factors.
 import { hotpCode } from "../../fixtures/authenticator.ts";
+import { SESSION_COOKIE } from "../../fixtures/monitor.ts";
 import { SecurityKey } from "../../fixtures/security-key.ts";
 import { expect, test } from "../../fixtures/test.ts";
 import { ADA } from "../../pages/visitor.ts";
@@ -18,7 +19,7 @@ test("saving all methods in minute 55, on one page, none lost", async ({ visitor
   const elapsed = 55 * 60;
   portal.clock.advance(elapsed);
   await overview.open();
-  const before = (await page.context().cookies()).find(({ name }) => name === "postern");
+  const before = (await page.context().cookies()).find(({ name }) => SESSION_COOKIE.test(name));
   await overview.followLink("Save to an account");
 
   const visited = new Set<string>();
@@ -42,7 +43,7 @@ test("saving all methods in minute 55, on one page, none lost", async ({ visitor
   await account.expectSignedInWith("a key");
   await expect(account.factorNames).toHaveText(["Authenticator app", "Hardware token", "Blue key"]);
   const after = await page.context().cookies();
-  expect(after.find(({ name }) => name === "postern")?.value).not.toBe(before?.value);
+  expect(after.find(({ name }) => SESSION_COOKIE.test(name))?.value).not.toBe(before?.value);
   await mail?.read(ADA, /: Your account was created$/);
 
   await account.signOut();

@@ -1,5 +1,6 @@
 // Security keys of every type, and everything that can go wrong with them.
 import { KINDS, SecurityKey } from "../../fixtures/security-key.ts";
+import { SESSION_COOKIE } from "../../fixtures/monitor.ts";
 import { expect, test } from "../../fixtures/test.ts";
 import { texts } from "../../pages/texts.ts";
 
@@ -37,13 +38,13 @@ for (const [keyType, kind] of Object.entries(KINDS)) {
 test(
   "security key verification gives assurance level 3 and rotates the session id",
   { tag: "@slow" },
-  async ({ visitor, newVisitor, portal }) => {
+  async ({ visitor, newVisitor }) => {
     const { securityKeys: keys, overview, page } = visitor;
     await visitor.confirmAddress();
     await SecurityKey.plugIn(page);
     await keys.open();
     await keys.register();
-    const before = (await page.context().cookies()).find(({ name }) => name === "postern");
+    const before = (await page.context().cookies()).find(({ name }) => SESSION_COOKIE.test(name));
     await keys.verify();
 
     await overview.open();
@@ -51,7 +52,7 @@ test(
     await expect(overview.method("Passkey")).toContainText(/Verified at \d\d:\d\d/);
 
     const attacker = await newVisitor();
-    await attacker.page.context().addCookies([{ name: "postern", value: before?.value ?? "", url: portal.origin }]);
+    await attacker.page.context().addCookies(before ? [before] : []);
     await attacker.account.open();
     await attacker.account.expectHeading(texts.sessionEnded);
   },

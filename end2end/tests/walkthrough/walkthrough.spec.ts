@@ -1,6 +1,7 @@
 // The whole walkthrough with all four factors, to its results, and back to the start.
 import type { Locator } from "@playwright/test";
 import { TotpApp, hotpCode } from "../../fixtures/authenticator.ts";
+import { SESSION_COOKIE } from "../../fixtures/monitor.ts";
 import { scan } from "../../fixtures/qr-code.ts";
 import { SecurityKey } from "../../fixtures/security-key.ts";
 import { expect, test } from "../../fixtures/test.ts";
@@ -201,7 +202,7 @@ async function isComplete({ overview }: Visitor) {
 
 /** Deletes the session, and checks that nothing of it is left. */
 async function expectRestart({ overview, totp, page }: Visitor) {
-  const sessionId = async () => (await page.context().cookies()).find(({ name }) => name === "postern")?.value;
+  const sessionId = async () => (await page.context().cookies()).find(({ name }) => SESSION_COOKIE.test(name))?.value;
   const before = await sessionId();
   await overview.startOver();
   await overview.expectHeading(texts.walkthrough);

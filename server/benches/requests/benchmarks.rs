@@ -327,7 +327,8 @@ impl Client {
             request = request.header(name, value);
         }
         if !self.browser.session_id().is_empty() {
-            request = request.header(COOKIE, format!("postern={}", self.browser.session_id()));
+            request =
+                request.header(COOKIE, format!("{}={}", self.browser.session_cookie(), self.browser.session_id()));
         }
         let request = if body.is_null() { request } else { request.header(CONTENT_TYPE, "application/json") };
         let body = if body.is_null() { Bytes::new() } else { Bytes::from(body.to_string()) };

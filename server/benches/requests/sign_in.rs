@@ -12,6 +12,7 @@ use http::{Method, Request, Response, StatusCode};
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
 use postern_testing::Authenticator;
+use postern_web::session::cookies;
 use serde_json::{Value, json};
 use testkit::phone::Phone;
 use testkit::process::Process;
@@ -195,7 +196,7 @@ impl User {
     }
 
     pub async fn sign_in_with_passkey(&mut self, connection: &mut Connection) {
-        self.cookies.remove("postern");
+        self.cookies.remove(&*cookies::session_name(&self.origin));
         let page = self.send(connection, "/sign-in", None).await;
         let options = self.call(connection, Method::POST, "/api/v1/passkeys/authentication", &json!({})).await;
 
@@ -206,7 +207,7 @@ impl User {
     }
 
     async fn sign_in_with_codes(&mut self, connection: &mut Connection) {
-        self.cookies.remove("postern");
+        self.cookies.remove(&*cookies::session_name(&self.origin));
         let page = self.verify_email(connection).await;
         // The code of the current time step may have been used for the enrolment.
         let code = self.phone().code_at(SystemClock.now().unix_secs() + 30);

@@ -211,7 +211,9 @@ pub fn issued_session_id(response: &TestResponse) -> Option<String> {
     let cookies = response.cookies();
     let mut ids = cookies.iter().filter_map(|cookie| {
         let (name, rest) = cookie.split_once('=')?;
-        let is_session = ["postern", "__Host-postern"].contains(&name) && !rest.contains("Max-Age=0");
+        let is_session = ["postern", "__Host-postern"]
+            .contains(&name.trim_end_matches(|c: char| c == '-' || c.is_ascii_digit()))
+            && !rest.contains("Max-Age=0");
         is_session.then(|| rest.split(';').next().unwrap_or_default().to_owned())
     });
     ids.next()

@@ -63,26 +63,31 @@ impl Browser {
         Self { address, router: Weak::new(), ..self.clone() }
     }
 
-    fn session_cookie(&self) -> &'static str {
-        if self.origin.starts_with("https:") { "__Host-postern" } else { "postern" }
+    /// Returns the name of the session cookie.
+    pub fn session_cookie(&self) -> String {
+        postern_web::session::cookies::session_name(&self.origin).into_owned()
+    }
+
+    fn device_cookie(&self) -> &'static str {
+        if self.origin.starts_with("https:") { "__Host-postern-device" } else { "postern-device" }
     }
 
     /// Returns the value of the session cookie, whose name depends on the origin.
     pub fn session_id(&self) -> &str {
-        self.cookies.get(self.session_cookie()).map_or("", String::as_str)
+        self.cookies.get(&self.session_cookie()).map_or("", String::as_str)
     }
 
     pub fn set_session_id(&mut self, id: &str) {
-        self.cookies.insert(self.session_cookie().to_owned(), id.to_owned());
+        self.cookies.insert(self.session_cookie(), id.to_owned());
     }
 
     /// Returns the value of the device cookie, which identifies a returning browser.
     pub fn device(&self) -> Option<&str> {
-        self.cookies.get(&format!("{}-device", self.session_cookie())).map(String::as_str)
+        self.cookies.get(self.device_cookie()).map(String::as_str)
     }
 
     pub fn set_device_id(&mut self, id: &str) {
-        self.cookies.insert(format!("{}-device", self.session_cookie()), id.to_owned());
+        self.cookies.insert(self.device_cookie().to_owned(), id.to_owned());
     }
 
     /// Creates a request with the cookies and the right `Host`, to be sent by [`send`](Self::send).

@@ -67,7 +67,7 @@ impl<'a> ReturningBrowser<'a> {
 
     /// Opens the page as if the session cookie had expired.
     async fn open_sign_in_page(&mut self) -> TestResponse {
-        self.browser.cookies.remove("postern");
+        self.browser.cookies.remove(&self.browser.session_cookie());
         self.browser.open("/sign-in").await
     }
 }

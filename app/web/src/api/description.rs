@@ -94,7 +94,7 @@ impl Description {
 
         let components = ComponentsBuilder::new()
             .schema_from::<Body<'_>>()
-            .security_scheme("session", cookie_scheme(cookies::session_name(origin.starts_with("https:"))))
+            .security_scheme("session", cookie_scheme(&cookies::session_name(origin)))
             .security_scheme(
                 "apiKey",
                 header_scheme(

@@ -1,14 +1,32 @@
 //! Reads and writes cookies. Each cookie is parsed separately, so that a malformed one from another application cannot
 //! hide ours.
 
+use std::borrow::Cow;
+use std::net::IpAddr;
 use std::time::Duration;
 
 use cookie::{Cookie, SameSite};
 use http::{HeaderMap, HeaderValue, header};
 
-/// The name of the session cookie. Under HTTPS it is bound to this host (RFC 6265bis §4.1.3.2).
-pub const fn session_name(https: bool) -> &'static str {
-    if https { "__Host-postern" } else { "postern" }
+/// The port on which Postern listens unless it is given another.
+const DEFAULT_PORT: &str = "3000";
+
+/// Returns the name of the session cookie for a browser at `origin`, which is `scheme://host[:port]`.
+///
+/// Under HTTPS, the cookie is bound to this host (RFC 6265bis §4.1.3.2). Browsers share cookies among the ports of a
+/// host (RFC 6265 §8.5), so two portals on loopback would end each other's sessions. There, the name therefore includes
+/// any port but the default, as in `postern-3001`.
+pub fn session_name(origin: &str) -> Cow<'static, str> {
+    let Some(authority) = origin.strip_prefix("http://") else { return "__Host-postern".into() };
+    match authority.rsplit_once(':') {
+        Some((host, port)) if port != DEFAULT_PORT && is_loopback(host) => format!("postern-{port}").into(),
+        _ => "postern".into(),
+    }
+}
+
+fn is_loopback(host: &str) -> bool {
+    let address = host.trim_matches(['[', ']']).parse::<IpAddr>();
+    address.map_or_else(|_| host.rsplit('.').next() == Some("localhost"), |address| address.is_loopback())
 }
 
 /// A cookie that is bound to this host under HTTPS (RFC 6265bis §4.1.3.2).
@@ -89,6 +107,21 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+
+    #[test]
+    fn session_cookie_names_its_port_only_on_plain_http_loopback() {
+        for (origin, name) in [
+            ("http://localhost:3001", "postern-3001"),
+            ("http://mfa.localhost:3001", "postern-3001"),
+            ("http://[::1]:3001", "postern-3001"),
+            ("http://localhost:3000", "postern"),
+            ("http://[::1]", "postern"),
+            ("http://192.0.2.7:3001", "postern"),
+            ("https://localhost:3001", "__Host-postern"),
+        ] {
+            assert_eq!(session_name(origin), name, "{origin}");
+        }
+    }
 
     #[test]
     fn malformed_and_duplicate_cookies_do_not_hide_valid_values() {

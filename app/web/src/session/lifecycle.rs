@@ -67,8 +67,8 @@ impl SessionLoader {
     /// cookie of the same name for another path or domain.
     pub fn ids(&self, headers: &HeaderMap) -> Vec<Id> {
         let mut ids = Vec::new();
-        let https = self.backend.is_https();
-        for id in cookies::values(headers, cookies::session_name(https)).filter_map(|value| value.parse().ok()) {
+        let name = cookies::session_name(&self.backend.origin());
+        for id in cookies::values(headers, &name).filter_map(|value| value.parse().ok()) {
             if !ids.contains(&id) && ids.len() < MAX_IDS {
                 ids.push(id);
             }
@@ -143,8 +143,7 @@ impl SessionLoader {
     }
 
     fn cookie(&self, value: String, max_age: Duration) -> Cookie<'static> {
-        let https = self.backend.is_https();
-        cookies::build(cookies::session_name(https), value, max_age, https)
+        cookies::build(cookies::session_name(&self.backend.origin()), value, max_age, self.backend.is_https())
     }
 }
 
@@ -240,7 +239,7 @@ impl SessionControl {
 
     /// Returns whether `headers` have a session cookie, even a malformed one.
     pub(super) fn has_cookie(&self, headers: &HeaderMap) -> bool {
-        cookies::contains(headers, cookies::session_name(self.0.sessions.backend.is_https()))
+        cookies::contains(headers, &cookies::session_name(&self.0.sessions.backend.origin()))
     }
 
     /// Identifies the session that submits a form, even if an earlier submission has rotated its id.

@@ -12,6 +12,24 @@ use testkit::visit::{
 /// A well-formed session id that was never issued.
 const UNKNOWN_ID: &str = "AAAAAAAAAAAAAAAAAAAAAA";
 
+#[tokio::test]
+async fn portals_on_two_ports_of_localhost_keep_their_own_sessions_in_one_browser() {
+    let open =
+        async |origin| TestApp::with(testkit::app::Backend::Embedded, &[("POSTERN_PUBLIC_ORIGIN", origin)]).await;
+    let apps = [open("http://localhost:3001").await, open("http://localhost:3002").await];
+    let [mut first, mut second] = [apps[0].browser(), apps[1].browser()];
+    first.open("/totp").await;
+    let session_id = first.session_id().to_owned();
+
+    // Browsers send the cookies of a host to all of its ports (RFC 6265 §8.5).
+    second.cookies = first.cookies;
+    assert_eq!(second.open("/totp").await.status, 200);
+    first.cookies = second.cookies;
+
+    assert_eq!(first.open("/totp").await.status, 200);
+    assert!(!session_id.is_empty() && first.session_id() == session_id);
+}
+
 /// Returns the name, value and sorted attributes of the only cookie that the response sets.
 #[track_caller]
 fn cookie(response: &TestResponse) -> (String, String, Vec<String>) {
