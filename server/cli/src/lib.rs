@@ -230,8 +230,8 @@ enum Command {
 }
 
 impl Command {
-    /// Returns whether the command takes access away, or finds the ids for one that does. A mistake in the rules file
-    /// must not delay these. The others may depend on the rules, for example on the groups that they name.
+    /// Returns whether the command takes access away, or finds the ids for one that does. A mistake in the settings
+    /// must not delay these. The others may depend on any setting, for example on the groups that the rules file names.
     const fn is_for_revocation(&self) -> bool {
         match self {
             Self::Accounts(args) => args.command.is_for_revocation(),
@@ -339,9 +339,9 @@ fn load_config(command: &Command, sources: &ConfigSources) -> Result<Config> {
     };
 
     if command.is_for_revocation()
-        && let Ok(config) = Config::load_without_rules_file(sources)
+        && let Some(config) = Config::load_for_revocation(sources)
     {
-        eprintln!("postern: warning: going on without gate.rules_file: {errors}");
+        eprintln!("postern: warning: going on despite {errors}");
         return Ok(config);
     }
 

@@ -21,6 +21,7 @@ mod master_keys;
 mod origin;
 mod parse;
 mod redis;
+mod revocation;
 mod sources;
 mod table;
 mod tls;
@@ -44,14 +45,13 @@ use postern_core::model::Secret;
 use postern_core::port::Entropy;
 use postern_core::seal::{MasterBytes, PasswordHash};
 pub use postern_identity::settings::{ConfigErrors, Secrecy, Setting};
-use postern_identity::settings::{RawValues, Reader, Settings, Source, computed, list, optional, setting};
+use postern_identity::settings::{RawValues, Settings, Source, computed, list, optional, setting};
 use postern_platform::telemetry::LogFormat;
 use postern_store::{RedisSettings, StoreConfig};
 
 pub use apps::ConfiguredApps;
 pub use backup::{BackupSettings, Retention};
 pub use demo::SharedDemo;
-use files::TomlFile;
 pub use ldap::{LdapKind, LdapSettings};
 pub use mail::{Mail, SmtpEncryption, SmtpServer, SmtpSettings, is_loopback_host};
 pub use master_keys::{MasterKeyError, MasterKeys, new_master_key, parse as parse_master_keys};
@@ -258,22 +258,7 @@ impl Config {
     ///
     /// Returns every unknown, invalid, missing or conflicting setting and every unreadable file.
     pub fn load(sources: &ConfigSources) -> Result<Self, ConfigErrors> {
-        let (reader, file) = sources::merge(sources);
-        Self::read(sources, reader, file)
-    }
-
-    /// Like [`Self::load`], as if `gate.rules_file` were not set. The result must not be used to grant access.
-    ///
-    /// # Errors
-    ///
-    /// Returns the errors in all other settings.
-    pub fn load_without_rules_file(sources: &ConfigSources) -> Result<Self, ConfigErrors> {
         let (mut reader, file) = sources::merge(sources);
-        reader.values.remove("gate.rules_file");
-        Self::read(sources, reader, file)
-    }
-
-    fn read(sources: &ConfigSources, mut reader: Reader, file: Option<TomlFile>) -> Result<Self, ConfigErrors> {
         let shared_demo = sources.demo_token.as_ref().and_then(|token| SharedDemo::read(token, &mut reader));
         let config = Self::section().read(&mut reader);
         let apps = file.map(|file| ConfiguredApps::read(&file, &mut reader.errors)).unwrap_or_default();

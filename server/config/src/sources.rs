@@ -247,11 +247,16 @@ fn misplaced_setting(name: &str) -> Option<String> {
 
 /// Formats the error for an unknown name, and suggests a similar known one.
 fn unknown_setting(name: &str, known: impl Iterator<Item = String>) -> String {
-    let closest = known.map(|known| (strsim::damerau_levenshtein(name, &known), known)).min();
-    match closest.filter(|(distance, known)| distance * 3 <= known.trim_start_matches(VARIABLE_PREFIX).len()) {
-        Some((_, known)) => format!("unknown setting; did you mean {known}?"),
+    match similar_name(name, known) {
+        Some(known) => format!("unknown setting; did you mean {known}?"),
         None => "unknown setting; see `postern serve --help`".to_owned(),
     }
+}
+
+/// Returns the known name of which `name` is most likely a misspelling, if any is close enough.
+pub(super) fn similar_name(name: &str, known: impl Iterator<Item = String>) -> Option<String> {
+    let (distance, closest) = known.map(|known| (strsim::damerau_levenshtein(name, &known), known)).min()?;
+    (distance * 3 <= closest.trim_start_matches(VARIABLE_PREFIX).len()).then_some(closest)
 }
 
 /// Returns whether a variable was set by Kubernetes service links or Docker links. A service called "postern-redis"

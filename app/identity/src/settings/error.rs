@@ -42,6 +42,11 @@ impl ConfigErrors {
     pub fn add(&mut self, key: &str, source: &Source, message: impl Display) {
         self.0.push(format!("{key} ({source}): {message}"));
     }
+
+    /// Returns the key of each error: a setting or a variable as the operator wrote it, `config` or `syntax`.
+    pub fn keys(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().filter_map(|line| line.split(" (").next())
+    }
 }
 
 /// The result of parsing one value. The error is a message for the operator.

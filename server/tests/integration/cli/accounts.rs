@@ -35,6 +35,43 @@ async fn invalid_rules_file_stops_grants_but_not_revocations() {
     }
 }
 
+#[tokio::test]
+async fn mistake_in_the_settings_stops_a_revocation_only_if_it_may_concern_the_store() {
+    for postern in [Postern::redis(), Postern::embedded().await] {
+        let mut postern = postern.with_account().await;
+        postern.process.trust_test_as_proxy();
+        let run = |action: &str, mistake: &str| {
+            std::fs::write(postern.process.data_dir().join("postern.toml"), mistake).expect("a file");
+            postern.run(&["accounts", action, ADA], &[], &["POSTERN_SMTP_URL"])
+        };
+        let with_mail = |mistake| format!("smtp.url = 'smtp://localhost'\n{mistake}");
+
+        for mistake in ["redis.ulr = 'a'", "[reddis]\nurl = 'a'", "data_dri = 'a'", "[[apps]]\ndata_dir = 'a'", "["] {
+            let (status, output) = run("disable", &with_mail(mistake));
+            assert!(status == 1 && !output.contains("going on"), "{mistake}: {output}");
+        }
+
+        for mistake in [
+            with_mail("session.idel_timeout = '8h'"),
+            with_mail("session.idle_timeout = 'long'"),
+            with_mail("public_origin = 'mfa.example.org'"),
+            with_mail("tls.key_file = 'missing.pem'"),
+            with_mail("ldap.url = 'dc'"),
+            with_mail("backup.keep = 'all'"),
+            with_mail("[[apps]]\nnmae = 'Wiki'"),
+            "smtp.ulr = 'smtp://localhost'".to_owned(),
+            "smtp.url_file = 'missing'".to_owned(),
+        ] {
+            let (status, output) = run("disable", &mistake);
+            assert!(status == 0 && output.contains("configuration error"), "{mistake}: {output}");
+            assert_eq!(run("enable", &mistake).0, 1, "{mistake}");
+
+            assert!(run("show", &with_mail("")).1.contains("disabled"), "{mistake}");
+            assert_eq!(run("enable", &with_mail("")).0, 0);
+        }
+    }
+}
+
 /// Runs the `accounts` subcommands on one account, ending with its deletion.
 fn exercise_commands(postern: &Postern) {
     let list = postern.json(&["list"]);

@@ -1,0 +1,88 @@
+//! Loads a configuration that has mistakes, for the commands that take access away.
+//!
+//! A typo in the mail settings must not delay locking a thief out. A typo in the settings of the store must, because the
+//! command could otherwise change another store than the portal's, and report success.
+
+use postern_identity::settings::{Reader, Source, VARIABLE_PREFIX};
+
+use super::sources::{self, similar_name};
+use super::{Config, ConfigSources, ConfiguredApps, SETTINGS};
+
+/// Parts of the names of the settings that locate the store, decrypt it, or tell whether it has lost data.
+const STORE_SETTINGS: [&str; 4] = ["data_dir", "redis", "master_key", "backup_dir"];
+
+/// The keys of the errors after which nothing is known about the configuration file.
+const FILE_ERRORS: [&str; 2] = ["config", "syntax"];
+
+/// Replaces mail settings that are invalid, so that a real portal is not taken for a demo. Commands only queue emails,
+/// which the portal then sends with its own settings.
+const PLACEHOLDER_MAIL: [(&str, &str); 2] = [("smtp.url", "smtp://localhost"), ("mail.from", "postern@example.org")];
+
+impl Config {
+    /// Like [`Self::load`], but ignores unknown settings, and uses the defaults instead of invalid ones. The result
+    /// must not be used to serve or to grant access.
+    ///
+    /// Returns `None` if a mistake may concern the store.
+    pub fn load_for_revocation(sources: &ConfigSources) -> Option<Self> {
+        let (mut reader, file) = sources::merge(sources);
+        if reader.errors.keys().any(|key| FILE_ERRORS.contains(&key)) {
+            return None;
+        }
+        let apps = file.map(|file| ConfiguredApps::read(&file, &mut reader.errors)).unwrap_or_default();
+
+        loop {
+            let config = Self::section().read(&mut reader);
+            if reader.errors.keys().any(may_concern_store) {
+                return None;
+            }
+            if let Some(config) = config {
+                return Some(Self { apps, ..config });
+            }
+
+            let before = reader.values.clone();
+            reset_invalid_sections(&mut reader);
+            if reader.values == before {
+                return None;
+            }
+        }
+    }
+}
+
+/// Returns whether an error is about a setting of the store, which may be misspelt or in the wrong section.
+fn may_concern_store(key: &str) -> bool {
+    let name = normalize(key);
+    let intended = similar_name(&name, SETTINGS.iter().map(|setting| normalize(&setting.name)));
+    is_store_setting(&name) || intended.is_some_and(|name| is_store_setting(&name))
+}
+
+fn is_store_setting(name: &str) -> bool {
+    STORE_SETTINGS.iter().any(|part| normalize(name).contains(part))
+}
+
+/// Gives a setting and its variable the same name: `redis_url` for `redis.url` and `POSTERN_REDIS_URL`.
+fn normalize(key: &str) -> String {
+    key.trim_start_matches(VARIABLE_PREFIX).to_lowercase().replace(['.', '-'], "_")
+}
+
+/// Resets every section that has an error, because the settings of a section depend on each other.
+fn reset_invalid_sections(reader: &mut Reader) {
+    // The errors in `gate.rules_file` have the keys of that file. No revocation needs its rules.
+    let invalid: Vec<&str> = reader.errors.keys().map(section_of).chain(["gate"]).collect();
+    let is_reset = |name: &str| invalid.contains(&section_of(name)) && !is_store_setting(name);
+
+    for setting in SETTINGS.iter().filter(|setting| is_reset(&setting.name)) {
+        match setting.default {
+            Some(default) => reader.values.insert(&setting.name, (default.to_owned().into(), Source::Default)),
+            None => reader.values.remove(setting.name.as_str()),
+        };
+    }
+    if PLACEHOLDER_MAIL.iter().any(|(name, _)| is_reset(name)) {
+        for (name, value) in PLACEHOLDER_MAIL {
+            reader.values.insert(name, (value.to_owned().into(), Source::Flag(name.to_owned())));
+        }
+    }
+}
+
+fn section_of(name: &str) -> &str {
+    name.split_once('.').map_or(name, |(section, _)| section)
+}
