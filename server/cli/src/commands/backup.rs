@@ -82,7 +82,9 @@ async fn write_and_mark_moved(
     let services = portal.open(config).await?;
     let contents = write_file(&services.backup, file, after, true).await?;
     // An instance may have started on Redis meanwhile.
-    check_stopped(config).await?;
+    if config.store().is_shared() {
+        check_stopped(config).await?;
+    }
     services.maintenance.mark_moved().await?;
     let user = process::current_actor_name();
     tracing::info!(target: "postern::operator", command = "backup --move", user, result = "done", "command");

@@ -1,6 +1,6 @@
 //! Sends a request to the running portal, or runs it in this process.
 
-use std::io::ErrorKind::{ConnectionRefused, NotADirectory, NotFound};
+use std::io::ErrorKind::{ConnectionRefused, InvalidInput, NotADirectory, NotFound};
 use std::path::Path;
 use std::pin::pin;
 use std::time::Duration;
@@ -10,6 +10,7 @@ use futures::stream::{self, Stream, StreamExt as _};
 use postern_config::Config;
 use postern_core::model::Secret;
 use postern_platform::process;
+use postern_store::EmbeddedStore;
 use serde::de::DeserializeOwned;
 use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::net::UnixStream;
@@ -93,15 +94,34 @@ async fn receive(replies: impl Stream<Item = Reply>, mut on_reply: impl FnMut(Re
     bail!(Failure("the portal stopped before the command finished".to_owned()))
 }
 
+/// Tells a stopped portal from one that runs without a socket.
+fn check_store_is_closed(dir: &Path) -> Result<()> {
+    ensure!(
+        !EmbeddedStore::lock(dir).is_err_and(|error| error.is_in_use()),
+        "another process has the store open, but does not answer on {}. If that is another command, or the portal is \
+         starting or stopping, try again. Otherwise the running portal has no socket, and its log says why: stop the \
+         portal to run this command, and move data_dir to a short path on a local disk",
+        socket_path(dir).display()
+    );
+    Ok(())
+}
+
 /// A connection to the command socket, for one request.
 pub(crate) struct Connection(UnixStream);
 
 impl Connection {
     /// Connects to the portal that uses this data directory. Returns `None` if none is running.
+    ///
+    /// # Errors
+    ///
+    /// Fails if this user may not connect, or if a process has the embedded store open and does not listen.
     pub async fn open(dir: &Path) -> Result<Option<Self>> {
         let stream = match UnixStream::connect(socket_path(dir)).await {
             Ok(stream) => stream,
-            Err(error) if matches!(error.kind(), NotFound | NotADirectory | ConnectionRefused) => return Ok(None),
+            // The input is invalid if the path is too long for a socket.
+            Err(error) if matches!(error.kind(), NotFound | NotADirectory | ConnectionRefused | InvalidInput) => {
+                return check_store_is_closed(dir).map(|()| None);
+            }
             Err(error) => bail!("data_dir {}: {error}; run the command as the portal's user or root", dir.display()),
         };
         check_server(dir, peer(&stream)?)?;

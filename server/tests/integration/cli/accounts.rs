@@ -205,6 +205,33 @@ async fn stale_socket_blocks_neither_commands_nor_startup() {
     assert_eq!(postern.files(), ["operator.sock", "postern.redb", "store-id"]);
 }
 
+#[tokio::test]
+async fn commands_explain_a_running_portal_that_has_no_socket() {
+    let postern = Postern::embedded().await.with_account().await;
+    std::fs::create_dir(postern.socket()).expect("a writable directory");
+    let mut postern = postern.running();
+
+    for args in [&["setup-link"][..], &["doctor"], &["backup", "new.backup"]] {
+        let (status, output) = postern.run(args, &[], &[]);
+        assert!(status == 1 && output.contains("operator.sock") && output.contains("local disk"), "{output}");
+        assert!(!output.contains("not running"), "{output}");
+    }
+
+    postern.process.stop();
+    assert_eq!(postern.json(&["list"])[0]["address"], ADA);
+}
+
+#[tokio::test]
+async fn command_works_on_a_stopped_portal_whose_path_is_too_long_for_a_socket() {
+    let postern = Postern::embedded().await.with_account().await;
+    let long_path = postern.process.data_dir().join("d".repeat(120));
+    std::os::unix::fs::symlink(".", &long_path).expect("a writable directory");
+
+    let (status, output) = postern.run(&["accounts", "list", "--data-dir", &long_path.to_string_lossy()], &[], &[]);
+
+    assert!(status == 0 && output.contains(ADA), "{output}");
+}
+
 #[test]
 fn command_does_not_create_a_missing_store() {
     let postern = Postern::without_store();
