@@ -103,6 +103,10 @@ impl App {
             CertificateResolver::load(config.certificate_files(), config.public_origin.host(), &config.internal_hosts)?;
 
         let mut store = config.store().open_with_retry().await?;
+        // A demo or a portal on localhost needs no replicas. `doctor` still gives that advice.
+        if !config.is_demo() && !config.public_origin.is_loopback() {
+            store.log_risks().await;
+        }
         if config.metrics_address.is_some() {
             metrics::install(platform.clock.now());
             ::metrics::describe_counter!(REQUESTS_METRIC, "RADIUS datagrams, by result");

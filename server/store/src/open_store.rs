@@ -231,6 +231,14 @@ impl OpenStore {
         }
     }
 
+    /// Logs a warning for each way in which Redis departs from the recommended setup.
+    pub async fn log_risks(&self) {
+        let Adapter::Redis(redis) = &self.adapter else { return };
+        for risk in redis.primaries.risks().await.unwrap_or_default() {
+            tracing::warn!(risk, "Redis is not set up as recommended");
+        }
+    }
+
     /// Returns configuration advice for `postern doctor`. There is none for the embedded store.
     ///
     /// # Errors

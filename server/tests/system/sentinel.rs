@@ -291,11 +291,12 @@ async fn one_sentinel_under_two_names_is_not_a_majority() {
     until("a majority is enough", async || store.ping().await.is_ok()).await;
 }
 
-/// Shows that the other tests can detect damage, and that the warning at startup is warranted.
+/// Shows that the other tests can detect damage, and that the advice of `doctor` is warranted.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn without_wait_replicas_an_isolated_primary_lets_codes_be_used_twice() {
     let mut portal = SentinelDeployment::start("0").await;
-    assert!(portal.processes[0].output_lines().iter().any(|line| line.contains("set redis.wait_replicas to 1")));
+    let report = format!("{:#?}", portal.processes[0].doctor());
+    assert!(report.contains("set redis.wait_replicas to 1"), "{report}");
     portal.lose_isolated_primary().await;
     assert_ne!(portal.assess().await.accepted_twice, 0);
 }

@@ -45,7 +45,7 @@ impl RedisStore {
         Err(unusable(error.into_reason()))
     }
 
-    /// Fails if Redis would refuse requests until its configuration changes, and logs the risks of its setup.
+    /// Fails if Redis would refuse requests until its configuration changes.
     pub(crate) async fn check_setup(&self) -> Result<(), OpenError> {
         match self.self_test().await {
             Ok(()) => {}
@@ -53,10 +53,6 @@ impl RedisStore {
                 tracing::warn!(%error, "the self-test of Redis did not finish; run `postern doctor` once it has recovered");
             }
             Err(error) => return Err(unusable(error.into_reason())),
-        }
-
-        for risk in self.primaries.risks().await.unwrap_or_default() {
-            tracing::warn!(risk, "Redis is not set up as recommended");
         }
         Ok(())
     }
@@ -121,7 +117,7 @@ impl Primaries {
     }
 
     /// Returns how the setup departs from the one in `deploy/redis`, each point once.
-    async fn risks(&self) -> Result<Vec<&'static str>> {
+    pub(crate) async fn risks(&self) -> Result<Vec<&'static str>> {
         let mut risks: Vec<_> = self.nodes().await?.iter().flat_map(|node| node.advice(self.wait_replicas)).collect();
         if self.router.is_clustered() && self.wait_replicas > 0 {
             risks.push(

@@ -6,6 +6,8 @@ use data_encoding::BASE64;
 use serde_json::Value;
 use testkit::commands::{ADA, MASTER, Postern};
 use testkit::process::Process;
+use testkit::redis::free_port;
+use testkit::terminal::Terminal;
 use tokio::io::AsyncWriteExt as _;
 use tokio::net::TcpStream;
 
@@ -69,4 +71,28 @@ async fn log_says_once_how_to_run_commands() {
 
     assert_eq!(log.matches(EXPLANATION).count(), 1, "{log}");
     assert!(paste(&postern, &format!("{} accounts list", code_after(EXPLANATION, &log))).contains(ADA));
+}
+
+#[test]
+fn run_redis_starts_without_warnings_and_its_phone_command_works_after_ctrl_c() {
+    const CTRL_C: &str = "\x03";
+    let checkout = tempfile::tempdir().expect("a directory");
+    let redis_port = free_port();
+    let mut run_redis = Command::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../deploy/run-redis"));
+    run_redis.arg(env!("CARGO_BIN_EXE_postern")).current_dir(&checkout);
+    run_redis.env("REDIS_PORT", redis_port.to_string()).env("POSTERN_ADDRESS", format!("127.0.0.1:{}", free_port()));
+
+    let mut local_demo = Terminal::start(&run_redis);
+    let log = local_demo.read_until("restart with `");
+    let phone_command = local_demo.answer("`", CTRL_C);
+    local_demo.finish();
+
+    let command = format!("exec {}", phone_command.trim_end_matches('`'));
+    let mut shared_demo = Terminal::start(Command::new("/bin/sh").args(["-c", &command]).current_dir(&checkout));
+    let summary = shared_demo.answer("Anybody who has the link", CTRL_C);
+    shared_demo.finish();
+
+    assert!(summary.contains(&format!("Redis at 127.0.0.1:{redis_port}")), "{summary}");
+    assert!(!log.contains("WARN"), "{log}");
+    assert!(std::net::TcpStream::connect(("127.0.0.1", redis_port)).is_err(), "Redis was left running");
 }

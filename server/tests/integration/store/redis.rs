@@ -513,8 +513,13 @@ async fn acl_without_session_keys_fails_readiness_check_config_and_startup() {
 }
 
 #[test]
-fn startup_warns_about_redis_without_persistence_or_replicas() {
+fn public_portal_warns_at_startup_about_redis_without_persistence_or_replicas() {
     let server = RedisServer::start();
-    let log = Process::start(&[("POSTERN_REDIS_URL", &server.url())]).output_lines().join("\n");
+    let mut process = Process::start_behind_proxy(&[
+        ("POSTERN_REDIS_URL", &server.url()),
+        ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
+        ("POSTERN_MASTER_KEY", testkit::process::MASTER_KEY),
+    ]);
+    let log = process.stop().join("\n");
     assert!(log.contains("set appendonly to yes") && log.contains("Redis has no replica"), "{log}");
 }
