@@ -3,8 +3,8 @@
 #   docker compose run --rm postern init
 #   docker compose up --detach --wait
 #   docker compose exec postern postern setup-link
-# The volume holds the configuration, the master key, the store and the backups. Keep a copy of the key:
-#   docker compose cp postern:/data/master.key .
+# The volume holds the configuration, the master key, the store and the backups. Keep copies of the first two:
+#   for file in master.key postern.toml smtp-url; do docker compose cp postern:/data/$file .; done
 name: postern
 
 services:
