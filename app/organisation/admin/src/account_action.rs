@@ -9,8 +9,8 @@ use utoipa::ToSchema;
 
 /// What to do. `accounts:support` allows all actions except these: `set-address`, `add-group`, `remove-group`,
 /// `open-enrolment` and `delete` need `accounts:manage`, and the role actions `roles:manage`.
-/// Changing an account that has a role needs `roles:manage` as well. An admin token cannot `grant-role`, nor
-/// `approve-key`, `enable`, `set-address` or `recovery-link` for an account with a role.
+/// Changing an account that has a role needs `roles:manage` as well. An admin token can only `disable` such an
+/// account, and cannot use `grant-role` or `revoke-role` at all.
 /// `enable` also needs `accounts:manage` for an account with a
 /// group or an outside address, and `applications:manage` for one that an access rule names. `set-end-date` needs
 /// the same as `enable` to extend or remove a date.

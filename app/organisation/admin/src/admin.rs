@@ -86,8 +86,18 @@ impl Admin {
         }
     }
 
-    /// Checks that the admin may change this account. Whoever could change an account with a role could take it over.
+    /// Checks that the admin may change this account in any way.
+    ///
+    /// An admin token may not change an account that has a role, because a series of small changes adds up to a
+    /// takeover. For example, a thief could revoke the role, and then set the address and issue a recovery link.
     pub(crate) fn check_target(&self, user: &User) -> Result<(), AdminRefusal> {
+        self.check_may_disable(user)?;
+        if user.role().is_some() { self.require_person() } else { Ok(()) }
+    }
+
+    /// Checks that the admin may disable this account. An admin token may do so even if the account has a role, so that
+    /// a script for leavers also works for administrators.
+    pub(crate) fn check_may_disable(&self, user: &User) -> Result<(), AdminRefusal> {
         if user.role().is_some() { self.require(Permission::ManageRoles) } else { Ok(()) }
     }
 
@@ -97,11 +107,6 @@ impl Admin {
             return Err(self.refuse(AdminRefusal::OwnAccount, "own account"));
         }
         Ok(())
-    }
-
-    /// Refuses an admin token if the account has a role. A stolen token must not produce access that outlasts it.
-    pub(crate) fn require_person_for_role(&self, user: &User) -> Result<(), AdminRefusal> {
-        if user.role().is_some() { self.require_person() } else { Ok(()) }
     }
 
     /// Refuses an admin token.

@@ -30,7 +30,7 @@ pub enum AdminRefusal {
     Shared(Refusal),
     /// The admin has no role, or lacks the permission.
     Forbidden,
-    /// An admin token tried to grant a role, or to give access to an account that has one.
+    /// An admin token tried to grant a role, or to change an account that has one in another way than by disabling it.
     NotWithToken,
     /// The admin owns the account, and the change is reserved for another admin.
     OwnAccount,

@@ -12,7 +12,7 @@ problem_kinds! {
     FORBIDDEN: FORBIDDEN "forbidden" "Permission denied"
         "The token's scopes or its creator's role do not allow this, or not for this account.";
     NOT_WITH_TOKEN: FORBIDDEN "not-with-token" "Not allowed with a token"
-        "A token can't grant a role, confirm a console passkey, or enable, link or unlink an account that has a role.";
+        "An admin token cannot grant a role. It can disable an account that has a role, but cannot change it otherwise.";
     OWN_ACCOUNT: FORBIDDEN "own-account" "Own account"
         "A role can't be used to change one's own factors or address, or to extend or unlink one's own account.";
     NO_ACCOUNT: NOT_FOUND "no-account" "Account not found" "No account has this id, user name or address.";

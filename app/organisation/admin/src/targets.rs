@@ -159,9 +159,16 @@ impl Targets {
 
     /// Begins a change to an account that the admin may change. The commit fails if they lose their role meanwhile.
     pub async fn edit(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
+        let edit = self.edit_to_disable(tx, id).await?;
+        self.admin.check_target(&edit.user)?;
+        Ok(edit)
+    }
+
+    /// Like [`Self::edit`], but checks only that the admin [may disable](Admin::check_may_disable) the account.
+    pub(crate) async fn edit_to_disable(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
         self.admin.authorise_again(tx).await?;
         let edit = self.editor.edit(tx, id).await?.ok_or(AdminRefusal::NoAccount)?;
-        self.admin.check_target(&edit.user)?;
+        self.admin.check_may_disable(&edit.user)?;
         Ok(edit)
     }
 

@@ -53,15 +53,31 @@ async fn account_without_a_role_needs_an_assertion_only_for_its_address() {
 }
 
 #[tokio::test]
-async fn token_can_disable_an_account_with_a_role_but_not_take_it_over() {
+async fn token_can_disable_an_account_with_a_role_and_do_nothing_else_to_it() {
     let app = TestApp::open().await;
     let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
-    sign_in_admin(&app, BOB, Role::Auditor).await;
-    let accounts = with_scopes(&ada, Permission::VARIANTS).await.accounts();
+    sign_in_admin(&app, BOB, Role::Administrator).await;
+    let by_token = with_scopes(&ada, Permission::VARIANTS).await;
 
-    assert_eq!(accounts.set_address(&BOB, &address(EVE)).await.refusal(), AdminRefusal::NotWithToken);
-    assert_eq!(accounts.issue_recovery_link(&BOB).await.refusal(), AdminRefusal::NotWithToken);
-    accounts.disable(&BOB).await.done();
+    for (action, value) in [
+        (AccountAction::RevokeRole, ""),
+        (AccountAction::GrantRole, "auditor"),
+        (AccountAction::SetAddress, EVE),
+        (AccountAction::RecoveryLink, ""),
+        (AccountAction::ResetFactors, ""),
+        (AccountAction::EndSessions, ""),
+        (AccountAction::Unblock, ""),
+        (AccountAction::OpenEnrolment, ""),
+        (AccountAction::SetName, "Eve"),
+        (AccountAction::SetEndDate, "2099-03-31"),
+        (AccountAction::AddGroup, "staff"),
+        (AccountAction::Enable, ""),
+        (AccountAction::Delete, ""),
+    ] {
+        let outcome = by_token.apply(&BOB, &AccountOperation::new(action, value)).await;
+        assert_eq!(outcome.map(drop).refusal(), AdminRefusal::NotWithToken, "{action:?}");
+    }
+    by_token.accounts().disable(&BOB).await.done();
 }
 
 #[tokio::test]

@@ -191,11 +191,12 @@ async fn one_administrator_has_no_end_date_and_nobody_extends_their_own() {
     sign_in_admin(&app, BOB, Role::Administrator).await;
     set_end_date(&app, app.now() + HOUR).await;
     let by_session = ada.as_admin().await.expect("a role").accounts();
+    assert_eq!(by_session.set_end_date(&ADA, later).await.refusal(), AdminRefusal::OwnEndDate);
+    assert_eq!(by_session.set_end_date(&ADA, None).await.refusal(), AdminRefusal::OwnEndDate);
+    assert_eq!(by_session.set_end_date(&BOB, later).await.refusal(), AdminRefusal::LastAdministrator);
+
     let by_token = with_scopes(&ada, &[SupportAccounts, ManageRoles]).await.accounts();
     for accounts in [by_session, by_token] {
-        assert_eq!(accounts.set_end_date(&ADA, later).await.refusal(), AdminRefusal::OwnEndDate);
-        assert_eq!(accounts.set_end_date(&ADA, None).await.refusal(), AdminRefusal::OwnEndDate);
-        assert_eq!(accounts.set_end_date(&BOB, later).await.refusal(), AdminRefusal::LastAdministrator);
         assert_eq!(accounts.disable(&BOB).await.refusal(), AdminRefusal::LastAdministrator);
     }
 }

@@ -204,7 +204,7 @@ async fn admin_token_cannot_make_a_role_work() {
     assert_eq!(service.accounts().approve_key(&BOB, &approval_code).await.refusal(), AdminRefusal::NotWithToken);
     service.accounts().disable(&BOB).await.done();
     assert_eq!(service.accounts().enable(&BOB).await.refusal(), AdminRefusal::NotWithToken);
-    service.accounts().revoke_role(&BOB).await.done();
+    app.portal.admin.accounts().revoke_role(&BOB).await.done();
     service.accounts().enable(&BOB).await.done();
     service.accounts().approve_key(&BOB, &approval_code).await.done();
 }

@@ -40,9 +40,9 @@ async fn problem_type_names_the_cause_of_a_refusal() {
     post("/invitations", json!({ "address": INVITED, "username": "bob" })).await.expect(200);
 
     for (account, action, value, status, code) in [
-        (ADA, "revoke-role", "", 409, "last-administrator"),
-        (ADA, "set-end-date", "2099-03-31", 409, "last-administrator"),
-        (ADA, "reset-factors", "", 403, "own-account"),
+        (ADA, "disable", "", 409, "last-administrator"),
+        (ADA, "revoke-role", "", 403, "not-with-token"),
+        (ADA, "delete", "", 403, "own-account"),
         (INVITED, "set-address", ADA, 409, "address-taken"),
         (INVITED, "grant-role", "auditor", 403, "not-with-token"),
         (INVITED, "add-group", "staff", 404, "no-group"),

@@ -29,7 +29,7 @@ impl AccountService {
 
         let mut tx = self.backend.begin();
         loop {
-            let mut edit = self.targets.edit(&mut tx, id).await?;
+            let mut edit = self.targets.edit_to_disable(&mut tx, id).await?;
             self.require_successor(&mut tx, &edit).await?;
             assurance::disable(&mut edit.user, tx.now);
             self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::Disabled).await?;
@@ -45,7 +45,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `DisabledByDirectory`, `EndDatePassed`, `NotWithToken` for an account with a role, or an address that is taken.
+    /// `DisabledByDirectory`, `EndDatePassed`, or an address that is taken.
     /// Also fails if the account is not found, or the admin could not grant what it has.
     pub async fn enable(&self, account: AccountRef<'_>) -> Result<LifecycleState> {
         let id = self.targets.find_for(AccountAction::Enable, account).await?.id;
@@ -121,7 +121,7 @@ impl AccountService {
         for permission in permissions_to_enable(&self.backend, &catalog, edit.id, &edit.user) {
             self.admin.require(permission)?;
         }
-        Ok(self.admin.require_person_for_role(&edit.user)?)
+        Ok(())
     }
 
     /// Resumes the API keys of an account, unless an admin or the directory still has it disabled.

@@ -168,8 +168,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `UnknownApprovalCode`, `OwnAccount` for the admin's own, or for an account with a role `NotWithToken` or a
-    /// step-up.
+    /// `UnknownApprovalCode`, `OwnAccount` for the admin's own, or a step-up for an account with a role.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn approve_key(&self, account: AccountRef<'_>, approval_code: &str) -> Result<()> {
         self.targets
@@ -182,7 +181,6 @@ impl AccountService {
     /// Approves the key with this approval code, and confirms it for the account's role if it has one.
     pub(super) fn confirm_key(&self, edit: &mut UserEdit<'_>, approval_code: &str) -> Result<AccountChange> {
         let UserEdit { id, user, effects, .. } = edit;
-        self.admin.require_person_for_role(user)?;
 
         let key = security_key::find_by_approval_code(user.all_factors(), approval_code);
         let key = key.ok_or(AdminRefusal::UnknownApprovalCode)?.clone();
@@ -225,7 +223,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// A disabled account, `NotWithToken` for one with a role, or `OwnAccount` for the admin's own.
+    /// A disabled account, or `OwnAccount` for the admin's own.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn issue_recovery_link(&self, account: AccountRef<'_>) -> Result<IssuedRecoveryLink> {
         self.recover(account, &[]).await
@@ -246,7 +244,6 @@ impl AccountService {
             let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: tx.now, issuer };
 
             let mut edit = self.targets.edit(&mut tx, found.id).await?;
-            self.admin.require_person_for_role(&edit.user)?;
             if edit.user.is_disabled_or_ended(tx.now) {
                 return Err(Refusal::AccountDisabled.into());
             }
@@ -290,7 +287,7 @@ impl AccountService {
     /// # Errors
     ///
     /// An address that is taken or reserved, `OwnAccount`, or `TooManyEmails` for an invited account.
-    /// A session needs a step-up for this request, and a token gets `NotWithToken` for an account with a role.
+    /// A session needs a step-up for this request.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn set_address(&self, account: AccountRef<'_>, new: &EmailAddress) -> Result<()> {
         self.set_address_and_name(account, new, None).await
@@ -319,7 +316,6 @@ impl AccountService {
             }
 
             // With a recovery link, a new address takes any account over.
-            self.admin.require_person_for_role(&edit.user)?;
             self.admin.require_assertion()?;
 
             let UserEdit { user, effects, .. } = &mut edit;

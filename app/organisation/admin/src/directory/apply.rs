@@ -85,7 +85,6 @@ impl Applier {
     /// goes on in the background, so it must ask for the assertion before it begins.
     pub(super) fn check_may_link(&self, user: &User) -> Result<(), AdminRefusal> {
         self.admin.check_target(user)?;
-        self.admin.require_person_for_role(user)?;
         if user.role().is_some() { self.admin.require_assertion() } else { Ok(()) }
     }
 

@@ -140,7 +140,6 @@ impl DirectoryService {
                 let account = account_mut(&mut edit.user)?;
                 account.disabled_at = account.disabled_since();
                 let link = account.directory.take().ok_or(AdminRefusal::NotLinked)?;
-                self.admin.require_person_for_role(&edit.user)?;
                 Ok(self.admin.event(Action::DirectoryUnlinked).detail(link.entry.dn).into())
             })
             .await

@@ -178,8 +178,8 @@ impl InvitationService {
                     report.have_account += 1;
                     report.skipped.push(FileProblem::new(&address.to_string(), t!("import-skipped-has-account")));
                 }
-                // An upload cannot wait for the passkey that a change to an account with a role needs.
-                Err(AdminError::Refused(refusal)) if refusal.is_step_up() => {
+                // A change to an account with a role needs a passkey. An upload cannot wait for one, and a token has none.
+                Err(AdminError::Refused(refusal)) if refusal.is_step_up() || refusal == AdminRefusal::NotWithToken => {
                     report.have_account += 1;
                     report.skipped.push(FileProblem::new(&address.to_string(), t!("import-skipped-has-role")));
                 }
