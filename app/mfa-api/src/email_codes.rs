@@ -241,12 +241,8 @@ impl Caller {
     }
 
     /// Returns where the email code for the sign-in `id` is stored.
-    ///
-    /// Incrementing an API key's `code_generation` changes this location, and so invalidates all pending codes. While
-    /// `source` is being rotated to this key, either key's counter can be incremented.
     fn code_slot(&self, id: &SubjectId) -> CodeSlot<'_> {
-        let of_source = self.source.as_ref().map_or(0, |source| source.api_key.code_generation);
-        let name = format!("{} {} {id}", self.api_key.id, self.api_key.code_generation + of_source);
+        let name = format!("{} {} {id}", self.api_key.id, self.code_generation());
         CodeSlot::of_service(self.backend(), self.api_key.email_scope(), &name)
     }
 }

@@ -388,7 +388,7 @@ pub(super) fn is_usable_for(key: &State, rp: &RelyingParty) -> bool {
     is_u2f(key) || key.rp_id == rp.id
 }
 
-pub(super) fn check_relying_party(expected: &RelyingParty, actual: &RelyingParty) -> Result<(), KeyResponseError> {
+fn check_relying_party(expected: &RelyingParty, actual: &RelyingParty) -> Result<(), KeyResponseError> {
     if expected.id == actual.id && expected.origin == actual.origin {
         Ok(())
     } else {

@@ -23,6 +23,7 @@ extern crate postern_identity;
 
 mod alerts;
 mod api;
+mod challenge;
 mod email_codes;
 mod error;
 mod factors;
@@ -48,7 +49,7 @@ pub use email_codes::Recipient;
 pub use error::{MfaApiRefusal, Result, UseCaseError};
 pub use factors::{CeremonyParams, CredentialId, RegisteredKey, TotpEnrolment};
 pub use issuing::ShownSecret;
-pub use login::{Login, LoginParams};
+pub use login::{Login, LoginKind, LoginParams};
 pub use ownership::Ownership;
 #[cfg(debug_assertions)]
 pub use pages::samples::samples;

@@ -4,34 +4,23 @@
 //! Failed attempts are not throttled: signatures cannot be guessed, and throttling would let an attacker lock a user
 //! out.
 
-use std::time::Duration;
-
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::engine::ceremony::{self, CeremonyKind, KeyAttempt};
+use postern_core::engine::ceremony::KeyAttempt;
 use postern_core::engine::{self, CountedAttempt};
 use postern_core::factor::Submission;
 use postern_core::factor::security_key::{
-    AuthenticationCeremony, AuthenticationResponse, KIND, RelyingParty, RequestChallengeResponse, Requirement,
+    AuthenticationCeremony, AuthenticationResponse, KIND, LibraryError, RelyingParty, RequestChallengeResponse,
+    Requirement, State, usable_credentials,
 };
 use postern_core::model::Refusal::BadAssertion;
-use postern_core::model::{KeyResponseError, Network, Refusal, SubjectId};
-use postern_core::port::Window;
+use postern_core::model::{KeyResponseError, Refusal, SubjectId};
 
+use super::challenge::{Audience, Challenge};
 use super::error::{Result, shared_refusal};
-use super::factors::{CredentialId, check_relying_party, is_usable_for};
+use super::factors::{CredentialId, is_usable_for};
 use super::records::Caller;
-use super::tables;
 use super::tables::UserKind::SecurityKeys;
 use super::user::ApiKeyUser;
-
-/// Rate limit on WebAuthn challenges for one user from one IP network. All usernameless sign-ins count as one user.
-///
-/// The limit is high because passkey autofill requests a challenge on every page view.
-const CHALLENGES_PER_NETWORK: Window = Window::new(600, Duration::from_mins(5));
-
-/// Rate limit on WebAuthn challenges when the service does not send the user's IP address (`clientIp`). An attacker who
-/// reaches this limit also blocks real users, so the limit is high and resets quickly.
-const SHARED_CHALLENGES: Window = Window::new(1_000, Duration::from_secs(10));
 
 /// Caller-supplied parameters for a WebAuthn authentication.
 pub struct LoginParams {
@@ -41,8 +30,39 @@ pub struct LoginParams {
     pub user: Option<SubjectId>,
     /// Whether the authenticator must check a PIN or biometrics (WebAuthn Level 3 §5.8.6). Ignored if `user` is `None`.
     pub user_verification: Requirement,
-    /// The network of the user's browser, for rate limiting. All requests with `None` share a limit.
-    pub network: Option<Network>,
+}
+
+/// How a passkey sign-in identifies its user, and which challenge the passkey must have signed.
+pub enum LoginKind {
+    /// The service names the user.
+    Named {
+        /// The user who is signing in.
+        user: SubjectId,
+        /// With `None`, any valid challenge for this user is accepted.
+        challenge: Option<Vec<u8>>,
+    },
+    /// A discoverable credential identifies the user.
+    Discoverable {
+        /// The challenge that the service gave to this browser. Checking it prevents login CSRF, in which a victim is
+        /// signed in to the attacker's account.
+        challenge: Vec<u8>,
+    },
+}
+
+impl LoginKind {
+    const fn user(&self) -> Option<&SubjectId> {
+        match self {
+            Self::Named { user, .. } => Some(user),
+            Self::Discoverable { .. } => None,
+        }
+    }
+
+    fn challenge(&self) -> Option<&[u8]> {
+        match self {
+            Self::Named { challenge, .. } => challenge.as_deref(),
+            Self::Discoverable { challenge } => Some(challenge),
+        }
+    }
 }
 
 /// A successful WebAuthn authentication.
@@ -61,132 +81,121 @@ struct Claimant<'a> {
     id: SubjectId,
     user: ApiKeyUser<'a>,
     loaded: CountedAttempt,
-    /// Whether the user was looked up by credential ID, rather than named by the service.
-    is_discovered: bool,
+    /// The user's passkeys for all relying parties. Never empty.
+    keys: Vec<State>,
 }
 
 impl Caller {
-    /// Begins a WebAuthn authentication. If `params` specifies a user, that user's legacy U2F keys are accepted too.
+    /// Begins a WebAuthn authentication, without storing anything. If `params` specifies a user, that user's legacy U2F
+    /// keys are accepted too.
     ///
     /// # Errors
     ///
-    /// `TooManyChallenges`, or `NotEnrolled` if the named user has no key for the relying party.
+    /// `NotEnrolled` if the named user has no key for the relying party.
     pub async fn begin_login(&self, params: &LoginParams) -> Result<RequestChallengeResponse> {
-        self.log_refusal(&KIND, params.user.as_ref(), self.create_challenge(params).await)
+        self.log_refusal(&KIND, params.user.as_ref(), self.create_options(params).await)
     }
 
-    async fn create_challenge(&self, params: &LoginParams) -> Result<RequestChallengeResponse> {
-        let rp = params.rp.clone();
-        let (slot, (state, options)) = if let Some(id) = &params.user {
-            let user = self.user(SecurityKeys, id).await?;
-            let mut keys = user.security_keys().await?;
-            keys.retain(|key| is_usable_for(key, &rp));
-            if keys.is_empty() {
+    async fn create_options(&self, params: &LoginParams) -> Result<RequestChallengeResponse> {
+        let LoginParams { rp, user, user_verification } = params;
+        let mut keys = Vec::new();
+        if let Some(id) = user {
+            keys = self.user(SecurityKeys, id).await?.security_keys().await?;
+            if !keys.iter().any(|key| is_usable_for(key, rp)) {
                 return Err(Refusal::NotEnrolled.into());
             }
-            (user.key.slot().to_owned(), AuthenticationCeremony::begin(rp, &keys, params.user_verification)?)
-        } else {
-            (tables::discoverable_slot(&self.api_key), AuthenticationCeremony::begin_with_passkey(rp)?)
-        };
+        }
 
-        let rate_limits = match params.network {
-            Some(network) => {
-                let counter = tables::network_challenges(&slot);
-                self.backend().network_windows(network, &counter, CHALLENGES_PER_NETWORK).collect()
-            }
-            None => vec![(tables::shared_challenges(&slot), SHARED_CHALLENGES)],
-        };
-        let scope = (slot.as_str(), CeremonyKind::Authentication);
-        ceremony::store_within(&self.records, &rate_limits, scope, &state.challenge_hash(), &state, self.now()).await?;
+        let audience = Audience { caller: self, rp, user: user.as_ref() };
+        let (_, mut options) = begin_ceremony(audience, &keys, *user_verification)?;
+        options.public_key.challenge = Challenge::issue(audience, *user_verification).to_bytes();
         Ok(options)
     }
 
-    /// Verifies an assertion for the user `id`, and consumes its challenge. If `challenge` is `None`, any of the user's
-    /// pending challenges is accepted.
+    /// Verifies an assertion, and consumes its challenge. The passkey must have checked a PIN or biometrics if either
+    /// `user_verification` or the request for the challenge says `Required`.
     ///
     /// # Errors
     ///
-    /// `BadAssertion` or `Cloned`; `NotEnrolled` if the user has no key.
+    /// - `BadAssertion`, also for an unknown discoverable credential, or `Cloned`.
+    /// - `NotEnrolled` if the named user has no key.
+    /// - `TooManyChallenges` if this passkey has signed in too often.
     pub async fn finish_login(
         &self,
         rp: &RelyingParty,
-        id: &SubjectId,
-        challenge: Option<&[u8]>,
+        kind: &LoginKind,
+        user_verification: Requirement,
         response: &AuthenticationResponse,
     ) -> Result<Login> {
-        let attempt = async {
-            if let Some(challenge) = challenge {
-                check_challenge(response, challenge).map_err(BadAssertion)?;
-            }
-            let user = self.user(SecurityKeys, id).await?;
-            let loaded = engine::load_uncounted(&user, self.now()).await?;
-            self.verify_login(Claimant { id: *id, user, loaded, is_discovered: false }, rp, response).await
-        };
-        self.record_attempt(&KIND, Some(id), attempt.await).await
-    }
-
-    /// Verifies the assertion of a discoverable credential. `challenge` must be the challenge that the service gave to
-    /// this browser. That check prevents login CSRF, in which a victim is signed in to the attacker's account.
-    ///
-    /// # Errors
-    ///
-    /// `BadAssertion`, also for an unknown credential, or `Cloned`.
-    pub async fn finish_discoverable_login(
-        &self,
-        rp: &RelyingParty,
-        challenge: &[u8],
-        response: &AuthenticationResponse,
-    ) -> Result<Login> {
-        let claimant = self.find_claimant(rp, response).await;
-        let id = claimant.as_ref().ok().map(|claimant| claimant.id);
+        let audience = Audience { caller: self, rp, user: kind.user() };
+        let claimant = self.find_claimant(audience, response).await;
+        let id = kind.user().copied().or_else(|| claimant.as_ref().ok().map(|claimant| claimant.id));
 
         let attempt = async {
-            check_challenge(response, challenge).map_err(BadAssertion)?;
-            self.verify_login(claimant?, rp, response).await
+            let challenge = signed_challenge(response, kind.challenge()).map_err(BadAssertion)?;
+            self.verify_login(claimant?, audience, &challenge, user_verification, response).await
         };
 
         let mut outcome = attempt.await;
-        if shared_refusal(&outcome) == Some(&Refusal::NotEnrolled) {
+        if kind.user().is_none() && shared_refusal(&outcome) == Some(&Refusal::NotEnrolled) {
             outcome = Err(BadAssertion(KeyResponseError::UnknownKey).into());
         }
         self.record_attempt(&KIND, id.as_ref(), outcome).await
     }
 
-    async fn find_claimant(&self, rp: &RelyingParty, response: &AuthenticationResponse) -> Result<Claimant<'_>> {
-        let user = self.user_with_credential(&rp.id, response.credential_id()).await?.ok_or(Refusal::NotEnrolled)?;
-        let loaded = engine::load_uncounted(&user, self.now()).await?;
-        let subject = loaded.user(&user)?.and_then(|record| record.subject).ok_or(Refusal::NotEnrolled)?;
+    async fn find_claimant(&self, audience: Audience<'_>, response: &AuthenticationResponse) -> Result<Claimant<'_>> {
+        let user = match audience.user {
+            Some(id) => Some(self.user(SecurityKeys, id).await?),
+            None => self.user_with_credential(&audience.rp.id, response.credential_id()).await?,
+        };
+        let user = user.ok_or(Refusal::NotEnrolled)?;
 
-        Ok(Claimant { id: subject.id, user, loaded, is_discovered: true })
+        let loaded = engine::load_uncounted(&user, self.now()).await?;
+        let record = loaded.user(&user)?.unwrap_or_default();
+        let keys = usable_credentials(&record)?;
+        let subject = record.subject.filter(|_| !keys.is_empty()).ok_or(Refusal::NotEnrolled)?;
+        Ok(Claimant { id: subject.id, user, loaded, keys })
     }
 
     async fn verify_login(
         &self,
-        claimant: Claimant<'_>,
-        rp: &RelyingParty,
+        Claimant { id, user, loaded, keys }: Claimant<'_>,
+        audience: Audience<'_>,
+        challenge: &[u8],
+        user_verification: Requirement,
         response: &AuthenticationResponse,
     ) -> Result<Login> {
-        let Claimant { id, user, loaded, is_discovered } = claimant;
-        let now = self.now();
-        let hash = response.challenge_hash().map_err(BadAssertion)?;
-        let slot = if is_discovered { &tables::discoverable_slot(&self.api_key) } else { user.key.slot() };
+        let issued = Challenge::verify(challenge, audience).map_err(BadAssertion)?;
+        let user_verification = if issued.requires_verification() { Requirement::Required } else { user_verification };
+        let ceremony = begin_ceremony(audience, &keys, user_verification)?.0.with_challenge(challenge)?;
 
-        let scope = (slot, CeremonyKind::Authentication);
-        let key_attempt: KeyAttempt<AuthenticationCeremony> =
-            ceremony::begin_key_attempt(&user, loaded, scope, &hash, |_| true, now).await?;
-        check_relying_party(&key_attempt.ceremony.rp, rp).map_err(BadAssertion)?;
-
+        let key_attempt = KeyAttempt { attempt: loaded, keys, ceremony };
         let (assertion, key) = key_attempt.verify_assertion(response)?;
-        if is_discovered && !key.verified_at_registration {
+        if audience.user.is_none() && !key.verified_at_registration {
             return Err(BadAssertion(KeyResponseError::RegisteredUnverified).into());
         }
 
-        engine::verify(&user, &KIND, &Submission::Assertion(&assertion), key_attempt.attempt, now).await?;
+        self.consume_challenge(challenge, &assertion.credential_id).await?;
+        engine::verify(&user, &KIND, &Submission::Assertion(&assertion), key_attempt.attempt, self.now()).await?;
         Ok(Login { user: id, is_user_verified: assertion.verified, credential: CredentialId(assertion.credential_id) })
     }
 }
 
-fn check_challenge(response: &AuthenticationResponse, expected: &[u8]) -> Result<(), KeyResponseError> {
-    let is_expected = response.signed_data()?.challenge == BASE64URL_NOPAD.encode(expected);
-    if is_expected { Ok(()) } else { Err(KeyResponseError::NoCeremony) }
+/// Begins the ceremony of a sign-in, still with a random challenge. `keys` are those of the named user.
+fn begin_ceremony(
+    Audience { rp, user, .. }: Audience<'_>,
+    keys: &[State],
+    user_verification: Requirement,
+) -> Result<(AuthenticationCeremony, RequestChallengeResponse), LibraryError> {
+    if user.is_none() {
+        return AuthenticationCeremony::begin_with_passkey(rp.clone());
+    }
+    let keys: Vec<State> = keys.iter().filter(|key| is_usable_for(key, rp)).cloned().collect();
+    AuthenticationCeremony::begin(rp.clone(), &keys, user_verification)
+}
+
+/// Returns the challenge that a response claims to have signed. It must be the `expected` one, if there is one.
+fn signed_challenge(response: &AuthenticationResponse, expected: Option<&[u8]>) -> Result<Vec<u8>, KeyResponseError> {
+    let challenge = BASE64URL_NOPAD.decode(response.signed_data()?.challenge.as_bytes()).ok();
+    challenge.filter(|signed| expected.is_none_or(|expected| signed == expected)).ok_or(KeyResponseError::NoCeremony)
 }

@@ -9,8 +9,8 @@ use std::time::Duration;
 use postern_core::engine::{AttemptCounter, InternalError, RecordKey, Records, Transaction};
 use postern_core::factor::Factors;
 use postern_core::metrics;
-use postern_core::model::{ApiKey, ApiKeyId, ApiKeyRecord, Network, Timestamp, Usage};
-use postern_core::port::{Expect, Key, Revision, Tally, WriteOutcome};
+use postern_core::model::{ApiKey, ApiKeyId, ApiKeyRecord, KeyResponseError, Network, Refusal, Timestamp, Usage};
+use postern_core::port::{Expect, Key, Revision, Tally, Window, WriteOutcome};
 use postern_core::rules::limits::{API_KEY_ACTIVATION_PERIOD, ROTATED_API_KEY_RETENTION, SUBJECT};
 use postern_core::rules::throttle::ThrottleState;
 use postern_core::seal::{LookupKey, Sealer};
@@ -24,6 +24,14 @@ const COUNTERS: [&str; 3] = [UserKind::Totp.counter(), UserKind::SecurityKeys.co
 
 /// Maximum number of entries in an API key's log of throttled users.
 const MAX_THROTTLED: usize = 100;
+
+/// How long a used challenge is remembered. This is much longer than a challenge is valid, so that a replay also fails
+/// after a clock has been set back.
+const USED_CHALLENGE_TTL: Duration = Duration::from_hours(1);
+
+/// The rate limit on the sign-ins of one passkey, which bounds the records of used challenges. Only valid signatures
+/// count, so nobody but the passkey's holder can reach the limit.
+const PASSKEY_SIGN_INS: Window = Window::new(600, Duration::from_mins(5));
 
 pub(super) const DAY: Duration = Duration::from_hours(24);
 
@@ -240,6 +248,39 @@ impl Caller {
 
     pub(super) async fn user_slots(&self, kind: UserKind) -> Result<Vec<String>, InternalError> {
         self.backend().slots(&kind.record_name(&self.api_key)).await
+    }
+
+    /// Returns the number to which pending email codes and challenges are bound, so that incrementing an API key's
+    /// `code_generation` voids all of them. During a rotation, the counter of either key has that effect.
+    pub(super) fn code_generation(&self) -> u64 {
+        self.api_key.code_generation + self.source.as_ref().map_or(0, |source| source.api_key.code_generation)
+    }
+
+    /// Records that the passkey `credential_id` has signed `challenge`. Synced passkeys have no signature counter, so
+    /// this record is all that stops a replay.
+    ///
+    /// # Errors
+    ///
+    /// `BadAssertion` if the challenge was already used, or `TooManyChallenges` if the passkey has signed too many.
+    pub(super) async fn consume_challenge(&self, challenge: &[u8], credential_id: &[u8]) -> Result<()> {
+        let backend = self.backend();
+        let marker = tables::used_challenge(&self.api_key, challenge);
+        let counter = tables::passkey_sign_ins(&self.api_key, &self.index, credential_id);
+
+        let mut tx = backend.begin();
+        let now = tx.now;
+        tx.expect(&marker, Expect::Absent);
+        tx.put(&marker, &now, Some(now + USED_CHALLENGE_TTL))?;
+        tx.count(counter.clone(), PASSKEY_SIGN_INS);
+        if tx.commit().await?.is_done() {
+            return Ok(());
+        }
+
+        let refusal = match backend.store.full_until(&counter, &PASSKEY_SIGN_INS, now).await.map_err(InternalError::from)? {
+            Some(until) => Refusal::TooManyChallenges { until },
+            None => Refusal::BadAssertion(KeyResponseError::NoCeremony),
+        };
+        Err(refusal.into())
     }
 
     pub(super) const fn backend(&self) -> &Arc<Backend> {

@@ -163,21 +163,15 @@ pub(super) fn attempts(kind: UserKind, slot: &str) -> Key {
     engine::attempts_key(&Key::new(slot, ""), &kind.factor())
 }
 
-/// Returns the slot (group of records in the store) for the WebAuthn challenges of usernameless sign-ins.
-pub(super) fn discoverable_slot(api_key: &ApiKeyRecord) -> String {
-    api_key.id.to_string()
+/// Returns the store key that marks a WebAuthn challenge as used. Its value is the time of the use.
+pub(super) fn used_challenge(api_key: &ApiKeyRecord, challenge: &[u8]) -> RecordKey<Timestamp> {
+    RecordKey::new(api_key.id, format_args!("used-challenge/{}", BASE64URL_NOPAD.encode(challenge)), KIB)
 }
 
-/// Returns the name of the counter that limits WebAuthn challenges per network. `slot` is the user's hashed ID. If the
-/// user is not yet known, it is [`discoverable_slot`].
-pub(super) fn network_challenges(slot: &str) -> String {
-    format!("login-challenges/{slot}")
-}
-
-/// Returns the store key of a rate limit on WebAuthn challenges. All requests that omit the end user's IP address share
-/// this limit.
-pub(super) fn shared_challenges(slot: &str) -> Key {
-    Key::new(slot, "login-challenges")
+/// Returns the store key of the counter that limits the sign-ins of one passkey. Its ID is hashed with `index`.
+pub(super) fn passkey_sign_ins(api_key: &ApiKeyRecord, index: &LookupKey, credential_id: &[u8]) -> Key {
+    let passkey = index.name("passkey", &BASE64URL_NOPAD.encode(credential_id));
+    Key::new(api_key.id, format_args!("passkey-sign-ins/{passkey}"))
 }
 
 /// Returns the store key of the index entry that maps a credential ID to its user. `party` identifies the relying

@@ -21,8 +21,8 @@ export const ACTIONS = {
       await sendCode(browser, session.emailCode, clientIp);
     },
 
-    async "/passkey/challenge"({ browser, session, clientIp }) {
-      const { publicKey } = await mfa("POST", "/webauthn/login", { ...RELYING_PARTY, discoverable: true, clientIp });
+    async "/passkey/challenge"({ browser, session }) {
+      const { publicKey } = await mfa("POST", "/webauthn/login", { ...RELYING_PARTY, discoverable: true });
       browser.moveTo("signed-out", { challenge: publicKey.challenge, emailCode: session.emailCode });
       return { publicKey };
     },
@@ -69,12 +69,8 @@ export const ACTIONS = {
       signIn(browser, customer);
     },
 
-    async "/passkey/challenge"({ customer, clientIp }) {
-      const { publicKey } = await mfa("POST", "/webauthn/login", {
-        ...RELYING_PARTY,
-        userUuid: customer.uuid,
-        clientIp,
-      });
+    async "/passkey/challenge"({ customer }) {
+      const { publicKey } = await mfa("POST", "/webauthn/login", { ...RELYING_PARTY, userUuid: customer.uuid });
       return { publicKey };
     },
 

@@ -6,6 +6,7 @@ use postern_core::model::{Timestamp, UserId};
 use postern_core::port::{
     Commit, Content, Expect, Key, LogEntry, Operation, RecordChange, Scope, Store, StoreError, StoredValue, Tally,
 };
+use postern_core::rules::limits::CEREMONY_LIFETIME;
 use postern_identity::accounts::tables::{self, USER};
 use postern_identity::audit::{AuditDifference, AuditEvent, is_audit_key};
 use postern_identity::people::tables::rebuild_marker;
@@ -101,7 +102,8 @@ impl RestorePlan {
 
         if !self.report.is_move {
             let at = now.as_millis().to_string().into_bytes();
-            store.put(restored_key(), at, Some(now + CODE_REPLAY_WINDOW), now).await?;
+            // An instance must learn of the restore for as long as an earlier code or challenge could be replayed.
+            store.put(restored_key(), at, Some(now + CODE_REPLAY_WINDOW.max(CEREMONY_LIFETIME)), now).await?;
         }
         store.put(rebuild_marker(), Vec::new(), None, now).await?;
         write_version(store, State::Open, now).await?;

@@ -65,37 +65,18 @@ pub async fn store<T: Serialize>(
     ceremony: &T,
     now: Timestamp,
 ) -> Result<()> {
-    let rate_limit = (Key::new(slot, "challenges"), CHALLENGE_RATE_LIMIT);
-    store_within(records, &[rate_limit], (slot, kind), challenge_hash, ceremony, now).await
-}
+    let counter = Key::new(slot, "challenges");
 
-/// Like [`store`], with other rate limits than that of the slot.
-///
-/// # Errors
-/// [`Refusal::TooManyChallenges`] if one of them is exceeded.
-pub async fn store_within<T: Serialize>(
-    records: &Records,
-    rate_limits: &[(Key, Window)],
-    (slot, kind): (&str, CeremonyKind),
-    challenge_hash: &str,
-    ceremony: &T,
-    now: Timestamp,
-) -> Result<()> {
     let mut tx = Transaction::new(records, now);
     tx.defer();
-    for (key, window) in rate_limits {
-        tx.count(key.clone(), *window);
-    }
+    tx.count(counter.clone(), CHALLENGE_RATE_LIMIT);
     tx.put(&kind.key(slot, challenge_hash), ceremony, Some(now + limits::CEREMONY_LIFETIME))?;
     if tx.commit().await?.is_done() {
         return Ok(());
     }
 
-    let mut until = now;
-    for (key, window) in rate_limits {
-        until = until.max(records.store.full_until(key, window, now).await?.unwrap_or(now));
-    }
-    Err(Refusal::TooManyChallenges { until }.into())
+    let until = records.store.full_until(&counter, &CHALLENGE_RATE_LIMIT, now).await?;
+    Err(Refusal::TooManyChallenges { until: until.unwrap_or(now) }.into())
 }
 
 /// Returns and deletes a ceremony, so that at most one caller gets it.

@@ -11,7 +11,7 @@ pub enum KeyResponseError {
     /// §4.3, §5.4).
     #[error("it is malformed")]
     Malformed,
-    /// The challenge was already used, has expired, or belongs to another session.
+    /// The challenge was already used, has expired, or was issued for another session, user or relying party.
     #[error("its challenge is unknown, has expired or was already used")]
     NoCeremony,
     /// The ceremony type or credential type is wrong (WebAuthn §7.1.7, §7.2.10; U2F §7).

@@ -9,7 +9,7 @@ use postern_web::api::prelude::*;
 use super::shared::user_id;
 use super::webauthn_params::{
     BeginRegistration, CeremonyHeaders, CeremonyUserHeader, ClientLoginParams, ClientLoginResponse,
-    ClientRegistrationParams, ClientRegistrationResponse, FinishLogin, FinishRegistration, LoginKind,
+    ClientRegistrationParams, ClientRegistrationResponse, FinishLogin, FinishRegistration,
     OptionalUserHeader, ResidentKeyHeader, UserHeader, UserVerificationHeader, user_header,
 };
 use crate::factors::{CredentialId, RegisteredKey};
@@ -106,7 +106,7 @@ async fn finish_registration(
 /// Begin WebAuthn authentication
 ///
 /// Returns a challenge that any of the user's passkeys for this relying party can sign. The challenge is single-use and
-/// expires after 5 minutes.
+/// expires after 5 minutes. Postern stores nothing for it, so this request has no rate limit.
 ///
 /// The user's U2F keys work too, if they all have the same AppID (`appid` extension, WebAuthn Level 3 §10.1.1).
 ///
@@ -120,7 +120,7 @@ async fn finish_registration(
     request_body(content = ClientLoginParams, description = "The relying party and the user. Ignored if they are sent as headers."),
     responses(
         (status = OK, description = "The options for the browser.", body = RequestOptions),
-        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor, ChallengeRequest)>,
+        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor)>,
     ),
 )]
 async fn begin_login(caller: Caller, params: LoginParams) -> ApiResult<impl IntoResponse> {
@@ -148,29 +148,25 @@ struct ClientKeyPassed {
 
 /// Verify a WebAuthn assertion
 ///
-/// Applies every check in WebAuthn Level 3 §7.2. Failed attempts cause no backoff.
+/// Applies every check in WebAuthn Level 3 §7.2. Failed attempts cause no backoff. One passkey can sign in 600 times in
+/// 5 minutes.
 #[utoipa::path(
     put,
     path = "/webauthn/login",
     operation_id = "finishClientLogin",
     security(("apiKey" = [], "apiSecret" = [])),
-    params(CeremonyHeaders, CeremonyUserHeader),
+    params(CeremonyHeaders, CeremonyUserHeader, UserVerificationHeader),
     request_body(content = ClientLoginResponse, description = "The response of the browser, with its context. If the context is sent as headers, the body is the value of `credential` alone, as JSON or plain text."),
     responses(
         (status = OK, description = "The assertion is valid.", body = ClientKeyPassed),
-        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor, KeyAssertion)>,
+        ErrorResponses<(MfaApiRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor, KeyAssertion, ChallengeRequest)>,
     ),
 )]
 async fn finish_login(
     caller: Caller,
-    FinishLogin { rp, kind, credential }: FinishLogin,
+    FinishLogin { rp, kind, user_verification, credential }: FinishLogin,
 ) -> ApiResult<Json<ClientKeyPassed>> {
-    let login = match kind {
-        LoginKind::Named { user, challenge } => {
-            caller.finish_login(&rp, &user, challenge.as_deref(), &credential).await?
-        }
-        LoginKind::Discoverable { challenge } => caller.finish_discoverable_login(&rp, &challenge, &credential).await?,
-    };
+    let login = caller.finish_login(&rp, &kind, user_verification, &credential).await?;
 
     Ok(Json(ClientKeyPassed {
         user_uuid: login.user.to_string(),

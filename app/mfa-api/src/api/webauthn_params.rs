@@ -15,9 +15,9 @@ use postern_core::model::typed_text::{NameError, display_name};
 use postern_sign_in::factors::webauthn::schemas::{AuthenticationResponseJSON, RegistrationResponseJSON};
 use postern_web::api::prelude::*;
 
-use super::shared::{client_network, not_a_uuid, user_id, uuid};
+use super::shared::{not_a_uuid, user_id, uuid};
 use crate::factors::CeremonyParams;
-use crate::login::LoginParams;
+use crate::login::{LoginKind, LoginParams};
 
 /// Maximum length of a parameter, in characters.
 const MAX_CHARS: usize = 255;
@@ -69,7 +69,7 @@ impl<S: Send + Sync> FromRequest<S> for LoginParams {
     async fn from_request(request: Request, state: &S) -> ApiResult<Self> {
         if let Some(CeremonyParams { rp, selection, .. }) = header_params(request.headers())? {
             let user = user_id(&required(request.headers(), USER_UUID)?)?;
-            return Ok(Self { rp, user: Some(user), user_verification: selection.user_verification, network: None });
+            return Ok(Self { rp, user: Some(user), user_verification: selection.user_verification });
         }
 
         let Json(body) = Json::<ClientLoginParams>::from_request(request, state).await?;
@@ -77,7 +77,6 @@ impl<S: Send + Sync> FromRequest<S> for LoginParams {
             rp: body_relying_party(&body.rp_id, &body.rp_origin)?,
             user: named_user(body.user_uuid.as_deref(), body.discoverable)?,
             user_verification: requirement("userVerification", body.user_verification.as_deref())?,
-            network: client_network(body.client_ip.as_deref())?,
         })
     }
 }
@@ -112,25 +111,19 @@ impl<S: Send + Sync> FromRequest<S> for FinishRegistration {
 pub struct FinishLogin {
     pub rp: RelyingParty,
     pub kind: LoginKind,
+    pub user_verification: Requirement,
     pub credential: AuthenticationResponse,
-}
-
-/// How a passkey sign-in identifies the user: by an ID from the calling service, or by the passkey alone.
-///
-/// `challenge` is the WebAuthn challenge that the passkey must have signed.
-pub enum LoginKind {
-    Named { user: SubjectId, challenge: Option<Vec<u8>> },
-    Discoverable { challenge: Vec<u8> },
 }
 
 impl<S: Send + Sync> FromRequest<S> for FinishLogin {
     type Rejection = Problem;
 
     async fn from_request(request: Request, state: &S) -> ApiResult<Self> {
-        if let Some(CeremonyParams { rp, .. }) = header_params(request.headers())? {
+        if let Some(CeremonyParams { rp, selection, .. }) = header_params(request.headers())? {
             let user = user_id(&required(request.headers(), USER_UUID)?)?;
+            let kind = LoginKind::Named { user, challenge: None };
             let JsonOrText(credential) = JsonOrText::from_request(request, state).await?;
-            return Ok(Self { rp, kind: LoginKind::Named { user, challenge: None }, credential });
+            return Ok(Self { rp, kind, user_verification: selection.user_verification, credential });
         }
 
         let Json(body) = Json::<ClientLoginResponse>::from_request(request, state).await?;
@@ -140,7 +133,12 @@ impl<S: Send + Sync> FromRequest<S> for FinishLogin {
             (None, Some(challenge)) => LoginKind::Discoverable { challenge },
             (None, None) => return Err(missing_member("challenge")),
         };
-        Ok(Self { rp: body_relying_party(&body.rp_id, &body.rp_origin)?, kind, credential: body.credential })
+        Ok(Self {
+            rp: body_relying_party(&body.rp_id, &body.rp_origin)?,
+            kind,
+            user_verification: requirement("userVerification", body.user_verification.as_deref())?,
+            credential: body.credential,
+        })
     }
 }
 
@@ -319,9 +317,9 @@ pub struct ClientLoginParams {
     /// must check a PIN or biometrics. It must also have done so at registration.
     #[schema(example = false)]
     discoverable: Option<bool>,
-    /// The user's IP address. Without it, all visitors share one rate limit on challenges.
-    #[schema(format = "ip-address", example = "192.0.2.7")]
-    #[serde(alias = "client_ip", alias = "clientIP")]
+    /// Ignored, because challenges are no longer rate limited. Accepted for compatibility with older clients.
+    #[schema(example = "192.0.2.7")]
+    #[expect(dead_code, reason = "schema only")]
     client_ip: Option<String>,
     /// Whether the passkey asks for a PIN or biometrics: `required`, `preferred` (default) or `discouraged`.
     #[schema(pattern = "^(required|preferred|discouraged)$", example = "preferred")]
@@ -357,10 +355,14 @@ pub struct ClientLoginResponse {
     /// The challenge that the passkey must have signed. Keep `publicKey.challenge` in your server-side session, and
     /// send that copy. Never take it from the browser's request.
     ///
-    /// Required with `discoverable`. If omitted, any of the user's pending challenges is accepted, even one that did
-    /// not require user verification.
+    /// Required with `discoverable`. If omitted, any unused challenge for this user from the last 5 minutes is accepted.
     #[schema(value_type = Option<String>, example = "n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg")]
     challenge: Option<Bytes>,
+    /// With `required`, the passkey must have checked a PIN or biometrics, even if its challenge did not ask for that.
+    /// The other values, `preferred` (default) and `discouraged`, never weaken what the challenge asked for.
+    #[schema(pattern = "^(required|preferred|discouraged)$", example = "preferred")]
+    #[serde(alias = "user_verification")]
+    user_verification: Option<String>,
     #[schema(value_type = AuthenticationResponseJSON)]
     credential: AuthenticationResponse,
 }

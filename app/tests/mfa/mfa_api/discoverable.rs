@@ -1,20 +1,26 @@
 //! Signing in to a service with a passkey alone.
 
-use postern_core::factor::security_key::{AuthenticationResponse, Bytes};
+use std::sync::Arc;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::factor::security_key::{AuthenticationResponse, Bytes, Requirement};
 use postern_core::model::{KeyResponseError, Refusal, SubjectId};
-use postern_mfa_api::{LoginParams, Result};
-use postern_testing::Authenticator;
+use postern_mfa_api::{LoginKind, Result};
+use postern_testing::{Authenticator, MemoryStore};
 use serde_json::Value;
 
-use super::setup::{ADA, BANK, MINUTE, SHOP, SharedRefusal, TestApiKey, passkey_alone, relying_party};
-use crate::harness::{ResultExt, network};
+use super::setup::{ADA, BANK, MINUTE, SHOP, SharedRefusal, TestApiKey, handle, passkey_alone, relying_party};
+use crate::harness::ResultExt;
+use crate::harness::restore::{back_up, restore_over};
 
 impl TestApiKey {
     /// Submits a response from the browser that was given `options`.
     async fn submit_alone(&self, options: &Value, response: &Value) -> Result<SubjectId> {
         let challenge: Bytes = serde_json::from_value(options["publicKey"]["challenge"].clone()).expect("a challenge");
         let response = AuthenticationResponse::parse(&response.to_string()).expect("a response");
-        Ok(self.caller().await.finish_discoverable_login(&relying_party(SHOP), &challenge.0, &response).await?.user)
+        let kind = LoginKind::Discoverable { challenge: challenge.0 };
+        let caller = self.caller().await;
+        Ok(caller.finish_login(&relying_party(SHOP), &kind, Requirement::Preferred, &response).await?.user)
     }
 
     pub async fn log_in_alone(&self, key: &mut Authenticator) -> Result<SubjectId> {
@@ -106,30 +112,88 @@ async fn passkey_sign_in_works_after_an_interrupted_api_key_rotation() {
 }
 
 #[tokio::test]
-async fn challenges_for_usernameless_sign_in_are_rate_limited_per_api_key_and_network() {
-    let (shop, id, _) = shop_with_user().await;
-    let other = shop.app.service(ADA).await;
-    let from = |host| LoginParams { network: Some(network(host)), ..passkey_alone(SHOP) };
+async fn flood_of_challenges_stores_nothing_and_blocks_no_sign_in() {
+    let (shop, id, mut key) = shop_with_user().await;
+    let stored = shop.app.store.keys(shop.app.now());
 
-    for _ in 0..600 {
-        shop.request_challenge(from(1)).await.done();
+    for _ in 0..1_001 {
+        shop.request_challenge(passkey_alone(SHOP)).await.done();
+        shop.start_login(SHOP, &id).await.done();
     }
 
-    assert!(matches!(shop.request_challenge(from(1)).await.shared_refusal(), Refusal::TooManyChallenges { .. }));
-    shop.request_challenge(from(2)).await.done();
-    shop.request_challenge(LoginParams { user: Some(id), ..from(1) }).await.done();
-    other.request_challenge(from(1)).await.done();
+    assert_eq!(shop.app.store.keys(shop.app.now()), stored);
+    assert_eq!(shop.log_in_alone(&mut key).await.done(), id);
+    shop.log_in(SHOP, &id, &mut key).await.done();
 }
 
-/// The limit is 1,000 challenges in 10 seconds.
 #[tokio::test]
-async fn passkey_challenges_are_rate_limited_even_if_the_client_ip_is_unknown() {
-    let shop = TestApiKey::start().await;
-    for _ in 0..1_000 {
-        shop.request_challenge(passkey_alone(SHOP)).await.done();
+async fn challenge_with_any_changed_byte_is_rejected() {
+    let (shop, _, mut key) = shop_with_user().await;
+    let options = shop.request_challenge(passkey_alone(SHOP)).await.done();
+    let Bytes(challenge) = serde_json::from_value(options["publicKey"]["challenge"].clone()).expect("a challenge");
+    assert_eq!(challenge.len(), 32);
+
+    for index in 0..challenge.len() {
+        let mut changed = challenge.clone();
+        changed[index] ^= 1;
+        let mut forged = options.clone();
+        forged["publicKey"]["challenge"] = BASE64URL_NOPAD.encode(&changed).into();
+
+        let outcome = shop.submit_alone(&forged, &key.get(&forged, SHOP, |_| {})).await;
+        assert_eq!(outcome.key_error(), KeyResponseError::NoCeremony, "byte {index}");
     }
+}
 
-    let refusal = shop.request_challenge(passkey_alone(SHOP)).await.shared_refusal();
+#[tokio::test]
+async fn challenge_ends_after_five_minutes_and_with_a_suspension_of_its_api_key() {
+    let (shop, _, mut key) = shop_with_user().await;
+    let expired = shop.request_challenge(passkey_alone(SHOP)).await.done();
+    shop.app.advance(MINUTE * 5);
+    let outcome = shop.submit_alone(&expired, &key.get(&expired, SHOP, |_| {})).await;
+    assert_eq!(outcome.key_error(), KeyResponseError::NoCeremony);
 
-    assert_eq!(refusal, Refusal::TooManyChallenges { until: shop.app.now() + MINUTE / 6 });
+    let suspended = shop.request_challenge(passkey_alone(SHOP)).await.done();
+    let api_keys = shop.app.portal.admin.api_keys();
+    api_keys.suspend(&handle(&shop)).await.done();
+    api_keys.resume(&handle(&shop)).await.done();
+    let outcome = shop.submit_alone(&suspended, &key.get(&suspended, SHOP, |_| {})).await;
+    assert_eq!(outcome.key_error(), KeyResponseError::NoCeremony);
+}
+
+/// The backup does not know that the challenge has been used since.
+#[tokio::test]
+async fn assertion_cannot_be_replayed_after_a_restore() {
+    let (shop, _, mut key) = shop_with_user().await;
+    let backup = back_up(&shop.app.portal, shop.app.now()).await;
+    let options = shop.request_challenge(passkey_alone(SHOP)).await.done();
+    let response = key.get(&options, SHOP, |_| {});
+    shop.submit_alone(&options, &response).await.done();
+
+    shop.app.advance(MINUTE);
+    let store = Arc::new(MemoryStore::default());
+    restore_over(&*store, &backup, shop.app.now()).await.expect("a restore");
+    shop.app.advance(MINUTE * 7 / 2);
+    let restored = TestApiKey { app: shop.app.over(store).await, ..shop };
+
+    assert_eq!(restored.submit_alone(&options, &response).await.key_error(), KeyResponseError::NoCeremony);
+    restored.log_in_alone(&mut key).await.done();
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn passkey_that_signs_in_600_times_limits_only_itself() {
+        let (shop, id, mut busy) = shop_with_user().await;
+        let mut other = Authenticator::new(2);
+        shop.register(SHOP, Some(id), &mut other).await.done();
+        for _ in 0..600 {
+            shop.log_in_alone(&mut busy).await.done();
+        }
+
+        let refusal = shop.log_in_alone(&mut busy).await.shared_refusal();
+
+        assert_eq!(refusal, Refusal::TooManyChallenges { until: shop.app.now() + MINUTE * 5 });
+        shop.log_in_alone(&mut other).await.done();
+    }
 }

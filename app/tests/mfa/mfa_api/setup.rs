@@ -9,7 +9,7 @@ use postern_core::factor::totp::Setting;
 use postern_core::model::{KeyResponseError, Refusal, Secret, SubjectId, Timestamp};
 use postern_identity::audit::Actor;
 use postern_mfa_api::{
-    ApiCredentials, Caller, CeremonyParams, CredentialId, Initiator, LoginParams, MfaApiRefusal, Result, Rotation,
+    ApiCredentials, Caller, CeremonyParams, CredentialId, Initiator, LoginKind, LoginParams, MfaApiRefusal, Result, Rotation,
     TotpEnrolment,
 };
 use postern_testing::Authenticator;
@@ -110,7 +110,9 @@ impl TestApiKey {
 
     pub async fn submit_login(&self, origin: &str, id: &SubjectId, response: &Value) -> Result<CredentialId> {
         let response = AuthenticationResponse::parse(&response.to_string()).map_err(Refusal::BadAssertion)?;
-        Ok(self.caller().await.finish_login(&relying_party(origin), id, None, &response).await?.credential)
+        let kind = LoginKind::Named { user: *id, challenge: None };
+        let caller = self.caller().await;
+        Ok(caller.finish_login(&relying_party(origin), &kind, Requirement::Preferred, &response).await?.credential)
     }
 
     pub async fn log_in(&self, origin: &str, id: &SubjectId, key: &mut Authenticator) -> Result<CredentialId> {
@@ -171,7 +173,7 @@ pub fn user(origin: &str) -> CeremonyParams {
 }
 
 pub fn passkey_alone(origin: &str) -> LoginParams {
-    LoginParams { rp: relying_party(origin), user: None, user_verification: Requirement::Preferred, network: None }
+    LoginParams { rp: relying_party(origin), user: None, user_verification: Requirement::Preferred }
 }
 
 /// A simulated authenticator app holding one TOTP secret.

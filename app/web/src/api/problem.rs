@@ -318,7 +318,7 @@ impl ToProblem for Refusal {
             // App passwords have a limit too, but no JSON route creates one.
             Self::TooManyCredentials => new(kind::TOO_MANY_KEYS, "Too many passkeys. Remove one to register another."),
             Self::TooManyChallenges { until } => {
-                wait(kind::TOO_MANY_CHALLENGES, until, "Too many challenges were requested.")
+                wait(kind::TOO_MANY_CHALLENGES, until, "Too many challenges were requested or signed.")
             }
             Self::TooManyChanges { until } => {
                 wait(kind::TOO_MANY_REQUESTS, until, "The action was repeated too often.")

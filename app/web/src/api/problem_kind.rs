@@ -115,7 +115,7 @@ problem_kinds! {
     TOO_MANY_REFUSALS: TOO_MANY_REQUESTS "too-many-refusals" "Too many failed requests"
         "Too many requests with this key or from this network failed within 10 minutes. Valid credentials are still accepted." retryable;
     TOO_MANY_CHALLENGES: TOO_MANY_REQUESTS "too-many-challenges" "Too many challenges"
-        "Too many challenges were requested for this session, user or network." retryable;
+        "Too many challenges were requested for this session or user, or were signed by this passkey." retryable;
     TOO_MANY_SESSIONS: TOO_MANY_REQUESTS "too-many-sessions" "Too many sessions"
         "120 sessions were started from this network within a minute." retryable;
     TOO_MANY_REQUESTS: TOO_MANY_REQUESTS "too-many-requests" "Too many requests"

@@ -201,6 +201,27 @@ on_each_store! {
         }
     }
 
+    async fn sign_in_that_requires_a_pin_refuses_a_parallel_challenge_that_asked_for_none(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        let mut key = Authenticator::new(1);
+        let (user, _) = register_key(&mut service, SHOP, None, &mut key).await;
+        let mut body = json!({ "rpId": "shop.example", "rpOrigin": SHOP, "userUuid": user });
+        let without_pin = service.post(LOGIN, body.clone()).await.expect(200);
+        key.verifies_user = false;
+        let credential = key.get(&without_pin, SHOP, |_| {});
+
+        body["userVerification"] = "required".into();
+        body["credential"] = credential.clone();
+        service.put(LOGIN, body).await.problem(401, "key-refused");
+
+        let mut required = headers(SHOP, Some(&user));
+        required.push(("x-mfa-UserVerification", "required".to_owned()));
+        service.call_with_headers(Method::PUT, LOGIN, credential.clone(), &required).await.problem(401, "key-refused");
+
+        finish(&mut service, LOGIN, SHOP, &user, credential).await.expect(200);
+    }
+
     // The first request needs the field `discoverable`, and the second also needs `challenge`.
     async fn usernameless_sign_in_must_be_requested_explicitly(backend: Backend) {
         let app = TestApp::open(backend).await;

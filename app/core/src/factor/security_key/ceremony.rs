@@ -306,6 +306,20 @@ impl AuthenticationCeremony {
         Ok((Self { challenge, rp, app_id: None, state: LibraryState::Discoverable(state) }, options))
     }
 
+    /// Replaces the random challenge with one that the caller has issued, and has checked to be genuine and fresh. This
+    /// lets a caller rebuild a ceremony when its response arrives, instead of storing the ceremony.
+    ///
+    /// # Errors
+    /// Fails if the library's state cannot be serialised.
+    pub fn with_challenge(self, challenge: &[u8]) -> Result<Self, LibraryError> {
+        let challenge = BASE64URL_NOPAD.encode(challenge);
+        // The library has no way to set a challenge, but its serialised state contains the challenge as base64url.
+        let state = serde_json::to_string(&self.state)
+            .and_then(|state| serde_json::from_str(&state.replace(&self.challenge, &challenge)))
+            .map_err(|error| LibraryError::new("setting a challenge", &error))?;
+        Ok(Self { challenge, state, ..self })
+    }
+
     /// Returns the challenge hash, which is the ceremony's lookup key.
     pub fn challenge_hash(&self) -> String {
         hash_challenge(&self.challenge)

@@ -125,7 +125,7 @@ pub struct RequestOptions {
 #[derive(ToSchema)]
 #[schema(rename_all = "camelCase")]
 pub(crate) struct PublicKeyCredentialRequestOptionsJSON {
-    /// A single-use challenge, valid for 5 minutes: 32 random bytes in unpadded base64url (WebAuthn §13.4.3).
+    /// A single-use challenge, valid for 5 minutes: 32 unpredictable bytes in unpadded base64url (WebAuthn §13.4.3).
     #[schema(pattern = "^[A-Za-z0-9_-]+$", min_length = 22, example = "3q2-796tvu_erb7v3q2-796tvu_erb7v3q2-796tvu8")]
     challenge: String,
     /// The timeout in milliseconds.

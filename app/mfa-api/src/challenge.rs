@@ -1,0 +1,105 @@
+//! The challenges of passkey sign-ins (WebAuthn Level 3 §13.4.3), which are authenticated instead of stored.
+//!
+//! Any visitor of a service's sign-in page can ask for a challenge. If challenges were stored, their number would need a
+//! limit, and a stranger could use that limit up. So a challenge proves by itself that Postern has issued it, and nothing
+//! is written until a passkey has signed it.
+
+use postern_core::factor::security_key::{RelyingParty, Requirement};
+use postern_core::model::{KeyResponseError, SubjectId, Timestamp};
+use postern_core::rules::limits::CEREMONY_LIFETIME;
+use subtle::ConstantTimeEq as _;
+
+use super::records::Caller;
+
+/// A challenge. On the wire it has 32 bytes, which are these fields in their order.
+pub(super) struct Challenge {
+    /// Milliseconds since the epoch, as 8 bytes in network order.
+    issued_at: Timestamp,
+    /// Whether the passkey must check a PIN or biometrics, as one byte.
+    requires_verification: bool,
+    /// Keeps apart the challenges of one millisecond.
+    nonce: [u8; 7],
+    /// An HMAC-SHA-256, truncated to 128 bits (RFC 2104 §5). Only Postern can compute it, so it also makes the challenge
+    /// unpredictable.
+    tag: [u8; 16],
+}
+
+/// The sign-in for which a challenge is valid.
+#[derive(Clone, Copy)]
+pub(super) struct Audience<'a> {
+    pub caller: &'a Caller,
+    pub rp: &'a RelyingParty,
+    /// `None` if a discoverable credential identifies the user.
+    pub user: Option<&'a SubjectId>,
+}
+
+impl Challenge {
+    pub fn issue(audience: Audience<'_>, user_verification: Requirement) -> Self {
+        let mut challenge = Self {
+            issued_at: audience.caller.now(),
+            requires_verification: user_verification == Requirement::Required,
+            nonce: [0; 7],
+            tag: [0; 16],
+        };
+        audience.caller.records.entropy.fill(&mut challenge.nonce);
+        Self { tag: challenge.compute_tag(audience), ..challenge }
+    }
+
+    /// Parses the challenge of a response, and checks that it was issued for `audience` within the last 5 minutes. The
+    /// caller must still check that it has not been used.
+    pub fn verify(bytes: &[u8], audience: Audience<'_>) -> Result<Self, KeyResponseError> {
+        let is_valid = |challenge: &Self| {
+            let is_genuine = bool::from(challenge.compute_tag(audience).ct_eq(&challenge.tag));
+            is_genuine && challenge.is_fresh(audience.caller)
+        };
+        Self::parse(bytes).filter(is_valid).ok_or(KeyResponseError::NoCeremony)
+    }
+
+    pub const fn requires_verification(&self) -> bool {
+        self.requires_verification
+    }
+
+    pub fn to_bytes(&self) -> Vec<u8> {
+        [&self.fields()[..], &self.tag].concat()
+    }
+
+    fn parse(bytes: &[u8]) -> Option<Self> {
+        let (millis, rest) = bytes.split_first_chunk()?;
+        let (flag, rest) = rest.split_first().filter(|(flag, _)| **flag <= 1)?;
+        let (nonce, tag) = rest.split_first_chunk()?;
+
+        Some(Self {
+            issued_at: Timestamp::from_millis(i64::from_be_bytes(*millis)),
+            requires_verification: *flag == 1,
+            nonce: *nonce,
+            tag: tag.try_into().ok()?,
+        })
+    }
+
+    fn is_fresh(&self, caller: &Caller) -> bool {
+        let now = caller.now();
+        // A restored store has forgotten which challenges were used.
+        let predates_restore = caller.backend().restored_at.is_some_and(|at| self.issued_at < at && at <= now);
+        now.is_within(self.issued_at, CEREMONY_LIFETIME) && !predates_restore
+    }
+
+    /// Returns the bytes that come before the tag.
+    fn fields(&self) -> Vec<u8> {
+        [&self.issued_at.as_millis().to_be_bytes()[..], &[u8::from(self.requires_verification)], &self.nonce].concat()
+    }
+
+    fn compute_tag(&self, Audience { caller, rp, user }: Audience<'_>) -> [u8; 16] {
+        // Suspending the API key changes its generation, which voids its challenges.
+        let generation = caller.code_generation().to_be_bytes();
+        let parts = [
+            &self.fields()[..],
+            caller.api_key.id.as_bytes(),
+            &generation,
+            rp.id.as_bytes(),
+            rp.origin.as_bytes(),
+            user.map_or(&[], |user| user.as_bytes()),
+        ];
+        let mac = caller.backend().lookup.hash("MFA API challenge", &parts);
+        std::array::from_fn(|index| mac[index])
+    }
+}
