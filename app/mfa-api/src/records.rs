@@ -276,10 +276,11 @@ impl Caller {
             return Ok(());
         }
 
-        let refusal = match backend.store.full_until(&counter, &PASSKEY_SIGN_INS, now).await.map_err(InternalError::from)? {
-            Some(until) => Refusal::TooManyChallenges { until },
-            None => Refusal::BadAssertion(KeyResponseError::NoCeremony),
-        };
+        let refusal =
+            match backend.store.full_until(&counter, &PASSKEY_SIGN_INS, now).await.map_err(InternalError::from)? {
+                Some(until) => Refusal::TooManyChallenges { until },
+                None => Refusal::BadAssertion(KeyResponseError::NoCeremony),
+            };
         Err(refusal.into())
     }
 

@@ -6,12 +6,13 @@
 //! The attacker's key may also hold users of other services. Those users are not moved. An interrupted recovery can be
 //! repeated, because the stolen key's link is removed last.
 
+use std::time::Duration;
+
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction};
 use postern_core::factor::security_key;
 use postern_core::model::{
     ApiKeyRecord, ApiKeyState, FactorKind, Network, OutgoingRotation, SubjectId, SuspensionCause, Timestamp, User,
 };
-use postern_core::rules::limits::API_KEY_ACTIVATION_PERIOD;
 use postern_identity::audit::{Action, Actor};
 use serde::Serialize;
 use strum::IntoEnumIterator as _;
@@ -29,6 +30,9 @@ use super::transfer::{Purpose, Rotation, Transfer};
 /// Recovery ends only after this many consecutive passes without a new rotation.
 const STABLE_PASSES: u32 = 2;
 
+/// How far back a [`Review`] looks. Nobody knows when a secret leaked, and a thief may use it for weeks without notice.
+const REVIEW_PERIOD: Duration = Duration::from_hours(30 * 24);
+
 /// The result of [`MfaApi::rotate_for_admin`].
 #[derive(Debug)]
 pub struct AdminRotation {
@@ -36,8 +40,8 @@ pub struct AdminRotation {
     pub progress: Rotation,
     /// Whether the new key may send email codes.
     pub can_send_email: bool,
-    /// Recent changes that an attacker may have made with the stolen API key. `None` for an ordinary rotation, and
-    /// while users remain to be moved.
+    /// Recent changes that an attacker may have made with the stolen API key. `None` while users remain to be
+    /// moved.
     pub review: Option<Review>,
 }
 
@@ -45,9 +49,9 @@ pub struct AdminRotation {
 /// them.
 #[derive(Debug, Serialize)]
 pub struct Review {
-    /// The time from which changes are suspect (RFC 3339): 24 hours before the stolen API key was rotated or disabled.
+    /// The time from which changes are suspect (RFC 3339): 30 days before the API key was rotated or disabled.
     pub since: String,
-    /// The factors that an attacker may have added: all that were enrolled at or after `since`, oldest first.
+    /// The factors that an attacker may have added: all that were enrolled at or after `since`, newest first.
     pub methods: Vec<AddedFactor>,
     /// The API keys that an attacker may control. Includes every key that the stolen key was rotated to, directly or
     /// not. Also includes keys recently requested for the owner's email address.
@@ -68,7 +72,8 @@ pub struct AddedFactor {
 }
 
 impl MfaApi {
-    /// Moves the users of the API key `old` to `new`, for an administrator on the command line.
+    /// Moves the users of the API key `old` to `new`, for an administrator on the command line. The result lists what
+    /// was added recently, because a thief can plant a passkey without touching the API key itself.
     ///
     /// Also works if an attacker has already disabled or rotated `old`. The users are then taken back from the API keys
     /// that now hold them, and those keys are suspended.
@@ -87,11 +92,40 @@ impl MfaApi {
 
         let (progress, review) = match lost_at(&from.api_key).filter(|_| !from.api_key.is_rotating_to(to.api_key.id)) {
             Some(since) => Box::pin(Recovery { mfa_api: self, actor, old, from: &from, to: &to, since }.run()).await?,
-            None => (Box::pin(self.rotate(Initiator::Admin(actor), old, new)).await?, None),
+            None => {
+                let progress = Box::pin(self.rotate(Initiator::Admin(actor), old, new)).await?;
+                let ended_at = from.api_key.rotated.as_ref().map_or_else(|| from.now(), |rotated| rotated.started_at);
+                let review =
+                    if progress.is_complete() { Some(self.review(&from, &to, &[], ended_at).await?) } else { None };
+                (progress, review)
+            }
         };
 
         let can_send_email = to.slot.get().await?.is_some_and(|api_key| api_key.email_permission.is_some());
         Ok(AdminRotation { progress, can_send_email, review })
+    }
+
+    /// Lists what a thief may have added before the API key `from` ended at `ended_at`, or since. Its users must have
+    /// been moved to `to`. `chain` has the keys through which they have passed.
+    async fn review(&self, from: &Caller, to: &Caller, chain: &[Caller], ended_at: Timestamp) -> Result<Review> {
+        let since = ended_at - REVIEW_PERIOD;
+
+        let mut methods = Vec::new();
+        for kind in UserKind::iter() {
+            let added = to.select_users(kind, |_, user| added_factors(&user, since)).await?;
+            methods.extend(added.into_iter().flatten());
+        }
+        methods.sort_by(|one, other| other.added_at.cmp(&one.added_at));
+
+        let mut keys = self.load_all().await?;
+        keys.retain(|api_key| ![from.api_key.id, to.api_key.id].contains(&api_key.id));
+        keys.retain(|api_key| {
+            let is_recent = api_key.requested_at >= since;
+            let is_in_chain = chain.iter().any(|caller| caller.api_key.id == api_key.id);
+            is_in_chain || (is_recent && api_key.is_owned_by(&from.api_key.address))
+        });
+
+        Ok(Review { since: since.rfc3339(), methods, keys: self.summarize(keys).await? })
     }
 }
 
@@ -136,7 +170,7 @@ impl Recovery<'_> {
             chain = current;
 
             if stable_passes == STABLE_PASSES {
-                let review = self.review(&chain).await?;
+                let review = self.mfa_api.review(self.from, self.to, &chain, self.since).await?;
                 self.finish().await?;
                 return Ok((progress, Some(review)));
             }
@@ -230,28 +264,6 @@ impl Recovery<'_> {
             }
         }
         Ok(())
-    }
-
-    async fn review(&self, chain: &[Caller]) -> Result<Review> {
-        // The attacker may have had the secret before they rotated or disabled the API key, so look back one more day.
-        let since = self.since - API_KEY_ACTIVATION_PERIOD;
-
-        let mut methods = Vec::new();
-        for kind in UserKind::iter() {
-            let added = self.to.select_users(kind, |_, user| added_factors(&user, since)).await?;
-            methods.extend(added.into_iter().flatten());
-        }
-        methods.sort_by(|one, other| one.added_at.cmp(&other.added_at));
-
-        let mut keys = self.mfa_api.load_all().await?;
-        keys.retain(|api_key| ![self.from.api_key.id, self.to.api_key.id].contains(&api_key.id));
-        keys.retain(|api_key| {
-            let is_recent = api_key.requested_at >= since;
-            let is_in_chain = chain.iter().any(|caller| caller.api_key.id == api_key.id);
-            is_in_chain || (is_recent && api_key.is_owned_by(&self.from.api_key.address))
-        });
-
-        Ok(Review { since: since.rfc3339(), methods, keys: self.mfa_api.summarize(keys).await? })
     }
 
     /// Ends the recovery by marking the old API key as permanently replaced. Deletes its passkey index and usage

@@ -9,8 +9,8 @@ use postern_web::api::prelude::*;
 use super::shared::user_id;
 use super::webauthn_params::{
     BeginRegistration, CeremonyHeaders, CeremonyUserHeader, ClientLoginParams, ClientLoginResponse,
-    ClientRegistrationParams, ClientRegistrationResponse, FinishLogin, FinishRegistration,
-    OptionalUserHeader, ResidentKeyHeader, UserHeader, UserVerificationHeader, user_header,
+    ClientRegistrationParams, ClientRegistrationResponse, FinishLogin, FinishRegistration, OptionalUserHeader,
+    ResidentKeyHeader, UserHeader, UserVerificationHeader, user_header,
 };
 use crate::factors::{CredentialId, RegisteredKey};
 use crate::login::LoginParams;

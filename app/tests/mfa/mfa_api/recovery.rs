@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use postern_identity::audit::Actor;
-use postern_mfa_api::{AdminRotation, MfaApiRefusal, Result};
+use postern_mfa_api::{AdminRotation, CredentialId, MfaApiRefusal, Result};
 use postern_testing::Authenticator;
 
 use super::rotation::{assert_users_work, fixture};
@@ -50,11 +50,33 @@ async fn api_key_owner_gets_one_email_about_a_rotation_even_if_they_have_no_acco
     }
 }
 
+#[tokio::test]
+async fn rotation_by_command_lists_the_passkeys_that_a_thief_planted_without_touching_the_api_key() {
+    let (old, new, phones, (id, mut key)) = fixture().await;
+    let mut planted = Vec::new();
+    for seed in [2, 3] {
+        old.app.advance(2 * DAY);
+        let mut thiefs = Authenticator::new(seed);
+        old.register(SHOP, Some(id), &mut thiefs).await.done();
+        planted.insert(0, Some(CredentialId(thiefs.id).hash()));
+    }
+    old.app.advance(27 * DAY);
+
+    // Repeating the command shows the list again, in case its output was lost.
+    for _ in 0..2 {
+        let review = old.rotate_by_command(&new).await.done().review.expect("a review");
+        let listed: Vec<_> = review.methods.into_iter().map(|method| method.key_handle_hash).collect();
+        assert_eq!(listed, planted);
+        old.app.advance(2 * DAY);
+    }
+    assert_users_work(&new, &phones, (id, &mut key)).await;
+}
+
 /// The result lists recently added API keys and sign-in methods, for the admin to review.
 #[tokio::test]
 async fn admin_recovers_user_records_after_a_thief_rotates_a_stolen_api_key() {
     let (old, new, phones, (id, mut key)) = fixture().await;
-    old.app.advance(MINUTE * 60 * 24);
+    old.app.advance(30 * DAY);
     let spare = create(&old.app, ADA).await;
     old.register(SHOP, Some(id), &mut Authenticator::new(2)).await.done();
     old.app.advance(MINUTE);

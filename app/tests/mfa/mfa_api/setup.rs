@@ -9,8 +9,8 @@ use postern_core::factor::totp::Setting;
 use postern_core::model::{KeyResponseError, Refusal, Secret, SubjectId, Timestamp};
 use postern_identity::audit::Actor;
 use postern_mfa_api::{
-    ApiCredentials, Caller, CeremonyParams, CredentialId, Initiator, LoginKind, LoginParams, MfaApiRefusal, Result, Rotation,
-    TotpEnrolment,
+    ApiCredentials, Caller, CeremonyParams, CredentialId, Initiator, LoginKind, LoginParams, MfaApiRefusal, Result,
+    Rotation, TotpEnrolment,
 };
 use postern_testing::Authenticator;
 use serde_json::Value;

@@ -62,6 +62,8 @@ pub enum ApiKeysSubcommand {
     Request(ApiKeysCommand),
     /// Moves all users to another API key, and ends the old one
     ///
+    /// Afterwards, it lists the methods that were added in the last 30 days, in case a thief has planted one.
+    ///
     /// If the old key was rotated by API or page in the last 30 days, this takes its users back, and suspends the keys
     /// that have them. A rotation by command cannot be undone.
     #[command(after_help = examples(&["api-keys rotate $OLD_KEY old-secret $NEW_KEY new-secret"]))]

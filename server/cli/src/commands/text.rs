@@ -223,7 +223,11 @@ pub fn review(Review { since, methods, keys }: &Review) -> String {
         paragraphs.push(format!("No methods were added since {since}.\n"));
     } else {
         let methods = table(["USER", "METHOD", "ADDED", "KEY HANDLE HASH"], methods.iter().map(row));
-        paragraphs.push(format!("Have the service review these methods, which were added since {since}:\n{methods}"));
+        paragraphs.push(format!(
+            "These methods were added since {since}, newest first. If the old secret has leaked,\n\
+             the thief may have added some, and they still work. Have the service delete each one that\n\
+             its own records do not show.\n{methods}"
+        ));
     }
     if !keys.is_empty() {
         paragraphs.push(format!(

@@ -64,7 +64,8 @@ async fn suspended_key_fails_authentication_and_is_rotated_with_its_users() {
         std::fs::write(postern.process.data_dir().join(file), text).expect("a file");
     }
     let rotation = postern.api_keys_json(&["rotate", &key, "old-secret", member("key"), "new-secret"]);
-    assert_eq!(rotation, json!({ "moved": 1, "left": 0 }));
+    assert_eq!((&rotation["moved"], &rotation["left"]), (&json!(1), &json!(0)));
+    assert_eq!(rotation["review"]["methods"].as_array().map(Vec::len), Some(1), "{rotation}");
     assert_eq!(postern.api_keys_json(&["list"])[0]["state"], "rotated");
 
     let text = postern.api_keys(&["rotate", &key, "old-secret", member("key"), "new-secret"]).expect("a repeat");
