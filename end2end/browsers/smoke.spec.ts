@@ -1,41 +1,9 @@
 // The main tests in Firefox and WebKitGTK, which Playwright cannot drive as Debian packages them.
 import { TotpApp } from "../fixtures/authenticator.ts";
-import { expect, test as base } from "../fixtures/test.ts";
+import { expect } from "../fixtures/test.ts";
 import { texts } from "../pages/texts.ts";
 import { ADA } from "../pages/visitor.ts";
-import { Browser, type Kind } from "./webdriver.ts";
-
-const KEY = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
-
-/** `start` opens another window of the project's browser. It is closed after the test. */
-const test = base.extend<{ start: (options?: { scripts?: boolean }) => Promise<Browser> }>({
-  start: async ({}, use, { project }) => {
-    const started: Browser[] = [];
-    await use(async (options) => {
-      const browser = await Browser.start(project.name as Kind, options);
-      started.push(browser);
-      return browser;
-    });
-    for (const browser of started) await browser.quit();
-  },
-});
-
-async function mailedCode(browser: Browser, origin: string): Promise<string> {
-  await browser.open(`${origin}/outbox`);
-  const code = (await browser.text("main")).match(/\b\d{6}\b/)?.[0];
-  expect(code, "a code in the outbox").toBeDefined();
-  return code ?? "";
-}
-
-async function signIn(browser: Browser, origin: string) {
-  await browser.open(`${origin}/sign-in`);
-  await browser.fill("Email address", ADA);
-  await browser.press("Email me a code");
-  await browser.waitForText(texts.enterEmailCode);
-  const code = await mailedCode(browser, origin);
-  await browser.open(`${origin}/sign-in`);
-  await browser.enter("6-digit code", code);
-}
+import { KEY, createVault, signIn, test } from "./fixtures.ts";
 
 for (const scripts of [true, false]) {
   test(`recovery codes still sign in after navigating back, ${scripts ? "with" : "without"} scripts`, async ({
@@ -73,15 +41,7 @@ for (const scripts of [true, false]) {
 
 test("new vault shows the correct code for an added key", async ({ portal, start }) => {
   const browser = await start();
-  await browser.open(`${portal.origin}/vault`);
-  await browser.press("Create a vault");
-  await browser.press("I’ve saved it");
-
-  await browser.press("Add entry");
-  await browser.fill("Setup key", KEY);
-  await browser.fill("Service", "Example");
-  await browser.press("Add");
-  await browser.waitForText("Example");
+  await createVault(browser, portal.origin);
 
   const app = new TotpApp(KEY);
   const before = app.now();

@@ -80,9 +80,14 @@ export class Browser {
     await this.click(`//a[normalize-space()='${name}']`);
   }
 
+  async tick(label: string) {
+    await this.click(`//label[normalize-space()='${label}']`);
+  }
+
   /** Replaces the text in the field with this label. */
   async fill(label: string, text: string) {
-    const field = await this.find(`//*[@id=//label[starts-with(normalize-space(),'${label}')]/@for]`);
+    const labelled = `//*[@id=//label[starts-with(normalize-space(),'${label}')]/@for]`;
+    const field = await this.find(`${labelled} | //input[@aria-label='${label}']`);
     await this.post(`element/${field}/clear`, {});
     await this.post(`element/${field}/value`, { text });
   }
@@ -115,12 +120,31 @@ export class Browser {
     return Promise.all(found.map((element) => call<string>("GET", `${this.session}/element/${element[ELEMENT]}/text`)));
   }
 
+  /** Runs the body of a function in the page, and returns what it returns or resolves to. */
+  async run<T>(script: string): Promise<T> {
+    return this.post("execute/sync", { script, args: [] });
+  }
+
+  /** Presses keys together, such as Control and Z (WebDriver §17.4.2). */
+  async pressKeys(...keys: string[]) {
+    const actions = ["keyDown", "keyUp"].flatMap((type) => keys.map((value) => ({ type, value })));
+    await this.post("actions", { actions: [{ type: "key", id: "keyboard", actions }] });
+  }
+
+  /** Runs `steps` in a new tab, and then returns to the current one. */
+  async inNewTab(steps: () => Promise<void>) {
+    const handle = await call<string>("GET", `${this.session}/window`);
+    await this.post("window", await this.post("window/new", { type: "tab" }));
+    await steps();
+    await this.post("window", { handle });
+  }
+
   /** Adds a virtual authenticator with automatic user presence and verification. Firefox only. */
   async addSecurityKey() {
     const script = `Cc["@mozilla.org/webauthn/service;1"].getService(Ci.nsIWebAuthnService)
       .addVirtualAuthenticator("ctap2_1", "usb", true, true, true, true)`;
     await this.post("moz/context", { context: "chrome" });
-    await this.post("execute/sync", { script, args: [] });
+    await this.run(script);
     await this.post("moz/context", { context: "content" });
   }
 
@@ -143,7 +167,7 @@ export class Browser {
    * The driver runs this script even if those of the page are turned off.
    */
   private async requireLoaded() {
-    const state = await this.post<string>("execute/sync", { script: "return document.readyState", args: [] });
+    const state = await this.run<string>("return document.readyState");
     if (state !== "complete") throw new Error(`the page is ${state}`);
   }
 

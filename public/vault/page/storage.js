@@ -28,13 +28,18 @@ export const local = jsonStore(() => localStorage);
 /** Belongs to this tab. Browsers write it to disk, to restore the tab. */
 export const session = jsonStore(() => sessionStorage);
 
+const isHttps = location.protocol === "https:";
+
+/** The prefix keeps other sites of the domain from planting the cookie (RFC 6265bis §4.1.3.2). It needs HTTPS. */
+const COOKIE = isHttps ? `__Host-${PREFIX}` : PREFIX;
+
 /** One text, which the browser deletes after some time, even if no page is open. */
 export const cookie = {
-  read: () => attempt(() => document.cookie.match(/(?:^|; )postern-vault=([\w-]+)/u)?.[1] ?? null),
+  read: () => attempt(() => document.cookie.match(new RegExp(`(?:^|; )${COOKIE}=([\\w-]+)`, "u"))?.[1] ?? null),
   /** @param {string} value @param {number} seconds */
   write(value, seconds) {
-    const secure = location.protocol === "https:" ? "; Secure" : "";
-    attempt(() => (document.cookie = `${PREFIX}=${value}; Path=/vault; Max-Age=${seconds}; SameSite=Strict${secure}`));
+    const secure = isHttps ? "; Secure" : "";
+    attempt(() => (document.cookie = `${COOKIE}=${value}; Path=/; Max-Age=${seconds}; SameSite=Strict${secure}`));
   },
 };
 

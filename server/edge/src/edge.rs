@@ -24,7 +24,7 @@ use postern_platform::telemetry::metrics::{REQUEST_DURATION, REQUESTS};
 use postern_platform::telemetry::request_id::{self, RequestId};
 use postern_store::Reads;
 use postern_web::api::set_retry_after;
-use postern_web::session::{LazySession, ReportsChange, SessionLoader};
+use postern_web::session::{LazySession, ReportsChange, SessionLoader, site_data};
 use postern_web::ui::Site;
 use tower::layer::layer_fn;
 use tower::{ServiceExt as _, service_fn};
@@ -237,6 +237,9 @@ impl Edge {
             parts.extensions.insert(token);
         }
 
+        let https = self.site.is_https();
+        let is_clearing_pending = site_data::is_pending(&parts.headers, https);
+
         let handle = |request: Request| async move {
             let _running = handlers.cloned();
             let Ok(response) = route.clone().oneshot(request).await;
@@ -250,10 +253,14 @@ impl Edge {
             handle(Request::from_parts(parts, bytes.into())).await
         };
 
-        match session.commit(&mut response).await {
-            Ok(()) => Ok(response),
-            Err(error) => Err(errors::internal(error, &self.site, &summary.uri, summary.format)),
+        if let Err(error) = session.commit(&mut response).await {
+            return Err(errors::internal(error, &self.site, &summary.uri, summary.format));
         }
+        // The answer to a forward auth request goes to a proxy, or is shown under an application's host name.
+        if !summary.is_forward_auth {
+            site_data::carry_over(&mut response, is_clearing_pending, https);
+        }
+        Ok(response)
     }
 
     /// Adds the security headers and records the metrics of a request.

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use cookie::Cookie;
 use futures::future::join;
-use http::{HeaderMap, HeaderValue};
+use http::HeaderMap;
 use parking_lot::Mutex;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::metrics;
@@ -25,7 +25,7 @@ use super::accounts_cookie::{self, AccountsCookie};
 use super::repository::{EncryptedSessionStore, hash_id, to_date};
 use super::submissions::{Submissions, Submitter, TOKEN_TTL};
 use super::tables::FormerId;
-use super::{address_cookie, browser, cookies, tables};
+use super::{address_cookie, browser, cookies, site_data, tables};
 
 /// The key in the tower-sessions data map. Its value is the session as JSON text, because the map holds JSON values,
 /// and a string is the only one that can be stored without encoding the session a second time.
@@ -378,8 +378,7 @@ impl SessionControl {
         Ok(())
     }
 
-    /// Completes a sign-out in the browser (W3C Clear Site Data §3.1). This locks the vault in every tab, and deletes its
-    /// offline copies and remembered passkeys.
+    /// Completes a sign-out in the browser, by [clearing its storage](site_data).
     pub(crate) fn clear_browser_storage(&self) {
         self.0.state.lock().clears_storage = true;
     }
@@ -445,7 +444,7 @@ impl SessionControl {
             cookies::set(response, cookie);
         }
         if clears_storage {
-            response.insert("clear-site-data", HeaderValue::from_static("\"storage\""));
+            site_data::clear(response);
         }
         Ok(())
     }

@@ -12,6 +12,7 @@ mod extract;
 mod lifecycle;
 mod notes;
 mod repository;
+pub mod site_data;
 mod submissions;
 mod tables;
 

@@ -79,6 +79,17 @@ on_each_store! {
         }
     }
 
+    // Safari ignores the header on the redirect itself.
+    async fn first_page_after_a_sign_out_clears_site_storage_again(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = signed_in(&app, ADA).await;
+        owner.post_form("/forms/sign-out", &[]).await;
+
+        assert_eq!(owner.get("/healthz").await.header("clear-site-data"), None);
+        assert_eq!(owner.get("/vault").await.header("clear-site-data"), Some("\"storage\""));
+        assert_eq!(owner.get("/vault").await.header("clear-site-data"), None);
+    }
+
     async fn every_way_to_end_a_session_clears_site_storage(backend: Backend) {
         let app = TestApp::open(backend).await;
 

@@ -34,7 +34,7 @@ async fn portals_on_two_ports_of_localhost_keep_their_own_sessions_in_one_browse
 #[track_caller]
 fn cookie(response: &TestResponse) -> (String, String, Vec<String>) {
     let mut cookies = response.cookies();
-    cookies.retain(|cookie| !cookie.starts_with("postern-message="));
+    cookies.retain(|cookie| !cookie.contains("postern-message=") && !cookie.contains("postern-clear="));
     assert_eq!(cookies.len(), 1, "{cookies:?}");
     let mut parts = cookies[0].split("; ").map(str::to_owned);
     let (name, value) =
@@ -257,7 +257,7 @@ on_each_store! {
         let page = browser.open("/").await;
         let ended = browser.submit(&page, forms::END, &[]).await;
         ended.page(200, "You ended this session");
-        assert!(browser.cookies.is_empty() && ended.cookies().is_empty(), "and no new one begins by itself");
+        assert!(browser.cookies.is_empty(), "and no new one begins by itself");
         assert!(!is_valid_session(&browser, &id).await);
 
         let restarted = browser.submit(&ended, forms::BEGIN, &[]).await;

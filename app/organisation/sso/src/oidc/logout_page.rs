@@ -7,7 +7,7 @@ use postern_core::model::Network;
 use postern_identity::applications::OpenIdApplication;
 use postern_identity::sessions::SessionState;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{SignOutPage, after_sign_out};
+use postern_web::ui::{SignOutPage, after_sign_out, request_parts};
 
 use super::error::ErrorCode::InvalidRequest;
 use super::grant::Grant;
@@ -54,7 +54,11 @@ async fn load_page(provider: Provider) -> UiResult {
         None => false,
     };
     if is_own || !(is_signed_in || has_timed_out) {
-        return sign_out(&request, &provider, logout, |_, location| Reply::redirect_to(&location)).await;
+        // Safari clears its storage, and so locks the vault, only when it shows a page of the portal. A frame cannot
+        // show one, and a script that calls this endpoint expects the redirect.
+        let is_tab = request_parts().headers.get("sec-fetch-dest").is_some_and(|destination| destination == "document");
+        let leave = if is_own && is_tab { leave_by_page } else { leave_by_redirect };
+        return sign_out(&request, &provider, logout, leave).await;
     }
 
     let field = |name| Some((name, parameters.optional(name).ok()??.to_owned()));
@@ -78,7 +82,15 @@ async fn confirm(
     let request = request()?;
     let values = [&id_token_hint, &client_id, &post_logout_redirect_uri, &state].map(Input::text);
     let logout = provider.read_logout(&PARAMETERS.into_iter().zip(values).collect(), request.context.network).await?;
-    sign_out(&request, &provider, logout, |name, location| return_notice(name, location).reply(&site())).await
+    sign_out(&request, &provider, logout, leave_by_page).await
+}
+
+fn leave_by_page(application: &str, location: String) -> Reply {
+    return_notice(application, location).reply(&site())
+}
+
+fn leave_by_redirect(_application: &str, location: String) -> Reply {
+    Reply::redirect_to(&location)
 }
 
 /// Signs the browser out, and ends what is left of the request's sign-in. `leave` leads to the application of that name.

@@ -1,0 +1,43 @@
+//! Tells a browser to delete what it has stored for the portal (W3C Clear Site Data §3.1). At a sign-out, this locks the
+//! vault in every tab, and deletes its offline copies and remembered passkeys.
+//!
+//! WebKit, the engine of Safari, ignores the header on a redirect, and a sign-out usually answers with one. So such a
+//! redirect also sets a cookie, which makes the next page repeat the header.
+
+use axum::response::Response;
+use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
+
+use super::browser::COOKIE_MAX_AGE;
+use super::cookies::{self, HostCookie};
+
+const CLEAR_SITE_DATA: HeaderName = HeaderName::from_static("clear-site-data");
+
+/// The cookie lasts long, because a redirect to an application can put off the next page of the portal for days.
+const PENDING: HostCookie = HostCookie { https_name: "__Host-postern-clear", max_age: COOKIE_MAX_AGE };
+
+pub(super) fn clear(response: &mut HeaderMap) {
+    response.insert(CLEAR_SITE_DATA, HeaderValue::from_static("\"storage\""));
+}
+
+/// Returns whether a request comes from a browser whose storage only a redirect has asked to clear.
+pub fn is_pending(request: &HeaderMap, https: bool) -> bool {
+    cookies::contains(request, PENDING.name(https))
+}
+
+/// Carries the instruction to clear the storage from a redirect to the next page. `was_pending` is what [`is_pending`]
+/// has returned for the request.
+pub fn carry_over(response: &mut Response, was_pending: bool, https: bool) {
+    let status = response.status();
+    let headers = response.headers_mut();
+
+    if status.is_redirection() && headers.contains_key(CLEAR_SITE_DATA) {
+        cookies::set(headers, &PENDING.build("1".to_owned(), https));
+    } else if was_pending && status == StatusCode::OK && is_html(headers) {
+        clear(headers);
+        cookies::set(headers, &PENDING.removal(https));
+    }
+}
+
+fn is_html(response: &HeaderMap) -> bool {
+    response.get(header::CONTENT_TYPE).is_some_and(|value| value.as_bytes().starts_with(b"text/html"))
+}
