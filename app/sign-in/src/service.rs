@@ -320,14 +320,14 @@ impl SignIn {
             return Err(Refusal::EnrolmentWindowClosed.into());
         }
 
-        self.sessions.open(user, context, &new_session, effects)?;
+        let is_new_browser = self.sessions.open(user, context, &new_session, tx.now)?;
         if is_first {
             // Send no "new browser" email, because any browser is new at an invited user's first sign-in.
-            effects.drop_new_browser_notification();
             effects.log(user, context, &EMAIL, EventKind::AccountMade)?;
         } else if let Some(recovery) = recovery {
-            effects.drop_new_browser_notification();
             effects.record(user, context, &EMAIL, &AccountChange::RecoveryLinkRedeemed(recovery))?;
+        } else if is_new_browser {
+            effects.record(user, context, &EMAIL, &AccountChange::SignedIn)?;
         } else {
             effects.log(user, context, &EMAIL, EventKind::SignedIn)?;
         }
@@ -349,8 +349,7 @@ impl SignIn {
             user.factors.push(address_factor(&address, self.backend.entropy.id(), now));
 
             let entry = session_entry(&signed_in_context, device.handle, user.find_by_kind(&EMAIL), now)?;
-            self.sessions.open(user, &signed_in_context, &NewAccountSession::new(entry, 0, device), effects)?;
-            effects.drop_new_browser_notification();
+            self.sessions.open(user, &signed_in_context, &NewAccountSession::new(entry, 0, device), effects.now)?;
             effects.record(user, &signed_in_context, &EMAIL, &AccountChange::Created(Vec::new()))?;
 
             self.editor.save(&mut tx, edit).await?;

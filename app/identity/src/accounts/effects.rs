@@ -171,11 +171,6 @@ impl<'a> Effects<'a> {
         }
     }
 
-    /// Drops the notification about a new browser, for a sign-in that is announced in another way.
-    pub fn drop_new_browser_notification(&mut self) {
-        self.notifications.retain(|notification| notification.kind != EventKind::SignedIn);
-    }
-
     /// Copies the first notification to the former addresses that can still be restored. An attacker may have changed
     /// the address, and a deletion voids the link that would undo that.
     pub(crate) fn copy_to_former_addresses(&mut self, user: &User) -> Result<(), InternalError> {

@@ -12,8 +12,7 @@ use postern_core::rules::{SESSION_LIFETIME, limits};
 
 use super::devices::SignInDevice;
 use super::service::SessionService;
-use crate::accounts::{Effects, FoundAccount, has_address};
-use crate::email::AccountChange;
+use crate::accounts::{FoundAccount, has_address};
 
 /// The path of recovery links. Also names the session note that holds the token until the email code is verified.
 pub const RECOVER: &str = "/recover";
@@ -176,18 +175,19 @@ impl SessionService {
         Ok((signed_in_context, NewAccountSession { by_passkey: true, ..new_session }))
     }
 
-    /// Adds a session to an account's record and remembers its browser. Notifies the owner if the browser is new.
+    /// Adds a session to an account's record and remembers its browser. Returns whether the browser is new to the
+    /// account, in which case the caller must notify the owner of the sign-in.
     ///
     /// # Errors
-    /// Fails if the account is disabled or still only invited, or the notification cannot be prepared.
+    /// Fails if the account is disabled or still only invited.
     pub fn open(
         &self,
         user: &mut User,
         signed_in_context: &SessionContext,
         new_session: &NewAccountSession,
-        effects: &mut Effects<'_>,
-    ) -> Result<()> {
-        if user.is_disabled_or_ended(effects.now) {
+        now: Timestamp,
+    ) -> Result<bool> {
+        if user.is_disabled_or_ended(now) {
             return Err(Refusal::AccountDisabled.into());
         }
         if user.is_invited() {
@@ -199,7 +199,6 @@ impl SessionService {
             email.last_used_at = email.last_used_at.max(Some(proof.at));
         }
 
-        let now = effects.now;
         let timeouts = self.backend.settings.session_timeouts;
         let device = new_session.device;
         // A device has one session, so that somebody with a copy of its cookies cannot hide in the owner's entry.
@@ -210,7 +209,7 @@ impl SessionService {
         user.sessions.sort_by_key(|session| session.origin.as_ref().map(|origin| origin.seen_at));
         user.sessions.drain(..surplus);
 
-        let Some(account) = &mut user.account else { return Ok(()) };
+        let Some(account) = &mut user.account else { return Ok(false) };
         account.last_sign_in = now;
         account.was_offered_passkey |= new_session.offers_passkey;
         account.trusted_browsers.renew(&signed_in_context.browser.devices, device.id, device.handle, now);
@@ -227,11 +226,7 @@ impl SessionService {
             });
         }
 
-        let is_new = account.renew_device(&signed_in_context.browser.devices, device.id);
-        if is_new {
-            effects.notify(user, signed_in_context, &AccountChange::SignedIn)?;
-        }
-        Ok(())
+        Ok(account.renew_device(&signed_in_context.browser.devices, device.id))
     }
 
     /// Deletes the pre-sign-in anonymous record, and returns the new session and device cookie IDs.

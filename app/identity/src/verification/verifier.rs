@@ -292,9 +292,10 @@ impl VerificationContext for UserVerification<'_> {
             assurance::factor_level(factor)
         };
 
-        if let Some(new_session) = opens {
-            verifier.sessions.open(user, context, new_session, effects)?;
-        }
+        let is_new_browser = match opens {
+            Some(new_session) => verifier.sessions.open(user, context, new_session, now)?,
+            None => false,
+        };
         if *kind == recovery_codes::KIND
             && let Some(account) = &mut user.account
         {
@@ -310,8 +311,9 @@ impl VerificationContext for UserVerification<'_> {
         effects.log(user, context, kind, event)?;
         if let Some(codes) = user.factor(*id).filter(|record| record.kind == recovery_codes::KIND) {
             let remaining = recovery_codes::State::read(&codes.state)?.remaining();
-            effects.drop_new_browser_notification();
             effects.notify(user, context, &AccountChange::RecoveryCodeUsed(remaining))?;
+        } else if is_new_browser {
+            effects.notify(user, context, &AccountChange::SignedIn)?;
         } else if let Some(change) = enrolment {
             effects.notify(user, context, &change)?;
         }

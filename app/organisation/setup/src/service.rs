@@ -258,8 +258,7 @@ impl Setup {
         let origin = Some(session_origin(context, device.handle));
         let entry = SessionEntry { handle: context.session.handle, proofs: vec![proof], origin };
         let epoch = user.sign_in_epoch().unwrap_or_default();
-        self.sessions.open(user, context, &NewAccountSession::new(entry, epoch, device), effects)?;
-        effects.drop_new_browser_notification();
+        self.sessions.open(user, context, &NewAccountSession::new(entry, epoch, device), effects.now)?;
         Ok(())
     }
 
