@@ -1,5 +1,6 @@
 // Scenarios for regaining an account: reports, the review of suspended factors, key approval and recovery links.
 import { expect } from "@playwright/test";
+import { hotpCode } from "../fixtures/authenticator.ts";
 import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 import { SecurityKey } from "../fixtures/security-key.ts";
 import { ADA, type Visitor } from "../pages/visitor.ts";
@@ -142,6 +143,33 @@ export const eviction: Scenario = async (visitor, checkpoint, portal) => {
   await expect(account.factors).toHaveCount(1);
 };
 
+export const reportedSignIn: Scenario = async (visitor, checkpoint, portal) => {
+  const { account, page } = visitor;
+  await visitor.signInByEmail();
+  const thiefsApp = await visitor.enrolTotp();
+  const ownToken = await visitor.enrolHotp();
+
+  const eightDays = 8 * 24 * 60 * 60;
+  portal.clock.advance(eightDays);
+  await page.context().clearCookies();
+  await visitor.signInByEmail();
+  await visitor.at("/sign-in?with=totp").open();
+  await visitor.stepUp.type(thiefsApp.ahead(eightDays));
+
+  await visitor.at(await reportLink(visitor, /new browser|neuen Browser/)).open();
+  await submit(visitor, "/forms/not-me");
+  await checkpoint("not-me-done-sign-in");
+
+  await account.navigate(() => page.locator("main a[href^='/sign-in?return=']").press("Enter"));
+  await visitor.signIn.requestCode(ADA);
+  await visitor.signIn.type(await visitor.readCode());
+  await account.navigate(() => page.locator("a[href*='with=hotp']").press("Enter"));
+  await visitor.stepUp.type(hotpCode(ownToken, 1));
+  await expect(page.locator("h1")).toContainText(/Authenticator.app/i);
+  await submit(visitor, "/forms/account/remove");
+  await expect(account.factors).toHaveCount(1);
+};
+
 export const keyApproval: Scenario = async (visitor, checkpoint, portal) => {
   const { account, page } = visitor;
   await visitor.signInByEmail();
@@ -188,6 +216,7 @@ export const recoveryScenarios: Record<string, Scenario> = {
   "recovery link": recoveryLink,
   "access code": accessCode,
   eviction,
+  "reported sign-in": reportedSignIn,
   "key approval": keyApproval,
   "address restore": addressRestore,
 };

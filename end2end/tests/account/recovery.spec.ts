@@ -7,6 +7,7 @@ import {
   keyApproval,
   recoveryLink,
   reportedFirstKey,
+  reportedSignIn,
   review,
 } from "../../visual/recovery-scenarios.ts";
 
@@ -16,6 +17,7 @@ for (const [title, scenario, javaScriptEnabled] of [
   ["after a reset, a recovery link and an email code enrol a new factor once", recoveryLink, false],
   ["an access code is offered beside the methods that are left", accessCode, false],
   ["a report suspends an earlier method, and a recovery removes the one that is left", eviction, false],
+  ["the report of a sign-in leads to removing the older method that made it", reportedSignIn, false],
   ["the link to a former address restores it", addressRestore, false],
   ["a replacement key cannot approve itself, but an operator can", keyApproval, true],
 ] as const) {

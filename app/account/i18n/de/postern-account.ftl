@@ -426,6 +426,15 @@ report-consequence = Waren Sie es nicht, verwenden Sie diese Schaltfläche. Sie 
 report-removes-app-passwords = Alle App-Passwörter werden entfernt.
 report-not-me = Das war ich nicht
 report-done-heading = Alle wurden abgemeldet
+report-used-method = Wer sich angemeldet hat, kann noch zurückkommen
+    .text =
+        { $count ->
+            [one] Für die gemeldete Anmeldung wurde diese Methode verwendet. Sie wurde schon früher hinzugefügt und funktioniert, bis Sie sie entfernen.
+           *[other] Für die Anmeldungen in dieser E-Mail wurden diese Methoden verwendet. Sie wurden schon früher hinzugefügt und funktionieren weiterhin. Entfernen Sie jede Methode, die jemand anderes haben könnte.
+        }
+    .remove = Anmelden und entfernen
+    .replace = Anmelden und Codes ersetzen
+    .help = Wenn Sie keine andere Methode zum Anmelden haben oder diese nicht entfernen können, bitten Sie { $contact } um einen Link zur Wiederherstellung.
 report-done-title = Das haben wir getan
 report-next-title = Das sollten Sie jetzt tun
 report-sign-in = Anmelden

@@ -426,6 +426,15 @@ report-consequence = If it wasn’t you, use the button below. It works once:
 report-removes-app-passwords = All app passwords are removed.
 report-not-me = This wasn’t me
 report-done-heading = Everyone has been signed out
+report-used-method = Whoever signed in can still come back
+    .text =
+        { $count ->
+            [one] The sign-in that you reported used this method. It was added earlier, so it works until you remove it.
+           *[other] The sign-ins in that email used these methods. They were added earlier, so they still work. Remove each one that someone else may have.
+        }
+    .remove = Sign in and remove it
+    .replace = Sign in and replace the codes
+    .help = If you have no other method to sign in with, or can’t remove this one, ask { $contact } for a recovery link.
 report-done-title = What we did
 report-next-title = What to do now
 report-sign-in = Sign in

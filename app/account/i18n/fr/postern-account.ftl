@@ -426,6 +426,15 @@ report-consequence = Si ce n’était pas vous, utilisez le bouton ci-dessous. I
 report-removes-app-passwords = Tous les mots de passe d’application seront supprimés.
 report-not-me = Ce n’était pas moi
 report-done-heading = Toutes les sessions ont été fermées
+report-used-method = La personne qui s’est connectée peut encore revenir
+    .text =
+        { $count ->
+            [one] La connexion que vous avez signalée a utilisé cette méthode. Elle a été ajoutée plus tôt, et fonctionne donc tant que vous ne la supprimez pas.
+           *[other] Les connexions de cet e-mail ont utilisé ces méthodes. Elles ont été ajoutées plus tôt, et fonctionnent donc toujours. Supprimez toutes celles qu’une autre personne pourrait détenir.
+        }
+    .remove = Se connecter et la supprimer
+    .replace = Se connecter et remplacer les codes
+    .help = Si vous n’avez pas d’autre méthode pour vous connecter, ou si vous ne pouvez pas supprimer celle-ci, contactez { $contact } pour obtenir un lien de récupération.
 report-done-title = Ce que nous avons fait
 report-next-title = Ce qu’il vous reste à faire
 report-sign-in = Se connecter

@@ -4,11 +4,12 @@ use postern_core::engine::{Result, UseCaseError};
 use postern_core::metrics;
 use postern_core::model::typed_text::defang;
 use postern_core::model::{ChangeNumber, Refusal, SessionContext};
-use postern_identity::email::{EarlierFactor, ReportEffects};
+use postern_identity::email::{EarlierFactor, FactorSummary, ReportEffects};
 use postern_identity::i18n::{Message, time};
 use postern_web::session::Notes;
 use postern_web::ui::activity::describe_event;
 use postern_web::ui::prelude::*;
+use postern_web::ui::{Destination, ReturnAddress, Site};
 
 use crate::paths;
 use crate::reports::{ReportLinkDetails, Reports, RestoreRequirement};
@@ -237,7 +238,8 @@ fn confirmation(details: ReportLinkDetails, ticket: String, start: Option<Change
 fn result(effects: &ReportEffects, restore: Option<AnyView>, support: Option<&str>) -> AnyView {
     let summary = effects.summary();
     let steps = effects.next_steps(support);
-    let can_sign_in = !effects.needs_recovery && restore.is_none();
+    let used_methods = (!effects.signed_in_with.is_empty()).then(|| used_methods_card(&effects.signed_in_with));
+    let can_sign_in = !effects.needs_recovery && restore.is_none() && used_methods.is_none();
 
     let summary = summary.into_iter().map(|line| view! { <li>{line}</li> }).collect_view();
     let steps = steps.into_iter().map(|step| view! { <li>{step}</li> }).collect_view();
@@ -245,12 +247,40 @@ fn result(effects: &ReportEffects, restore: Option<AnyView>, support: Option<&st
     view! {
         <Heading title=t!("report-done-heading") />
         {restore}
+        {used_methods}
         <Card>
             <h2>{t!("report-done-title")}</h2>
             <ul class="points">{summary}</ul>
             <h2>{t!("report-next-title")}</h2>
             <ol class="steps">{steps}</ol>
             {can_sign_in.then(|| view! { <p><ButtonLink label=t!("report-sign-in") href=Page::SIGN_IN.path() /></p> })}
+        </Card>
+    }
+    .into_any()
+}
+
+/// Names the methods that made the reported sign-in and still work, and leads to removing them.
+fn used_methods_card(methods: &[FactorSummary]) -> AnyView {
+    let row = |method: &FactorSummary| {
+        let (label, destination) = if method.is_recovery_codes() {
+            (t!("report-used-method", "replace"), Destination::Page(Page::SECURITY))
+        } else {
+            let query = format!("factor={}", method.id);
+            (t!("report-used-method", "remove"), Destination::PageWithQuery(Page::REMOVE_FACTOR, query))
+        };
+        let address = use_context::<Site>().and_then(|site| ReturnAddress::new(&site, destination).ok());
+        let href = address.map_or_else(|| Page::SIGN_IN.to_string(), |it| it.append_to(Page::SIGN_IN.path()));
+        view! { <p>{kind_and_date(method)}</p><p><ButtonLink label href /></p> }.into_any()
+    };
+    let rows: Vec<_> = methods.iter().map(row).collect();
+    let text = t!("report-used-method", "text", count = methods.len());
+
+    view! {
+        <Card>
+            <h2>{t!("report-used-method")}</h2>
+            <p>{text}</p>
+            {rows}
+            <p class="quiet">{t!("report-used-method", "help", contact = contact())}</p>
         </Card>
     }
     .into_any()

@@ -423,6 +423,7 @@ fn report(samples: &mut Samples) {
         app_passwords: 1,
         admin_tokens: 1,
         needs_recovery,
+        signed_in_with: Vec::new(),
     };
     let details = |kind| ReportLinkDetails {
         kind,
@@ -436,6 +437,8 @@ fn report(samples: &mut Samples) {
         start: ChangeNumber::first_at(ago(90_000)),
     };
 
+    let signed_in_with = vec![earlier(2, security_key::KIND).factor];
+
     for (name, stage, restore) in [
         ("earlier", Stage::ChooseStart(vec![earlier(1, totp::KIND), earlier(2, security_key::KIND)]), None),
         ("ask", Stage::Confirm(details(EventKind::Removed), None), None),
@@ -446,6 +449,7 @@ fn report(samples: &mut Samples) {
         ),
         ("ask-earlier", Stage::Confirm(details(EventKind::Removed), Some(ChangeNumber::default())), None),
         ("done", Stage::Done(effects(false)), Some(RestoreRequirement::OlderFactor)),
+        ("done-sign-in", Stage::Done(ReportEffects { signed_in_with, ..effects(false) }), None),
         ("done-alone", Stage::Done(effects(true)), None),
         ("done-address", Stage::Done(effects(true)), Some(RestoreRequirement::Admin)),
         ("used", Stage::AlreadyReported, Some(RestoreRequirement::Link)),

@@ -2,11 +2,12 @@
 
 use postern_core::factor::{hotp, recovery_codes, security_key, totp};
 use postern_core::model::{FactorId, FactorKind, FactorRecord, Timestamp, User};
+use serde::{Deserialize, Serialize};
 
 use super::layout::{Item, Sender};
 
 /// The factor that a change concerns.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FactorSummary {
     /// Identifies the factor within its account.
     pub id: FactorId,
@@ -29,6 +30,11 @@ impl FactorSummary {
             kind: if is_token { hotp::KIND } else { factor.kind.clone() },
             added_at: factor.confirmed_at.unwrap_or(factor.added_at),
         }
+    }
+
+    /// Returns whether this is a set of recovery codes, which the owner replaces instead of removing.
+    pub fn is_recovery_codes(&self) -> bool {
+        self.kind == recovery_codes::KIND
     }
 
     /// Returns the name of its kind in the current language.

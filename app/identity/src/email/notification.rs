@@ -359,6 +359,11 @@ pub struct ReportEffects {
     pub admin_tokens: usize,
     /// Whether no usable second factor is left, so that signing in needs a recovery link.
     pub needs_recovery: bool,
+    /// The factors that made the reported sign-in, but are too old for the report to suspend. The owner must remove them.
+    ///
+    /// A report cannot do that for her. Anybody who reads her email could then report her own sign-in, and lock her out.
+    #[serde(default)]
+    pub signed_in_with: Vec<FactorSummary>,
 }
 
 impl ReportEffects {
@@ -511,10 +516,18 @@ fn describe_change(from: Sender<'_>, change: &AccountChange, origin: &ChangeOrig
             content.notes.push(t!("notification-recovery-link-redeemed", "note"));
             with_recovery(content, recovery)
         }
-        AccountChange::Reported { suspended, unconfirmed_keys, .. } => {
+        AccountChange::Reported { effects, suspended, unconfirmed_keys } => {
             content.panel.caption = (!suspended.is_empty()).then(|| t!("notification-reported", "caption"));
             for key in unconfirmed_keys {
                 content.notes.push(t!("notification-reported", "unconfirmed", time = from.day_and_time(key.added_at)));
+            }
+            for factor in &effects.signed_in_with {
+                let (kind, time) = (factor.kind_name(), from.day_and_time(factor.added_at));
+                content.notes.push(if factor.is_recovery_codes() {
+                    t!("notification-reported", "used-codes")
+                } else {
+                    t!("notification-reported", "used-method", kind = kind, time = time)
+                });
             }
             content
         }

@@ -1,8 +1,9 @@
 //! Builds and reads "This wasn't me" links. Each carries an encrypted token that is checked against the account.
 
+use itertools::Itertools as _;
 use postern_core::engine::InternalError;
 use postern_core::factor::email_code::KIND as EMAIL;
-use postern_core::model::{EventKind, ReportScope, User, UserId};
+use postern_core::model::{EventKind, FactorId, FactorLevel, ReportScope, SessionHandle, User, UserId};
 use postern_core::rules::limits;
 
 use super::notification::ChangeOrigin;
@@ -11,6 +12,9 @@ use super::tables;
 use crate::backend::Backend;
 
 const PATH: &str = "/not-me";
+
+/// How many factors the link of a digest can name, which bounds the length of the link.
+const MAX_NAMED_FACTORS: usize = 8;
 
 /// Builds the link for the account's current address. `user` is the state after the change.
 pub(crate) fn new(
@@ -23,6 +27,8 @@ pub(crate) fn new(
     let (Some(account), Some(email)) = (&user.account, user.find_by_kind(&EMAIL)) else { return Ok(None) };
     let issued = account.changes.latest();
     let since = if kind.adds_factor() { issued } else { account.changes.upcoming() };
+    let is_sign_in = matches!(kind, EventKind::SignedIn | EventKind::RecoveryUsed);
+    let signed_in_with = origin.session.filter(|_| is_sign_in).and_then(|session| latest_second_factor(user, session));
     let ticket = ReportTicket {
         user: id,
         kind,
@@ -30,8 +36,14 @@ pub(crate) fn new(
         source: origin.source.clone(),
         scope: ReportScope { address: email.id, since, issued },
         expires_at: origin.at + limits::REPORT_LINK_LIFETIME,
+        signed_in_with: signed_in_with.into_iter().collect(),
     };
     backend.seal_link(PATH, &tables::report_ticket(), &ticket).map(Some)
+}
+
+fn latest_second_factor(user: &User, session: SessionHandle) -> Option<FactorId> {
+    let proofs = user.proofs(session).iter().filter(|proof| proof.level > FactorLevel::Mail);
+    proofs.max_by_key(|proof| proof.at).map(|proof| proof.factor)
 }
 
 /// Decrypts the token of a link.
@@ -49,7 +61,9 @@ pub(super) fn merge(backend: &Backend, first: &str, second: &str) -> Result<Stri
                 issued: first.scope.issued.max(second.scope.issued),
                 ..second.scope
             };
-            backend.seal_link(PATH, &tables::report_ticket(), &ReportTicket { scope, ..second })
+            let factors = second.signed_in_with.iter().chain(&first.signed_in_with).copied();
+            let signed_in_with = factors.unique().take(MAX_NAMED_FACTORS).collect();
+            backend.seal_link(PATH, &tables::report_ticket(), &ReportTicket { scope, signed_in_with, ..second })
         }
         _ => Ok(second.to_owned()),
     }

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use postern_core::assurance;
 use postern_core::model::{
-    Account, ChangeNumber, EventKind, EventSource, FactorLevel, FactorRecord, FormerAddress, Refusal, ReportScope,
-    Timestamp, User, UserId,
+    Account, ChangeNumber, EventKind, EventSource, FactorId, FactorLevel, FactorRecord, FormerAddress, Refusal,
+    ReportScope, Timestamp, User, UserId,
 };
 use postern_core::rules::SessionTimeouts;
 use serde::{Deserialize, Serialize};
@@ -42,6 +42,9 @@ pub struct ReportTicket {
     pub scope: ReportScope,
     /// When the link stops working.
     pub expires_at: Timestamp,
+    /// If the notification was about a sign-in, the second factor that made it. A digest can have several.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub signed_in_with: Vec<FactorId>,
 }
 
 impl ReportTicket {
@@ -129,6 +132,8 @@ impl ReportTicket {
         let [suspended, unconfirmed_keys] = assurance::reported_factors(user, since)
             .map(|factors| factors.into_iter().map(|factor| factor.name.clone()).collect());
         let mut older = user.factors.iter().filter(|factor| !assurance::is_suspect(factor, since));
+        let used = older.clone().filter(|factor| self.signed_in_with.contains(&factor.id));
+        let signed_in_with = used.map(|factor| FactorSummary::new(user, factor)).collect();
         let has_older_factor =
             older.any(|factor| factor.confirmed_at.is_some() && assurance::factor_level(factor) > FactorLevel::Mail);
         let sessions = user.sessions.iter().filter_map(|session| session.origin.as_ref());
@@ -140,6 +145,7 @@ impl ReportTicket {
             app_passwords: account.app_passwords.len(),
             admin_tokens: assurance::valid_admin_tokens(user, now).count(),
             needs_recovery: assurance::requires_second_factor(user) && !has_older_factor,
+            signed_in_with,
         })
     }
 }

@@ -70,6 +70,7 @@ fn changes() -> [AccountChange; 30] {
         app_passwords: 1,
         admin_tokens: 1,
         needs_recovery: false,
+        signed_in_with: Vec::new(),
     };
     let factor = |kind| {
         let record =

@@ -110,3 +110,42 @@ async fn report_voids_an_invitation_that_the_intruder_sent_before_adding_the_rep
     assert_eq!(report_from(&app, &link, start).await.done().suspended.len(), 1);
     assert!(app.portal.sign_in.read_invitation(&invitation).await.is_err());
 }
+
+#[tokio::test]
+async fn report_of_a_sign_in_names_the_passkey_that_is_too_old_to_suspend() {
+    let app = TestApp::open().await;
+    let (stolen_session, _) = with_totp(&app).await;
+    let mut key = Authenticator::new(1);
+    let id = stolen_session.register(&mut key).await;
+    app.advance(HOUR * 24 * 8);
+    app.visitor().await.sign_in_with_passkey(&mut key).await;
+    let link = ticket(&app).await;
+    assert_eq!(earlier_factors(&app, &link).await, []);
+
+    let effects = report(&app, &link).await;
+
+    assert_eq!(effects.signed_in_with.iter().map(|factor| factor.id).collect::<Vec<_>>(), [id]);
+    let email = app.notifications().await.pop().expect("an email").text;
+    let text = email.expose().split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(text.contains("which still works: Passkey, added on"), "{text}");
+}
+
+/// Otherwise a thief could hide his sign-in behind a flood of notifications.
+#[tokio::test]
+async fn link_in_a_digest_names_the_method_of_a_sign_in_that_it_covers() {
+    let app = TestApp::open().await;
+    let (stolen_session, _) = with_totp(&app).await;
+    let mut key = Authenticator::new(1);
+    let id = stolen_session.register(&mut key).await;
+    app.advance(HOUR * 24 * 8);
+
+    for _ in 0..15 {
+        let thief = app.visitor().await.sign_in_with_passkey(&mut key).await;
+        app.portal.accounts.export(&thief.context).await.done();
+        app.emails().await;
+    }
+    app.advance(HOUR);
+
+    let effects = report_latest(&app).await;
+    assert_eq!(effects.signed_in_with.iter().map(|factor| factor.id).collect::<Vec<_>>(), [id]);
+}
