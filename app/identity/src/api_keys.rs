@@ -15,7 +15,8 @@ pub enum Suspension {
     EndDateChanged,
     /// Suspends all keys until an admin resumes them.
     Deleted,
-    /// Suspends the keys that were issued by this change or later, until they are reviewed.
+    /// Suspends the keys that were issued by this change or later, until they are reviewed. The owner has disowned the
+    /// change, in a report or during a recovery.
     Reported(ChangeNumber),
 }
 

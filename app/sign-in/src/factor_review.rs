@@ -1,7 +1,7 @@
-//! The step of account recovery in which the owner reviews the account's factors and selects any that are not theirs.
+//! The step of account recovery in which the owner reviews the account's factors and marks those that are lost or not theirs.
 
 use postern_core::assurance::FactorReview;
-use postern_core::model::{Refusal, Timestamp};
+use postern_core::model::{FactorId, Refusal, Timestamp};
 use postern_identity::email::FactorSummary;
 use postern_identity::i18n::Message;
 use postern_web::ui::prelude::*;
@@ -15,28 +15,33 @@ pub fn routes() -> Routes {
 #[server(prefix = "/forms", endpoint = "sign-in/review", protocol = HtmlForm)]
 async fn review_factors(
     sign_in: Service<SignIn>,
+    #[server(default)] lost: Vec<String>,
     #[server(default)] disown: Vec<String>,
     all_mine: Input,
     as_of: Input,
 ) -> UiResult {
     let request = request()?;
-    // The form asks which factors the account's owner does not recognise. They must either select some (`disown`) or
-    // tick "all are mine". Forcing a choice makes them less likely to overlook a factor that an intruder added.
-    if disown.is_empty() != all_mine.is_checked() {
+    // The owner must either mark some factors or confirm that all are theirs. Forcing a choice makes them less likely to
+    // overlook a factor that an intruder added.
+    if (lost.is_empty() && disown.is_empty()) != all_mine.is_checked() {
         return Err(Refusal::Missing.into());
     }
 
-    let disowned = disown.iter().map(|id| id.parse()).collect::<Result<_, _>>().map_err(|_| UiError::BadRequest)?;
     let as_of = as_of.text().parse().map_err(|_| UiError::BadRequest)?;
+    let review = FactorReview { as_of, lost: parse_ids(&lost)?, disowned: parse_ids(&disown)? };
 
-    let signed_in = sign_in.finish_recovery(&request.context, FactorReview { as_of, disowned }).await?;
+    let signed_in = sign_in.finish_recovery(&request.context, review).await?;
     request.control.sign_in(signed_in).await?;
     Ok(Reply::redirect(next_page()))
 }
 
+fn parse_ids(ids: &[String]) -> UiResult<Vec<FactorId>> {
+    ids.iter().map(|id| id.parse().map_err(|_| UiError::BadRequest)).collect()
+}
+
 pub fn view(review: &FactorsToReview, flash: &FlashMessage, now: Timestamp) -> AnyView {
     let note = flash.note(now, &ReviewWording).filter(|_| flash.is_from(ReviewFactors::PATH));
-    let methods: Vec<_> = review.factors.iter().map(checkbox).collect();
+    let methods: Vec<_> = review.factors.iter().map(answers).collect();
     let as_of = review.as_of.to_string();
 
     view! {
@@ -52,6 +57,7 @@ pub fn view(review: &FactorsToReview, flash: &FlashMessage, now: Timestamp) -> A
                     <span class="tick-name">{t!("recovery-review", "none")}</span>
                 </label>
                 <p class="hint">{t!("recovery-review", "consequence")}</p>
+                <p class="hint">{t!("recovery-review", "intruder")}</p>
             </fieldset>
             <Submit label=t!("recovery-review", "submit") />
         </PostForm>
@@ -59,11 +65,19 @@ pub fn view(review: &FactorsToReview, flash: &FlashMessage, now: Timestamp) -> A
     .into_any()
 }
 
-fn checkbox(factor: &FactorSummary) -> AnyView {
-    let id = factor.id.to_string();
-    let label = kind_and_date(factor);
-    view! { <label class="tick"><input type="checkbox" name=field!(ReviewFactors.disown) value=id />{label}</label> }
-        .into_any()
+fn answers(factor: &FactorSummary) -> AnyView {
+    let answer = |name: &'static str, label: String| {
+        view! { <label class="tick"><input type="checkbox" name=name value=factor.id.to_string() />{label}</label> }
+    };
+
+    view! {
+        <fieldset class="tick-group">
+            <legend>{kind_and_date(factor)}</legend>
+            {answer(field!(ReviewFactors.lost), t!("recovery-review", "lost"))}
+            {answer(field!(ReviewFactors.disown), t!("recovery-review", "disown"))}
+        </fieldset>
+    }
+    .into_any()
 }
 
 struct ReviewWording;

@@ -25,7 +25,7 @@ use postern_identity::factor_method::{Choice, Delivery, FactorAnswer, FactorMeth
 use postern_identity::sessions::{
     NewAccountSession, SessionService, SessionState, SignInDevice, SignedIn, restored_address, session_origin,
 };
-use postern_identity::{Backend, IdentityServices, Passed, VerificationRequest, Verifier};
+use postern_identity::{ApiKeys, Backend, IdentityServices, Passed, Suspension, VerificationRequest, Verifier};
 use postern_web::session::Notes;
 
 use crate::factors::email::EmailCodes;
@@ -119,6 +119,7 @@ pub struct SignIn {
     verifier: Arc<Verifier>,
     factors: Factors,
     repository: UserRepository,
+    api_keys: Arc<dyn ApiKeys>,
     pub(super) email_codes: EmailCodes,
     pub(super) notes: Notes,
     methods: Arc<[Arc<dyn FactorMethod>]>,
@@ -131,6 +132,7 @@ impl SignIn {
     /// each factor kind.
     pub fn new(
         identity: Arc<IdentityServices>,
+        api_keys: Arc<dyn ApiKeys>,
         email_codes: EmailCodes,
         notes: Notes,
         methods: Arc<[Arc<dyn FactorMethod>]>,
@@ -143,6 +145,7 @@ impl SignIn {
             verifier: identity.verifier.clone(),
             factors: identity.factors.clone(),
             repository: identity.repository.clone(),
+            api_keys,
             email_codes,
             notes,
             methods,
@@ -268,7 +271,7 @@ impl SignIn {
     async fn open_session(
         &self,
         tx: &mut Transaction<'_>,
-        UserEdit { user, effects, .. }: &mut UserEdit<'_>,
+        UserEdit { id, user, effects, .. }: &mut UserEdit<'_>,
         attempt: &EmailSignIn<'_>,
     ) -> Result<bool> {
         let context = attempt.context;
@@ -310,12 +313,17 @@ impl SignIn {
         let mut recovery = None;
         if let Some((link, review)) = link.zip(review) {
             let issuer = load_issuer(tx, link.issuer).await?;
+            let intruder_since = review.intruder_since(user);
+            if let Some(since) = intruder_since {
+                self.api_keys.suspend_keys(tx, *id, user, Suspension::Reported(ChangeNumber::first_at(since))).await?;
+            }
+
             let mut removed = Vec::new();
             for factor in assurance::redeem_recovery_link(user, review, tx.now) {
                 effects.log(user, context, &factor.kind, EventKind::Removed)?;
                 removed.push(FactorSummary::new(user, &factor));
             }
-            recovery = Some(Box::new(Recovery { issuer, removed }));
+            recovery = Some(Box::new(Recovery { issuer, removed, intruder_since }));
         } else if self.policy.has_missed_enrolment(user, tx.now) {
             return Err(Refusal::EnrolmentWindowClosed.into());
         }

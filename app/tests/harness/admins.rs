@@ -67,7 +67,7 @@ impl Visitor {
         let list = pending.and_then(|pending| pending.review).ok_or(Refusal::NoSignIn)?;
 
         let disowned = list.factors.iter().map(|factor| factor.id).filter(|id| disowns(*id)).collect();
-        Ok(FactorReview { as_of: list.as_of, disowned })
+        Ok(FactorReview { as_of: list.as_of, lost: Vec::new(), disowned })
     }
 
     pub async fn approval_code(&self, id: FactorId) -> String {

@@ -263,6 +263,7 @@ notification-recovery-link-issued = Für Ihr Konto wurde ein Link zur Wiederhers
     .unnamed = Ein Administrator hat den Link erstellt und gibt ihn Ihnen oder liest Ihnen den Zugangscode vor.
     .note = Der Link funktioniert einmal, 24 Stunden lang. Wir senden ihn nie per E-Mail.
 notification-recovery-link-redeemed = Ihr Konto wurde wiederhergestellt
+    .stopped = Jemand anderes hat am { $time } eine Methode hinzugefügt. Einladungen und Links zur Wiederherstellung, die Ihr Konto seitdem ausgestellt hat, funktionieren nicht mehr. Seitdem erstellte MFA-API-Schlüssel sind ausgesetzt, bis Sie sie prüfen.
     .text = { $issuer } hat für Sie einen Link zur Wiederherstellung erstellt. Er wurde jetzt verwendet.
     .help-desk = { $issuer } vom Helpdesk hat für Sie einen Link zur Wiederherstellung erstellt. Er wurde jetzt verwendet.
     .unnamed = Ein Administrator hat für Sie einen Link zur Wiederherstellung erstellt. Er wurde jetzt verwendet.

@@ -267,6 +267,7 @@ notification-recovery-link-issued = A recovery link was created for your account
     .unnamed = An administrator created the link, and will give it to you or read out its access code.
     .note = The link works once, for 24 hours. We never send it by email.
 notification-recovery-link-redeemed = Your account was recovered
+    .stopped = Someone else added a method on { $time }. Any invitations and recovery links that your account has issued since then no longer work. Any MFA API keys created since then are suspended until you review them.
     .text = { $issuer } created a recovery link for you. It has now been used.
     .help-desk = { $issuer } from the help desk created a recovery link for you. It has now been used.
     .unnamed = An administrator created a recovery link for you. It has now been used.

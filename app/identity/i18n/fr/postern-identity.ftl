@@ -271,6 +271,7 @@ notification-recovery-link-issued = Un lien de récupération a été créé pou
     .unnamed = Un administrateur a créé le lien, et vous le remettra ou vous dictera son code d’accès.
     .note = Le lien ne sert qu’une fois et reste valable 24 heures. Nous ne l’envoyons jamais par e-mail.
 notification-recovery-link-redeemed = Votre compte a été récupéré
+    .stopped = Une autre personne a ajouté une méthode le { $time }. Les invitations et liens de récupération émis depuis par votre compte ne fonctionnent plus. Les clés d’API MFA créées depuis sont suspendues jusqu’à ce que vous les examiniez.
     .text = { $issuer } a créé un lien de récupération pour vous. Il vient d’être utilisé.
     .help-desk = { $issuer } de l’assistance a créé un lien de récupération pour vous. Il vient d’être utilisé.
     .unnamed = Un administrateur a créé un lien de récupération pour vous. Il vient d’être utilisé.

@@ -125,6 +125,8 @@ pub struct Recovery {
     pub issuer: Option<Person>,
     /// The factors that this step has removed.
     pub removed: Vec<FactorSummary>,
+    /// If the owner has disowned a factor, when it was added. What the account has issued since then was stopped.
+    pub intruder_since: Option<Timestamp>,
 }
 
 impl AccountChange {
@@ -514,6 +516,10 @@ fn describe_change(from: Sender<'_>, change: &AccountChange, origin: &ChangeOrig
         AccountChange::RecoveryLinkRedeemed(recovery) => {
             content.subject = Some(t!("notification-recovery-link-redeemed", "subject", portal = from.portal));
             content.notes.push(t!("notification-recovery-link-redeemed", "note"));
+            if let Some(since) = recovery.intruder_since {
+                let time = from.day_and_time(since);
+                content.notes.push(t!("notification-recovery-link-redeemed", "stopped", time = time));
+            }
             with_recovery(content, recovery)
         }
         AccountChange::Reported { effects, suspended, unconfirmed_keys } => {

@@ -106,8 +106,16 @@ fn changes() -> [AccountChange; 30] {
         AccountChange::Deleted,
         AccountChange::Reported { effects, suspended: vec![app()], unconfirmed_keys: vec![key()] },
         AccountChange::KeyApproved(key()),
-        AccountChange::RecoveryLinkIssued(Box::new(Recovery { issuer: Some(help_desk()), removed: vec![app()] })),
-        AccountChange::RecoveryLinkRedeemed(Box::new(Recovery { issuer: None, removed: Vec::new() })),
+        AccountChange::RecoveryLinkIssued(Box::new(Recovery {
+            issuer: Some(help_desk()),
+            removed: vec![app()],
+            intruder_since: None,
+        })),
+        AccountChange::RecoveryLinkRedeemed(Box::new(Recovery {
+            issuer: None,
+            removed: vec![key()],
+            intruder_since: Some(key().added_at),
+        })),
         AccountChange::AddressReleased(address()),
         AccountChange::FactorsReset,
         AccountChange::Unblocked,

@@ -98,8 +98,8 @@ impl SignIn {
 
     /// Completes an account recovery and signs the user in.
     ///
-    /// `review` lists the factors that the owner does not recognise. They may belong to an intruder, so they are
-    /// removed in the same transaction.
+    /// `review` lists the factors that the owner has lost or did not add, which are removed in the same transaction. If
+    /// somebody else added one, the API keys, invitations and recovery links that were issued since then stop too.
     ///
     /// # Errors
     ///

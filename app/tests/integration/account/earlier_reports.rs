@@ -4,11 +4,12 @@ use postern_core::engine::Result;
 use postern_core::factor::{hotp, totp};
 use postern_core::model::{ChangeNumber, Language, Refusal, Role};
 use postern_identity::admission::Invitee;
+use postern_identity::audit::Actor;
 use postern_identity::email::{EarlierFactor, ReportEffects};
 use postern_testing::Authenticator;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, invitation_token, report, report_latest, ticket, with_totp};
-use crate::harness::{ADA, ResultExt, TestApp, address, sign_in_admin};
+use crate::harness::{ADA, ResultExt, TestApp, address, network, sign_in_admin};
 
 async fn earlier_factors(app: &TestApp, link: &str) -> Vec<EarlierFactor> {
     app.portal.reports.earlier_factors(&app.visitor().await.context, link).await.done()
@@ -148,4 +149,43 @@ async fn link_in_a_digest_names_the_method_of_a_sign_in_that_it_covers() {
 
     let effects = report_latest(&app).await;
     assert_eq!(effects.signed_in_with.iter().map(|factor| factor.id).collect::<Vec<_>>(), [id]);
+}
+
+#[tokio::test]
+async fn recovery_stops_what_was_issued_since_a_disowned_method_but_not_since_a_lost_one() {
+    for is_disowned in [false, true] {
+        let app = TestApp::open().await;
+        let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
+        let invitations = ada.as_admin().await.expect("an admin").invitations();
+        let issue = async |invitee| {
+            invitations.invite(Invitee::new(address(invitee), Language::English)).await.done();
+            let invitation = invitation_token(&app).await;
+            let api_key = app.portal.mfa_api.create_for_admin(&address(ADA), &Actor::ANONYMOUS).await.done();
+            app.advance(MINUTE);
+            (invitation, api_key)
+        };
+
+        let before = issue(BOB).await;
+        let planted = ada.register(&mut Authenticator::new(7)).await;
+        let after = issue("carol@example.org").await;
+        app.advance(HOUR * 24 * 2);
+
+        let recovery = app.portal.admin.accounts().issue_recovery_link(&ADA).await.done();
+        let browser = app.visitor().await.begin_sign_in(ADA).await;
+        let code = recovery.code.expose().parse().expect("an access code");
+        app.portal.sign_in.verify_access_code(&browser.context, &code).await.done();
+        let mut review = browser.review_factors(|id| id == planted).await.done();
+        if !is_disowned {
+            review.lost = std::mem::take(&mut review.disowned);
+        }
+        let ada = browser.with_session(app.portal.sign_in.finish_recovery(&browser.context, review).await.done());
+
+        let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
+        assert!(state.user().factor(planted).is_none());
+        for ((invitation, (key, secret)), works) in [(before, true), (after, !is_disowned)] {
+            let caller = app.portal.mfa_api.authenticate(network(1), key.as_str(), secret.to_text().expose()).await;
+            assert_eq!(caller.is_ok(), works, "API key, disowned: {is_disowned}");
+            assert_eq!(app.portal.sign_in.read_invitation(&invitation).await.is_ok(), works, "disowned: {is_disowned}");
+        }
+    }
 }

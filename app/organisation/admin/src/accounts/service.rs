@@ -254,7 +254,8 @@ impl AccountService {
             self.reset_attempts(&mut edit);
 
             let issuer = load_issuer(&mut tx, issuer).await?;
-            let change = AccountChange::RecoveryLinkIssued(Box::new(Recovery { issuer, removed }));
+            let change =
+                AccountChange::RecoveryLinkIssued(Box::new(Recovery { issuer, removed, intruder_since: None }));
             self.targets.save(&mut tx, edit, self.targets.notified_change(change)).await?;
             if tx.commit().await?.is_done() {
                 break link;

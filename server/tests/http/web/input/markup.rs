@@ -58,7 +58,7 @@ const UNLINKED_FORMS: [(&str, &[&str]); 34] = [
     ("/forms/not-me", &["ticket"]),
     ("/forms/not-me/restore", &["ticket"]),
     ("/forms/recover", &["ticket"]),
-    ("/forms/sign-in/review", &["disown", "all_mine", "as_of"]),
+    ("/forms/sign-in/review", &["lost", "disown", "all_mine", "as_of"]),
     ("/forms/invitation", &["ticket"]),
     ("/forms/setup/details", &["display_name", "address", "username"]),
     ("/forms/setup/passkey", &["answer"]),
