@@ -41,11 +41,14 @@ test("after a sign-out, Back shows the vault locked and the browser keeps nothin
   await signOut(browser);
 
   await expect.poll(() => storage(browser)).toEqual(NOTHING);
-  expect(await browser.run("return navigator.serviceWorker.getRegistrations().then((all) => all.length)")).toBe(0);
   await browser.back();
   await browser.waitForText("Open vault");
   expect(await browser.run("return sessionStorage.getItem('postern-vault-secret')")).toBeNull();
   expect(await browser.texts("li.vault-row")).toEqual([]);
+
+  // The next person has not asked for offline use, so their vault gets no copy in this browser.
+  await createVault(browser, portal.origin);
+  expect(await storage(browser)).toMatchObject({ databases: 0, caches: 0 });
 });
 
 test("ending a visitor's session locks the vault in another tab", async ({ portal, start }) => {

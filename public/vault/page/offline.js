@@ -25,7 +25,11 @@ export async function store() {
 
 /** Some browsers have no service workers, or none in private windows. */
 async function registration() {
-  return navigator.serviceWorker?.getRegistration(SCOPE).catch(() => undefined);
+  const found = await navigator.serviceWorker?.getRegistration(SCOPE).catch(() => undefined);
+
+  // At a sign-out, Safari deletes the worker's cache but keeps the worker. The next person has not asked for offline use.
+  if (found?.active && (await caches.keys()).length === 0) return void (await found.unregister());
+  return found;
 }
 
 /** @param {Vault} vault */
