@@ -275,7 +275,8 @@ impl EmailQueue {
     /// Queues an email about a restore for the account with this key. `as_of` is the time of the backup.
     ///
     /// The recipient is looked up at delivery. A restore undoes later changes, and the operator repeats them before
-    /// starting the server: somebody who has left must not be invited to sign in again.
+    /// starting the server: somebody who has left must not be invited to sign in again. Every account gets this email
+    /// at once, so it is a bulk email, like an invitation.
     pub async fn enqueue_restore_notice(
         &self,
         account: Key,
@@ -283,7 +284,7 @@ impl EmailQueue {
         now: Timestamp,
     ) -> Result<(), InternalError> {
         let notice = EmailJob::RestoreNotice { account, as_of, restored_at: now };
-        let job = self.job(Lane::Notification, &notice, now, now + NOTIFICATION_LIFETIME)?;
+        let job = self.job(Lane::Invitation, &notice, now, now + NOTIFICATION_LIFETIME)?;
         self.backend.enqueue_job(job, now).await
     }
 
@@ -473,8 +474,7 @@ impl EmailQueue {
         }
 
         // All services together get half of the global limit, because they share the mail provider's quota.
-        if !is_known_browser && let Some((_, window)) = self.global_limit() {
-            let half = Window { limit: window.limit.div_ceil(2), ..window };
+        if !is_known_browser && let Some(half) = self.half_of_global_limit() {
             limits.push((SendLimit::Portal, tables::all_service_sends(), half));
         }
 
@@ -541,16 +541,15 @@ impl EmailQueue {
         Some((tables::all_sends(), Window::new(limit, HOUR)))
     }
 
-    /// Returns the global rate limit against which the emails of a lane count when they are delivered. Urgent emails
-    /// count at request time instead. Invitations get half of it, because an import could otherwise use up everybody's
-    /// codes.
-    fn delivery_limit(&self, lane: Lane) -> Option<(Key, Window)> {
-        let (key, window) = self.global_limit()?;
-        match lane {
-            Lane::Notification => Some((key, window)),
-            Lane::Invitation => Some((key, Window { limit: window.limit.div_ceil(2), ..window })),
-            Lane::Urgent | Lane::Service | Lane::Logout | Lane::FollowUp => None,
-        }
+    /// Returns the hourly limit of a lane that carries bulk emails. They have a counter of their own, so that they take
+    /// nothing from codes, and half of the global limit, so that they do not use up the mail provider's quota either.
+    fn bulk_limit(&self, lane: Lane) -> Option<(Key, Window)> {
+        let window = self.half_of_global_limit().filter(|_| lane == Lane::Invitation)?;
+        Some((tables::all_bulk_sends(), window))
+    }
+
+    fn half_of_global_limit(&self) -> Option<Window> {
+        self.backend.settings.emails_per_hour.map(|limit| Window::new(limit.div_ceil(2), HOUR))
     }
 
     /// Counts an invitation or a reminder against the limit of its recipient's mailbox.
@@ -570,12 +569,10 @@ impl EmailQueue {
         self.backend.limited_until(&key, &window, self.backend.now()).await
     }
 
-    /// Returns when the global rate limit next allows the delivery of an email of this lane, or `None` if it does now.
-    /// Only invitations wait. Strangers can use the limit up, and must not be able to hold back a notification.
+    /// Returns when the hourly limit next allows the delivery of an email of this lane, or `None` if it does now.
+    /// Only bulk emails wait. Codes are counted when they are requested, and notifications have no such limit.
     pub async fn next_delivery_at(&self, lane: Lane) -> Result<Option<Timestamp>, InternalError> {
-        let Some((key, window)) = self.delivery_limit(lane).filter(|_| lane == Lane::Invitation) else {
-            return Ok(None);
-        };
+        let Some((key, window)) = self.bulk_limit(lane) else { return Ok(None) };
         self.backend.limited_until(&key, &window, self.backend.now()).await
     }
 
@@ -598,9 +595,9 @@ impl EmailQueue {
         Ok(())
     }
 
-    /// Counts an email of this lane that was delivered.
+    /// Counts a delivered email of this lane, if it is a bulk email.
     pub async fn count_delivery(&self, lane: Lane) -> Result<(), InternalError> {
-        if let Some((key, window)) = self.delivery_limit(lane) {
+        if let Some((key, window)) = self.bulk_limit(lane) {
             self.count(&key, &window, self.backend.now()).await?;
         }
         Ok(())

@@ -105,9 +105,14 @@ pub(super) fn last_sent() -> RecordKey<Timestamp> {
     RecordKey::new(SLOT, "email-sent", KIB)
 }
 
-/// The window of all emails of the portal.
+/// The window of all codes and API keys that people have requested from the portal.
 pub(super) fn all_sends() -> Key {
     Key::new(SLOT, "sends")
+}
+
+/// The window of all bulk emails that were delivered.
+pub(super) fn all_bulk_sends() -> Key {
+    Key::new(SLOT, "bulk-sends")
 }
 
 /// The window of the codes that all services have sent to new browsers.

@@ -78,7 +78,8 @@ crate::settings! {
         /// Rate limit for emails per network and hour: 1 to 10000. An IPv6 /48 gets ten times that.
         pub emails_per_network: u32 = setting("limits.emails_per_network", "20", integer(1..=10_000)),
         /// Global rate limit for emails per hour: up to 1000000, or 0 for no limit. It never stops notifications,
-        /// or browsers that have signed in before. Invitations and reminders wait while half of it is used.
+        /// or browsers that have signed in before. Bulk emails, such as invitations, have a separate limit of half
+        /// as many.
         pub emails_per_hour: Option<u32> =
             setting("limits.emails_per_hour", "10000", zero_disables(integer(0..=1_000_000))),
         /// IP address and UDP port for RADIUS, such as `0.0.0.0:1812`. If unset, RADIUS is disabled.

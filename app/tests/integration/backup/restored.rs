@@ -10,7 +10,7 @@ use postern_backup::RestoreReport;
 use postern_core::engine::records;
 use postern_core::factor::hotp;
 use postern_core::model::{Language, Secret, SessionContext, User};
-use postern_core::port::{Content, Expect, Key, LogEntry, PORTAL_SLOT, Store as _, Write};
+use postern_core::port::{Content, Expect, Key, Lane, LogEntry, PORTAL_SLOT, Store as _, Write};
 use postern_core::rules::gate::{Access, HostPattern, Requirement, Rule, Rules};
 use postern_core::seal::Sealer;
 use postern_identity::Settings;
@@ -172,6 +172,16 @@ async fn restore_keeps_newer_account_records_and_notifies_owners() {
             "{name}"
         );
     }
+}
+
+#[tokio::test]
+async fn emails_about_a_restore_do_not_hold_up_notifications() {
+    let (app, backup) = Box::pin(changed_after_backup()).await;
+    let (restored, _) = restore(&app, &backup, Arc::default()).await;
+
+    let lease = async |lane| restored.store.lease(lane, app.now(), app.now()).await.expect("a store");
+    assert_eq!(lease(Lane::Notification).await, None);
+    assert!(lease(Lane::Invitation).await.is_some());
 }
 
 #[tokio::test]

@@ -4,7 +4,7 @@ mod accounts;
 mod api_keys;
 mod apps;
 mod audit;
-mod backup;
+pub mod backup;
 mod backup_directory;
 mod backup_histories;
 mod check;

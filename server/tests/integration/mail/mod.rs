@@ -1,5 +1,6 @@
 //! Email delivery to a real SMTP server.
 
+mod bulk;
 mod lanes;
 mod outcomes;
 mod queue;

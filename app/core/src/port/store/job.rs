@@ -21,7 +21,7 @@ pub enum Lane {
     Logout,
     /// What a change to an account means for other records, where that is too much for the change's own commit.
     FollowUp,
-    /// Invitations and reminders, of which an admin can queue thousands at once.
+    /// Bulk emails, of which thousands can be queued at once: invitations, reminders and the notices of a restore.
     Invitation,
     /// The email codes that services send to their own users.
     Service,

@@ -153,56 +153,37 @@ async fn network_and_global_email_limits_are_configurable() {
     assert_eq!(emails_from(&app, network(1), to, 5).await, 3);
     let rejected = app.visitor_from(network(1)).await.request_code("other@example.org").await.refusal();
     assert_eq!(limit_of(rejected), SendLimit::Network);
-    assert_eq!(app.portal.emails.next_delivery_at(Lane::Notification).await.expect("a store"), None);
 
     assert_eq!(emails_from(&app, network(2), |n| format!("second{n}@example.org"), 3).await, 3);
-    // Bulk emails count towards the global limit when sent.
-    app.portal.emails.count_delivery(Lane::Notification).await.expect("a store");
-    assert_eq!(emails_from(&app, network(3), |n| format!("third{n}@example.org"), 3).await, 1);
+    assert_eq!(emails_from(&app, network(3), |n| format!("third{n}@example.org"), 3).await, 2);
     let rejected = app.visitor_from(network(4)).await.request_code("other@example.org").await.refusal();
     assert_eq!(rejected, Refusal::TooManySends { until: app.now() + HOUR, limit: SendLimit::Portal });
-    assert_eq!(
-        app.portal.emails.next_delivery_at(Lane::Notification).await.expect("a store"),
-        None,
-        "notifications go on"
-    );
+    for lane in [Lane::Notification, Lane::Invitation] {
+        assert_eq!(app.portal.emails.next_delivery_at(lane).await.expect("a store"), None, "codes hold up no {lane:?}");
+    }
 
     app.advance(HOUR);
     app.visitor_from(network(4)).await.request_code("other@example.org").await.done();
 }
 
 #[tokio::test]
-async fn bulk_invitations_use_at_most_half_of_the_global_email_limit() {
+async fn bulk_emails_wait_at_half_of_the_global_limit_and_leave_all_of_it_to_codes() {
     let app = TestApp::with(Settings { emails_per_hour: Some(4), ..Settings::default() }).await;
-    let file = "address\nbob@example.org\neve@example.org\nida@example.org\nmax@example.org";
-    app.portal.admin.invitations().import(file, &[], Language::English, None).await.done();
     let emails = &app.portal.emails;
-    let now = app.now();
+    let next_delivery_at = async |lane| emails.next_delivery_at(lane).await.expect("a store");
 
-    // Invitations count against at most half of the limit, even if more were already being delivered.
-    for _ in 0..4 {
-        let job = app.store.lease(Lane::Invitation, now + HOUR, now).await.expect("a store").expect("an invitation");
-        emails.count_delivery(job.id.lane).await.expect("a store");
+    for _ in 0..2 {
+        emails.count_delivery(Lane::Notification).await.expect("a store");
+        assert_eq!(next_delivery_at(Lane::Invitation).await, None);
+        emails.count_delivery(Lane::Invitation).await.expect("a store");
     }
 
-    assert_eq!(emails.next_delivery_at(Lane::Invitation).await.expect("a store"), Some(now + HOUR));
-    assert_eq!(emails.next_delivery_at(Lane::Notification).await.expect("a store"), None);
-    assert_eq!(emails_from(&app, network(1), |n| format!("reader{n}@example.org"), 4).await, 2);
-}
-
-#[tokio::test]
-async fn invitations_are_delayed_once_half_of_the_global_email_limit_is_used() {
-    let app = TestApp::with(Settings { emails_per_hour: Some(4), ..Settings::default() }).await;
-    let next_invitation_at = async || app.portal.emails.next_delivery_at(Lane::Invitation).await.expect("a store");
-
-    app.visitor().await.request_code(ADA).await.done();
-    assert_eq!(next_invitation_at().await, None);
-
-    app.visitor().await.request_code("bob@example.org").await.done();
-    assert_eq!(next_invitation_at().await, Some(app.now() + HOUR));
+    assert_eq!(next_delivery_at(Lane::Invitation).await, Some(app.now() + HOUR));
+    assert_eq!(next_delivery_at(Lane::Notification).await, None);
+    assert_eq!(emails_from(&app, network(1), |n| format!("reader{n}@example.org"), 5).await, 4);
 
     app.advance(HOUR);
-    assert_eq!(next_invitation_at().await, None);
+    assert_eq!(next_delivery_at(Lane::Invitation).await, None);
 }
 
 fn limit_of(refusal: Refusal) -> SendLimit {
