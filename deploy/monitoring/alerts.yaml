@@ -46,7 +46,7 @@ groups:
           description: The console's overview and `postern doctor` say what to do.
           runbook: docs/reference/checks.md#monitored-checks
 
-      # Refusing services clears a backlog before PosternCheckFailed fires, and then the backlog returns.
+      # Codes expire after 5 minutes, so a backlog can come and go without ever firing PosternCheckFailed.
       - alert: PosternMailFlapping
         expr: changes(postern_check_status{check="mail"}[1h]) >= 6
         labels: { severity: warning }

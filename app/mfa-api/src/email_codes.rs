@@ -100,8 +100,8 @@ impl MfaApi {
 
             let (code, pending) = slot.extend_or_replace(&mut tx, usable, &to.address).await?;
             let request = caller.stage_delivery(&mut tx, id, number, &pending)?;
-            let email = i18n::with_language(to.language, || self.render(service, code.expose(), &pending, request));
-            self.emails.stage_for_service(&mut tx, &api_key.key, email, &limits)?;
+            let email = i18n::with_language(to.language, || self.render(service, code.expose(), &pending));
+            self.emails.stage_for_service(&mut tx, request, email, &limits)?;
             caller.stage_outbox_entry(&mut tx, &to.address, &OutboxEntry { uuid: *id, code })?;
             tx.count_quota(quota.clone());
 
@@ -111,12 +111,10 @@ impl MfaApi {
         }
     }
 
-    fn render(&self, service: &str, code: &str, pending: &PendingEmailCode, request: ServiceRequest) -> Email {
+    fn render(&self, service: &str, code: &str, pending: &PendingEmailCode) -> Email {
         let ttl = pending.sent_at.until(pending.expires_at);
         let envelope = Envelope { to: pending.address.clone(), created_at: pending.sent_at, ttl, requested_by: None };
-
-        let email = email::service_code(self.emails.sender(), envelope, service, code);
-        Email { service_request: Some(Box::new(request)), ..email }
+        email::service_code(self.emails.sender(), envelope, service, code)
     }
 
     async fn check_limits(

@@ -106,7 +106,7 @@ impl MailState {
         if self.outage.is_some() || self.suspected_at.is_some() {
             return self.last_failure.as_ref().map(|(_, reason)| reason.clone());
         }
-        self.portal_codes.problem("codes").filter(|_| self.portal_codes.is_late)
+        self.portal_codes.problem("codes").filter(|_| self.portal_codes.late_at.is_some())
     }
 
     fn problem(&self) -> Option<String> {
@@ -116,10 +116,11 @@ impl MailState {
     }
 
     /// Returns whether services should get 503. `sent_at` is when any instance last delivered an email.
+    ///
+    /// Only a failure of the server itself counts. One service can cause a backlog, and would then stop the others.
     pub(super) fn refuses_services(&self, sent_at: Option<Timestamp>, now: Timestamp) -> bool {
         let others_deliver = |since| sent_at.is_some_and(|at| at > since && at.abs_diff(now) < SENT_RECENTLY);
-        self.service_codes.is_late
-            || self.outage.is_some_and(|outage| outage.refuses_services(now) && !others_deliver(outage.since))
+        self.outage.is_some_and(|outage| outage.refuses_services(now) && !others_deliver(outage.since))
     }
 
     pub(super) const fn record_delivery(&mut self, now: Timestamp) {

@@ -18,8 +18,9 @@ const FAILURE_LIFETIME: Duration = Duration::from_hours(1);
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Outcomes {
-    /// Whether codes wait [`MAX_WAIT`] or longer for their first attempt.
-    pub is_late: bool,
+    /// When a code had last waited [`MAX_WAIT`] for its first attempt. This is forgotten after as long again, or when no
+    /// code waits. A prompt code proves nothing, because it may have overtaken another service's backlog.
+    pub late_at: Option<Timestamp>,
     /// Since when a code has been due while no worker became free.
     pub blocked_since: Option<Timestamp>,
     failed_domains: HashSet<String>,
@@ -30,7 +31,10 @@ impl Outcomes {
     /// Accounts for the passing of time. `has_backlog` says that a code is waiting for a worker.
     pub fn update(&mut self, has_backlog: bool, now: Timestamp) {
         self.blocked_since = has_backlog.then(|| self.blocked_since.unwrap_or(now));
-        self.is_late = self.blocked_since.is_some_and(|since| self.is_late || since.until(now) >= MAX_WAIT);
+        if self.blocked_since.is_some_and(|since| since.until(now) >= MAX_WAIT) {
+            self.late_at = Some(now);
+        }
+        self.late_at.take_if(|at| !has_backlog || at.abs_diff(now) >= MAX_WAIT);
         self.last_failure.take_if(|(at, _)| at.abs_diff(now) >= FAILURE_LIFETIME);
     }
 
@@ -49,7 +53,7 @@ impl Outcomes {
 
     /// Describes the problem, if there is one, in a sentence whose subject is `codes`.
     pub fn problem(&self, codes: &str) -> Option<String> {
-        if self.is_late {
+        if self.late_at.is_some() {
             return Some(format!("{codes} wait a minute or more for the mail server (smtp.url)"));
         }
 

@@ -5,6 +5,7 @@
 //!
 //! Each lane has a fixed number of workers, so no lane waits for another. During an outage, [`MailHealth`] sets the pace.
 
+use std::collections::btree_map::{BTreeMap, OccupiedEntry};
 use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,6 +14,7 @@ use async_trait::async_trait;
 use data_encoding::HEXLOWER;
 use futures::future::BoxFuture;
 use metrics::{Counter, counter};
+use parking_lot::Mutex;
 use postern_core::model::{Email, EmailKind, ServiceRequest, Timestamp};
 use postern_core::port::{Clock, DeliveryError, JobId, Lane, LeasedJob, MailServer, Mailer, Store, StoreError};
 use postern_identity::email::DeliveryStatus;
@@ -144,6 +146,8 @@ pub struct Queue {
     source: Arc<dyn EmailSource>,
     due: Arc<DueLanes>,
     health: Arc<MailHealth>,
+    /// The codes of services that wait for another attempt, by its time and their job's number.
+    service_retries: Arc<Mutex<BTreeMap<(Timestamp, u64), ServiceRequest>>>,
     options: QueueOptions,
 }
 
@@ -160,7 +164,16 @@ impl Queue {
     ) -> Self {
         // Initialise every counter to zero, so that Prometheus sees the first increment.
         drop(["delivered", "deferred", "rejected", "expired", "corrupt"].map(result_counter));
-        Self { store, transport, clock, source: Arc::new(source), due, health: Arc::default(), options }
+        Self {
+            store,
+            transport,
+            clock,
+            source: Arc::new(source),
+            due,
+            health: Arc::default(),
+            service_retries: Arc::default(),
+            options,
+        }
     }
 
     pub fn health(&self) -> Arc<MailHealth> {
@@ -185,6 +198,7 @@ impl Queue {
             let _ = timeout(MAX_WAIT_FOR_ATTEMPT, attempts.join()).await;
 
             while !shutdown.is_cancelled() {
+                self.requeue_service_code().await;
                 for (lane, workers) in &lanes {
                     // The store logs its own failures; this line reports the effect on emails.
                     if let Err(error) = self.start_delivery(*lane, workers, &mut attempts).await
@@ -282,9 +296,8 @@ impl Queue {
         let started_at = self.clock.now();
         let is_first = job.lease_count == 1;
         let is_late = is_first && email.created_at.until(started_at) >= MAX_WAIT;
-        // The new codes of services are leased before any retry, so a retry shows that none of them waits.
-        if is_first || lane == Lane::Service {
-            self.health.update_outcomes(lane, |outcomes| outcomes.is_late = is_late && job.has_more);
+        if is_late && job.has_more {
+            self.health.update_outcomes(lane, |outcomes| outcomes.late_at = Some(started_at));
         }
 
         // In a long backlog, every code would otherwise leave in its last seconds, and arrive too late.
@@ -385,13 +398,43 @@ impl Queue {
         if due < expires_at {
             result_counter("deferred").increment(1);
             self.source.on_status(email, DeliveryStatus::Queued, Some(failure)).await;
-            self.retry_store_call(|| self.store.postpone(job.id, due)).await;
+            self.schedule_retry(job.id, email, due).await;
         } else {
             result_counter("expired").increment(1);
             tracing::warn!(target: "postern::mail", to = ?email.to, %error, attempts = job.lease_count, "email dropped: it expires before its next attempt");
             self.source.on_status(email, DeliveryStatus::Expired, Some(failure)).await;
             self.finish(job.id).await;
         }
+    }
+
+    /// A job has one due time, which cannot both delay a service's code and give it its turn among the other services.
+    /// So this worker keeps the lease on such a code, and [requeues](Self::requeue_service_code) it at `due`.
+    async fn schedule_retry(&self, job: JobId, email: &Email, due: Timestamp) {
+        let Some(request) = email.service_request.as_deref() else {
+            return self.retry_store_call(|| self.store.postpone(job, due)).await;
+        };
+
+        self.retry_store_call(|| self.store.postpone(job, due + self.options.lease)).await;
+        self.service_retries.lock().insert((due, job.number), request.clone());
+    }
+
+    /// Gives a service's code its turn, if its retry is due. After a failure or a crash, the code's lease ends instead,
+    /// and it is retried when no other code of a service waits.
+    async fn requeue_service_code(&self) {
+        let now = self.clock.now();
+        let next =
+            self.service_retries.lock().first_entry().filter(|it| it.key().0 <= now).map(OccupiedEntry::remove_entry);
+        let Some(((due, number), request)) = next else { return };
+
+        // Once the lease has ended, another instance may be delivering the code.
+        if now < due + self.options.lease
+            && let Err(error) =
+                self.store.postpone(JobId { lane: Lane::Service, number }, self.source.requeue(&request)).await
+        {
+            tracing::debug!(target: "postern::mail", %error, "failed to requeue a service's code");
+        }
+        // This also starts the next round at once, for further retries.
+        self.due.add(Lane::Service);
     }
 
     async fn finish(&self, job: JobId) {

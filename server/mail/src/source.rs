@@ -5,7 +5,7 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
-use postern_core::model::{Email, EmailKind, Timestamp, UserId};
+use postern_core::model::{Email, EmailKind, ServiceRequest, Timestamp, UserId};
 use postern_core::port::{DeliveryError, LeasedJob};
 use postern_identity::accounts::{AccountEditor, UserRepository};
 use postern_identity::email::{DeliveryStatus, EmailQueue};
@@ -31,6 +31,11 @@ pub trait EmailSource: Send + Sync + 'static {
 
     /// Called after each attempt, once the queue has been updated.
     async fn on_attempted(&self, _email: &Email, _result: Result<(), &DeliveryError>) {}
+
+    /// Returns the due time that puts a service's code at the end of that service's backlog, for another attempt.
+    fn requeue(&self, _request: &ServiceRequest) -> Timestamp {
+        Timestamp::from_secs(0)
+    }
 
     /// Returns when any instance last delivered an email, to the minute.
     async fn last_sent_at(&self) -> Option<Timestamp> {
@@ -104,6 +109,10 @@ impl EmailSource for QueuedEmails {
         if result.is_ok() {
             best_effort("last email", self.emails.record_sent().await);
         }
+    }
+
+    fn requeue(&self, request: &ServiceRequest) -> Timestamp {
+        self.emails.requeue_for_service(request)
     }
 
     async fn last_sent_at(&self) -> Option<Timestamp> {

@@ -15,11 +15,11 @@ mod queue;
 pub mod report_link;
 mod report_ticket;
 mod role_alert;
+mod service_backlogs;
 pub(crate) mod tables;
 mod template;
 #[cfg(test)]
 mod tests;
-mod virtual_clocks;
 
 pub use api_key_alert::ApiKeyAlert;
 pub use delivery::{DeliveryStatus, ServiceDelivery};

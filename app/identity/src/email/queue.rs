@@ -15,7 +15,7 @@ use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{RESEND_INTERVAL, address_of};
 use postern_core::metrics;
 use postern_core::model::{
-    ApiKey, ApiKeyId, DeviceId, Email, EmailAddress, EventKind, Network, Refusal, SendLimit, ServiceRequest, Timestamp,
+    ApiKeyId, DeviceId, Email, EmailAddress, EventKind, Network, Refusal, SendLimit, ServiceRequest, Timestamp,
 };
 use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, Window};
 use postern_core::rules::limits::NOTIFICATION_LIFETIME;
@@ -26,7 +26,7 @@ use super::layout::Sender;
 use super::notification::{Digest, Notification, NotificationDraft};
 use super::outbox::DemoOutbox;
 use super::person::Person;
-use super::virtual_clocks::VirtualClocks;
+use super::service_backlogs::ServiceBacklogs;
 use super::{report_link, tables, template};
 use crate::backend::Backend;
 use crate::i18n;
@@ -86,7 +86,7 @@ pub struct EmailQueue {
     recorded_at: Arc<Mutex<Option<Timestamp>>>,
     /// When this process last warned of a rate limit.
     warned_at: Arc<Mutex<Option<Timestamp>>>,
-    virtual_clocks: Arc<Mutex<VirtualClocks>>,
+    service_backlogs: Arc<Mutex<ServiceBacklogs>>,
     has_outage: Arc<AtomicBool>,
 }
 
@@ -98,7 +98,7 @@ impl EmailQueue {
             on_email_queued,
             recorded_at: Arc::default(),
             warned_at: Arc::default(),
-            virtual_clocks: Arc::default(),
+            service_backlogs: Arc::default(),
             has_outage: Arc::default(),
         }
     }
@@ -125,7 +125,7 @@ impl EmailQueue {
     pub fn stage_for_service(
         &self,
         tx: &mut Transaction<'_>,
-        key: &ApiKey,
+        request: ServiceRequest,
         email: Email,
         limits: &ServiceLimits,
     ) -> Result<(), InternalError> {
@@ -136,16 +136,26 @@ impl EmailQueue {
             tx.count(key.clone(), RESEND_LIMIT);
         }
 
+        let now = tx.now;
         let expires_at = email.expires_at;
-        let due = self.virtual_clocks.lock().next_due_time(key, tx.now);
-        self.stage_and_wake(tx, self.job(Lane::Service, &EmailJob::Email(email), due, expires_at)?);
+        let due = self.service_backlogs.lock().next_due_time(&request, now);
+        let email = Email { service_request: Some(Box::new(request.clone())), ..email };
 
         // A refused request must not cost the service its place in the queue.
-        let clocks = Arc::clone(&self.virtual_clocks);
-        let key = key.clone();
-        let now = tx.now;
-        tx.after_commit(async move { clocks.lock().advance(&key, now) });
+        let backlogs = Arc::clone(&self.service_backlogs);
+        tx.after_commit(async move { backlogs.lock().push(&request, now) });
+
+        self.stage_and_wake(tx, self.job(Lane::Service, &EmailJob::Email(email), due, expires_at)?);
         Ok(())
+    }
+
+    /// Adds a service's code to that service's backlog again, and returns the due time that gives it its place there.
+    pub fn requeue_for_service(&self, request: &ServiceRequest) -> Timestamp {
+        let now = self.backend.now();
+        let mut backlogs = self.service_backlogs.lock();
+        let due = backlogs.next_due_time(request, now);
+        backlogs.push(request, now);
+        due
     }
 
     /// Records the result of an attempt to deliver a service's code, unless a later email has the same uuid.
@@ -168,7 +178,7 @@ impl EmailQueue {
         Ok(())
     }
 
-    /// Returns whether this process's mail worker knows that it cannot deliver a service's code now.
+    /// Returns whether this process's mail worker has seen the mail server fail for a minute.
     pub fn has_outage(&self) -> bool {
         self.has_outage.load(Ordering::Relaxed)
     }
@@ -260,7 +270,12 @@ impl EmailQueue {
             EmailJob::Notification(notification) if job.lease_count == 1 => {
                 self.send_now_or_add_to_digest(notification).await
             }
-            EmailJob::Email(email) | EmailJob::Notification(Notification { email, .. }) => Ok(Some(email)),
+            EmailJob::Email(email) | EmailJob::Notification(Notification { email, .. }) => {
+                if let Some(request) = &email.service_request {
+                    self.service_backlogs.lock().take(request);
+                }
+                Ok(Some(email))
+            }
             EmailJob::Digest { to, period_end } => {
                 let key = tables::digest(&self.backend.lookup, &to, period_end);
                 let digest = self.backend.get(&key).await?;

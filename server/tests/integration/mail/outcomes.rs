@@ -14,6 +14,9 @@ use testkit::service::Service;
 use testkit::smtp::{SmtpBehavior, SmtpServer, SmtpStage};
 use testkit::wait::until;
 
+/// The user of a service that sends little.
+const READER: &str = "reader@home.example";
+
 /// An instance on Redis with a frozen clock, and a service that sends codes through it.
 struct Instance {
     process: Process,
@@ -42,15 +45,23 @@ async fn start() -> (Instance, SmtpServer, RedisServer) {
     let now = SystemClock.now().unix_secs();
     let mut process = start_process(&redis, &mail.url(), now);
 
+    let shop = add_service(&mut process, &mail, "shop@example.org").await;
+    (Instance { process, shop, now, customers: 0 }, mail, redis)
+}
+
+/// Registers a service that may send codes, which takes one email.
+async fn add_service(process: &mut Process, mail: &SmtpServer, owner: &str) -> Service {
     let http = Browser::api_client(process.address, &process.origin());
-    let shop = Service::register(&http, &mail, "shop@example.org").await;
+    let service = Service::register(&http, mail, owner).await;
     process.wait_for_line("email delivered");
 
-    let args = ["api-keys", "allow-email", &shop.key, "--name", "Shop", "--per-day", "100000"];
-    let output = process.command(&args).output().expect("the binary is built");
-    assert!(output.status.success(), "{output:?}");
+    run(process, &["api-keys", "allow-email", &service.key, "--name", "Shop", "--per-day", "100000"]);
+    service
+}
 
-    (Instance { process, shop, now, customers: 0 }, mail, redis)
+fn run(process: &Process, args: &[&str]) {
+    let output = process.command(args).output().expect("the binary is built");
+    assert!(output.status.success(), "{output:?}");
 }
 
 impl Instance {
@@ -87,6 +98,16 @@ impl Instance {
         until(result, async || scrape().await.sum("postern_emails_total", &[("result", result)]) >= count).await;
     }
 
+    /// Lets the six deliveries end that the server is delaying, and returns whether one of the next six is to `address`.
+    async fn is_among_next_six(&self, mail: &SmtpServer, address: &str) -> bool {
+        let before = mail.received().len();
+        mail.set_behavior(SmtpBehavior::DelaysAt("MAIL"));
+        self.wait_for_results("delivered", before as u64).await;
+
+        mail.set_behavior(SmtpBehavior::DelaysAt(".\r\n"));
+        mail.wait_for(before + 6).await[before..].iter().any(|email| email.to == [address])
+    }
+
     /// Waits until the gauge and `doctor` report this problem, or none. The instance must be ready either way.
     async fn expect_problem(&mut self, expected: Option<&str>) {
         let is_up = async || Scrape::fetch(self.process.metrics()).await.sum("postern_mail_up", &[]) == 1;
@@ -103,7 +124,7 @@ impl Instance {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn backlog_at_a_slow_server_refuses_services_and_its_stale_codes_are_counted() {
+async fn backlog_at_a_slow_server_refuses_no_service_and_its_stale_codes_are_counted() {
     let (mut portal, mail, _redis) = start().await;
     mail.set_behavior(SmtpBehavior::DelaysAt(".\r\n"));
     portal.send_codes(16).await;
@@ -112,7 +133,7 @@ async fn backlog_at_a_slow_server_refuses_services_and_its_stale_codes_are_count
 
     portal.advance(60);
     portal.expect_problem(Some("services' codes wait a minute")).await;
-    portal.request_code().await.problem(503, "mail-outage");
+    portal.send_codes(1).await;
 
     portal.advance(230);
     mail.set_behavior(SmtpBehavior::Accepts);
@@ -120,7 +141,36 @@ async fn backlog_at_a_slow_server_refuses_services_and_its_stale_codes_are_count
     portal.process.wait_for_line("an email expired before it was sent");
 
     portal.expect_problem(None).await;
-    portal.wait_for_status(200).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn code_of_a_quiet_service_overtakes_the_old_backlog_of_a_busy_one() {
+    let (mut portal, mail, _redis) = start().await;
+    let mut library = add_service(&mut portal.process, &mail, "library@example.org").await;
+    mail.set_behavior(SmtpBehavior::DelaysAt(".\r\n"));
+    portal.send_codes(30).await;
+    mail.wait_for(2 + 6).await;
+
+    portal.advance(45);
+    library.post("/email-code", json!({ "email": READER })).await.expect(200);
+
+    assert!(portal.is_among_next_six(&mail, READER).await);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn retry_of_a_quiet_service_overtakes_the_backlog_of_a_busy_one() {
+    let (mut portal, mail, _redis) = start().await;
+    let mut library = add_service(&mut portal.process, &mail, "library@example.org").await;
+    mail.set_behavior(SmtpBehavior::Refuses { to: READER, at: SmtpStage::Recipient, reply: (450, "4.2.0 Greylisted") });
+    library.post("/email-code", json!({ "email": READER })).await.expect(200);
+    portal.wait_for_results("deferred", 1).await;
+
+    mail.set_behavior(SmtpBehavior::DelaysAt(".\r\n"));
+    portal.send_codes(30).await;
+    mail.wait_for(2 + 6).await;
+    portal.advance(1);
+
+    assert!(portal.is_among_next_six(&mail, READER).await);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -209,11 +259,12 @@ mod slow {
         let mut last_customer = mail.inbox("customer@home7.example");
         portal.advance(60);
         portal.expect_problem(Some("services' codes wait a minute")).await;
-        portal.request_code().await.problem(503, "mail-outage");
+        portal.send_codes(1).await;
 
         last_customer.next_code().await;
         portal.wait_for_results("deferred", 6).await;
-        portal.wait_for_status(200).await;
+        portal.advance(1);
+        portal.wait_for_results("delivered", 1 + 8).await;
         portal.expect_problem(None).await;
     }
 }

@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 use std::time::Duration;
 
-use postern_core::model::{ApiKey, Email, Language, Refusal, SendLimit, Timestamp};
+use postern_core::model::{ApiKeyId, Email, Refusal, SendLimit, ServiceRequest, SubjectId, Timestamp};
 use postern_core::port::{Lane, Store};
 use postern_identity::Settings;
 use postern_identity::email::ServiceLimits;
@@ -261,20 +261,22 @@ async fn email_queue_takes_turns_between_api_keys() {
     let app = TestApp::open().await;
     app.visitor().await.request_code(ADA).await.done();
     let email = app.take_emails().await.remove(0);
-    let [busy, quiet] = ["a", "b"].map(|digit| digit.repeat(40).parse::<ApiKey>().expect("a key"));
+    let [busy, quiet] = [1, 2].map(|byte| ApiKeyId::from([byte; 16]));
     let queue = &app.portal.emails;
-    let stage = |key, email: &Email| {
+    let stage = |scope, email: &Email| {
+        let uuid = SubjectId::from(app.random_bytes());
+        let request = ServiceRequest { api_key: scope, scope, uuid, number: 1, request_id: None };
         let mut tx = app.portal.backend.begin();
-        queue.stage_for_service(&mut tx, key, email.clone(), &ServiceLimits::default()).expect("a job");
+        queue.stage_for_service(&mut tx, request, email.clone(), &ServiceLimits::default()).expect("a job");
         tx
     };
     for _ in 0..20 {
-        stage(&busy, &email).commit_once().await.expect("a store");
+        stage(busy, &email).commit_once().await.expect("a store");
         // Simulates a refused request, whose transaction is never committed.
-        drop(stage(&quiet, &email));
+        drop(stage(quiet, &email));
     }
     let late = Email { to: "late@example.org".parse().expect("an address"), ..email.clone() };
-    stage(&quiet, &late).commit_once().await.expect("a store");
+    stage(quiet, &late).commit_once().await.expect("a store");
 
     let lease = async |now: Timestamp| app.store.lease(Lane::Service, now + HOUR, now).await.expect("a store");
     lease(app.now()).await.expect("the first job");
