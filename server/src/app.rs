@@ -32,7 +32,7 @@ use postern_listener::acme::{self, AcmeClient};
 use postern_listener::{
     CertificateResolver, Certificates, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind, bind_error, radius,
 };
-use postern_mail::{DueLanes, Outbox, Queue, QueueOptions, QueuedEmails, ReloadableTransport, Smtp};
+use postern_mail::{DueLanes, MailHealth, Outbox, Queue, QueueOptions, QueuedEmails, ReloadableTransport, Smtp};
 use postern_platform::telemetry::{Logger, metrics};
 use postern_platform::workers::Workers;
 use postern_platform::{SystemClock, SystemEntropy};
@@ -196,6 +196,11 @@ impl App {
             app.set_up_radius(address).await?;
         }
         Ok(app)
+    }
+
+    /// Returns what this instance knows about its mail server.
+    pub fn mail_health(&self) -> Arc<MailHealth> {
+        Arc::clone(&self.health.mail)
     }
 
     fn set_up_routes(&mut self, config: &Config, platform: &Platform) {

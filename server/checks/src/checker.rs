@@ -227,8 +227,12 @@ impl Sources {
     }
 
     fn check_mail(&self) -> Option<Finding> {
-        let reason = self.serving.as_ref()?.health.mail.problem()?;
-        Some(Check::Mail.finding(Problem, format!("the portal cannot deliver emails: {reason}")))
+        let mail = &self.serving.as_ref()?.health.mail;
+        if let Some(reason) = mail.problem() {
+            return Some(Check::Mail.finding(Problem, format!("the portal cannot deliver emails: {reason}")));
+        }
+        mail.has_just_delivered(self.backend.now())
+            .then(|| Check::Mail.finding(Good, "the mail server has accepted an email within the last minute"))
     }
 
     fn check_certificate(&self) -> Option<Finding> {

@@ -1,6 +1,8 @@
 //! This instance's verdicts on mail delivery. Changes are logged.
 //!
-//! Strangers choose recipients, so only a failure of the server itself pauses codes and notifications.
+//! Strangers choose recipients, so only a failure of the server itself pauses codes and notifications. Such a failure
+//! pauses them at once, but is reported only when it has lasted a minute: a provider that throttles an import refuses an
+//! email every second, and still delivers every code.
 
 use std::time::Duration;
 
@@ -22,11 +24,15 @@ pub struct MailHealth(Mutex<MailState>);
 pub struct MailState {
     /// When the mail server last accepted an email or a connection.
     pub last_success: Option<Timestamp>,
+    /// When the mail server last accepted an email.
+    last_delivery: Option<Timestamp>,
     /// The time and message of the last failure that seemed to concern all emails.
     pub last_failure: Option<(Timestamp, String)>,
     outage: Option<Outage>,
-    /// When unattributed failures last suggested that the server accepts no email.
-    suspected_at: Option<Timestamp>,
+    /// Since when unattributed failures have suggested that the server accepts no email.
+    suspected_since: Option<Timestamp>,
+    /// Whether the outage or the suspicion is reported.
+    is_confirmed: bool,
     /// The first account with an unattributed failure since the last delivery.
     refused_account: Option<UserId>,
     invitation_deferred_at: Option<Timestamp>,
@@ -55,6 +61,11 @@ impl MailHealth {
         self.0.lock().problem()
     }
 
+    /// Returns whether the mail server has accepted an email from this instance within the last minute.
+    pub fn has_just_delivered(&self, now: Timestamp) -> bool {
+        self.0.lock().last_delivery.is_some_and(|at| at.abs_diff(now) < MAX_WAIT)
+    }
+
     /// Allows the next attempt at once. Call it when the mail settings have been reloaded.
     pub fn end_pause(&self) {
         if let Some(outage) = &mut self.0.lock().outage {
@@ -66,12 +77,20 @@ impl MailHealth {
         self.0.lock().outage
     }
 
+    /// Returns whether the server seems to fail, even if that is not reported yet.
+    pub(super) fn seems_to_fail(&self) -> bool {
+        self.0.lock().failing_since().is_some()
+    }
+
     pub(super) fn is_paused(&self, lane: Lane, now: Timestamp) -> bool {
         let state = self.0.lock();
 
-        // An import must not run into a rate limit or a quota at full speed.
-        let pause = Duration::from_secs(if state.suspected_at.is_some() { 60 } else { 1 });
-        let was_deferred = state.invitation_deferred_at.is_some_and(|at| (at..at + pause).contains(&now));
+        // An import must not run into a rate limit or a quota at full speed. While the server seems to refuse
+        // everybody, each pause is as long as that has lasted, so the pauses double.
+        let was_deferred = state.invitation_deferred_at.is_some_and(|at| {
+            let pause = state.suspected_since.map_or(Duration::ZERO, |since| since.until(at));
+            (at..at + pause.clamp(Duration::from_secs(1), MAX_WAIT)).contains(&now)
+        });
 
         (lane == Lane::Invitation && was_deferred) || state.outage.is_some_and(|outage| outage.is_paused(now))
     }
@@ -81,6 +100,7 @@ impl MailHealth {
         let mut state = self.0.lock();
         let had_problem = state.problem().is_some();
         change(&mut state);
+        state.is_confirmed &= state.failing_since().is_some();
 
         match state.problem() {
             Some(error) if !had_problem => {
@@ -103,7 +123,7 @@ impl MailHealth {
 
 impl MailState {
     fn failure(&self) -> Option<String> {
-        if self.outage.is_some() || self.suspected_at.is_some() {
+        if self.is_confirmed {
             return self.last_failure.as_ref().map(|(_, reason)| reason.clone());
         }
         self.portal_codes.problem("codes").filter(|_| self.portal_codes.late_at.is_some())
@@ -113,6 +133,21 @@ impl MailState {
         self.failure()
             .or_else(|| self.portal_codes.problem("codes"))
             .or_else(|| self.service_codes.problem("services' codes"))
+    }
+
+    fn failing_since(&self) -> Option<Timestamp> {
+        self.outage.map(|outage| outage.since).into_iter().chain(self.suspected_since).min()
+    }
+
+    /// Reports a failure that has lasted a minute. If the server has never worked, there is nothing to wait for.
+    pub(super) fn confirm_lasting_failure(&mut self, now: Timestamp) {
+        let has_lasted = self.failing_since().is_some_and(|since| since.abs_diff(now) >= MAX_WAIT);
+        self.is_confirmed |= has_lasted || self.last_success.is_none();
+    }
+
+    /// Reports the current failure, if there is one, however new it is.
+    pub(super) const fn confirm_failure(&mut self) {
+        self.is_confirmed = true;
     }
 
     /// Returns whether services should get 503. `sent_at` is when any instance last delivered an email.
@@ -125,14 +160,15 @@ impl MailState {
 
     pub(super) const fn record_delivery(&mut self, now: Timestamp) {
         self.last_success = Some(now);
+        self.last_delivery = Some(now);
         self.outage = None;
-        self.suspected_at = None;
+        self.suspected_since = None;
         self.refused_account = None;
     }
 
     /// Ends a suspicion that is older than the last delivery of any instance.
     pub(super) fn record_last_sent(&mut self, sent_at: Option<Timestamp>) {
-        if self.suspected_at.take_if(|at| sent_at > Some(*at)).is_some() {
+        if self.suspected_since.take_if(|since| sent_at > Some(*since)).is_some() {
             self.refused_account = None;
         }
     }
@@ -141,8 +177,8 @@ impl MailState {
         self.invitation_deferred_at = Some(now);
     }
 
-    /// Records a failed delivery. An unattributed failure counts only if the server hung, or if the recipient has an
-    /// `account` and another account's email has failed since the last delivery.
+    /// Records a failed delivery. An unattributed failure counts only if the server hung and delivered nothing
+    /// meanwhile, or if the recipient has an `account` and another account's email has failed since the last delivery.
     pub(super) fn record_failed_delivery(
         &mut self,
         error: &DeliveryError,
@@ -159,8 +195,10 @@ impl MailState {
         self.record_probe(Ok(()), now);
 
         let is_second_account = account.is_some_and(|id| *self.refused_account.get_or_insert(id) != id);
-        if matches!(error, DeliveryError::Unattributed(_)) && (is_second_account || duration >= MAX_WAIT) {
-            self.suspected_at = Some(now);
+        let started_at = now - duration;
+        let has_hung = duration >= MAX_WAIT && self.last_delivery <= Some(started_at);
+        if matches!(error, DeliveryError::Unattributed(_)) && (is_second_account || has_hung) {
+            self.suspected_since.get_or_insert(if has_hung { started_at } else { now });
             self.last_failure = Some((now, error.reason().to_owned()));
         }
     }
@@ -195,7 +233,10 @@ mod tests {
 
     fn fail(health: &MailHealth, error: fn(String) -> DeliveryError, account: Option<u8>, now: Timestamp) {
         let account = account.map(|id| UserId::from([id; 16]));
-        health.update(|state| state.record_failed_delivery(&error(String::new()), account, Duration::ZERO, now));
+        health.update(|state| {
+            state.record_failed_delivery(&error(String::new()), account, Duration::ZERO, now);
+            state.confirm_lasting_failure(now);
+        });
     }
 
     /// Returns how many emails of an endless queue are tried, if all fail.
@@ -212,19 +253,47 @@ mod tests {
     }
 
     #[test]
-    fn refusals_of_two_accounts_are_reported_until_any_instance_delivers_and_pause_only_invitations() {
+    fn refusals_of_two_accounts_are_reported_after_a_minute_until_any_instance_delivers() {
         let health = MailHealth::default();
         for account in [None, Some(1), None, Some(1)] {
-            fail(&health, DeliveryError::Unattributed, account, NOW);
+            fail(&health, DeliveryError::Unattributed, account, NOW - MAX_WAIT);
         }
+        fail(&health, DeliveryError::Unattributed, Some(2), NOW);
         assert!(health.is_up());
 
-        fail(&health, DeliveryError::Unattributed, Some(2), NOW);
-        health.update(|state| state.record_deferred_invitation(NOW));
-        assert!(!health.is_up() && health.is_paused(Lane::Invitation, NOW + MAX_WAIT / 2));
-        assert!(!health.is_paused(Lane::Notification, NOW) && !health.state().refuses_services(None, NOW + MAX_WAIT));
+        health.update(|state| state.confirm_lasting_failure(NOW + MAX_WAIT));
+        assert!(!health.is_up() && !health.state().refuses_services(None, NOW + MAX_WAIT));
 
         health.update(|state| state.record_last_sent(Some(NOW + MAX_WAIT)));
+        assert!(health.is_up());
+    }
+
+    #[test]
+    fn pause_of_invitations_doubles_up_to_a_minute_while_everybody_is_refused() {
+        let health = MailHealth::default();
+        fail(&health, DeliveryError::Unattributed, Some(1), NOW);
+
+        let mut attempts = Vec::new();
+        for secs in 0..200 {
+            let now = NOW + Duration::from_secs(secs);
+            assert!(!health.is_paused(Lane::Notification, now));
+            if !health.is_paused(Lane::Invitation, now) {
+                fail(&health, DeliveryError::Unattributed, Some(2), now);
+                health.update(|state| state.record_deferred_invitation(now));
+                attempts.push(secs);
+            }
+        }
+        assert_eq!(attempts, [0, 1, 2, 4, 8, 16, 32, 64, 124, 184]);
+    }
+
+    #[test]
+    fn email_that_hangs_while_others_leave_is_not_reported() {
+        let health = MailHealth::default();
+        health.update(|state| {
+            state.record_delivery(NOW - MAX_WAIT / 2);
+            state.record_failed_delivery(&DeliveryError::Unattributed(String::new()), None, MAX_WAIT, NOW);
+            state.confirm_lasting_failure(NOW + MAX_WAIT);
+        });
         assert!(health.is_up());
     }
 

@@ -28,7 +28,7 @@ use tokio_util::sync::CancellationToken;
 use tracing::{Instrument as _, Span};
 
 use super::due_lanes::DueLanes;
-use super::health::MailHealth;
+use super::health::{MailHealth, MailState};
 use super::outage::Cause;
 use super::outcomes::MAX_WAIT;
 use super::source::{EmailSource, OpenEmailError};
@@ -259,13 +259,14 @@ impl Queue {
 
     /// Updates the verdicts that depend on the time or on other instances.
     async fn update_verdicts(&self) {
-        let sent_at = if self.health.is_up() { None } else { self.source.last_sent_at().await };
+        let sent_at = if self.health.seems_to_fail() { self.source.last_sent_at().await } else { None };
         let now = self.clock.now();
 
         self.health.update(|state| {
             state.portal_codes.update(self.due.contains(Lane::Urgent), now);
             state.service_codes.update(self.due.contains(Lane::Service), now);
             state.record_last_sent(sent_at);
+            state.confirm_lasting_failure(now);
             self.source.set_outage(state.refuses_services(sent_at, now));
         });
     }
@@ -318,9 +319,7 @@ impl Queue {
         self.update_health(email, &result, started_at, now).await;
         self.health.update_outcomes(lane, |outcomes| match &result {
             Ok(()) => outcomes.record_delivery(),
-            Err(error) if is_first && Cause::of(error).is_none() => {
-                outcomes.record_failure(&email.to, error.reason(), now);
-            }
+            Err(error) if is_first && Cause::of(error).is_none() => outcomes.record_failure(&email.to, error, now),
             Err(_) => {}
         });
 
@@ -474,7 +473,8 @@ impl Queue {
     }
 }
 
-/// Delivers an email at once, without queueing or retrying it. The result counts for the health of the mail server.
+/// Delivers an email at once, without queueing or retrying it. The result counts for the health of the mail server,
+/// and without the usual delay, so that the console agrees with the test that an administrator has just run.
 #[async_trait]
 impl Mailer for Queue {
     async fn deliver(&self, email: &Email, id: &str) -> Result<(), DeliveryError> {
@@ -482,6 +482,7 @@ impl Mailer for Queue {
         let result = self.transport.deliver(email, id).await;
 
         self.update_health(email, &result, started_at, self.clock.now()).await;
+        self.health.update(MailState::confirm_failure);
         result
     }
 }

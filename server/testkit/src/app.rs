@@ -11,6 +11,7 @@ use postern_app::Services;
 use postern_config::{Config, ConfigSources, ConnectionLimits};
 use postern_core::port::{Clock as _, Expect, Key, LoadedRecord, Store, Write};
 use postern_core::seal::Sealer;
+use postern_mail::MailHealth;
 use postern_platform::SystemEntropy;
 use postern_sign_in::factors::FactorModule;
 use postern_testing::ManualClock;
@@ -101,6 +102,7 @@ struct Running {
     router: Arc<Router>,
     services: Arc<Services>,
     store: Arc<dyn Store>,
+    mail: Arc<MailHealth>,
     stop: CancellationToken,
     task: JoinHandle<()>,
 }
@@ -224,8 +226,9 @@ impl TestApp {
         let router = Arc::new(app.router.clone());
         let services = Arc::clone(&app.services);
         let store = app.store();
+        let mail = app.mail_health();
         let task = tokio::spawn(async move { app.run(listener).await.expect("the program runs") });
-        self.running.push(Running { router, services, store, stop, task });
+        self.running.push(Running { router, services, store, mail, stop, task });
         address
     }
 
@@ -293,6 +296,17 @@ impl TestApp {
         for process in &self.processes {
             process.set_clock(self.unix_time());
         }
+    }
+
+    /// Waits until the mail server has failed, and lets the minute pass after which the portal reports that.
+    pub async fn wait_for_mail_outage(&self) {
+        let mail = &self.running[0].mail;
+        until("the mail server fails", async || mail.state().last_failure.is_some()).await;
+        self.advance(60);
+
+        // The next attempt sets its delay by the clock, so it must end before a test moves the clock again.
+        let has_failed_now = || mail.state().last_failure.is_some_and(|(at, _)| at == self.clock.now());
+        until("the outage is reported", async || has_failed_now() && !mail.is_up()).await;
     }
 
     pub fn unix_time(&self) -> u64 {

@@ -85,7 +85,7 @@ pub(super) fn review_configuration(config: &Config) -> CheckReport {
 
 async fn diagnose(portal: &dyn Portal, config: &Config, args: &DoctorArgs) -> CheckReport {
     let mut findings = check_portal(portal, config).await;
-    findings.push(judge_probe(Check::Mail, check::probe_mail(config).await));
+    findings.push(check_mail(config, &findings).await);
     findings.extend(check_redis(config).await);
     findings.extend(settings::check(config));
     // A store that is empty or unavailable has nothing to add, and the store check reports it.
@@ -111,6 +111,20 @@ async fn diagnose(portal: &dyn Portal, config: &Config, args: &DoctorArgs) -> Ch
 
 fn judge_probe(check: Check, result: Result<String>) -> Finding {
     result.map_or_else(|error| failure(check, &error), |text| check.finding(Good, text))
+}
+
+/// Tries the mail server. If the running portal reports that its emails leave, a failure is only advice: a provider
+/// that is throttling the portal may well refuse this connection too.
+async fn check_mail(config: &Config, reported: &[Finding]) -> Finding {
+    let probe = judge_probe(Check::Mail, check::probe_mail(config).await);
+    let is_delivering = reported.iter().any(|finding| finding.check == Check::Mail && finding.severity == Good);
+
+    if probe.severity == Problem && is_delivering {
+        let text =
+            format!("the portal has delivered an email within the last minute, but a test failed: {}", probe.text);
+        return Check::Mail.finding(Advice, text);
+    }
+    probe
 }
 
 /// Checks that the configuration opens the store, and adds the findings of the monitored checks.

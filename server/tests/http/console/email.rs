@@ -70,6 +70,7 @@ async fn refused_sender_is_shown_for_the_person_and_in_the_settings_until_a_test
     app.mail.set_behavior(SmtpBehavior::RejectsSender(553, "5.7.1 not owned by user"));
     let person = invite_grace(&app).await;
     wait_for_last_email(&app, |email| email.reply.is_some()).await;
+    app.wait_for_mail_outage().await;
     for (path, state) in [(person.as_str(), "Not sent yet, trying again"), (SETTINGS, "Emails cannot be sent")] {
         let text = browser.open(path).await.text();
         assert!(text.contains(state) && text.contains("553 5.7.1 not owned by user"), "{text}");

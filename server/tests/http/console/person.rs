@@ -65,6 +65,7 @@ async fn person_without_a_passkey_cannot_sign_in_while_the_mail_server_is_down()
     // The failure concerns somebody else, so only the state of the process shows it.
     let invitee = Invitee::new("new@example.org".parse().expect("an address"), Language::English);
     app.services().admin.invitations().invite(invitee).await.expect("an invitation");
+    app.wait_for_mail_outage().await;
 
     let grace = wait_for_status(&mut browser, "the mail server is not working").await;
     assert!(grace.contains("grace.hopper cannot sign in."), "{grace}");
@@ -240,7 +241,7 @@ async fn diagnosis_of_the_api_reports_that_the_mail_server_is_down() {
     app.mail.stop().await;
     let invitee = Invitee::new("new@example.org".parse().expect("an address"), Language::English);
     app.services().admin.invitations().invite(invitee).await.expect("an invitation");
-    wait_for_status(&mut browser, "the mail server is not working").await;
+    app.wait_for_mail_outage().await;
 
     let response = call(&app, &token, &Method::GET, "/accounts/grace.hopper/diagnosis", &Value::Null).await;
 

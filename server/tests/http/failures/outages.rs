@@ -88,12 +88,10 @@ on_each_store! {
         let page = browser.open("/email-code").await;
         assert!(page.text().contains(ADDRESS));
 
-        until("the SMTP outage is detected", async || {
-            let ready = browser.get("/readyz").await.expect(200);
-            assert_eq!(ready["store"], "up");
-            ready["mail"] == "down"
-        })
-        .await;
+        app.wait_for_mail_outage().await;
+        let ready = browser.get("/readyz").await.expect(200);
+        assert_eq!((&ready["store"], &ready["mail"]), (&json!("up"), &json!("down")));
+
         app.mail.start_again().await;
         app.advance(20);
         let code = app.wait_for_email_code(1).await;

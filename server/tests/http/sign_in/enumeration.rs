@@ -14,7 +14,6 @@ use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::portal::TestPortal;
 use testkit::visit::{begin_totp, verify_totp};
-use testkit::wait::until;
 
 /// An email address without an account. All addresses here are as long as [`ADA`], so that response sizes match.
 const UNKNOWN_ADDRESS: &str = "abe.tyler@example.org";
@@ -147,7 +146,7 @@ async fn mail_outage_notice_does_not_reveal_whether_a_code_was_sent() {
 
     app.mail.stop().await;
     submit_address(&app, ADA).await;
-    until("the outage is known", async || app.browser().get("/readyz").await.expect(200)["mail"] == "down").await;
+    app.wait_for_mail_outage().await;
 
     let (_, with_code) = submit_address(&app, ADA).await;
     let (_, without_code) = submit_address(&app, withheld).await;

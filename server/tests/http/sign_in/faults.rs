@@ -193,11 +193,10 @@ on_each_store! {
         app.mail.stop().await;
         app.advance(721);
         let (mut browser, page, responses) = submit_address(&app).await;
-        // The page shows this note only if the email queue has already attempted a delivery.
+        // The page shows this note only if the mail server stopped before the restarted portal had tested it.
         let note = "Emails are delayed. There is a problem with our mail server. We keep trying to send them. ";
         assert_eq!(responses.replace(note, ""), expected);
-        // The retry delay starts when the delivery fails, so the clock must not move before the failure.
-        until("the delivery has failed", async || browser.get("/readyz").await.expect(200)["mail"] == "down").await;
+        app.wait_for_mail_outage().await;
         app.mail.start_again().await;
         app.advance(20);
         let code = wait_for_code(&app, ADA, 2).await;

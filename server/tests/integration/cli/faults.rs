@@ -20,7 +20,7 @@ use testkit::process::Process;
 use testkit::prometheus::Scrape;
 use testkit::redis::RedisServer;
 use testkit::smtp::SmtpServer;
-use testkit::wait::block_until;
+use testkit::wait::{block_until, until};
 
 use crate::cli::backup::restore;
 use crate::cli::backup_directory::{back_up, with_directory};
@@ -296,6 +296,10 @@ async fn mail_server_stops(check: Check) {
 
     server.stop().await;
     succeed(&postern, "accounts invite grace@example.org");
+    let scrape = async || Scrape::fetch(postern.process.metrics()).await;
+    until("a delivery fails", async || scrape().await.sum("postern_emails_total", &[("result", "deferred")]) > 0).await;
+
+    postern.process.set_clock(SystemClock.now().unix_secs() + 61);
     postern.process.wait_for_line("mail delivery fails");
     expect(&postern, check, Problem).await;
 }

@@ -174,6 +174,30 @@ async fn retry_of_a_quiet_service_overtakes_the_backlog_of_a_busy_one() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn throttling_is_no_problem_until_it_has_stopped_all_emails_for_a_minute() {
+    let throttles_at = |at| SmtpBehavior::Refuses { to: "@", at, reply: (454, "4.7.0 Too many emails per second") };
+
+    for (behavior, codes) in [
+        (SmtpBehavior::RejectsSender(454, "4.7.0 Too many emails per second"), 0),
+        (throttles_at(SmtpStage::Recipient), 3),
+        (throttles_at(SmtpStage::EndOfData), 0),
+    ] {
+        let (mut portal, mail, _redis) = start().await;
+        mail.set_behavior(behavior);
+        run(&portal.process, &["accounts", "invite", "grace@example.org"]);
+        portal.send_codes(codes).await;
+        portal.wait_for_results("deferred", 1 + codes as u64).await;
+
+        let report = portal.process.doctor();
+        assert!(!report.has_problem(Check::Mail), "{behavior:?}: {report:?}");
+        assert_eq!(portal.shop.http.get("/readyz").await.expect(200)["mail"], "up", "{behavior:?}");
+
+        portal.advance(60);
+        portal.expect_problem(Some("Too many emails per second")).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn denied_relaying_is_a_problem_until_a_code_leaves_but_refuses_no_service() {
     let (mut portal, mail, _redis) = start().await;
     mail.set_behavior(SmtpBehavior::RelaysOnlyTo("@example.org"));
@@ -202,11 +226,14 @@ async fn server_that_has_been_down_for_a_minute_refuses_services_until_it_is_bac
     let (mut portal, mut mail, _redis) = start().await;
     mail.stop().await;
     portal.send_codes(1).await;
-    portal.expect_problem(Some("refused")).await;
+    portal.wait_for_results("deferred", 1).await;
+    portal.expect_problem(None).await;
     portal.send_codes(1).await;
 
     portal.advance(60);
     portal.wait_for_status(503).await;
+    portal.request_code().await.problem(503, "mail-outage");
+    portal.expect_problem(Some("refused")).await;
 
     mail.start_again().await;
     portal.advance(15);

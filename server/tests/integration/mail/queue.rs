@@ -468,7 +468,9 @@ async fn outage_while_idle_is_detected_without_an_email() {
     let worker = Worker::with_options(&store, transport(&server), &clock, options);
     until("the first probe has passed", async || worker.health.state().last_success.is_some()).await;
     server.set_behavior(SmtpBehavior::LimitsConnections(0));
+    until("a probe fails", async || worker.health.state().last_failure.is_some()).await;
 
+    clock.advance(Duration::from_mins(1));
     until("mail is known to be down", async || !worker.health.is_up()).await;
 
     worker.stop().await;

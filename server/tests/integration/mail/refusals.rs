@@ -41,7 +41,7 @@ async fn invitations_beyond_a_quota_arrive_the_next_day() {
         }
 
         let worker = Worker::start(&store, transport(&server), &clock);
-        until("mail is known to be down", async || !worker.health.is_up()).await;
+        until("the quota is noticed", async || worker.health.state().last_failure.is_some()).await;
         worker.stop().await;
 
         server.set_behavior(SmtpBehavior::Accepts);
