@@ -37,6 +37,12 @@ use super::transport::Transport;
 /// The maximum retry delay for an email that the server has refused on its own.
 const MAX_DEFERRAL: Duration = Duration::from_hours(1);
 
+/// The maximum retry delay for a code that the server has deferred with a 4xx reply, as it does for greylisting.
+const MAX_CODE_DEFERRAL: Duration = Duration::from_secs(30);
+
+/// How long before its expiry a refused email gets its last attempt. A later code could not be typed in time.
+const LAST_ATTEMPT_MARGIN: Duration = Duration::from_secs(10);
+
 /// The lanes, most urgent first, with their number of workers. Postfix accepts 50 connections from a client by default.
 const WORKERS: [(Lane, usize); 4] =
     [(Lane::Urgent, 32), (Lane::Notification, 6), (Lane::Service, 6), (Lane::Invitation, 3)];
@@ -99,10 +105,21 @@ impl QueueOptions {
     }
 
     /// Returns the delay after the server has refused this email. It grows faster, because servers count refusals
-    /// against a client, and anybody can cause them.
-    fn retry_after_refusal(&self, job: &LeasedJob) -> Duration {
+    /// against a client, and anybody can cause them. `lifetime` is what remains of the email's.
+    fn retry_after_refusal(
+        &self,
+        job: &LeasedJob,
+        kind: EmailKind,
+        reply_code: Option<u16>,
+        lifetime: Duration,
+    ) -> Duration {
+        let is_code = matches!(kind, EmailKind::Code | EmailKind::ServiceCode);
+        let max = if is_code && matches!(reply_code, Some(400..500)) { MAX_CODE_DEFERRAL } else { MAX_DEFERRAL };
         let factor = 3_u32.saturating_pow(job.lease_count.saturating_sub(1));
-        self.initial_backoff.saturating_mul(factor).min(MAX_DEFERRAL)
+        let delay = self.initial_backoff.saturating_mul(factor).min(max);
+
+        let until_last_attempt = lifetime.saturating_sub(LAST_ATTEMPT_MARGIN);
+        if until_last_attempt.is_zero() { delay } else { delay.min(until_last_attempt) }
     }
 }
 
@@ -344,7 +361,9 @@ impl Queue {
                 if is_first {
                     tracing::warn!(target: "postern::mail", to = ?email.to, %error, "email not accepted; will retry");
                 }
-                self.retry_at(job, email, expires_at, failure, now + self.options.retry_after_refusal(job)).await;
+                let delay =
+                    self.options.retry_after_refusal(job, email.kind, failure.reply_code(), now.until(expires_at));
+                self.retry_at(job, email, expires_at, failure, now + delay).await;
             }
             Err(
                 failure @ (DeliveryError::Transient(_)
@@ -524,7 +543,29 @@ mod tests {
 
     #[test]
     fn backoff_of_a_refused_email_triples_up_to_an_hour() {
-        let backoff_secs = |lease| QueueOptions::default().retry_after_refusal(&job(Lane::Urgent, lease)).as_secs();
-        assert_eq!([1, 2, 5, 6, 40].map(backoff_secs), [1, 3, 81, 243, 3_600]);
+        let backoff = |lease| {
+            let job = job(Lane::Notification, lease);
+            QueueOptions::default().retry_after_refusal(&job, EmailKind::Notification, Some(450), Duration::MAX)
+        };
+        assert_eq!([1, 2, 5, 6, 40].map(|lease| backoff(lease).as_secs()), [1, 3, 81, 243, 3_600]);
+    }
+
+    #[test]
+    fn refused_code_is_retried_for_its_whole_lifetime_and_more_often_if_it_is_greylisted() {
+        let attempt_secs = |reply_code| {
+            let mut attempts = Vec::new();
+            let mut secs = 0;
+            for lease in 1..100 {
+                let Some(lifetime) = 300_u64.checked_sub(secs).map(Duration::from_secs) else { break };
+                attempts.push(secs);
+                let job = job(Lane::Urgent, lease);
+                secs +=
+                    QueueOptions::default().retry_after_refusal(&job, EmailKind::Code, reply_code, lifetime).as_secs();
+            }
+            attempts
+        };
+
+        assert_eq!(attempt_secs(Some(450)), [0, 1, 4, 13, 40, 70, 100, 130, 160, 190, 220, 250, 280, 290]);
+        assert_eq!(attempt_secs(None), [0, 1, 4, 13, 40, 121, 290]);
     }
 }

@@ -554,3 +554,27 @@ async fn recipient_deferred_with_450_is_retried_and_mail_stays_healthy() {
     assert_arrived(&server.wait_for(1).await[0]);
     worker.stop().await;
 }
+
+#[tokio::test]
+async fn code_arrives_if_greylisting_ends_shortly_before_it_expires() {
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
+    let server = SmtpServer::start().await;
+    server.set_behavior(SmtpBehavior::RejectsRecipient(450));
+    let code = email(&clock);
+    enqueue(&*store, &code, &clock).await;
+
+    // Stopping the worker waits for its attempt, so the clock never moves during one.
+    for secs in (0..=285).step_by(15) {
+        clock.set(code.created_at + Duration::from_secs(secs));
+        let worker = Worker::start(&store, transport(&server), &clock);
+        worker.wait_for_rounds().await;
+        worker.stop().await;
+    }
+
+    server.set_behavior(SmtpBehavior::Accepts);
+    clock.advance(Duration::from_secs(5));
+    let worker = Worker::start(&store, transport(&server), &clock);
+    assert_arrived(&server.wait_for(1).await[0]);
+    worker.stop().await;
+}
