@@ -8,6 +8,7 @@
 
 #![expect(clippy::disallowed_fields, reason = "handles stored values without decoding them")]
 
+mod alert;
 mod backup;
 mod changes;
 mod clock;
@@ -43,6 +44,7 @@ pub use migrations::{
 };
 pub use offline_backup::OfflineBackup;
 pub use open::{StoreIdentity, StoreState, check, open_store, seal_canary};
+pub use postern_identity::email::BackupStep;
 pub use restore::{RestorePlan, RestoreReport, Restorer, Snapshot};
 pub use rotation::RotationCounts;
 pub use scratch::{Scratch, ValueKind, Values};

@@ -13,7 +13,7 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
 use postern_core::model::{Timestamp, UserId};
 use postern_core::port::{Commit, Expect, Key, Operation, RecordChange, Scope, Store, StoreError, Write};
-use postern_identity::accounts::{AccountEditor, tables};
+use postern_identity::accounts::{AccountEditor, UserRepository, tables};
 use postern_identity::audit::AuditLog;
 use postern_identity::email::EmailQueue;
 use postern_identity::hardware_tokens::HardwareTokens;
@@ -65,6 +65,7 @@ impl From<StoreError> for NotReady {
 pub struct Maintenance {
     pub(super) backend: Arc<Backend>,
     pub(super) editor: Arc<AccountEditor>,
+    pub(super) repository: UserRepository,
     pub(super) audit: AuditLog,
     pub(super) emails: EmailQueue,
     pub(super) hardware_tokens: HardwareTokens,
@@ -78,6 +79,7 @@ impl Maintenance {
         Self {
             backend: services.backend.clone(),
             editor: services.editor.clone(),
+            repository: services.repository.clone(),
             audit: services.audit.clone(),
             emails: services.emails.clone(),
             hardware_tokens,

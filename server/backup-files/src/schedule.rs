@@ -7,8 +7,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::BoxFuture;
-use postern_backup::{BackupSealer, Cause, STORE_VERSION};
+use postern_backup::{BackupSealer, BackupStep, Cause, STORE_VERSION};
 use postern_config::BackupSettings;
+use postern_core::metrics::best_effort;
 use postern_core::port::{Clock as _, Key};
 use postern_platform::SystemClock;
 use postern_platform::files::create_private_dir;
@@ -24,7 +25,7 @@ use super::catalog::Catalog;
 use super::directory::BackupDirectory;
 use super::export::{BackupSource, write_file};
 use super::files::{BackupFile, remove_old_partial_files};
-use super::health::BackupHealth;
+use super::health::{BackupFailures, BackupHealth};
 use super::journal::Journal;
 use super::retention::prune;
 
@@ -101,6 +102,7 @@ impl BackupSchedule {
                     let copied = async { highest_uploaded.and_then(|_| Bucket::open(url))?.copy(&settings.dir).await };
                     self.report_upload(url, copied.await);
                 }
+                self.record_outcome().await;
                 _ = timeout(wait.min(max_wait), self.health.backup_due.notified()).await;
             }
         })
@@ -133,6 +135,17 @@ impl BackupSchedule {
         tracing::info!(path = %path.display(), "backup made");
         *verified = Some(path);
         Ok(POLL_INTERVAL)
+    }
+
+    /// Tells the store how this round has ended, so that the administrators learn of a day of failures.
+    async fn record_outcome(&self) {
+        let maintenance = &self.source.maintenance;
+        let recorded = match self.health.failures() {
+            BackupFailures { backup: Some(_), .. } => maintenance.record_backup_failure(BackupStep::Write).await,
+            BackupFailures { upload: Some(_), .. } => maintenance.record_backup_failure(BackupStep::Upload).await,
+            BackupFailures { .. } => maintenance.record_backup_success().await,
+        };
+        best_effort("backup alert", recorded);
     }
 
     fn report_upload(&self, bucket: &Url, copied: Result<usize, BucketError>) {

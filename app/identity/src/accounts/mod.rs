@@ -13,11 +13,13 @@
 //! | `unique`, `rebuild` | the keys that only one account can have, and their repair after a restore |
 //! | `issuers` | whether an invitation or a recovery link is still upheld |
 //! | `role_alerts`, `expiry_notices` | the emails about a new role, and about a credential that expires |
+//! | `administrators` | sending an email to all administrators |
 //! | `last_email` | what became of the last email to each account |
 //! | `records`, `tables` | what is stored beside the user, and under which keys |
 
 mod activity;
 mod addresses;
+mod administrators;
 mod cache;
 mod edit;
 mod editor;
@@ -39,6 +41,7 @@ pub mod user_names;
 
 pub use activity::{ActivityLog, AuthEvent, log, log_result};
 pub use addresses::{address_factor, address_of, has_address, set_address};
+pub use administrators::email_administrators;
 pub use cache::RecordCache;
 pub(crate) use edit::Derived;
 pub use edit::UserEdit;

@@ -5,11 +5,10 @@ use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{FactorId, Role, Timestamp, User, UserId};
 
 use super::addresses::address_of;
+use super::administrators::email_administrators;
 use super::repository::UserRepository;
-use super::tables;
 use crate::audit::{Actor, ActorKind};
 use crate::email::{self, EmailQueue, RoleAlert, RoleGain};
-use crate::i18n;
 
 /// How far an account can use its role, so that a change can be compared with what it had before.
 pub(super) struct RoleAccess {
@@ -65,14 +64,7 @@ pub(super) async fn alert_administrators(
     let actor = actor.and_then(|actor| actor.name.as_deref());
     let alert = RoleAlert { gain, account: id, address: &address, role: grant.role, actor, at: tx.now };
 
-    let administrators = tx.get(&tables::administrators()).await?.unwrap_or_default();
-    for other in administrators.into_iter().filter(|other| *other != id) {
-        let found = InternalError::skip_unreadable(repository.load(other, tx.now).await)?;
-        let Some((other, _)) = found.filter(|(other, _)| !other.is_disabled_or_ended(tx.now)) else { continue };
-        let (Some(account), Some(to)) = (&other.account, address_of(&other)?) else { continue };
-
-        let render = || email::role_alert(emails.sender(), to, &alert);
-        emails.stage_alert(tx, i18n::with_language(account.language, render))?;
-    }
+    let render = |to| email::role_alert(emails.sender(), to, &alert);
+    email_administrators(repository, emails, tx, Some(id), render).await?;
     Ok(())
 }

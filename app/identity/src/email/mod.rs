@@ -2,6 +2,7 @@
 //! and queues them for the server's mail worker. In the demo, `outbox` stores them instead.
 
 mod api_key_alert;
+mod backup_alert;
 mod delivery;
 mod expiring;
 mod factor_summary;
@@ -22,6 +23,7 @@ mod template;
 mod tests;
 
 pub use api_key_alert::ApiKeyAlert;
+pub use backup_alert::{BackupStep, backup_alert};
 pub use delivery::{DeliveryStatus, ServiceDelivery};
 pub(crate) use expiring::ExpiringCredential;
 pub use factor_summary::FactorSummary;

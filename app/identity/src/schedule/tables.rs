@@ -16,3 +16,8 @@ pub(super) fn last_run(job: &str) -> RecordKey<Run> {
 pub fn last_scrub<T>() -> RecordKey<(Fingerprint, T)> {
     RecordKey::new(Key::identity_slot(DERIVED), "last-scrub", 64 * KIB)
 }
+
+/// Exists while scheduled backups fail.
+pub fn failing_backups<T>() -> RecordKey<T> {
+    RecordKey::new(Key::identity_slot(DERIVED), "failing-backups", KIB)
+}

@@ -5,6 +5,7 @@ mod api_keys;
 mod apps;
 mod audit;
 pub mod backup;
+mod backup_alert;
 mod backup_directory;
 mod backup_histories;
 mod check;

@@ -1,0 +1,66 @@
+//! Emails the administrators once when scheduled backups have failed for a day.
+//!
+//! The store remembers the failure, so that restarts neither delay nor repeat the email. All instances share that
+//! record: as long as one of them keeps the portal backed up, nobody is emailed.
+
+use std::time::Duration;
+
+use postern_core::engine::{InternalError, RecordKey};
+use postern_core::model::Timestamp;
+use postern_identity::accounts::email_administrators;
+use postern_identity::email::{BackupStep, backup_alert};
+use postern_identity::schedule::tables::failing_backups;
+use serde::{Deserialize, Serialize};
+
+use super::service::Maintenance;
+
+/// How long backups must have failed before the administrators are emailed.
+const ALERT_DELAY: Duration = Duration::from_hours(24);
+
+/// How long a failure is remembered without another attempt, for example after backups were turned off.
+const RETENTION: Duration = Duration::from_hours(7 * 24);
+
+/// The failures since the last success.
+#[derive(Serialize, Deserialize)]
+struct FailingBackups {
+    since: Timestamp,
+    is_announced: bool,
+}
+
+impl Maintenance {
+    /// Records that a step of a scheduled backup has failed. If nothing has succeeded for a day, this also emails the
+    /// administrators, in the commit that keeps any instance from doing so again.
+    pub async fn record_backup_failure(&self, step: BackupStep) -> Result<(), InternalError> {
+        let key: RecordKey<FailingBackups> = failing_backups();
+        let mut tx = self.backend.begin();
+        let now = tx.now;
+        // A clock that is behind must not make the failure look older once it is corrected.
+        let latest = tx.time_bounds().latest;
+
+        loop {
+            let known = InternalError::skip_unreadable(tx.get(&key).await)?;
+            let since = known.as_ref().map_or(latest, |known| known.since.min(latest));
+            let mut is_announced = known.is_some_and(|known| known.is_announced);
+
+            if !is_announced && since + ALERT_DELAY <= now {
+                let render = |to| backup_alert(self.emails.sender(), to, step, since, now);
+                // A portal without administrators tells the first one that it gets.
+                is_announced = email_administrators(&self.repository, &self.emails, &mut tx, None, render).await? > 0;
+            }
+
+            tx.put(&key, &FailingBackups { since, is_announced }, Some(latest + RETENTION))?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Records that the newest backup is current, and uploaded if there is a bucket. This ends a run of failures.
+    pub async fn record_backup_success(&self) -> Result<(), InternalError> {
+        let key = failing_backups::<FailingBackups>().untyped();
+        if self.backend.exists(&key).await? {
+            self.backend.remove(&key).await?;
+        }
+        Ok(())
+    }
+}
