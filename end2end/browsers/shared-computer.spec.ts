@@ -64,6 +64,24 @@ test("ending a visitor's session locks the vault in another tab", async ({ porta
   await expectLocked(browser);
 });
 
+test("sign-out that ends on an error page locks the vault in another tab", async ({ portal, start }) => {
+  const browser = await start();
+  await signIn(browser, portal.origin);
+  await browser.waitForText("Your account has been created.");
+  await createVault(browser, portal.origin);
+
+  await browser.inNewTab(async () => {
+    // "Use a different account" leads to 410 if the application's request has expired.
+    await browser.open(`${portal.origin}/sign-out`);
+    await browser.run(`const form = document.querySelector("main form");
+      form.action = "/forms/oidc/switch-account";
+      form.requestSubmit()`);
+    await expect.poll(() => browser.address()).toContain("/oidc/continue");
+  });
+
+  await expectLocked(browser);
+});
+
 test("sign-out that an application asks for locks the vault in another tab", async ({ portal, start }) => {
   const browser = await start();
   // The application has another origin than the portal. Only the address of its pages matters here.

@@ -147,9 +147,14 @@ impl Edge {
                 let origin = summary.origin.as_ref();
                 let is_https = origin.map_or_else(|| self.site.is_https(), PublicOrigin::is_https);
                 let locale = language::locale(&parts, is_https, self.site.time_zone().clone());
+                // The answer to a forward auth request goes to a proxy, or is shown under an application's host name.
+                let was_pending = !summary.is_forward_auth && site_data::is_pending(&parts.headers, is_https);
+
                 let dispatch = pin!(self.dispatch(&summary, parts, &mut body, route, handlers));
                 let response = i18n::scope(locale, self.observe(&summary, self.confirm(&summary, dispatch)));
-                with_request_origin(origin.map(PublicOrigin::to_string), response).await
+                let mut response = with_request_origin(origin.map(PublicOrigin::to_string), response).await;
+                site_data::carry_over(&mut response, was_pending, is_https);
+                response
             }
             Err(rejection) => rejection.into_response(summary.format),
         };
@@ -237,9 +242,6 @@ impl Edge {
             parts.extensions.insert(token);
         }
 
-        let https = self.site.is_https();
-        let is_clearing_pending = site_data::is_pending(&parts.headers, https);
-
         let handle = |request: Request| async move {
             let _running = handlers.cloned();
             let Ok(response) = route.clone().oneshot(request).await;
@@ -253,14 +255,10 @@ impl Edge {
             handle(Request::from_parts(parts, bytes.into())).await
         };
 
-        if let Err(error) = session.commit(&mut response).await {
-            return Err(errors::internal(error, &self.site, &summary.uri, summary.format));
+        match session.commit(&mut response).await {
+            Ok(()) => Ok(response),
+            Err(error) => Err(errors::internal(error, &self.site, &summary.uri, summary.format)),
         }
-        // The answer to a forward auth request goes to a proxy, or is shown under an application's host name.
-        if !summary.is_forward_auth {
-            site_data::carry_over(&mut response, is_clearing_pending, https);
-        }
-        Ok(response)
     }
 
     /// Adds the security headers and records the metrics of a request.

@@ -5,7 +5,7 @@
 //! redirect also sets a cookie, which makes the next page repeat the header.
 
 use axum::response::Response;
-use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
+use http::{HeaderMap, HeaderName, HeaderValue, header};
 
 use super::browser::COOKIE_MAX_AGE;
 use super::cookies::{self, HostCookie};
@@ -19,20 +19,22 @@ pub(super) fn clear(response: &mut HeaderMap) {
     response.insert(CLEAR_SITE_DATA, HeaderValue::from_static("\"storage\""));
 }
 
-/// Returns whether a request comes from a browser whose storage only a redirect has asked to clear.
+/// Returns whether this browser was told to clear its storage in a redirect, and has loaded no page since.
 pub fn is_pending(request: &HeaderMap, https: bool) -> bool {
     cookies::contains(request, PENDING.name(https))
 }
 
-/// Carries the instruction to clear the storage from a redirect to the next page. `was_pending` is what [`is_pending`]
-/// has returned for the request.
+/// Carries the instruction to clear the storage from a redirect to the next page, even if that is an error page.
+/// `was_pending` is what [`is_pending`] has returned for the request.
 pub fn carry_over(response: &mut Response, was_pending: bool, https: bool) {
     let status = response.status();
     let headers = response.headers_mut();
 
-    if status.is_redirection() && headers.contains_key(CLEAR_SITE_DATA) {
-        cookies::set(headers, &PENDING.build("1".to_owned(), https));
-    } else if was_pending && status == StatusCode::OK && is_html(headers) {
+    if status.is_redirection() {
+        if headers.contains_key(CLEAR_SITE_DATA) {
+            cookies::set(headers, &PENDING.build("1".to_owned(), https));
+        }
+    } else if was_pending && is_html(headers) {
         clear(headers);
         cookies::set(headers, &PENDING.removal(https));
     }

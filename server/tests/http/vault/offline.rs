@@ -86,8 +86,11 @@ on_each_store! {
         owner.post_form("/forms/sign-out", &[]).await;
 
         assert_eq!(owner.get("/healthz").await.header("clear-site-data"), None);
-        assert_eq!(owner.get("/vault").await.header("clear-site-data"), Some("\"storage\""));
-        assert_eq!(owner.get("/vault").await.header("clear-site-data"), None);
+        for path in ["/vault", "/no-such-page"] {
+            let mut browser = owner.clone();
+            assert_eq!(browser.get(path).await.header("clear-site-data"), Some("\"storage\""), "{path}");
+            assert_eq!(browser.get(path).await.header("clear-site-data"), None, "{path}");
+        }
     }
 
     async fn every_way_to_end_a_session_clears_site_storage(backend: Backend) {
