@@ -175,7 +175,7 @@ impl Caller {
             return Err(BadAssertion(KeyResponseError::RegisteredUnverified).into());
         }
 
-        self.consume_challenge(challenge, &assertion.credential_id).await?;
+        self.consume_challenge(challenge, &user.key, &assertion.credential_id).await?;
         engine::verify(&user, &KIND, &Submission::Assertion(&assertion), key_attempt.attempt, self.now()).await?;
         Ok(Login { user: id, is_user_verified: assertion.verified, credential: CredentialId(assertion.credential_id) })
     }

@@ -256,16 +256,16 @@ impl Caller {
         self.api_key.code_generation + self.source.as_ref().map_or(0, |source| source.api_key.code_generation)
     }
 
-    /// Records that the passkey `credential_id` has signed `challenge`. Synced passkeys have no signature counter, so
-    /// this record is all that stops a replay.
+    /// Records that the passkey `credential_id` of `user` has signed `challenge`. Synced passkeys have no signature
+    /// counter, so this record is all that stops a replay.
     ///
     /// # Errors
     ///
     /// `BadAssertion` if the challenge was already used, or `TooManyChallenges` if the passkey has signed too many.
-    pub(super) async fn consume_challenge(&self, challenge: &[u8], credential_id: &[u8]) -> Result<()> {
+    pub(super) async fn consume_challenge(&self, challenge: &[u8], user: &Key, credential_id: &[u8]) -> Result<()> {
         let backend = self.backend();
         let marker = tables::used_challenge(&self.api_key, challenge);
-        let counter = tables::passkey_sign_ins(&self.api_key, &self.index, credential_id);
+        let counter = tables::passkey_sign_ins(&self.api_key, &self.index, user.slot(), credential_id);
 
         let mut tx = backend.begin();
         let now = tx.now;

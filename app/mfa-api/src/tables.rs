@@ -168,9 +168,10 @@ pub(super) fn used_challenge(api_key: &ApiKeyRecord, challenge: &[u8]) -> Record
     RecordKey::new(api_key.id, format_args!("used-challenge/{}", BASE64URL_NOPAD.encode(challenge)), KIB)
 }
 
-/// Returns the store key of the counter that limits the sign-ins of one passkey. Its ID is hashed with `index`.
-pub(super) fn passkey_sign_ins(api_key: &ApiKeyRecord, index: &LookupKey, credential_id: &[u8]) -> Key {
-    let passkey = index.name("passkey", &BASE64URL_NOPAD.encode(credential_id));
+/// Returns the store key of the counter that limits the sign-ins of one passkey. `user` is the hashed ID of its user,
+/// because another user can register the same credential ID for another relying party.
+pub(super) fn passkey_sign_ins(api_key: &ApiKeyRecord, index: &LookupKey, user: &str, credential_id: &[u8]) -> Key {
+    let passkey = index.name("passkey", &format!("{user} {}", BASE64URL_NOPAD.encode(credential_id)));
     Key::new(api_key.id, format_args!("passkey-sign-ins/{passkey}"))
 }
 

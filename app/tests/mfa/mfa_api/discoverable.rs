@@ -195,5 +195,10 @@ mod slow {
 
         assert_eq!(refusal, Refusal::TooManyChallenges { until: shop.app.now() + MINUTE * 5 });
         shop.log_in_alone(&mut other).await.done();
+
+        // A credential ID is no secret, so it may also belong to the passkey of a victim at another relying party.
+        let mut namesake = Authenticator { id: busy.id, ..Authenticator::new(3) };
+        let victim = shop.register(BANK, None, &mut namesake).await.done();
+        shop.log_in(BANK, &victim, &mut namesake).await.done();
     }
 }
