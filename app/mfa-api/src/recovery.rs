@@ -54,7 +54,8 @@ pub struct Review {
     /// The factors that an attacker may have added: all that were enrolled at or after `since`, newest first.
     pub methods: Vec<AddedFactor>,
     /// The API keys that an attacker may control. Includes every key that the stolen key was rotated to, directly or
-    /// not. Also includes keys recently requested for the owner's email address.
+    /// not, and keys recently requested for the owner's email address. Also includes keys that were rotated into the
+    /// stolen key, because their users arrived with the dates of their old methods.
     pub keys: Vec<ApiKeySummary>,
 }
 
@@ -90,15 +91,15 @@ impl MfaApi {
         let (from, _) = self.verify(Network::LOCAL, old).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
         let (to, _) = self.verify_enabled(Network::LOCAL, new).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
 
-        let (progress, review) = match lost_at(&from.api_key).filter(|_| !from.api_key.is_rotating_to(to.api_key.id)) {
-            Some(since) => Box::pin(Recovery { mfa_api: self, actor, old, from: &from, to: &to, since }.run()).await?,
-            None => {
-                let progress = Box::pin(self.rotate(Initiator::Admin(actor), old, new)).await?;
-                let ended_at = from.api_key.rotated.as_ref().map_or_else(|| from.now(), |rotated| rotated.started_at);
-                let review =
-                    if progress.is_complete() { Some(self.review(&from, &to, &[], ended_at).await?) } else { None };
-                (progress, review)
-            }
+        let lost_at = lost_at(&from.api_key).filter(|_| !from.api_key.is_rotating_to(to.api_key.id));
+        let (progress, review) = if let Some(lost_at) = lost_at {
+            Box::pin(Recovery { mfa_api: self, actor, old, from: &from, to: &to, lost_at }.run()).await?
+        } else {
+            let progress = Box::pin(self.rotate(Initiator::Admin(actor), old, new)).await?;
+            let ended_at = from.api_key.rotated.as_ref().map_or_else(|| from.now(), |rotated| rotated.started_at);
+            let review =
+                if progress.is_complete() { Some(self.review(&from, &to, &[], ended_at).await?) } else { None };
+            (progress, review)
         };
 
         let can_send_email = to.slot.get().await?.is_some_and(|api_key| api_key.email_permission.is_some());
@@ -122,7 +123,8 @@ impl MfaApi {
         keys.retain(|api_key| {
             let is_recent = api_key.requested_at >= since;
             let is_in_chain = chain.iter().any(|caller| caller.api_key.id == api_key.id);
-            is_in_chain || (is_recent && api_key.is_owned_by(&from.api_key.address))
+            let is_source = api_key.rotated.as_ref().is_some_and(|rotated| rotated.to == from.api_key.id);
+            is_in_chain || is_source || (is_recent && api_key.is_owned_by(&from.api_key.address))
         });
 
         Ok(Review { since: since.rfc3339(), methods, keys: self.summarize(keys).await? })
@@ -149,7 +151,8 @@ struct Recovery<'a> {
     old: ApiCredentials<'a>,
     from: &'a Caller,
     to: &'a Caller,
-    since: Timestamp,
+    /// When `from` was rotated or disabled.
+    lost_at: Timestamp,
 }
 
 impl Recovery<'_> {
@@ -170,7 +173,7 @@ impl Recovery<'_> {
             chain = current;
 
             if stable_passes == STABLE_PASSES {
-                let review = self.mfa_api.review(self.from, self.to, &chain, self.since).await?;
+                let review = self.mfa_api.review(self.from, self.to, &chain, self.lost_at).await?;
                 self.finish().await?;
                 return Ok((progress, Some(review)));
             }
@@ -277,7 +280,7 @@ impl Recovery<'_> {
         let unlink = |api_key: &mut ApiKeyRecord| {
             api_key.rotated = Some(OutgoingRotation {
                 to,
-                started_at: now,
+                started_at: self.lost_at,
                 finished_at: Some(now),
                 target: None,
                 is_reversible: false,

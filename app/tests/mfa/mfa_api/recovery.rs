@@ -72,6 +72,34 @@ async fn rotation_by_command_lists_the_passkeys_that_a_thief_planted_without_tou
     assert_users_work(&new, &phones, (id, &mut key)).await;
 }
 
+#[tokio::test]
+async fn repeated_recovery_lists_the_same_methods() {
+    let (old, new, _, (id, _)) = fixture().await;
+    old.app.advance(40 * DAY);
+    old.register(SHOP, Some(id), &mut Authenticator::new(2)).await.done();
+    old.app.advance(20 * DAY);
+    old.steal().await;
+    old.app.advance(15 * DAY);
+
+    for _ in 0..2 {
+        assert_eq!(old.rotate_by_command(&new).await.done().review.expect("a review").methods.len(), 1);
+    }
+}
+
+/// The users of that key keep the dates of their methods, so the list of recent methods misses them.
+#[tokio::test]
+async fn rotation_by_command_lists_a_key_that_a_thief_has_rotated_into_the_leaked_one() {
+    let (old, new, ..) = fixture().await;
+    let thiefs = create(&old.app, THIEF).await;
+    thiefs.register(SHOP, None, &mut Authenticator::new(2)).await.done();
+    old.app.advance(31 * DAY);
+    thiefs.rotate_to(&old).await.done();
+
+    let review = old.rotate_by_command(&new).await.done().review.expect("a review");
+
+    assert_eq!(review.keys.iter().map(|key| &key.key).collect::<Vec<_>>(), [&thiefs.key]);
+}
+
 /// The result lists recently added API keys and sign-in methods, for the admin to review.
 #[tokio::test]
 async fn admin_recovers_user_records_after_a_thief_rotates_a_stolen_api_key() {

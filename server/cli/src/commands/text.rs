@@ -226,13 +226,14 @@ pub fn review(Review { since, methods, keys }: &Review) -> String {
         paragraphs.push(format!(
             "These methods were added since {since}, newest first. If the old secret has leaked,\n\
              the thief may have added some, and they still work. Have the service delete each one that\n\
-             its own records do not show.\n{methods}"
+             its own records do not show for that user at that time.\n{methods}"
         ));
     }
     if !keys.is_empty() {
         paragraphs.push(format!(
-            "These keys had the users, or are new. They keep their other users.\n\
-             Suspend any active one that the owner does not recognise:\n{}",
+            "These API keys have held some of the service's users, or were recently created for the same owner.\n\
+             Suspend any active one that the owner does not recognise. If an unknown key was rotated into\n\
+             the old key, it has brought methods of any age, so have the service check all its users.\n{}",
             api_keys(keys)
         ));
     }
