@@ -530,27 +530,18 @@ pub fn report(user: &mut User, address: FactorId, since: ChangeNumber, now: Time
 pub struct FactorReview {
     /// The account's latest change when the list was made.
     pub as_of: ChangeNumber,
-    /// The listed factors that the owner added and has lost.
-    pub lost: Vec<FactorId>,
-    /// The listed factors that the owner did not add.
-    pub disowned: Vec<FactorId>,
+    /// The listed factors that the owner has lost or did not add.
+    pub marked: Vec<FactorId>,
+    /// When the oldest listed factor that the owner did not add was first added. From then on, an intruder may have acted
+    /// in the owner's name. The time comes from the list, because the intruder can still remove the factor.
+    pub intruder_since: Option<Timestamp>,
 }
 
 impl FactorReview {
     /// Returns whether a recovery removes this usable factor. It also removes those that were added after the list was
     /// made, because an intruder can sign in until the recovery is complete.
     fn removes(&self, factor: &FactorRecord) -> bool {
-        let is_selected = self.lost.contains(&factor.id) || self.disowned.contains(&factor.id);
-        is_reviewable(factor) && (is_selected || factor.provenance.added_by > self.as_of)
-    }
-
-    /// Returns when the oldest disowned factor was first added, or `None` if the owner disowns none. From then on, an
-    /// intruder may have acted in the owner's name.
-    ///
-    /// The factor's change number would not do, because an intruder can renew it by having the factor approved or kept.
-    pub fn intruder_since(&self, user: &User) -> Option<Timestamp> {
-        let disowned = user.all_factors().filter(|factor| is_reviewable(factor) && self.disowned.contains(&factor.id));
-        disowned.filter_map(|factor| factor.confirmed_at).min()
+        is_reviewable(factor) && (self.marked.contains(&factor.id) || factor.provenance.added_by > self.as_of)
     }
 }
 
@@ -563,7 +554,6 @@ pub fn is_reviewable(factor: &FactorRecord) -> bool {
 /// invalidates "This wasn't me" links. If the review [has found an intruder](FactorReview::intruder_since), it also
 /// withdraws the invitations and recovery links that the account has issued since. Returns the removed factors.
 pub fn redeem_recovery_link(user: &mut User, review: &FactorReview, now: Timestamp) -> Vec<FactorRecord> {
-    let intruder_since = review.intruder_since(user);
     let selected = user.factors.iter().filter(|factor| review.removes(factor));
     let removed: Vec<_> = selected.chain(user.suspended()).cloned().collect();
 
@@ -571,7 +561,7 @@ pub fn redeem_recovery_link(user: &mut User, review: &FactorReview, now: Timesta
     revoke_factors(user, None, |factor| removed.iter().any(|it| it.id == factor.id));
     if let Some(account) = &mut user.account {
         account.recovery_link = None;
-        if let Some(since) = intruder_since {
+        if let Some(since) = review.intruder_since {
             account.changes.withdraw_since(ChangeNumber::first_at(since), now);
         }
         account.changes.invalidate_links(now);

@@ -28,15 +28,26 @@ async fn review_factors(
     }
 
     let as_of = as_of.text().parse().map_err(|_| UiError::BadRequest)?;
-    let review = FactorReview { as_of, lost: parse_ids(&lost)?, disowned: parse_ids(&disown)? };
+    let (lost, disowned) = (parse_answers(&lost)?, parse_answers(&disown)?);
+    let review = FactorReview {
+        as_of,
+        marked: lost.iter().chain(&disowned).map(|(id, _)| *id).collect(),
+        intruder_since: disowned.iter().map(|(_, added_at)| *added_at).min(),
+    };
 
     let signed_in = sign_in.finish_recovery(&request.context, review).await?;
     request.control.sign_in(signed_in).await?;
     Ok(Reply::redirect(next_page()))
 }
 
-fn parse_ids(ids: &[String]) -> UiResult<Vec<FactorId>> {
-    ids.iter().map(|id| id.parse().map_err(|_| UiError::BadRequest)).collect()
+/// Parses the values of ticked checkboxes. Each has a factor's ID and the Unix time in milliseconds at which it was added.
+fn parse_answers(values: &[String]) -> UiResult<Vec<(FactorId, Timestamp)>> {
+    let parse = |value: &String| {
+        let (id, millis) = value.split_once('.')?;
+        let added_at = millis.parse().ok().filter(|millis| *millis >= 0).map(Timestamp::from_millis)?;
+        Some((id.parse().ok()?, added_at.min(site().now())))
+    };
+    values.iter().map(|value| parse(value).ok_or(UiError::BadRequest)).collect()
 }
 
 pub fn view(review: &FactorsToReview, flash: &FlashMessage, now: Timestamp) -> AnyView {
@@ -67,7 +78,8 @@ pub fn view(review: &FactorsToReview, flash: &FlashMessage, now: Timestamp) -> A
 
 fn answers(factor: &FactorSummary) -> AnyView {
     let answer = |name: &'static str, label: String| {
-        view! { <label class="tick"><input type="checkbox" name=name value=factor.id.to_string() />{label}</label> }
+        let value = format!("{}.{}", factor.id, factor.added_at.as_millis());
+        view! { <label class="tick"><input type="checkbox" name=name value=value />{label}</label> }
     };
 
     view! {

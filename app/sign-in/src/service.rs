@@ -313,7 +313,7 @@ impl SignIn {
         let mut recovery = None;
         if let Some((link, review)) = link.zip(review) {
             let issuer = load_issuer(tx, link.issuer).await?;
-            let intruder_since = review.intruder_since(user);
+            let intruder_since = review.intruder_since;
             if let Some(since) = intruder_since {
                 self.api_keys.suspend_keys(tx, *id, user, Suspension::Reported(ChangeNumber::first_at(since))).await?;
             }

@@ -66,8 +66,12 @@ impl Visitor {
         let pending = self.app.portal.sign_in.pending(&self.context).await?;
         let list = pending.and_then(|pending| pending.review).ok_or(Refusal::NoSignIn)?;
 
-        let disowned = list.factors.iter().map(|factor| factor.id).filter(|id| disowns(*id)).collect();
-        Ok(FactorReview { as_of: list.as_of, lost: Vec::new(), disowned })
+        let disowned = || list.factors.iter().filter(|factor| disowns(factor.id));
+        Ok(FactorReview {
+            as_of: list.as_of,
+            marked: disowned().map(|factor| factor.id).collect(),
+            intruder_since: disowned().map(|factor| factor.added_at).min(),
+        })
     }
 
     pub async fn approval_code(&self, id: FactorId) -> String {

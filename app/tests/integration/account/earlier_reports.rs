@@ -153,7 +153,7 @@ async fn link_in_a_digest_names_the_method_of_a_sign_in_that_it_covers() {
 
 #[tokio::test]
 async fn recovery_stops_what_was_issued_since_a_disowned_method_but_not_since_a_lost_one() {
-    for is_disowned in [false, true] {
+    for (is_disowned, is_removed_meanwhile) in [(false, false), (true, false), (true, true)] {
         let app = TestApp::open().await;
         let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
         let invitations = ada.as_admin().await.expect("an admin").invitations();
@@ -168,7 +168,6 @@ async fn recovery_stops_what_was_issued_since_a_disowned_method_but_not_since_a_
         let before = issue(BOB).await;
         let planted = ada.register(&mut Authenticator::new(7)).await;
         let after = issue("carol@example.org").await;
-        app.advance(HOUR * 24 * 2);
 
         let recovery = app.portal.admin.accounts().issue_recovery_link(&ADA).await.done();
         let browser = app.visitor().await.begin_sign_in(ADA).await;
@@ -176,7 +175,10 @@ async fn recovery_stops_what_was_issued_since_a_disowned_method_but_not_since_a_
         app.portal.sign_in.verify_access_code(&browser.context, &code).await.done();
         let mut review = browser.review_factors(|id| id == planted).await.done();
         if !is_disowned {
-            review.lost = std::mem::take(&mut review.disowned);
+            review.intruder_since = None;
+        }
+        if is_removed_meanwhile {
+            app.portal.identity.factor_editor.remove_factor(&ada.context, planted).await.done();
         }
         let ada = browser.with_session(app.portal.sign_in.finish_recovery(&browser.context, review).await.done());
 
