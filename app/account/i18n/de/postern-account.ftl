@@ -429,8 +429,8 @@ report-done-heading = Alle wurden abgemeldet
 report-used-method = Wer sich angemeldet hat, kann noch zurückkommen
     .text =
         { $count ->
-            [one] Für die gemeldete Anmeldung wurde diese Methode verwendet. Sie wurde schon früher hinzugefügt und funktioniert, bis Sie sie entfernen.
-           *[other] Für die Anmeldungen in dieser E-Mail wurden diese Methoden verwendet. Sie wurden schon früher hinzugefügt und funktionieren weiterhin. Entfernen Sie jede Methode, die jemand anderes haben könnte.
+            [one] Für die gemeldete Anmeldung wurde diese Methode verwendet. Wir setzen nur kürzlich hinzugefügte Methoden aus. Diese funktioniert daher, bis Sie sie entfernen.
+           *[other] Für die Anmeldungen in dieser E-Mail wurden diese Methoden verwendet. Wir setzen nur kürzlich hinzugefügte Methoden aus. Diese funktionieren daher weiterhin. Entfernen Sie jede Methode, die jemand anderes haben könnte.
         }
     .remove = Anmelden und entfernen
     .replace = Anmelden und Codes ersetzen

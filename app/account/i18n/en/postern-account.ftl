@@ -429,8 +429,8 @@ report-done-heading = Everyone has been signed out
 report-used-method = Whoever signed in can still come back
     .text =
         { $count ->
-            [one] The sign-in that you reported used this method. It was added earlier, so it works until you remove it.
-           *[other] The sign-ins in that email used these methods. They were added earlier, so they still work. Remove each one that someone else may have.
+            [one] The sign-in that you reported used this method. We suspend only recently added methods, so this one works until you remove it.
+           *[other] The sign-ins in that email used these methods. We suspend only recently added methods, so these still work. Remove each one that someone else may have.
         }
     .remove = Sign in and remove it
     .replace = Sign in and replace the codes

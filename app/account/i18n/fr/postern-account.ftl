@@ -429,8 +429,8 @@ report-done-heading = Toutes les sessions ont été fermées
 report-used-method = La personne qui s’est connectée peut encore revenir
     .text =
         { $count ->
-            [one] La connexion que vous avez signalée a utilisé cette méthode. Elle a été ajoutée plus tôt, et fonctionne donc tant que vous ne la supprimez pas.
-           *[other] Les connexions de cet e-mail ont utilisé ces méthodes. Elles ont été ajoutées plus tôt, et fonctionnent donc toujours. Supprimez toutes celles qu’une autre personne pourrait détenir.
+            [one] La connexion que vous avez signalée a utilisé cette méthode. Nous ne suspendons que les méthodes ajoutées récemment, et celle-ci fonctionne donc tant que vous ne la supprimez pas.
+           *[other] Les connexions de cet e-mail ont utilisé ces méthodes. Nous ne suspendons que les méthodes ajoutées récemment, et celles-ci fonctionnent donc toujours. Supprimez toutes celles qu’une autre personne pourrait détenir.
         }
     .remove = Se connecter et la supprimer
     .replace = Se connecter et remplacer les codes

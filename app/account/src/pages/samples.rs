@@ -424,6 +424,7 @@ fn report(samples: &mut Samples) {
         admin_tokens: 1,
         needs_recovery,
         signed_in_with: Vec::new(),
+        used_removed_factor: false,
     };
     let details = |kind| ReportLinkDetails {
         kind,

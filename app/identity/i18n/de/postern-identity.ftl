@@ -101,6 +101,8 @@ report-ask-support = Wird bei der Anmeldung ein zweiter Faktor verlangt, der nic
 report-factor-suspended = „{ $name }“ wurde ausgesetzt.
 report-key-unconfirmed = „{ $name }“ ist kein Konsolen-Passkey mehr.
 report-check-account = Melden Sie sich an und prüfen Sie Ihre Methoden und die letzten Aktivitäten.
+    .used-method = Melden Sie sich an und prüfen Sie alle Ihre Methoden, MFA-API-Schlüssel und Einladungen, auch die älteren. Wer sich angemeldet hat, kann einige davon hinzugefügt haben.
+    .removed-method = Für die gemeldete Anmeldung wurde eine Methode verwendet, die inzwischen entfernt wurde. Wer sich angemeldet hat, kann weitere hinzugefügt haben. Melden Sie sich an und prüfen Sie alle Ihre Methoden, MFA-API-Schlüssel und Einladungen, auch die älteren.
 
 ## Emails
 

@@ -104,6 +104,8 @@ report-ask-support = If signing in asks for a second factor that isn’t yours, 
 report-factor-suspended = “{ $name }” was suspended.
 report-key-unconfirmed = “{ $name }” is no longer a console passkey.
 report-check-account = Sign in, then review your methods and recent activity.
+    .used-method = Sign in and check all your methods, MFA API keys and invitations, however old they are. Whoever signed in may have added some of them.
+    .removed-method = The reported sign-in used a method that has since been removed, and whoever signed in may have added others. Sign in and check all your methods, MFA API keys and invitations, however old they are.
 
 ## Emails
 

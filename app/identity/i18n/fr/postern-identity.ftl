@@ -109,6 +109,8 @@ report-ask-support = Si un second facteur qui n’est pas le vôtre vous est dem
 report-factor-suspended = La méthode « { $name } » a été suspendue.
 report-key-unconfirmed = « { $name } » n’est plus une clé d’accès à la console.
 report-check-account = Connectez-vous, puis vérifiez vos méthodes et votre activité récente.
+    .used-method = Connectez-vous et vérifiez toutes vos méthodes, clés d’API MFA et invitations, même les plus anciennes. La personne qui s’est connectée a pu en ajouter certaines.
+    .removed-method = La connexion signalée a utilisé une méthode qui a été supprimée depuis, et la personne qui s’est connectée a pu en ajouter d’autres. Connectez-vous et vérifiez toutes vos méthodes, clés d’API MFA et invitations, même les plus anciennes.
 
 ## Emails
 

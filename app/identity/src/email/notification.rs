@@ -366,6 +366,9 @@ pub struct ReportEffects {
     /// A report cannot do that for her. Anybody who reads her email could then report her own sign-in, and lock her out.
     #[serde(default)]
     pub signed_in_with: Vec<FactorSummary>,
+    /// Whether the reported sign-in used a factor that has been removed since. A thief does that to hide his other ones.
+    #[serde(default)]
+    pub used_removed_factor: bool,
 }
 
 impl ReportEffects {
@@ -383,10 +386,17 @@ impl ReportEffects {
     pub fn next_steps(&self, support: Option<&str>) -> Vec<String> {
         let contact = support_contact(support);
         if self.needs_recovery {
-            vec![t!("report-secure-mailbox"), t!("recovery-ask-for-link", contact = contact)]
-        } else {
-            vec![t!("report-secure-mailbox"), t!("report-check-account"), t!("report-ask-support", contact = contact)]
+            return vec![t!("report-secure-mailbox"), t!("recovery-ask-for-link", contact = contact)];
         }
+
+        let check = if self.used_removed_factor {
+            t!("report-check-account", "removed-method")
+        } else if self.signed_in_with.is_empty() {
+            t!("report-check-account")
+        } else {
+            t!("report-check-account", "used-method")
+        };
+        vec![t!("report-secure-mailbox"), check, t!("report-ask-support", contact = contact)]
     }
 }
 

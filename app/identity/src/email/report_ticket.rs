@@ -146,6 +146,7 @@ impl ReportTicket {
             admin_tokens: assurance::valid_admin_tokens(user, now).count(),
             needs_recovery: assurance::requires_second_factor(user) && !has_older_factor,
             signed_in_with,
+            used_removed_factor: self.signed_in_with.iter().any(|id| user.any_factor(*id).is_none()),
         })
     }
 }

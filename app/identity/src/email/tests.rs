@@ -71,6 +71,7 @@ fn changes() -> [AccountChange; 30] {
         admin_tokens: 1,
         needs_recovery: false,
         signed_in_with: Vec::new(),
+        used_removed_factor: false,
     };
     let factor = |kind| {
         let record =

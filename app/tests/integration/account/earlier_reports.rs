@@ -131,6 +131,22 @@ async fn report_of_a_sign_in_names_the_passkey_that_is_too_old_to_suspend() {
     assert!(text.contains("which still works: Passkey, added on"), "{text}");
 }
 
+#[tokio::test]
+async fn report_of_a_sign_in_warns_if_the_thief_has_since_removed_its_method() {
+    let app = TestApp::open().await;
+    let (stolen_session, _) = with_totp(&app).await;
+    let mut disposable = Authenticator::new(1);
+    let id = stolen_session.register(&mut disposable).await;
+    app.advance(HOUR * 24 * 8);
+    let thief = app.visitor().await.sign_in_with_passkey(&mut disposable).await;
+    let link = ticket(&app).await;
+    app.portal.identity.factor_editor.remove_factor(&thief.context, id).await.done();
+
+    let steps = report(&app, &link).await.next_steps(None);
+
+    assert!(steps[1].contains("a method that has since been removed"), "{steps:?}");
+}
+
 /// Otherwise a thief could hide his sign-in behind a flood of notifications.
 #[tokio::test]
 async fn link_in_a_digest_names_the_method_of_a_sign_in_that_it_covers() {
