@@ -46,7 +46,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(provider: Provider) -> UiResult {
-    resume(&provider, false).await
+    resume(&provider, None).await
 }
 
 /// Turns a `POST` into a `GET`, because browsers send no session cookie with a `POST` from another site.
@@ -71,14 +71,16 @@ pub(super) fn query_parameters() -> Parameters {
 }
 
 async fn begin(provider: Provider) -> UiResult {
-    handle(&provider, &query_parameters(), None, false).await
+    handle(&provider, &query_parameters(), None, None).await
 }
 
-/// `account` is the one that the page has shown. Another may have signed in since.
+/// `account` and `scopes` are what the page has shown. Since then, another account may have signed in, or an administrator
+/// may have allowed more scopes.
 #[server(prefix = "/forms", endpoint = "oidc/continue", protocol = HtmlForm)]
-async fn proceed(provider: Service<Provider>, account: Input) -> UiResult {
+async fn proceed(provider: Service<Provider>, account: Input, scopes: Input) -> UiResult {
     let context = request()?.context;
-    resume(&provider, context.is_signed_in() && account.text().parse() == Ok(context.session.user)).await
+    let is_same_account = context.is_signed_in() && account.text().parse() == Ok(context.session.user);
+    resume(&provider, is_same_account.then(|| Scope::parse_list(scopes.text()))).await
 }
 
 /// Ends only the portal's session, so that other applications stay signed in to the account.
@@ -95,16 +97,16 @@ async fn switch_account() -> UiResult {
 
 /// The parameters come from the encrypted return address, so the browser cannot have changed them. A confirmation is
 /// never kept there, because the program that sent the request could then make one for itself.
-async fn resume(provider: &Provider, is_confirmed: bool) -> UiResult {
+async fn resume(provider: &Provider, confirmed_scopes: Option<Scopes>) -> UiResult {
     let Some(pending) = pending_authorization() else { return Ok(gate::expired_link(&site())) };
-    handle(provider, &Parameters::parse(pending.query.as_bytes()), Some(pending), is_confirmed).await
+    handle(provider, &Parameters::parse(pending.query.as_bytes()), Some(pending), confirmed_scopes).await
 }
 
 async fn handle(
     provider: &Provider,
     parameters: &Parameters,
     resumed: Option<PendingAuthorization>,
-    is_confirmed: bool,
+    confirmed_scopes: Option<Scopes>,
 ) -> UiResult {
     let request = request()?;
     let (application, callback) = match provider.find_callback(parameters, request.context.network).await {
@@ -134,7 +136,10 @@ async fn handle(
         Ok(mut authorization) => {
             authorization.pending_id = pending_id;
             authorization.selects_account &= !is_account_selected;
-            if is_confirmed {
+            // Only the page for a native program lists the scopes.
+            if confirmed_scopes
+                .is_some_and(|shown| !authorization.is_native() || authorization.scopes.is_subset(&shown))
+            {
                 authorization.confirm();
             }
             flow.decide(parameters, &authorization).await
@@ -350,7 +355,9 @@ pub fn ConfirmationPage(
     program: Option<ProgramAccess>,
     can_switch: bool,
 ) -> impl IntoView {
-    let hidden = vec![(field!(Proceed.account), account)];
+    let scopes = program.as_ref().map(|program| program.scopes.iter().map(|scope| scope.name()).collect::<Vec<_>>());
+    let mut hidden = vec![(field!(Proceed.account), account)];
+    hidden.extend(scopes.map(|names| (field!(Proceed.scopes), names.join(" "))));
     let label = t!("oidc-confirm", "continue", address = &address);
     let access = program.map(|program| program.view(&name));
     let title = t!("oidc-confirm", name = &name);

@@ -32,6 +32,23 @@ fn with_redirect_uri(name: &str, uri: &str) -> ApplicationFields {
 }
 
 #[tokio::test]
+async fn confirmation_is_asked_again_if_more_scopes_were_allowed_meanwhile() {
+    let (app, _, mut browser) = portal().await;
+    let allowing =
+        |scope: &str| ApplicationFields { allowed_scopes: Some(vec![scope.to_owned()]), ..Default::default() };
+    let terminal = Client::register_program(&app, settings("Terminal")).await;
+    let applications = app.services().admin.applications();
+    applications.change("Terminal", &allowing("profile")).await.expect("a change");
+    let page = terminal.authorize(&mut browser, &[PKCE[0], PKCE[1], ALL_SCOPES]).await;
+
+    applications.change("Terminal", &allowing("email")).await.expect("a change");
+
+    let again = browser.post(&page, CONFIRM, &[]).await;
+    assert!(again.has_form(CONFIRM), "{again:?}");
+    terminal.code_in(&browser.post(&again, CONFIRM, &[]).await);
+}
+
+#[tokio::test]
 async fn confirmation_says_what_the_program_gets_and_for_how_long() {
     let (app, _, mut browser) = portal().await;
     let terminal = Client::register_program(&app, settings("Terminal")).await;
