@@ -29,7 +29,7 @@ struct FailingBackups {
 
 impl Maintenance {
     /// Records that a step of a scheduled backup has failed. If nothing has succeeded for a day, this also emails the
-    /// administrators, in the commit that keeps any instance from doing so again.
+    /// administrators. The same commit marks the email as sent, so that no other instance repeats it.
     pub async fn record_backup_failure(&self, step: BackupStep) -> Result<(), InternalError> {
         let key: RecordKey<FailingBackups> = failing_backups();
         let mut tx = self.backend.begin();
@@ -44,7 +44,7 @@ impl Maintenance {
 
             if !is_announced && since + ALERT_DELAY <= now {
                 let render = |to| backup_alert(self.emails.sender(), to, step, since, now);
-                // A portal without administrators tells the first one that it gets.
+                // If there is no administrator yet, the email is sent once there is one.
                 is_announced = email_administrators(&self.repository, &self.emails, &mut tx, None, render).await? > 0;
             }
 

@@ -1,7 +1,7 @@
 //! Loads a configuration that has mistakes, for the commands that take access away.
 //!
-//! A typo in the mail settings must not delay locking a thief out. A typo in the settings of the store must, because the
-//! command could otherwise change another store than the portal's, and report success.
+//! A typo in the mail settings must not delay locking a thief out. But a typo in the store's settings must stop the
+//! command, because it could otherwise change the wrong store and report success.
 
 use postern_identity::settings::{Reader, Source, VARIABLE_PREFIX};
 

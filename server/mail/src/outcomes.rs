@@ -19,8 +19,8 @@ const FAILURE_LIFETIME: Duration = Duration::from_hours(1);
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Outcomes {
-    /// When a code had last waited [`MAX_WAIT`] for its first attempt. This is forgotten after as long again, or when no
-    /// code waits. A prompt code proves nothing, because it may have overtaken another service's backlog.
+    /// When a code last waited [`MAX_WAIT`] for its first attempt. This is cleared after another [`MAX_WAIT`], or when no
+    /// code waits. A code that leaves quickly does not clear it, because that code may have overtaken a backlog.
     pub late_at: Option<Timestamp>,
     /// Since when a code has been due while no worker became free.
     pub blocked_since: Option<Timestamp>,

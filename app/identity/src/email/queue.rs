@@ -272,7 +272,7 @@ impl EmailQueue {
             }
             EmailJob::Email(email) | EmailJob::Notification(Notification { email, .. }) => {
                 if let Some(request) = &email.service_request {
-                    self.service_backlogs.lock().take(request);
+                    self.service_backlogs.lock().record_taken(request);
                 }
                 Ok(Some(email))
             }

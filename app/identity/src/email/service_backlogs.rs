@@ -39,7 +39,7 @@ impl ServiceBacklogs {
     }
 
     /// Records that a worker has taken a code. If that was the service's last one, its backlog is gone.
-    pub(super) fn take(&mut self, request: &ServiceRequest) {
+    pub(super) fn record_taken(&mut self, request: &ServiceRequest) {
         if self.0.get(&request.scope).is_some_and(|last| last.uuid == request.uuid) {
             self.0.remove(&request.scope);
         }
@@ -68,10 +68,10 @@ mod tests {
         backlogs.push(&request(1, 1), NOW);
         backlogs.push(&request(1, 2), NOW);
 
-        backlogs.take(&request(1, 1));
+        backlogs.record_taken(&request(1, 1));
         assert_eq!(backlogs.next_turn(&request(1, 3), NOW), 3);
 
-        backlogs.take(&request(1, 2));
+        backlogs.record_taken(&request(1, 2));
         assert_eq!(backlogs.next_turn(&request(1, 3), NOW), 1);
     }
 

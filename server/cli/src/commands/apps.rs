@@ -148,7 +148,7 @@ pub struct AppSettings {
     /// Granted without a request (repeatable)
     #[arg(long = "scope", value_name = "SCOPE", help_heading = "OpenID Connect")]
     scopes: Vec<String>,
-    /// Grants no other scopes than these and openid (repeatable)
+    /// Allows only these and openid; '' allows only openid (repeatable)
     #[arg(long = "allowed-scope", value_name = "SCOPE", help_heading = "OpenID Connect")]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     allowed_scopes: Vec<String>,

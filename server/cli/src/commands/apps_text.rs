@@ -74,7 +74,7 @@ fn settings(application: &ApplicationView) -> String {
             "allowed scopes",
             settings.allowed_scopes.as_deref().map(|others| list(&[&["openid".to_owned()], others].concat())),
         ),
-        ("default scopes", settings.scopes.as_deref().map(list)),
+        ("always granted", settings.scopes.as_deref().map(list)),
         ("refresh lifetime", settings.refresh_lifetime.map(format_seconds)),
         ("algorithm", settings.algorithm.clone()),
         ("RADIUS clients", settings.radius_clients.as_deref().map(list)),
@@ -90,6 +90,9 @@ fn settings(application: &ApplicationView) -> String {
 fn sent_groups(settings: &ApplicationFields) -> String {
     if settings.radius_clients.is_some() && settings.radius_groups.is_none() {
         return "none, without --radius-groups".to_owned();
+    }
+    if settings.allowed_scopes.as_ref().is_some_and(|allowed| !allowed.iter().any(|scope| scope == "groups")) {
+        return "none, because the scope groups is not allowed".to_owned();
     }
     match settings.send_groups.as_deref().unwrap_or_default() {
         [] => "all".to_owned(),

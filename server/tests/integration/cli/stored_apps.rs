@@ -133,10 +133,10 @@ async fn scopes_lifetime_and_secrets_of_a_client_are_set_and_shown() {
     let add = "apps add Forge --redirect-uri https://forge.example.org/ --scope groups --refresh-lifetime 90d";
     expect(&postern, add, 0, &[]);
     expect(&postern, "apps show Forge", 0, &["allowed scopes openid, profile, email, groups, offline_access"]);
-    expect(&postern, "apps update Forge --allowed-scope groups", 0, &["allowed scopes openid, groups default"]);
+    expect(&postern, "apps update Forge --allowed-scope groups", 0, &["allowed scopes openid, groups always granted"]);
     expect(&postern, "apps new-secret Forge", 0, &["client_secret:", "The previous secret still works"]);
     expect(&postern, "apps remove-previous-secret Forge", 0, &["Done."]);
-    let shown = expect(&postern, "apps show Forge", 0, &["default scopes groups", "refresh lifetime 90d"]);
+    let shown = expect(&postern, "apps show Forge", 0, &["always granted groups", "refresh lifetime 90d"]);
     assert!(!shown.contains("previous secret"), "{shown}");
 }
 

@@ -27,7 +27,7 @@ const MAX_LIFETIME_AT_LEVEL_3: Duration = Duration::from_hours(30 * 24);
 /// How long a refresh request may be repeated. Clients send several at once, or miss a response.
 pub(super) const REFRESH_GRACE: Duration = Duration::from_secs(30);
 
-/// Returns how long after its proof a grant ends, if it needs this level.
+/// Returns the longest that a grant can last after the person verified a factor, for an application that requires `level`.
 pub(super) const fn max_lifetime(level: u8) -> Duration {
     if level == PASSKEY { MAX_LIFETIME_AT_LEVEL_3 } else { MAX_LIFETIME }
 }
