@@ -11,9 +11,6 @@ use super::{Config, ConfigSources, ConfiguredApps, SETTINGS};
 /// Parts of the names of the settings that locate the store, decrypt it, or tell whether it has lost data.
 const STORE_SETTINGS: [&str; 4] = ["data_dir", "redis", "master_key", "backup_dir"];
 
-/// The keys of the errors after which nothing is known about the configuration file.
-const FILE_ERRORS: [&str; 2] = ["config", "syntax"];
-
 /// Replaces mail settings that are invalid, so that a real portal is not taken for a demo. Commands only queue emails,
 /// which the portal then sends with its own settings.
 const PLACEHOLDER_MAIL: [(&str, &str); 2] = [("smtp.url", "smtp://localhost"), ("mail.from", "postern@example.org")];
@@ -25,7 +22,7 @@ impl Config {
     /// Returns `None` if a mistake may concern the store.
     pub fn load_for_revocation(sources: &ConfigSources) -> Option<Self> {
         let (mut reader, file) = sources::merge(sources);
-        if reader.errors.keys().any(|key| FILE_ERRORS.contains(&key)) {
+        if !reader.errors.keys().all(is_clearly_about_something_else) {
             return None;
         }
         let apps = file.map(|file| ConfiguredApps::read(&file, &mut reader.errors)).unwrap_or_default();
@@ -46,6 +43,21 @@ impl Config {
             }
         }
     }
+}
+
+/// Returns whether a name in the file or the environment is clearly meant for a setting outside the store, because it
+/// resembles one, or lies in the section of one. Any other name may be an attempt to choose the store, such as `data` for
+/// `data_dir`. The errors `config` and `syntax`, after which nothing is known about the file, also fail this test.
+fn is_clearly_about_something_else(key: &str) -> bool {
+    let name = normalize(key);
+    if let Some(intended) = similar_name(&name, SETTINGS.iter().map(|setting| normalize(&setting.name))) {
+        return !is_store_setting(&intended);
+    }
+
+    let mut sections = SETTINGS.iter().filter_map(|setting| Some(setting.name.split_once('.')?.0));
+    let in_section = sections.find_map(|section| name.strip_prefix(section)?.strip_prefix('_'));
+    // Without its `[redis]` header, a setting of the store ends up in the section above.
+    in_section.is_some_and(|rest| SETTINGS.iter().all(|setting| setting.name != format!("redis.{rest}")))
 }
 
 /// Returns whether an error is about a setting of the store, which may be misspelt or in the wrong section.

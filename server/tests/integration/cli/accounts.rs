@@ -46,13 +46,24 @@ async fn mistake_in_the_settings_stops_a_revocation_only_if_it_may_concern_the_s
         };
         let with_mail = |mistake| format!("smtp.url = 'smtp://localhost'\n{mistake}");
 
-        for mistake in ["redis.ulr = 'a'", "[reddis]\nurl = 'a'", "data_dri = 'a'", "[[apps]]\ndata_dir = 'a'", "["] {
+        for mistake in [
+            "redis.ulr = 'a'",
+            "[reddis]\nurl = 'a'",
+            "prefix = 'prod:'",
+            "smtp.prefix = 'prod:'",
+            "data_dri = 'a'",
+            "data_folder = 'a'",
+            "config_file = 'live.toml'",
+            "[[apps]]\ndata_dir = 'a'",
+            "[",
+        ] {
             let (status, output) = run("disable", &with_mail(mistake));
             assert!(status == 1 && !output.contains("going on"), "{mistake}: {output}");
         }
 
         for mistake in [
             with_mail("session.idel_timeout = '8h'"),
+            with_mail("session.length = '8h'"),
             with_mail("session.idle_timeout = 'long'"),
             with_mail("public_origin = 'mfa.example.org'"),
             with_mail("tls.key_file = 'missing.pem'"),
