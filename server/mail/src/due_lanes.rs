@@ -17,6 +17,11 @@ impl DueLanes {
     /// Adds a lane, and wakes the worker.
     pub fn add(&self, lane: Lane) {
         self.lanes.lock().insert(lane);
+        self.wake();
+    }
+
+    /// Starts the worker's next round at once.
+    pub(super) fn wake(&self) {
         self.added.notify_one();
     }
 

@@ -21,7 +21,7 @@ use postern_identity::email::DeliveryStatus;
 use postern_platform::telemetry::RateLimit;
 use postern_platform::telemetry::metrics::EMAILS;
 use sha2::{Digest, Sha256};
-use tokio::sync::Semaphore;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
@@ -31,6 +31,7 @@ use super::due_lanes::DueLanes;
 use super::health::{MailHealth, MailState};
 use super::outage::Cause;
 use super::outcomes::MAX_WAIT;
+use super::service_codes::{ServiceCodes, WAITING_LEASE};
 use super::source::{EmailSource, OpenEmailError};
 use super::transport::Transport;
 
@@ -45,7 +46,7 @@ const LAST_ATTEMPT_MARGIN: Duration = Duration::from_secs(10);
 
 /// The lanes, most urgent first, with their number of workers. Postfix accepts 50 connections from a client by default.
 const WORKERS: [(Lane, usize); 4] =
-    [(Lane::Urgent, 32), (Lane::Notification, 6), (Lane::Service, 6), (Lane::Invitation, 3)];
+    [(Lane::Urgent, 32), (Lane::Notification, 6), (Lane::Service, 8), (Lane::Invitation, 3)];
 
 /// How long an email waits for the result of another attempt, where only one should be made at a time: at the start and
 /// during an outage. That attempt may take minutes.
@@ -163,6 +164,7 @@ pub struct Queue {
     source: Arc<dyn EmailSource>,
     due: Arc<DueLanes>,
     health: Arc<MailHealth>,
+    service_codes: Arc<Mutex<ServiceCodes>>,
     /// The codes of services that wait for another attempt, by its time and their job's number.
     service_retries: Arc<Mutex<BTreeMap<(Timestamp, u64), ServiceRequest>>>,
     options: QueueOptions,
@@ -188,6 +190,7 @@ impl Queue {
             source: Arc::new(source),
             due,
             health: Arc::default(),
+            service_codes: Arc::default(),
             service_retries: Arc::default(),
             options,
         }
@@ -216,6 +219,7 @@ impl Queue {
 
             while !shutdown.is_cancelled() {
                 self.requeue_service_code().await;
+                self.renew_waiting_code().await;
                 for (lane, workers) in &lanes {
                     // The store logs its own failures; this line reports the effect on emails.
                     if let Err(error) = self.start_delivery(*lane, workers, &mut attempts).await
@@ -237,7 +241,10 @@ impl Queue {
                 }
             }
 
-            let drain = async { while attempts.join().await.is_some() {} };
+            let drain = async {
+                self.release_waiting_codes().await;
+                while attempts.join().await.is_some() {}
+            };
             if timeout(self.options.grace, drain).await.is_err() {
                 tracing::warn!(target: "postern::mail", "stopping during deliveries; unfinished emails are sent again when their leases expire");
             }
@@ -252,49 +259,122 @@ impl Queue {
         attempts: &mut Attempts,
     ) -> Result<(), StoreError> {
         let Ok(worker) = Arc::clone(workers).try_acquire_owned() else { return Ok(()) };
-        self.health.update_outcomes(lane, |outcomes| outcomes.blocked_since = None);
+        if lane != Lane::Service || !self.service_codes.lock().has_blocked() {
+            self.health.update_outcomes(lane, |outcomes| outcomes.blocked_since = None);
+        }
 
         let now = self.clock.now();
         let has_turn = self.health.outage().is_none() || attempts.has_turn(now);
-        if !has_turn || self.health.is_paused(lane, now) || !self.due.take(lane) {
+        if !has_turn || self.health.is_paused(lane, now) {
             return Ok(());
         }
-
-        let Some(job) = self.store.lease(lane, now + self.options.lease, now).await? else { return Ok(()) };
-        if job.has_more {
-            self.due.add(lane);
+        if lane == Lane::Service {
+            return self.start_service_delivery(worker, attempts, now).await;
         }
 
+        let Some(job) = self.lease(lane, self.options.lease, now).await? else { return Ok(()) };
         let queue = self.clone();
         let delivery = async move {
-            queue.process(job).await;
+            if let Some(email) = queue.open(&job).await {
+                queue.attempt(&job, &email).await;
+            }
             drop(worker);
         };
         attempts.spawn(delivery, now);
         Ok(())
     }
 
+    /// Adds one due code to the [`ServiceCodes`], and starts to deliver the code that they choose.
+    async fn start_service_delivery(
+        &self,
+        worker: OwnedSemaphorePermit,
+        attempts: &mut Attempts,
+        now: Timestamp,
+    ) -> Result<(), StoreError> {
+        if let Some(job) = self.lease(Lane::Service, WAITING_LEASE, now).await?
+            && let Some(email) = self.open(&job).await
+        {
+            self.service_codes.lock().insert(job, email, now + WAITING_LEASE);
+        }
+
+        let Some((job, email)) = self.service_codes.lock().start_delivery(self.clock.now()) else { return Ok(()) };
+        // Further codes may be waiting.
+        self.due.wake();
+
+        let queue = self.clone();
+        let delivery = async move {
+            queue.renew_lease(job.id, queue.options.lease).await;
+            queue.attempt(&job, &email).instrument(span_of(&email)).await;
+            queue.service_codes.lock().end_delivery(job.id);
+            drop(worker);
+        };
+        attempts.spawn(delivery, now);
+        Ok(())
+    }
+
+    async fn lease(&self, lane: Lane, duration: Duration, now: Timestamp) -> Result<Option<LeasedJob>, StoreError> {
+        if !self.due.take(lane) {
+            return Ok(None);
+        }
+
+        let job = self.store.lease(lane, now + duration, now).await?;
+        if job.as_ref().is_some_and(|job| job.has_more) {
+            self.due.add(lane);
+        }
+        Ok(job)
+    }
+
+    async fn renew_lease(&self, job: JobId, duration: Duration) {
+        if let Err(error) = self.store.postpone(job, self.clock.now() + duration).await {
+            tracing::debug!(target: "postern::mail", %error, "failed to renew an email's lease");
+        }
+    }
+
+    /// Renews one lease in each round, so that a backlog does not delay the other lanes. During an outage, the leases
+    /// end instead, because another instance may be able to deliver.
+    async fn renew_waiting_code(&self) {
+        let now = self.clock.now();
+        self.service_codes.lock().prune(now);
+        if self.health.outage().is_some() {
+            return;
+        }
+
+        let Some(job) = self.service_codes.lock().next_renewal(now) else { return };
+        self.renew_lease(job, WAITING_LEASE).await;
+        self.due.wake();
+    }
+
+    /// Ends the leases of the waiting codes, so that the next worker need not wait for them.
+    async fn release_waiting_codes(&self) {
+        let jobs = self.service_codes.lock().leased(self.clock.now());
+        for job in jobs {
+            self.renew_lease(job, Duration::ZERO).await;
+        }
+    }
+
     /// Updates the verdicts that depend on the time or on other instances.
     async fn update_verdicts(&self) {
         let sent_at = if self.health.seems_to_fail() { self.source.last_sent_at().await } else { None };
         let now = self.clock.now();
+        let has_waiting_codes = self.service_codes.lock().has_waiting();
 
         self.health.update(|state| {
             state.portal_codes.update(self.due.contains(Lane::Urgent), now);
-            state.service_codes.update(self.due.contains(Lane::Service), now);
+            state.service_codes.update(has_waiting_codes || self.due.contains(Lane::Service), now);
             state.record_last_sent(sent_at);
             state.confirm_lasting_failure(now);
             self.source.set_outage(state.refuses_services(sent_at, now));
         });
     }
 
-    async fn process(&self, job: LeasedJob) {
-        match self.source.open(&job).await {
-            Ok(Some(email)) => self.attempt(&job, &email).instrument(span_of(&email)).await,
+    /// Returns the job's email. If there is none to deliver now, this finishes or postpones the job.
+    async fn open(&self, job: &LeasedJob) -> Option<Email> {
+        match self.source.open(job).await {
+            Ok(Some(email)) => return Some(email),
             Ok(None) => self.finish(job.id).await,
             Err(OpenEmailError::Transient(error)) => {
                 tracing::warn!(target: "postern::mail", %error, "cannot decrypt a queued email; will retry");
-                let due = self.clock.now() + self.options.retry_after(&job);
+                let due = self.clock.now() + self.options.retry_after(job);
                 self.retry_store_call(|| self.store.postpone(job.id, due)).await;
             }
             Err(OpenEmailError::RateLimited(until)) => {
@@ -307,6 +387,7 @@ impl Queue {
                 self.finish(job.id).await;
             }
         }
+        None
     }
 
     async fn attempt(&self, job: &LeasedJob, email: &Email) {
@@ -397,9 +478,7 @@ impl Queue {
                 output = &mut work => return output,
                 () = sleep(self.options.renew_interval) => {}
             }
-            if let Err(error) = self.store.postpone(job.id, self.clock.now() + self.options.lease).await {
-                tracing::debug!(target: "postern::mail", %error, "failed to renew an email's lease");
-            }
+            self.renew_lease(job.id, self.options.lease).await;
         }
     }
 

@@ -114,6 +114,28 @@ async fn backlog_that_keeps_moving_is_a_problem_once_its_codes_have_waited_a_min
 }
 
 #[tokio::test]
+async fn code_that_waits_for_its_service_stays_leased_until_the_worker_stops() {
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
+    for _ in 0..7 {
+        enqueue_in(&*store, Lane::Service, &email(&clock), &clock).await;
+    }
+    let mailer = BlockingMailer::new();
+    let options = QueueOptions { lease: Duration::from_mins(2), grace: Duration::ZERO, ..OPTIONS };
+    let worker = Worker::with_options(&store, mailer.clone(), &clock, options);
+    mailer.wait_for_started(6).await;
+
+    for _ in 0..4 {
+        worker.wait_for_rounds().await;
+        clock.advance(Duration::from_secs(25));
+    }
+    worker.stop().await;
+
+    let job = store.lease(Lane::Service, clock.now(), clock.now()).await.expect("the store is up");
+    assert_eq!(job.expect("the seventh code is due").lease_count, 2, "the worker has leased it only once");
+}
+
+#[tokio::test]
 async fn lease_is_renewed_during_delivery_and_expires_ten_seconds_after_a_crash() {
     assert_eq!(QueueOptions::default().lease, Duration::from_secs(10));
 

@@ -98,14 +98,27 @@ impl Instance {
         until(result, async || scrape().await.sum("postern_emails_total", &[("result", result)]) >= count).await;
     }
 
-    /// Lets the six deliveries end that the server is delaying, and returns whether one of the next six is to `address`.
-    async fn is_among_next_six(&self, mail: &SmtpServer, address: &str) -> bool {
+    /// Makes the server delay its replies, and occupies all eight workers with the backlogs of two services.
+    async fn occupy_all_workers(&mut self, mail: &SmtpServer) {
+        let mut cinema = add_service(&mut self.process, mail, "cinema@example.org").await;
+        let before = mail.received().len();
+        mail.set_behavior(SmtpBehavior::DelaysAt(".\r\n"));
+
+        self.send_codes(30).await;
+        for guest in 0..30 {
+            cinema.post("/email-code", json!({ "email": format!("guest{guest}@home.example") })).await.expect(200);
+        }
+        mail.wait_for(before + 8).await;
+    }
+
+    /// Lets the deliveries end that the server is delaying, and returns whether one of the next eight is to `address`.
+    async fn is_among_next_eight(&self, mail: &SmtpServer, address: &str) -> bool {
         let before = mail.received().len();
         mail.set_behavior(SmtpBehavior::DelaysAt("MAIL"));
         self.wait_for_results("delivered", before as u64).await;
 
         mail.set_behavior(SmtpBehavior::DelaysAt(".\r\n"));
-        mail.wait_for(before + 6).await[before..].iter().any(|email| email.to == [address])
+        mail.wait_for(before + 8).await[before..].iter().any(|email| email.to == [address])
     }
 
     /// Waits until the gauge and `doctor` report this problem, or none. The instance must be ready either way.
@@ -144,17 +157,33 @@ async fn backlog_at_a_slow_server_refuses_no_service_and_its_stale_codes_are_cou
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn slow_recipients_of_one_service_leave_workers_for_another() {
+    let (mut portal, mail, _redis) = start().await;
+    let mut library = add_service(&mut portal.process, &mail, "library@example.org").await;
+    mail.set_behavior(SmtpBehavior::HangsAt(".\r\n"));
+    portal.send_codes(30).await;
+    mail.wait_for(2 + 6).await;
+
+    mail.set_behavior(SmtpBehavior::Accepts);
+    for reader in 0..10 {
+        library.post("/email-code", json!({ "email": format!("reader{reader}@home.example") })).await.expect(200);
+    }
+
+    let received = mail.wait_for(2 + 6 + 10).await;
+    let recipients: Vec<_> = received[2 + 6..].iter().flat_map(|email| &email.to).collect();
+    assert!(recipients.iter().all(|to| to.starts_with("reader")), "{recipients:?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn code_of_a_quiet_service_overtakes_the_old_backlog_of_a_busy_one() {
     let (mut portal, mail, _redis) = start().await;
     let mut library = add_service(&mut portal.process, &mail, "library@example.org").await;
-    mail.set_behavior(SmtpBehavior::DelaysAt(".\r\n"));
-    portal.send_codes(30).await;
-    mail.wait_for(2 + 6).await;
+    portal.occupy_all_workers(&mail).await;
 
     portal.advance(45);
     library.post("/email-code", json!({ "email": READER })).await.expect(200);
 
-    assert!(portal.is_among_next_six(&mail, READER).await);
+    assert!(portal.is_among_next_eight(&mail, READER).await);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -165,12 +194,10 @@ async fn retry_of_a_quiet_service_overtakes_the_backlog_of_a_busy_one() {
     library.post("/email-code", json!({ "email": READER })).await.expect(200);
     portal.wait_for_results("deferred", 1).await;
 
-    mail.set_behavior(SmtpBehavior::DelaysAt(".\r\n"));
-    portal.send_codes(30).await;
-    mail.wait_for(2 + 6).await;
+    portal.occupy_all_workers(&mail).await;
     portal.advance(1);
 
-    assert!(portal.is_among_next_six(&mail, READER).await);
+    assert!(portal.is_among_next_eight(&mail, READER).await);
 }
 
 #[tokio::test(flavor = "multi_thread")]

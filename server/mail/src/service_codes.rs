@@ -1,0 +1,116 @@
+//! Shares the workers among services, so that the slow recipients of one cannot occupy them all.
+//!
+//! The store cannot lease by service. To reach the codes behind those of a service that has its share of the workers,
+//! the queue worker leases these too, and they wait here. Waiting is not an attempt, because the lease is renewed.
+//!
+//! The services' rate limits and the lifetime of a code bound how many wait.
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+use std::time::Duration;
+
+use postern_core::model::{ApiKeyId, Email, Timestamp};
+use postern_core::port::{JobId, LeasedJob};
+
+/// How many workers one service may occupy.
+const WORKERS_PER_SERVICE: usize = 6;
+
+/// The lease of a waiting code. It is longer than that of a delivery, because a whole backlog may need renewals.
+pub(super) const WAITING_LEASE: Duration = Duration::from_secs(30);
+
+/// How long before its end such a lease is renewed.
+const RENEWAL_MARGIN: Duration = Duration::from_secs(10);
+
+/// The codes that this instance has leased, by the email scope of their service's API key.
+#[derive(Default)]
+pub(super) struct ServiceCodes(HashMap<Option<ApiKeyId>, Service>);
+
+/// The codes of one service, by their job's number.
+#[derive(Default)]
+struct Service {
+    waiting: BTreeMap<u64, WaitingCode>,
+    in_delivery: HashSet<u64>,
+}
+
+struct WaitingCode {
+    job: LeasedJob,
+    email: Email,
+    leased_until: Timestamp,
+}
+
+impl WaitingCode {
+    /// Returns whether there is time to renew the lease. If not, another instance may take the code, so this one must
+    /// lease it again before using it.
+    fn is_leased(&self, now: Timestamp) -> bool {
+        now + Duration::from_secs(1) < self.leased_until
+    }
+}
+
+impl Service {
+    fn has_its_share(&self) -> bool {
+        self.in_delivery.len() >= WORKERS_PER_SERVICE
+    }
+}
+
+impl ServiceCodes {
+    /// Adds a code that was just leased. One that is here already keeps its number of attempts.
+    pub fn insert(&mut self, job: LeasedJob, email: Email, leased_until: Timestamp) {
+        let service = self.0.entry(email.service_request.as_ref().map(|request| request.scope)).or_default();
+        let number = job.id.number;
+        if !service.in_delivery.contains(&number) {
+            let code = service.waiting.entry(number).or_insert(WaitingCode { job, email, leased_until });
+            code.leased_until = leased_until;
+        }
+    }
+
+    /// Takes the oldest code of the service that occupies the fewest workers, or among equals has the fewest codes
+    /// waiting. Call [`end_delivery`](Self::end_delivery) afterwards.
+    pub fn start_delivery(&mut self, now: Timestamp) -> Option<(LeasedJob, Email)> {
+        let candidates = self.0.values_mut().filter(|service| !service.has_its_share()).filter_map(|service| {
+            let number = service.waiting.values().find(|code| code.is_leased(now))?.job.id.number;
+            Some((service, number))
+        });
+        let (service, number) = candidates.min_by_key(|(it, _)| (it.in_delivery.len(), it.waiting.len()))?;
+
+        let WaitingCode { mut job, email, .. } = service.waiting.remove(&number)?;
+        service.in_delivery.insert(number);
+        job.has_more |= !service.waiting.is_empty();
+        Some((job, email))
+    }
+
+    pub fn end_delivery(&mut self, job: JobId) {
+        for service in self.0.values_mut() {
+            service.in_delivery.remove(&job.number);
+        }
+    }
+
+    /// Returns a code whose lease ends soon, and records that it now lasts [`WAITING_LEASE`].
+    pub fn next_renewal(&mut self, now: Timestamp) -> Option<JobId> {
+        let mut codes = self.0.values_mut().flat_map(|service| service.waiting.values_mut());
+        let code = codes.find(|code| code.is_leased(now) && code.leased_until <= now + RENEWAL_MARGIN)?;
+        code.leased_until = now + WAITING_LEASE;
+        Some(code.job.id)
+    }
+
+    /// Returns the waiting codes that no other instance can have taken.
+    pub fn leased(&self, now: Timestamp) -> Vec<JobId> {
+        let codes = self.0.values().flat_map(|service| service.waiting.values());
+        codes.filter(|code| code.is_leased(now)).map(|code| code.job.id).collect()
+    }
+
+    /// Forgets idle services, and codes whose lease and lifetime have both ended.
+    pub fn prune(&mut self, now: Timestamp) {
+        self.0.retain(|_, service| {
+            service.waiting.retain(|_, code| code.is_leased(now) || now < code.email.expires_at);
+            !service.waiting.is_empty() || !service.in_delivery.is_empty()
+        });
+    }
+
+    pub fn has_waiting(&self) -> bool {
+        self.0.values().any(|service| !service.waiting.is_empty())
+    }
+
+    /// Returns whether a code waits because its service has its share of the workers.
+    pub fn has_blocked(&self) -> bool {
+        self.0.values().any(|service| service.has_its_share() && !service.waiting.is_empty())
+    }
+}
