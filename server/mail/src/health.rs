@@ -12,9 +12,13 @@ use postern_core::port::{DeliveryError, Lane};
 
 use super::outage::{Cause, Outage};
 use super::outcomes::{MAX_WAIT, Outcomes};
+use super::right_of_way::RightOfWay;
 
 /// How long another instance counts as delivering after its last email. It stores that time once a minute.
 const SENT_RECENTLY: Duration = Duration::from_mins(2);
+
+/// How long a lane pauses after the server has throttled it. Providers count emails by the second.
+const THROTTLE_PAUSE: Duration = Duration::from_secs(1);
 
 /// Mail server health, updated by the queue worker.
 #[derive(Debug, Default)]
@@ -36,6 +40,8 @@ pub struct MailState {
     /// The first account with an unattributed failure since the last delivery.
     refused_account: Option<UserId>,
     invitation_deferred_at: Option<Timestamp>,
+    services_throttled_at: Option<Timestamp>,
+    right_of_way: RightOfWay,
     pub(super) portal_codes: Outcomes,
     pub(super) service_codes: Outcomes,
 }
@@ -89,10 +95,17 @@ impl MailHealth {
         // everybody, each pause is as long as that has lasted, so the pauses double.
         let was_deferred = state.invitation_deferred_at.is_some_and(|at| {
             let pause = state.suspected_since.map_or(Duration::ZERO, |since| since.until(at));
-            (at..at + pause.clamp(Duration::from_secs(1), MAX_WAIT)).contains(&now)
+            (at..at + pause.clamp(THROTTLE_PAUSE, MAX_WAIT)).contains(&now)
         });
 
-        (lane == Lane::Invitation && was_deferred) || state.outage.is_some_and(|outage| outage.is_paused(now))
+        let was_throttled = state.services_throttled_at.is_some_and(|at| (at..at + THROTTLE_PAUSE).contains(&now));
+
+        let gives_way = match lane {
+            Lane::Invitation => was_deferred || state.right_of_way.pauses_others(now),
+            Lane::Service => was_throttled || state.right_of_way.pauses_others(now),
+            _ => false,
+        };
+        gives_way || state.outage.is_some_and(|outage| outage.is_paused(now))
     }
 
     /// Changes the state, and logs the beginning or the end of a problem.
@@ -173,8 +186,19 @@ impl MailState {
         }
     }
 
-    pub(super) const fn record_deferred_invitation(&mut self, now: Timestamp) {
-        self.invitation_deferred_at = Some(now);
+    /// Records that an email was not accepted, and is retried after `delay`.
+    pub(super) fn record_deferral(&mut self, lane: Lane, error: &DeliveryError, delay: Duration, now: Timestamp) {
+        let is_temporary = matches!(error.reply_code(), Some(400..500));
+        match lane {
+            Lane::Urgent if is_temporary => self.right_of_way.claim(delay, now),
+            // The server has also refused an address that the service did not choose. Without a pause, a backlog would
+            // use up the rate limit the moment that it allows another email.
+            Lane::Service if is_temporary && matches!(error, DeliveryError::Unattributed(_)) => {
+                self.services_throttled_at = Some(now);
+            }
+            Lane::Invitation => self.invitation_deferred_at = Some(now),
+            _ => {}
+        }
     }
 
     /// Records a failed delivery. An unattributed failure counts only if the server hung and delivered nothing
@@ -279,7 +303,7 @@ mod tests {
             assert!(!health.is_paused(Lane::Notification, now));
             if !health.is_paused(Lane::Invitation, now) {
                 fail(&health, DeliveryError::Unattributed, Some(2), now);
-                health.update(|state| state.record_deferred_invitation(now));
+                health.update(|state| state.invitation_deferred_at = Some(now));
                 attempts.push(secs);
             }
         }

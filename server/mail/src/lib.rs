@@ -18,6 +18,7 @@ mod outcomes;
 mod pool;
 mod queue;
 mod reply;
+mod right_of_way;
 mod service_codes;
 mod smtp;
 mod source;

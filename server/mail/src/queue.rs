@@ -3,7 +3,8 @@
 //! Delivery is *at least once*: if the process dies between the mail server's reply and [`Store::finish`], the lease
 //! expires and the email is sent again. Duplicates are accepted, since a lost email could lock a person out.
 //!
-//! Each lane has a fixed number of workers, so no lane waits for another. During an outage, [`MailHealth`] sets the pace.
+//! Each lane has a fixed number of workers, so no lane waits for another's. During an outage, and while the server
+//! throttles, [`MailHealth`] sets the pace.
 
 use std::collections::btree_map::{BTreeMap, OccupiedEntry};
 use std::pin::pin;
@@ -436,14 +437,12 @@ impl Queue {
                 self.finish(job.id).await;
             }
             Err(failure @ (DeliveryError::RecipientDeferred(error) | DeliveryError::Unattributed(error))) => {
-                if lane == Lane::Invitation {
-                    self.health.update(|state| state.record_deferred_invitation(now));
-                }
                 if is_first {
                     tracing::warn!(target: "postern::mail", to = ?email.to, %error, "email not accepted; will retry");
                 }
                 let delay =
                     self.options.retry_after_refusal(job, email.kind, failure.reply_code(), now.until(expires_at));
+                self.health.update(|state| state.record_deferral(lane, failure, delay, now));
                 self.retry_at(job, email, expires_at, failure, now + delay).await;
             }
             Err(

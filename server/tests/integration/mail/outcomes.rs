@@ -210,9 +210,13 @@ async fn throttling_is_no_problem_until_it_has_stopped_all_emails_for_a_minute()
         (throttles_at(SmtpStage::EndOfData), 0),
     ] {
         let (mut portal, mail, _redis) = start().await;
+        // The first refusal pauses the codes of services, so all must be on their way before it.
+        mail.set_behavior(SmtpBehavior::DelaysAt("MAIL"));
+        portal.send_codes(codes).await;
+        until("each code has a connection", async || mail.open_connections() >= codes).await;
+
         mail.set_behavior(behavior);
         run(&portal.process, &["accounts", "invite", "grace@example.org"]);
-        portal.send_codes(codes).await;
         portal.wait_for_results("deferred", 1 + codes as u64).await;
 
         let report = portal.process.doctor();

@@ -578,3 +578,69 @@ async fn code_arrives_if_greylisting_ends_shortly_before_it_expires() {
     assert_arrived(&server.wait_for(1).await[0]);
     worker.stop().await;
 }
+
+/// Returns a worker whose only email, in `lane`, has just been deferred for each recipient that contains `refused`.
+async fn start_after_deferral(
+    lane: Lane,
+    refused: &'static str,
+    server: &SmtpServer,
+    store: &Arc<MemoryStore>,
+    clock: &Arc<ManualClock>,
+) -> Worker {
+    server.set_behavior(SmtpBehavior::Refuses { to: refused, at: SmtpStage::Recipient, reply: (454, "4.7.0 Later") });
+    enqueue_in(&**store, lane, &email(clock), clock).await;
+
+    let worker = Worker::start(store, transport(server), clock);
+    until("the email is deferred", async || worker.health.state().last_success.is_some()).await;
+    worker.wait_for_rounds().await;
+    server.set_behavior(SmtpBehavior::Accepts);
+    worker
+}
+
+/// Queues an email in each lane, and returns whether the worker has taken any of them after a few rounds.
+async fn takes_email_from(lanes: &[Lane], worker: &Worker, store: &MemoryStore, clock: &ManualClock) -> bool {
+    for lane in lanes {
+        enqueue_in(store, *lane, &email(clock), clock).await;
+    }
+    for _ in 0..3 {
+        worker.wait_for_rounds().await;
+    }
+
+    let mut has_taken = false;
+    for lane in lanes {
+        has_taken |= store.lease(*lane, clock.now(), clock.now()).await.expect("the store is up").is_none();
+    }
+    has_taken
+}
+
+#[tokio::test]
+async fn services_and_invitations_wait_for_the_retry_of_a_throttled_code_of_the_portal() {
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
+    let server = SmtpServer::start().await;
+    let worker = start_after_deferral(Lane::Urgent, "@", &server, &store, &clock).await;
+
+    clock.advance(Duration::from_secs(1));
+    assert!(!takes_email_from(&[Lane::Service, Lane::Invitation], &worker, &store, &clock).await);
+    assert_eq!(server.wait_for(1).await.len(), 1);
+
+    clock.advance(Duration::from_secs(2));
+    server.wait_for(3).await;
+    worker.stop().await;
+}
+
+#[tokio::test]
+async fn services_pause_for_a_second_if_the_server_throttles_but_not_if_it_defers_one_recipient() {
+    for (refused, goes_on) in [("@", false), ("Ada", true)] {
+        let store = Arc::new(MemoryStore::default());
+        let clock = Arc::new(ManualClock::default());
+        let server = SmtpServer::start().await;
+        let worker = start_after_deferral(Lane::Service, refused, &server, &store, &clock).await;
+
+        assert_eq!(takes_email_from(&[Lane::Service], &worker, &store, &clock).await, goes_on, "{refused}");
+
+        clock.advance(Duration::from_secs(1));
+        server.wait_for(2).await;
+        worker.stop().await;
+    }
+}

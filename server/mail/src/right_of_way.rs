@@ -1,0 +1,58 @@
+//! Keeps the provider's rate limit free for the retry of a portal's code, by pausing services and invitations.
+//!
+//! A stranger can request codes for addresses that the server defers, so the pauses are bounded.
+
+use std::time::Duration;
+
+use postern_core::model::Timestamp;
+
+/// How long a pause lasts after the retry is due. The worker polls for retries once a second.
+const RETRY_MARGIN: Duration = Duration::from_secs(2);
+
+/// While deferrals go on, each pause lasts at most this long, and a [`GAP`] follows.
+const MAX_PAUSE: Duration = Duration::from_secs(6);
+
+const GAP: Duration = Duration::from_secs(3);
+
+/// The latest series of deferrals: when it began, and when its last pause ends.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct RightOfWay(Option<(Timestamp, Timestamp)>);
+
+impl RightOfWay {
+    /// Records that a code was deferred, and is retried after `delay`. A distant retry is worth no pause.
+    pub fn claim(&mut self, delay: Duration, now: Timestamp) {
+        let pause = delay + RETRY_MARGIN;
+        if pause <= MAX_PAUSE {
+            let series = self.0.filter(|(since, until)| (*since..*until + GAP).contains(&now));
+            let (since, until) = series.unwrap_or((now, now));
+            self.0 = Some((since, until.max(now + pause)));
+        }
+    }
+
+    pub fn pauses_others(self, now: Timestamp) -> bool {
+        self.0.is_some_and(|(since, until)| {
+            (since..until).contains(&now)
+                && since.until(now).as_secs() % (MAX_PAUSE + GAP).as_secs() < MAX_PAUSE.as_secs()
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn deferrals_at_any_rate_leave_the_others_a_third_of_the_time() {
+        for interval in 1..10 {
+            let mut right_of_way = RightOfWay::default();
+            let free_secs = (0..900).filter(|secs| {
+                let now = Timestamp::from_secs(*secs);
+                if secs % interval == 0 {
+                    right_of_way.claim(Duration::from_secs(3), now);
+                }
+                !right_of_way.pauses_others(now)
+            });
+            assert!(free_secs.count() >= 300, "every {interval} s");
+        }
+    }
+}
