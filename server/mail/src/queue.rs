@@ -259,7 +259,12 @@ impl Queue {
         workers: &Arc<Semaphore>,
         attempts: &mut Attempts,
     ) -> Result<(), StoreError> {
-        let Ok(worker) = Arc::clone(workers).try_acquire_owned() else { return Ok(()) };
+        let Ok(worker) = Arc::clone(workers).try_acquire_owned() else {
+            if lane == Lane::Service && self.health.outage().is_none() {
+                self.lease_service_code(self.clock.now()).await?;
+            }
+            return Ok(());
+        };
         if lane != Lane::Service || !self.service_codes.lock().has_blocked() {
             self.health.update_outcomes(lane, |outcomes| outcomes.blocked_since = None);
         }
@@ -292,11 +297,7 @@ impl Queue {
         attempts: &mut Attempts,
         now: Timestamp,
     ) -> Result<(), StoreError> {
-        if let Some(job) = self.lease(Lane::Service, WAITING_LEASE, now).await?
-            && let Some(email) = self.open(&job).await
-        {
-            self.service_codes.lock().insert(job, email, now + WAITING_LEASE);
-        }
+        self.lease_service_code(now).await?;
 
         let Some((job, email)) = self.service_codes.lock().start_delivery(self.clock.now()) else { return Ok(()) };
         // Further codes may be waiting.
@@ -310,6 +311,15 @@ impl Queue {
             drop(worker);
         };
         attempts.spawn(delivery, now);
+        Ok(())
+    }
+
+    async fn lease_service_code(&self, now: Timestamp) -> Result<(), StoreError> {
+        if let Some(job) = self.lease(Lane::Service, WAITING_LEASE, now).await?
+            && let Some(email) = self.open(&job).await
+        {
+            self.service_codes.lock().insert(job, email, now + WAITING_LEASE);
+        }
         Ok(())
     }
 
@@ -341,8 +351,11 @@ impl Queue {
         }
 
         let Some(job) = self.service_codes.lock().next_renewal(now) else { return };
-        self.renew_lease(job, WAITING_LEASE).await;
-        self.due.wake();
+        // After a failure, the next round tries again.
+        if self.store.postpone(job, now + WAITING_LEASE).await.is_ok() {
+            self.service_codes.lock().record_renewal(job, now + WAITING_LEASE);
+            self.due.wake();
+        }
     }
 
     /// Ends the leases of the waiting codes, so that the next worker need not wait for them.

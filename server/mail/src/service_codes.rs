@@ -1,11 +1,11 @@
 //! Shares the workers among services, so that the slow recipients of one cannot occupy them all.
 //!
-//! The store cannot lease by service. To reach the codes behind those of a service that has its share of the workers,
-//! the queue worker leases these too, and they wait here. Waiting is not an attempt, because the lease is renewed.
+//! The store cannot lease by service. So the queue worker leases all due codes of services, even while it has no free
+//! worker, and they wait here. Waiting is not an attempt, because the lease is renewed.
 //!
 //! The services' rate limits and the lifetime of a code bound how many wait.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{HashMap, HashSet, VecDeque};
 use std::time::Duration;
 
 use postern_core::model::{ApiKeyId, Email, Timestamp};
@@ -24,11 +24,12 @@ const RENEWAL_MARGIN: Duration = Duration::from_secs(10);
 #[derive(Default)]
 pub(super) struct ServiceCodes(HashMap<Option<ApiKeyId>, Service>);
 
-/// The codes of one service, by their job's number.
+/// The codes of one service.
 #[derive(Default)]
 struct Service {
-    waiting: BTreeMap<u64, WaitingCode>,
-    in_delivery: HashSet<u64>,
+    /// In the order in which they were leased, so that the retries of old codes do not overtake a new code.
+    waiting: VecDeque<WaitingCode>,
+    in_delivery: HashSet<JobId>,
 }
 
 struct WaitingCode {
@@ -55,52 +56,60 @@ impl ServiceCodes {
     /// Adds a code that was just leased. One that is here already keeps its number of attempts.
     pub fn insert(&mut self, job: LeasedJob, email: Email, leased_until: Timestamp) {
         let service = self.0.entry(email.service_request.as_ref().map(|request| request.scope)).or_default();
-        let number = job.id.number;
-        if !service.in_delivery.contains(&number) {
-            let code = service.waiting.entry(number).or_insert(WaitingCode { job, email, leased_until });
+        if let Some(code) = service.waiting.iter_mut().find(|code| code.job.id == job.id) {
             code.leased_until = leased_until;
+        } else if !service.in_delivery.contains(&job.id) {
+            service.waiting.push_back(WaitingCode { job, email, leased_until });
         }
     }
 
-    /// Takes the oldest code of the service that occupies the fewest workers, or among equals has the fewest codes
+    /// Takes the first code of the service that occupies the fewest workers, or among equals has the fewest codes
     /// waiting. Call [`end_delivery`](Self::end_delivery) afterwards.
     pub fn start_delivery(&mut self, now: Timestamp) -> Option<(LeasedJob, Email)> {
         let candidates = self.0.values_mut().filter(|service| !service.has_its_share()).filter_map(|service| {
-            let number = service.waiting.values().find(|code| code.is_leased(now))?.job.id.number;
-            Some((service, number))
+            let index = service.waiting.iter().position(|code| code.is_leased(now))?;
+            Some((service, index))
         });
-        let (service, number) = candidates.min_by_key(|(it, _)| (it.in_delivery.len(), it.waiting.len()))?;
+        let (service, index) = candidates.min_by_key(|(it, _)| (it.in_delivery.len(), it.waiting.len()))?;
 
-        let WaitingCode { mut job, email, .. } = service.waiting.remove(&number)?;
-        service.in_delivery.insert(number);
+        let WaitingCode { mut job, email, .. } = service.waiting.remove(index)?;
+        service.in_delivery.insert(job.id);
         job.has_more |= !service.waiting.is_empty();
         Some((job, email))
     }
 
     pub fn end_delivery(&mut self, job: JobId) {
         for service in self.0.values_mut() {
-            service.in_delivery.remove(&job.number);
+            service.in_delivery.remove(&job);
         }
     }
 
-    /// Returns a code whose lease ends soon, and records that it now lasts [`WAITING_LEASE`].
-    pub fn next_renewal(&mut self, now: Timestamp) -> Option<JobId> {
-        let mut codes = self.0.values_mut().flat_map(|service| service.waiting.values_mut());
-        let code = codes.find(|code| code.is_leased(now) && code.leased_until <= now + RENEWAL_MARGIN)?;
-        code.leased_until = now + WAITING_LEASE;
-        Some(code.job.id)
+    /// Returns a code whose lease ends soon.
+    pub fn next_renewal(&self, now: Timestamp) -> Option<JobId> {
+        self.leased_codes(now).find(|code| code.leased_until <= now + RENEWAL_MARGIN).map(|code| code.job.id)
+    }
+
+    /// Records that the store has renewed the lease of a waiting code.
+    pub fn record_renewal(&mut self, job: JobId, leased_until: Timestamp) {
+        if let Some(code) = self.0.values_mut().flat_map(|service| &mut service.waiting).find(|code| code.job.id == job)
+        {
+            code.leased_until = leased_until;
+        }
     }
 
     /// Returns the waiting codes that no other instance can have taken.
     pub fn leased(&self, now: Timestamp) -> Vec<JobId> {
-        let codes = self.0.values().flat_map(|service| service.waiting.values());
-        codes.filter(|code| code.is_leased(now)).map(|code| code.job.id).collect()
+        self.leased_codes(now).map(|code| code.job.id).collect()
+    }
+
+    fn leased_codes(&self, now: Timestamp) -> impl Iterator<Item = &WaitingCode> {
+        self.0.values().flat_map(|service| &service.waiting).filter(move |code| code.is_leased(now))
     }
 
     /// Forgets idle services, and codes whose lease and lifetime have both ended.
     pub fn prune(&mut self, now: Timestamp) {
         self.0.retain(|_, service| {
-            service.waiting.retain(|_, code| code.is_leased(now) || now < code.email.expires_at);
+            service.waiting.retain(|code| code.is_leased(now) || now < code.email.expires_at);
             !service.waiting.is_empty() || !service.in_delivery.is_empty()
         });
     }

@@ -355,17 +355,18 @@ impl SharedState {
                 return Ok(None);
             }
             self.read_count.fetch_add(needs_read.into(), Ordering::SeqCst);
-            let reply = session.process(&line);
-            let is_delayed =
-                |behavior| matches!(behavior, SmtpBehavior::DelaysAt(start) if line.starts_with(start.as_bytes()));
-            let _ = self.behavior.subscribe().wait_for(|behavior| !is_delayed(*behavior)).await;
-
+            // This comes first, because a test may change the behaviour as soon as it has seen the email.
             let is_withheld = match self.behavior() {
                 SmtpBehavior::HangsAt(start) => line.starts_with(start.as_bytes()),
                 SmtpBehavior::HasThreeConnectionsAndSlowRecipients => line.starts_with(b"RCPT TO:<slow"),
                 SmtpBehavior::LosesFirstConnection => *self.connection_count.borrow() == 1,
                 _ => false,
             };
+            let reply = session.process(&line);
+            let is_delayed =
+                |behavior| matches!(behavior, SmtpBehavior::DelaysAt(start) if line.starts_with(start.as_bytes()));
+            let _ = self.behavior.subscribe().wait_for(|behavior| !is_delayed(*behavior)).await;
+
             if reply.action != Action::NoReply && !is_withheld {
                 self.reply(&mut stream, &reply).await?;
             }

@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use async_trait::async_trait;
-use postern_core::model::Email;
+use postern_core::model::{ApiKeyId, Email, ServiceRequest, SubjectId};
 use postern_core::port::{Clock, DeliveryError, Lane, Mailer, Store};
 use postern_mail::{QueueOptions, Transport};
 use postern_testing::{ManualClock, MemoryStore};
@@ -127,12 +127,62 @@ async fn code_that_waits_for_its_service_stays_leased_until_the_worker_stops() {
 
     for _ in 0..4 {
         worker.wait_for_rounds().await;
+        // The first attempt at each renewal fails.
+        store.set_down(true);
         clock.advance(Duration::from_secs(25));
+        worker.wait_for_rounds().await;
+        store.set_down(false);
     }
     worker.stop().await;
 
     let job = store.lease(Lane::Service, clock.now(), clock.now()).await.expect("the store is up");
     assert_eq!(job.expect("the seventh code is due").lease_count, 2, "the worker has leased it only once");
+}
+
+/// Returns the subject of the email that starts next, when one of `workers` busy workers becomes free.
+async fn next_subject(store: &Arc<MemoryStore>, clock: &Arc<ManualClock>, workers: usize) -> String {
+    let mailer = BlockingMailer::new();
+    let options = QueueOptions { grace: Duration::ZERO, ..OPTIONS };
+    let worker = Worker::with_options(store, mailer.clone(), clock, options);
+    mailer.wait_for_started(workers).await;
+    // The worker leases one waiting code in each round.
+    for _ in 0..4 {
+        worker.wait_for_rounds().await;
+    }
+
+    mailer.permits.add_permits(1);
+    mailer.wait_for_started(workers + 1).await;
+    worker.stop().await;
+    mailer.subjects().remove(workers)
+}
+
+#[tokio::test]
+async fn retry_of_an_old_code_does_not_overtake_a_new_code_of_the_same_service() {
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
+    enqueue_in(&*store, Lane::Service, &email_with_subject("retry", &clock), &clock).await;
+    let retry_at = clock.now() + Duration::from_secs(1);
+    store.lease(Lane::Service, retry_at, clock.now()).await.expect("the store is up");
+    for _ in 0..7 {
+        enqueue_in(&*store, Lane::Service, &email_with_subject("new", &clock), &clock).await;
+    }
+    clock.advance(Duration::from_secs(1));
+
+    assert_eq!(next_subject(&store, &clock, 6).await, "new");
+}
+
+#[tokio::test]
+async fn free_worker_goes_to_a_third_service_if_two_have_occupied_all_workers() {
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
+    for (id, subject) in [(1, "shop"), (2, "bank")].repeat(6).into_iter().chain([(3, "library")]) {
+        let (scope, uuid) = (ApiKeyId::from([id; 16]), SubjectId::from([id; 16]));
+        let request = ServiceRequest { api_key: scope, scope, uuid, number: 1, request_id: None };
+        let email = Email { service_request: Some(Box::new(request)), ..email_with_subject(subject, &clock) };
+        enqueue_in(&*store, Lane::Service, &email, &clock).await;
+    }
+
+    assert_eq!(next_subject(&store, &clock, 8).await, "library");
 }
 
 #[tokio::test]
