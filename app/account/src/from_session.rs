@@ -75,26 +75,26 @@ impl Accounts {
         let signed_in_context = self.sessions.account_context(context, id, now);
         let device = self.sessions.new_device(id, &User::default(), &context.browser).await?;
 
-        let mut tx = self.backend.begin();
-        let address = loop {
-            let mut edit = self.editor.edit_own(&mut tx, context).await?;
-            let address = check_fresh(context, &edit.user, selected, now)?;
-            self.check_can_sign_up(&address).await?;
-            if address.to_string() != shown_address {
-                return Err(Refusal::BadSetting(RequestField::ShownAddress).into());
-            }
-            check_all_chosen(&edit.user, selected, skipped)?;
+        let address = self
+            .backend
+            .transact(async |tx| -> Result<_> {
+                let mut edit = self.editor.edit_own(tx, context).await?;
+                let address = check_fresh(context, &edit.user, selected, now)?;
+                self.check_can_sign_up(&address).await?;
+                if address.to_string() != shown_address {
+                    return Err(Refusal::BadSetting(RequestField::ShownAddress).into());
+                }
+                check_all_chosen(&edit.user, selected, skipped)?;
 
-            let account =
-                admit(&self.backend, &self.repository, &mut tx, id, &address, context.browser.language).await?;
-            convert_to_account(&mut edit.user, account, &signed_in_context, device, selected, now);
-            edit.effects.record(&edit.user, &signed_in_context, &email_code::KIND, &creation(&edit.user))?;
+                let account =
+                    admit(&self.backend, &self.repository, tx, id, &address, context.browser.language).await?;
+                convert_to_account(&mut edit.user, account, &signed_in_context, device, selected, now);
+                edit.effects.record(&edit.user, &signed_in_context, &email_code::KIND, &creation(&edit.user))?;
 
-            self.editor.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                break address;
-            }
-        };
+                self.editor.save(tx, edit).await?;
+                Ok(address)
+            })
+            .await?;
 
         let signed_in = self.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })

@@ -122,23 +122,23 @@ impl Reports {
         let (ticket, _) = self.load_report_ticket(context, token).await?;
         let id = ticket.user;
 
-        let mut tx = self.backend.begin();
-        let effects = loop {
-            let mut edit = self.editor.edit(&mut tx, id).await?.ok_or(Refusal::LinkExpired)?;
-            let ticket = ticket.starting_at(start, &edit.user);
-            let effects = ticket.effects(&edit.user, self.backend.settings.session_timeouts, tx.now)?;
+        let effects = self
+            .backend
+            .transact(async |tx| -> Result<_> {
+                let mut edit = self.editor.edit(tx, id).await?.ok_or(Refusal::LinkExpired)?;
+                let ticket = ticket.starting_at(start, &edit.user);
+                let effects = ticket.effects(&edit.user, self.backend.settings.session_timeouts, tx.now)?;
 
-            let since = ticket.first_reportable_change(&edit.user);
-            let change = AccountChange::report(&edit.user, since, effects.clone());
-            assurance::report(&mut edit.user, ticket.scope.address, since, tx.now);
-            self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::Reported(since)).await?;
-            self.record_report(&mut edit, context, &ticket, &change)?;
+                let since = ticket.first_reportable_change(&edit.user);
+                let change = AccountChange::report(&edit.user, since, effects.clone());
+                assurance::report(&mut edit.user, ticket.scope.address, since, tx.now);
+                self.api_keys.suspend_keys(tx, id, &edit.user, Suspension::Reported(since)).await?;
+                self.record_report(&mut edit, context, &ticket, &change)?;
 
-            self.editor.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                break effects;
-            }
-        };
+                self.editor.save(tx, edit).await?;
+                Ok(effects)
+            })
+            .await?;
 
         tracing::info!(target: "postern::auth", user = %id, network = %context.network, "unauthorised change reported");
         Ok(effects)
@@ -206,22 +206,21 @@ impl Reports {
         }
 
         let owner = self.sessions.account_context(context, id, now);
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.editor.edit(&mut tx, id).await?.ok_or(Refusal::LinkExpired)?;
-            let former = ticket.former_address(&edit.user, tx.now).ok_or(Refusal::LinkExpired)?.record.id;
-            if restore_requirement(&edit.user, former, tx.now) != Some(RestoreRequirement::Link) {
-                return Err(Refusal::LinkExpired.into());
-            }
+        self.backend
+            .transact(async |tx| {
+                let mut edit = self.editor.edit(tx, id).await?.ok_or(Refusal::LinkExpired)?;
+                let former = ticket.former_address(&edit.user, tx.now).ok_or(Refusal::LinkExpired)?.record.id;
+                if restore_requirement(&edit.user, former, tx.now) != Some(RestoreRequirement::Link) {
+                    return Err(Refusal::LinkExpired.into());
+                }
 
-            edit.restore_address(former, &owner)?;
-            edit.effects.log(&edit.user, &owner, &EMAIL, EventKind::AddressRestored)?;
+                edit.restore_address(former, &owner)?;
+                edit.effects.log(&edit.user, &owner, &EMAIL, EventKind::AddressRestored)?;
 
-            self.editor.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(None);
-            }
-        }
+                self.editor.save(tx, edit).await?;
+                Ok(None)
+            })
+            .await
     }
 }
 

@@ -233,19 +233,18 @@ impl Accounts {
     ///
     /// [`Refusal::AddressNotReserved`] for any other address; [`Refusal::AddressReplaced`] while it can be restored.
     pub async fn release_former_address(&self, context: &SessionContext, address: &str) -> Result<()> {
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.editor.edit_own(&mut tx, context).await?;
-            edit.user.account.as_ref().ok_or(Refusal::NoSession)?;
-            self.policy.authorize(OwnerAction::ChangeAddress, context, &edit.user, tx.now)?;
-            let address: EmailAddress = address.parse().map_err(Refusal::from)?;
-            self.editor.release_address(&mut tx, &address, Some(edit.id)).await?;
-            edit.effects.record(&edit.user, context, &EMAIL, &AccountChange::AddressReleased(address.masked()))?;
-            self.editor.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                let mut edit = self.editor.edit_own(tx, context).await?;
+                edit.user.account.as_ref().ok_or(Refusal::NoSession)?;
+                self.policy.authorize(OwnerAction::ChangeAddress, context, &edit.user, tx.now)?;
+                let address: EmailAddress = address.parse().map_err(Refusal::from)?;
+                self.editor.release_address(tx, &address, Some(edit.id)).await?;
+                edit.effects.record(&edit.user, context, &EMAIL, &AccountChange::AddressReleased(address.masked()))?;
+                self.editor.save(tx, edit).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Sets the language of an account's pages and emails.
@@ -303,18 +302,19 @@ impl Accounts {
     /// # Errors
     /// Fails if `confirmation` does not match, or the session has ended or needs a step-up.
     pub async fn delete(&self, context: &SessionContext, confirmation: &str, releases_address: bool) -> Result<()> {
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.editor.edit_own(&mut tx, context).await?;
-            self.authorize_deletion(context, &edit.user, confirmation, tx.now)?;
-            edit.effects.notify(&edit.user, context, &AccountChange::Deleted)?;
-            let event = edit.effects.session_event(Action::AccountDeleted, &edit.user, context);
-            self.deletion.stage(&mut tx, edit, DeletionReason::Requested { releases_address }, event).await?;
-            if tx.commit().await?.is_done() {
-                log(context, &EMAIL, AuthEvent::AccountDeleted);
-                return Ok(());
-            }
-        }
+        self.backend
+            .transact(async |tx| -> Result<_> {
+                let mut edit = self.editor.edit_own(tx, context).await?;
+                self.authorize_deletion(context, &edit.user, confirmation, tx.now)?;
+                edit.effects.notify(&edit.user, context, &AccountChange::Deleted)?;
+                let event = edit.effects.session_event(Action::AccountDeleted, &edit.user, context);
+                self.deletion.stage(tx, edit, DeletionReason::Requested { releases_address }, event).await?;
+                Ok(())
+            })
+            .await?;
+
+        log(context, &EMAIL, AuthEvent::AccountDeleted);
+        Ok(())
     }
 
     /// Checks that this session may delete the account and that `confirmation` is its address.

@@ -32,12 +32,12 @@ impl Maintenance {
     /// administrators. The same commit marks the email as sent, so that no other instance repeats it.
     pub async fn record_backup_failure(&self, step: BackupStep) -> Result<(), InternalError> {
         let key: RecordKey<FailingBackups> = failing_backups();
-        let mut tx = self.backend.begin();
+        let tx = self.backend.begin();
         let now = tx.now;
         // A clock that is behind must not make the failure look older once it is corrected.
         let latest = tx.time_bounds().latest;
 
-        loop {
+        tx.run(async |tx| {
             let known = InternalError::skip_unreadable(tx.get(&key).await)?;
             let since = known.as_ref().map_or(latest, |known| known.since.min(latest));
             let mut is_announced = known.is_some_and(|known| known.is_announced);
@@ -45,14 +45,13 @@ impl Maintenance {
             if !is_announced && since + ALERT_DELAY <= now {
                 let render = |to| backup_alert(self.emails.sender(), to, step, since, now);
                 // If there is no administrator yet, the email is sent once there is one.
-                is_announced = email_administrators(&self.repository, &self.emails, &mut tx, None, render).await? > 0;
+                is_announced = email_administrators(&self.repository, &self.emails, tx, None, render).await? > 0;
             }
 
             tx.put(&key, &FailingBackups { since, is_announced }, Some(latest + RETENTION))?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+            Ok(())
+        })
+        .await
     }
 
     /// Records that the newest backup is current, and uploaded if there is a bucket. This ends a run of failures.

@@ -27,16 +27,15 @@ pub async fn stage_demo_marker(tx: &mut Transaction<'_>) -> Result<bool, Interna
 /// Marks the store as a demo's or a real portal's, whichever this is. Does nothing if it has either marker.
 pub(super) async fn write_marker(backend: &Backend) -> Result<(), InternalError> {
     let marker = if backend.settings.is_demo { tables::demo_marker() } else { tables::portal_marker() };
-    let mut tx = backend.begin();
-    loop {
-        if tx.get(&tables::portal_marker()).await?.is_some() || tx.get(&tables::demo_marker()).await?.is_some() {
-            return Ok(());
-        }
-        tx.put(&marker, &(), None)?;
-        if tx.commit().await?.is_done() {
-            return Ok(());
-        }
-    }
+    backend
+        .transact(async |tx| {
+            if tx.get(&tables::portal_marker()).await?.is_some() || tx.get(&tables::demo_marker()).await?.is_some() {
+                return tx.rollback_with(());
+            }
+            tx.put(&marker, &(), None)?;
+            Ok(())
+        })
+        .await
 }
 
 /// Checks that a portal other than the demo may open the store.

@@ -47,13 +47,12 @@ impl Maintenance {
     }
 
     async fn rebuild_account(&self, id: UserId) -> Result<()> {
-        let mut tx = self.backend.begin();
-        loop {
-            rebuild_derived(&self.backend, &self.audit, &mut tx, id).await?;
-            self.hardware_tokens.rebuild(&mut tx, id).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                rebuild_derived(&self.backend, &self.audit, tx, id).await?;
+                self.hardware_tokens.rebuild(tx, id).await?;
+                Ok(())
+            })
+            .await
     }
 }

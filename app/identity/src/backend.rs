@@ -5,7 +5,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_core::engine::{InternalError, RecordKey, Records, Transaction};
+use postern_core::engine::{InternalError, RecordKey, Records, Transaction, TransactionBody};
 use postern_core::metrics;
 use postern_core::model::{Network, TimeBounds, Timestamp};
 use postern_core::port::{
@@ -173,6 +173,14 @@ impl Backend {
     /// Begins a transaction at the current time.
     pub fn begin(&self) -> Transaction<'_> {
         Transaction::new(&self.records, self.now())
+    }
+
+    /// Runs `attempt` in a transaction at the current time, and repeats it after a conflict; see [`Transaction::run`].
+    pub fn transact<T, E: From<InternalError>>(
+        &self,
+        attempt: impl TransactionBody<T, E>,
+    ) -> impl Future<Output = Result<T, E>> {
+        self.begin().run(attempt)
     }
 }
 

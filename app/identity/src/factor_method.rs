@@ -99,7 +99,7 @@ impl Recipient<'_> {
     pub async fn update_state(
         self,
         identity: &IdentityServices,
-        update: impl Fn(&FactorState, Timestamp) -> Result<FactorState>,
+        update: impl Fn(&FactorState, Timestamp) -> Result<FactorState> + Sync,
     ) -> Result<()> {
         let updated = identity.editor.update_account(self.account, |user, effects| {
             let factor =

@@ -140,17 +140,19 @@ impl MfaApi {
         let marker = tables::daily_limit_alert(api_key, until, limit);
         let alert = ApiKeyAlert::DailyLimit { service, stops_known_browsers, until };
 
-        let mut tx = self.backend.begin();
+        let tx = self.backend.begin();
         let now = tx.now;
-        while tx.get(&marker).await?.is_none() {
-            let administrators = tx.get(&accounts::tables::administrators()).await?.unwrap_or_default();
-            self.stage_alert(&mut tx, &api_key.key, alert, &[&api_key.address], &administrators).await?;
-            tx.put(&marker, &now, Some(until))?;
-            if tx.commit().await?.is_done() {
-                break;
+        tx.run(async |tx| {
+            if tx.get(&marker).await?.is_some() {
+                return tx.rollback_with(());
             }
-        }
-        Ok(())
+
+            let administrators = tx.get(&accounts::tables::administrators()).await?.unwrap_or_default();
+            self.stage_alert(tx, &api_key.key, alert, &[&api_key.address], &administrators).await?;
+            tx.put(&marker, &now, Some(until))?;
+            Ok(())
+        })
+        .await
     }
 }
 

@@ -99,22 +99,24 @@ impl MfaApi {
         let name = checked_name(name)?;
         let network = context.network;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let edit = self.editor.edit_own(&mut tx, context).await?;
-            self.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
-            let owner = address_of(&edit.user)?.filter(|_| edit.user.has_proved_address());
-            let owner = owner.ok_or(MfaApiRefusal::AddressNotProved)?;
-            let actor = Actor::account(ActorKind::Session, context.session.user, &edit.user);
+        let (api_key, secret) = self
+            .backend
+            .transact(async |tx| -> Result<_> {
+                let edit = self.editor.edit_own(tx, context).await?;
+                self.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
+                let owner = address_of(&edit.user)?.filter(|_| edit.user.has_proved_address());
+                let owner = owner.ok_or(MfaApiRefusal::AddressNotProved)?;
+                let actor = Actor::account(ActorKind::Session, context.session.user, &edit.user);
 
-            let mut api_key = ApiKeyRecord { name: Some(name.clone()), ..self.new_api_key(&owner) };
-            let secret = self.add_secret(&mut api_key, true);
-            self.stage_activation(&mut tx, api_key.clone(), &actor, network, Some(Requester::Session(context))).await?;
-            if tx.commit().await?.is_done() {
-                log_result(&api_key, "activated", network);
-                return Ok(ShownSecret::new(&api_key, secret));
-            }
-        }
+                let mut api_key = ApiKeyRecord { name: Some(name.clone()), ..self.new_api_key(&owner) };
+                let secret = self.add_secret(&mut api_key, true);
+                self.stage_activation(tx, api_key.clone(), &actor, network, Some(Requester::Session(context))).await?;
+                Ok((api_key, secret))
+            })
+            .await?;
+
+        log_result(&api_key, "activated", network);
+        Ok(ShownSecret::new(&api_key, secret))
     }
 
     /// Creates and activates an API key on behalf of `owner`, and returns the key and its secret. Sends no email, so
@@ -135,16 +137,15 @@ impl MfaApi {
     /// exists.
     pub(super) async fn insert_activated(&self, api_key: &ApiKeyRecord, actor: &Actor, dry_run: bool) -> Result<()> {
         let slot = self.slot(api_key.key.as_str());
-        let mut tx = self.backend.begin();
-        loop {
-            if tx.get(&slot.key).await?.is_some() {
-                return Err(MfaApiRefusal::InvalidCredentials.into());
-            }
-            self.stage_activation(&mut tx, api_key.clone(), actor, Network::LOCAL, None).await?;
-            if dry_run || tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                if tx.get(&slot.key).await?.is_some() {
+                    return Err(MfaApiRefusal::InvalidCredentials.into());
+                }
+                self.stage_activation(tx, api_key.clone(), actor, Network::LOCAL, None).await?;
+                if dry_run { tx.rollback_with(()) } else { Ok(()) }
+            })
+            .await
     }
 
     fn new_api_key(&self, address: &EmailAddress) -> ApiKeyRecord {
@@ -197,29 +198,30 @@ impl MfaApi {
         is_from_ui: bool,
     ) -> Result<ShownSecret> {
         let slot = self.slot(key);
-        let mut tx = self.backend.begin();
-        loop {
-            let Some(mut api_key) = tx.get(&slot.key).await?.filter(|api_key| api_key.is_owned_by(owner)) else {
-                return self.reject_credentials(network, key, MfaApiRefusal::UnknownApiKey).await;
-            };
-            if api_key.activated.is_none() && self.ownership.is_request_void(&mut tx, &api_key).await? {
-                return self.reject_credentials(network, key, MfaApiRefusal::UnknownApiKey).await;
-            }
+        let (api_key, secret) = self
+            .backend
+            .transact(async |tx| -> Result<_> {
+                let Some(mut api_key) = tx.get(&slot.key).await?.filter(|api_key| api_key.is_owned_by(owner)) else {
+                    return self.reject_credentials(network, key, MfaApiRefusal::UnknownApiKey).await;
+                };
+                if api_key.activated.is_none() && self.ownership.is_request_void(tx, &api_key).await? {
+                    return self.reject_credentials(network, key, MfaApiRefusal::UnknownApiKey).await;
+                }
 
-            let may_replace_secret = is_from_ui && (1..MAX_UNSAVED_SECRETS).contains(&api_key.unsaved_secrets());
-            if api_key.activated.is_some() && !may_replace_secret {
-                return self.reject_credentials(network, key, MfaApiRefusal::AlreadyActivated).await;
-            }
+                let may_replace_secret = is_from_ui && (1..MAX_UNSAVED_SECRETS).contains(&api_key.unsaved_secrets());
+                if api_key.activated.is_some() && !may_replace_secret {
+                    return self.reject_credentials(network, key, MfaApiRefusal::AlreadyActivated).await;
+                }
 
-            let requester = api_key.activated.is_none().then_some(Requester::Anonymous(network));
-            let secret = self.add_secret(&mut api_key, is_from_ui);
-            self.stage_activation(&mut tx, api_key.clone(), &Actor::ANONYMOUS, network, requester).await?;
+                let requester = api_key.activated.is_none().then_some(Requester::Anonymous(network));
+                let secret = self.add_secret(&mut api_key, is_from_ui);
+                self.stage_activation(tx, api_key.clone(), &Actor::ANONYMOUS, network, requester).await?;
+                Ok((api_key, secret))
+            })
+            .await?;
 
-            if tx.commit().await?.is_done() {
-                log_result(&api_key, "activated", network);
-                return Ok(ShownSecret::new(&api_key, secret));
-            }
-        }
+        log_result(&api_key, "activated", network);
+        Ok(ShownSecret::new(&api_key, secret))
     }
 
     /// Generates an API secret, and adds its hash to `api_key`. A secret shown on a web page (`is_from_ui`) is

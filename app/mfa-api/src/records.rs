@@ -144,16 +144,18 @@ impl ApiKeySlot {
     }
 
     /// Changes the API key by compare-and-set. Returns `None` if it does not exist.
-    pub async fn update<T>(&self, change: impl Fn(&mut ApiKeyRecord) -> Result<T, MfaApiRefusal>) -> Result<Option<T>> {
-        let mut tx = self.backend.begin();
-        while let Some(mut api_key) = tx.get(&self.key).await? {
-            let result = change(&mut api_key)?;
-            self.put(&mut tx, &api_key)?;
-            if tx.commit().await?.is_done() {
-                return Ok(Some(result));
-            }
-        }
-        Ok(None)
+    pub async fn update<T>(
+        &self,
+        change: impl Fn(&mut ApiKeyRecord) -> Result<T, MfaApiRefusal> + Sync,
+    ) -> Result<Option<T>> {
+        self.backend
+            .transact(async |tx| {
+                let Some(mut api_key) = tx.get(&self.key).await? else { return tx.rollback_with(None) };
+                let result = change(&mut api_key)?;
+                self.put(tx, &api_key)?;
+                Ok(Some(result))
+            })
+            .await
     }
 
     /// Adds a write of the API key to the transaction. Writing a suspended key also invalidates its pending email

@@ -217,18 +217,18 @@ impl Recovery<'_> {
         let could_send = chain.iter().any(|caller| caller.api_key.email_permission.is_some());
         let source = &self.from.api_key;
 
-        let mut tx = self.mfa_api.backend.begin();
-        loop {
-            let mut target = self.load_target(&mut tx).await?;
-            inherit_settings(source, &mut target);
-            self.to.slot.put(&mut tx, &target)?;
+        self.mfa_api
+            .backend
+            .transact(async |tx| {
+                let mut target = self.load_target(tx).await?;
+                inherit_settings(source, &mut target);
+                self.to.slot.put(tx, &target)?;
 
-            announce(self.mfa_api, &mut tx, Initiator::Admin(self.actor), self.actor, source, &target, could_send)
-                .await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                announce(self.mfa_api, tx, Initiator::Admin(self.actor), self.actor, source, &target, could_send)
+                    .await?;
+                Ok(())
+            })
+            .await
     }
 
     async fn load_target(&self, tx: &mut Transaction<'_>) -> Result<ApiKeyRecord> {
@@ -256,17 +256,18 @@ impl Recovery<'_> {
 
     async fn suspend(&self, holder: &Caller) -> Result<()> {
         let audit = &self.mfa_api.audit;
-        let mut tx = self.mfa_api.backend.begin();
-        while let Some(mut api_key) = tx.get(&holder.slot.key).await?.filter(|api_key| !api_key.needs_admin_to_resume())
-        {
-            api_key.suspended_by = Some(SuspensionCause::Admin);
-            holder.slot.put(&mut tx, &api_key)?;
-            audit.stage(&mut tx, key_event(audit, Action::ApiKeySuspended, self.actor, None, &api_key))?;
-            if tx.commit().await?.is_done() {
-                break;
-            }
-        }
-        Ok(())
+        self.mfa_api
+            .backend
+            .transact(async |tx| {
+                let found = tx.get(&holder.slot.key).await?.filter(|api_key| !api_key.needs_admin_to_resume());
+                let Some(mut api_key) = found else { return tx.rollback_with(()) };
+
+                api_key.suspended_by = Some(SuspensionCause::Admin);
+                holder.slot.put(tx, &api_key)?;
+                audit.stage(tx, key_event(audit, Action::ApiKeySuspended, self.actor, None, &api_key))?;
+                Ok(())
+            })
+            .await
     }
 
     /// Ends the recovery by marking the old API key as permanently replaced. Deletes its passkey index and usage

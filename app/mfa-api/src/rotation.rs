@@ -150,73 +150,80 @@ async fn begin(
     rolled_back: Option<ApiKeyId>,
 ) -> Result<NextStep> {
     let backend = from.backend();
-    let mut tx = backend.begin();
-    loop {
-        let mut source = tx.get(&from.slot.key).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
-        let target = tx.get(&to.slot.key).await?.filter(|target| target.disabled_at.is_none());
-        let mut target = target.ok_or(MfaApiRefusal::InvalidCredentials)?;
-        let actor = authorize(mfa_api, &mut tx, initiator, &source, &mut target).await?;
+    backend
+        .transact(async |tx| {
+            let mut source = tx.get(&from.slot.key).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
+            let target = tx.get(&to.slot.key).await?.filter(|target| target.disabled_at.is_none());
+            let mut target = target.ok_or(MfaApiRefusal::InvalidCredentials)?;
+            let actor = authorize(mfa_api, tx, initiator, &source, &mut target).await?;
 
-        if let Some(done) = source.rotated.as_ref().filter(|rotated| rotated.finished_at.is_some()) {
-            let is_same_target = done.to == to.api_key.id;
-            return if is_same_target { Ok(NextStep::Done) } else { Err(MfaApiRefusal::RotatedElsewhere.into()) };
-        }
-        let is_started = source.is_rotating_to(to.api_key.id);
-        if source.disabled_at.is_some() && !is_started {
-            return Err(MfaApiRefusal::InvalidCredentials.into());
-        }
-        ensure_not_target(backend, &mut tx, &source).await?;
+            if let Some(done) = source.rotated.as_ref().filter(|rotated| rotated.finished_at.is_some()) {
+                let is_same_target = done.to == to.api_key.id;
+                return if is_same_target {
+                    tx.rollback_with(NextStep::Done)
+                } else {
+                    Err(MfaApiRefusal::RotatedElsewhere.into())
+                };
+            }
+            let is_started = source.is_rotating_to(to.api_key.id);
+            if source.disabled_at.is_some() && !is_started {
+                return Err(MfaApiRefusal::InvalidCredentials.into());
+            }
+            ensure_not_target(backend, tx, &source).await?;
 
-        if !source.accepts_target(&target) {
-            return Err(MfaApiRefusal::HandedOver.into());
-        }
-        if target.rotated.is_some() {
-            return Err(MfaApiRefusal::RotatedElsewhere.into());
-        }
+            if !source.accepts_target(&target) {
+                return Err(MfaApiRefusal::HandedOver.into());
+            }
+            if target.rotated.is_some() {
+                return Err(MfaApiRefusal::RotatedElsewhere.into());
+            }
 
-        let is_marked = target.incoming.as_ref().is_some_and(|marker| marker.from == source.id);
-        if is_started && is_marked {
-            return Ok(NextStep::MoveUsers);
-        }
-        if !is_marked {
-            ensure_not_target(backend, &mut tx, &target).await?;
-        }
-        if let Some(other) = source.rotated.as_ref().filter(|other| !is_started && rolled_back != Some(other.to)) {
-            let other = other.target.as_ref().ok_or(MfaApiRefusal::RotatedElsewhere)?;
-            let other = ApiKeySlot::new(backend, other.key.as_str()).get().await?;
-            // An earlier rotation, to the API key `other`, is unfinished. It may be undone if `other` has been deleted
-            // or disabled. If `other` is only suspended, an admin is required, so that owners cannot evade suspension.
-            let is_abandoned = other.is_none_or(|api_key| {
-                api_key.disabled_at.is_some() || (initiator.is_admin() && api_key.is_suspended())
+            let is_marked = target.incoming.as_ref().is_some_and(|marker| marker.from == source.id);
+            if is_started && is_marked {
+                return tx.rollback_with(NextStep::MoveUsers);
+            }
+            if !is_marked {
+                ensure_not_target(backend, tx, &target).await?;
+            }
+            if let Some(other) = source.rotated.as_ref().filter(|other| !is_started && rolled_back != Some(other.to)) {
+                let other = other.target.as_ref().ok_or(MfaApiRefusal::RotatedElsewhere)?;
+                let other = ApiKeySlot::new(backend, other.key.as_str()).get().await?;
+                // An earlier rotation, to the API key `other`, is unfinished. It may be undone if `other` has been deleted
+                // or disabled. If `other` is only suspended, an admin is required, so that owners cannot evade suspension.
+                let is_abandoned = other.is_none_or(|api_key| {
+                    api_key.disabled_at.is_some() || (initiator.is_admin() && api_key.is_suspended())
+                });
+                return if is_abandoned {
+                    tx.rollback_with(NextStep::RollBack)
+                } else {
+                    Err(MfaApiRefusal::RotatedElsewhere.into())
+                };
+            }
+
+            target.incoming =
+                Some(IncomingRotation { from: source.id, key: source.key.clone(), keys: to.wrap_keys(from)? });
+            inherit_settings(&source, &mut target);
+            if rolled_back.is_some() {
+                take_back_email_permission(backend, tx, &mut source).await?;
+            }
+            let could_send = source.email_permission.is_some();
+            source.move_email_permission(&mut target);
+            to.slot.put(tx, &target)?;
+
+            source.rotated = Some(OutgoingRotation {
+                to: target.id,
+                started_at: tx.now,
+                finished_at: None,
+                target: Some(RotationTarget { key: target.key.clone(), keys: from.wrap_keys(to)?, is_aborted: false }),
+                is_reversible: !initiator.is_admin(),
             });
-            return if is_abandoned { Ok(NextStep::RollBack) } else { Err(MfaApiRefusal::RotatedElsewhere.into()) };
-        }
+            source.incoming = None;
+            from.slot.put(tx, &source)?;
 
-        target.incoming =
-            Some(IncomingRotation { from: source.id, key: source.key.clone(), keys: to.wrap_keys(from)? });
-        inherit_settings(&source, &mut target);
-        if rolled_back.is_some() {
-            take_back_email_permission(backend, &mut tx, &mut source).await?;
-        }
-        let could_send = source.email_permission.is_some();
-        source.move_email_permission(&mut target);
-        to.slot.put(&mut tx, &target)?;
-
-        source.rotated = Some(OutgoingRotation {
-            to: target.id,
-            started_at: tx.now,
-            finished_at: None,
-            target: Some(RotationTarget { key: target.key.clone(), keys: from.wrap_keys(to)?, is_aborted: false }),
-            is_reversible: !initiator.is_admin(),
-        });
-        source.incoming = None;
-        from.slot.put(&mut tx, &source)?;
-
-        announce(mfa_api, &mut tx, initiator, &actor, &source, &target, could_send).await?;
-        if tx.commit().await?.is_done() {
-            return Ok(NextStep::MoveUsers);
-        }
-    }
+            announce(mfa_api, tx, initiator, &actor, &source, &target, could_send).await?;
+            Ok(NextStep::MoveUsers)
+        })
+        .await
 }
 
 /// Copies the name and the options of `source` to `target`, except where `target` has already set them.
@@ -304,45 +311,44 @@ async fn finish(initiator: Initiator<'_>, from: &Caller, to: &Caller) -> Result<
     delete_all(from.backend(), &credential_index(&from.api_key)).await?;
     from.slot.reset_usage().await?;
 
-    let mut tx = from.backend().begin();
-    loop {
-        let mut source = tx.get(&from.slot.key).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
-        // If the old API key (`source`) has just been suspended, this rotation may be an attacker's. Leave the rotation
-        // unfinished, which keeps the new key blocked too.
-        if source.is_suspended() && !from.api_key.is_suspended() {
-            return Err(MfaApiRefusal::InvalidCredentials.into());
-        }
-        // Stop if a concurrent request is undoing this rotation, by moving users back to the old API key.
-        if source.is_rotating(to.api_key.id, true) {
-            return Err(MfaApiRefusal::RotatedElsewhere.into());
-        }
-        let rotated = source.rotated.as_mut().filter(|rotated| rotated.to == to.api_key.id);
-        let rotated = rotated.ok_or(MfaApiRefusal::RotatedElsewhere)?;
-
-        rotated.finished_at.get_or_insert(tx.now);
-        rotated.is_reversible &= !initiator.is_admin();
-        if !rotated.is_reversible {
-            rotated.target = None;
-        }
-        from.slot.put(&mut tx, &source)?;
-
-        if let Some(mut target) = tx.get(&to.slot.key).await?
-            && target.incoming.take_if(|marker| marker.from == source.id).is_some()
-        {
-            // Pending email codes are stored under a generation number. During a rotation, that number is the sum for
-            // both API keys. Give the new key that sum, so that the pending codes stay valid.
-            target.code_generation += source.code_generation;
-            // If an admin suspended the old API key during the rotation, the new key must not inherit the permission to
-            // send email codes.
-            if source.needs_admin_to_resume() && target.inherited_email_scope == Some(source.email_scope()) {
-                target.set_email_permission(None);
+    from.backend()
+        .transact(async |tx| {
+            let mut source = tx.get(&from.slot.key).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
+            // If the old API key (`source`) has just been suspended, this rotation may be an attacker's. Leave the rotation
+            // unfinished, which keeps the new key blocked too.
+            if source.is_suspended() && !from.api_key.is_suspended() {
+                return Err(MfaApiRefusal::InvalidCredentials.into());
             }
-            to.slot.put(&mut tx, &target)?;
-        }
-        if tx.commit().await?.is_done() {
-            return Ok(());
-        }
-    }
+            // Stop if a concurrent request is undoing this rotation, by moving users back to the old API key.
+            if source.is_rotating(to.api_key.id, true) {
+                return Err(MfaApiRefusal::RotatedElsewhere.into());
+            }
+            let rotated = source.rotated.as_mut().filter(|rotated| rotated.to == to.api_key.id);
+            let rotated = rotated.ok_or(MfaApiRefusal::RotatedElsewhere)?;
+
+            rotated.finished_at.get_or_insert(tx.now);
+            rotated.is_reversible &= !initiator.is_admin();
+            if !rotated.is_reversible {
+                rotated.target = None;
+            }
+            from.slot.put(tx, &source)?;
+
+            if let Some(mut target) = tx.get(&to.slot.key).await?
+                && target.incoming.take_if(|marker| marker.from == source.id).is_some()
+            {
+                // Pending email codes are stored under a generation number. During a rotation, that number is the sum for
+                // both API keys. Give the new key that sum, so that the pending codes stay valid.
+                target.code_generation += source.code_generation;
+                // If an admin suspended the old API key during the rotation, the new key must not inherit the permission to
+                // send email codes.
+                if source.needs_admin_to_resume() && target.inherited_email_scope == Some(source.email_scope()) {
+                    target.set_email_permission(None);
+                }
+                to.slot.put(tx, &target)?;
+            }
+            Ok(())
+        })
+        .await
 }
 
 /// Restores the old API key's permission to send email codes, when a rotation is undone. The rotation had moved the

@@ -250,7 +250,7 @@ impl MfaApi {
     pub(super) async fn change_options(
         &self,
         key: &ApiKey,
-        change: impl Fn(&mut ApiKeyOptions),
+        change: impl Fn(&mut ApiKeyOptions) + Sync,
     ) -> Result<ApiKeyOptions> {
         let change = move |api_key: &mut ApiKeyRecord| {
             change(&mut api_key.options);
@@ -299,30 +299,31 @@ impl MfaApi {
         let slot = self.slot(self.ownership.find_owned(&owner, id).await?.key.as_str());
         let account_id = context.session.user;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let found = tx.get(&slot.key).await?.filter(|api_key| api_key.awaits_review_by(account_id));
-            let mut api_key = found.ok_or(MfaApiRefusal::UnknownApiKey)?;
-            let mut edit = self.editor.edit(&mut tx, account_id).await?.ok_or(Refusal::NoSession)?;
-            self.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
+        let api_key_id = self
+            .backend
+            .transact(async |tx| -> Result<_> {
+                let found = tx.get(&slot.key).await?.filter(|api_key| api_key.awaits_review_by(account_id));
+                let mut api_key = found.ok_or(MfaApiRefusal::UnknownApiKey)?;
+                let mut edit = self.editor.edit(tx, account_id).await?.ok_or(Refusal::NoSession)?;
+                self.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
 
-            let actor = Actor::account(ActorKind::Session, account_id, &edit.user);
-            api_key.issuer = Some(next_issuer(&mut edit, tx.now).ok_or(Refusal::NoSession)?);
-            api_key.suspended_by = None;
+                let actor = Actor::account(ActorKind::Session, account_id, &edit.user);
+                api_key.issuer = Some(next_issuer(&mut edit, tx.now).ok_or(Refusal::NoSession)?);
+                api_key.suspended_by = None;
 
-            self.editor.save(&mut tx, edit).await?;
-            slot.put(&mut tx, &api_key)?;
-            self.audit.stage(
-                &mut tx,
-                key_event(&self.audit, Action::ApiKeyResumed, &actor, Some(context.network), &api_key),
-            )?;
+                self.editor.save(tx, edit).await?;
+                slot.put(tx, &api_key)?;
+                self.audit.stage(
+                    tx,
+                    key_event(&self.audit, Action::ApiKeyResumed, &actor, Some(context.network), &api_key),
+                )?;
+                Ok(api_key.id)
+            })
+            .await?;
 
-            if tx.commit().await?.is_done() {
-                let by = context.network.to_string();
-                tracing::info!(target: "postern::auth", api_key_id = %api_key.id, result = "resumed", by, "API key");
-                return Ok(());
-            }
-        }
+        let by = context.network.to_string();
+        tracing::info!(target: "postern::auth", %api_key_id, result = "resumed", by, "API key");
+        Ok(())
     }
 
     /// Disables an API key for a caller who knows its secret.
@@ -341,16 +342,18 @@ impl MfaApi {
 
     async fn disable(&self, key: &str, actor: &Actor, network: Network) -> Result<()> {
         let slot = self.slot(key);
-        let mut tx = self.backend.begin();
-        loop {
-            let mut api_key = tx.get(&slot.key).await?.ok_or(MfaApiRefusal::UnknownApiKey)?;
-            self.stage_disabling(&mut tx, &mut api_key, actor, Some(network))?;
-            if tx.commit().await?.is_done() {
-                let by = network.to_string();
-                tracing::info!(target: "postern::auth", api_key_id = %api_key.id, result = "disabled", by, "API key");
-                return Ok(());
-            }
-        }
+        let api_key_id = self
+            .backend
+            .transact(async |tx| -> Result<_> {
+                let mut api_key = tx.get(&slot.key).await?.ok_or(MfaApiRefusal::UnknownApiKey)?;
+                self.stage_disabling(tx, &mut api_key, actor, Some(network))?;
+                Ok(api_key.id)
+            })
+            .await?;
+
+        let by = network.to_string();
+        tracing::info!(target: "postern::auth", %api_key_id, result = "disabled", by, "API key");
+        Ok(())
     }
 
     /// Marks the API key as disabled in the transaction, with an audit event. Does nothing if the key is already
@@ -380,16 +383,16 @@ impl MfaApi {
     /// - `NeededForRecovery` if this key holds users from another key that an administrator could still restore.
     pub async fn delete_for_admin(&self, key: &str, actor: &Actor) -> Result<()> {
         let slot = self.slot(key);
-        let mut tx = self.backend.begin();
-        let api_key = loop {
-            let mut api_key = tx.get(&slot.key).await?.ok_or(MfaApiRefusal::UnknownApiKey)?;
-            ensure_not_target(&self.backend, &mut tx, &api_key).await?;
-            self.ensure_not_linked(&api_key).await?;
-            self.stage_disabling(&mut tx, &mut api_key, actor, None)?;
-            if tx.commit().await?.is_done() {
-                break api_key;
-            }
-        };
+        let api_key = self
+            .backend
+            .transact(async |tx| -> Result<_> {
+                let mut api_key = tx.get(&slot.key).await?.ok_or(MfaApiRefusal::UnknownApiKey)?;
+                ensure_not_target(&self.backend, tx, &api_key).await?;
+                self.ensure_not_linked(&api_key).await?;
+                self.stage_disabling(tx, &mut api_key, actor, None)?;
+                Ok(api_key)
+            })
+            .await?;
 
         for kind in UserKind::iter() {
             delete_all(&self.backend, &kind.record_name(&api_key)).await?;
@@ -397,16 +400,19 @@ impl MfaApi {
         delete_all(&self.backend, &credential_index(&api_key)).await?;
         slot.reset_usage().await?;
 
-        let mut tx = self.backend.begin();
-        // Another call may have deleted the API key meanwhile.
-        while tx.get(&slot.key).await?.is_some_and(|current| current.id == api_key.id) {
-            tx.delete(&slot.key);
-            self.ownership.remove_from_owner(&mut tx, &api_key.address, &api_key.key).await?;
-            self.audit.stage(&mut tx, key_event(&self.audit, Action::ApiKeyDeleted, actor, None, &api_key))?;
-            if tx.commit().await?.is_done() {
-                break;
-            }
-        }
+        self.backend
+            .transact(async |tx| -> Result<_> {
+                // Another call may have deleted the API key meanwhile.
+                if tx.get(&slot.key).await?.is_none_or(|current| current.id != api_key.id) {
+                    return tx.rollback_with(());
+                }
+
+                tx.delete(&slot.key);
+                self.ownership.remove_from_owner(tx, &api_key.address, &api_key.key).await?;
+                self.audit.stage(tx, key_event(&self.audit, Action::ApiKeyDeleted, actor, None, &api_key))?;
+                Ok(())
+            })
+            .await?;
 
         let api_key_id = api_key.id;
         tracing::info!(target: "postern::auth", %api_key_id, result = "deleted", by = "operator", "API key");

@@ -253,15 +253,15 @@ impl SignIn {
         let device = self.sessions.new_device(found.id, &found.user, &context.browser).await?;
         let attempt = EmailSignIn { context: &signed_in_context, address: &address, epoch, device, proof };
 
-        let mut tx = self.backend.begin();
-        let is_new = loop {
-            let mut edit = self.editor.edit(&mut tx, found.id).await?.ok_or(Refusal::NoSignIn)?;
-            let is_new = self.open_session(&mut tx, &mut edit, &attempt).await?;
-            self.editor.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                break is_new;
-            }
-        };
+        let is_new = self
+            .backend
+            .transact(async |tx| -> Result<_> {
+                let mut edit = self.editor.edit(tx, found.id).await?.ok_or(Refusal::NoSignIn)?;
+                let is_new = self.open_session(tx, &mut edit, &attempt).await?;
+                self.editor.save(tx, edit).await?;
+                Ok(is_new)
+            })
+            .await?;
 
         let signed_in = self.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new, ..signed_in })
@@ -348,23 +348,22 @@ impl SignIn {
         let signed_in_context = self.sessions.account_context(context, id, now);
         let device = self.sessions.new_device(id, &User::default(), &context.browser).await?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.editor.create(&mut tx, id);
-            let UserEdit { user, effects, .. } = &mut edit;
-            user.account =
-                Some(admit(&self.backend, &self.repository, &mut tx, id, &address, context.browser.language).await?);
-            user.factors.push(address_factor(&address, self.backend.entropy.id(), now));
+        self.backend
+            .transact(async |tx| -> Result<_> {
+                let mut edit = self.editor.create(tx, id);
+                let UserEdit { user, effects, .. } = &mut edit;
+                user.account =
+                    Some(admit(&self.backend, &self.repository, tx, id, &address, context.browser.language).await?);
+                user.factors.push(address_factor(&address, self.backend.entropy.id(), now));
 
-            let entry = session_entry(&signed_in_context, device.handle, user.find_by_kind(&EMAIL), now)?;
-            self.sessions.open(user, &signed_in_context, &NewAccountSession::new(entry, 0, device), effects.now)?;
-            effects.record(user, &signed_in_context, &EMAIL, &AccountChange::Created(Vec::new()))?;
+                let entry = session_entry(&signed_in_context, device.handle, user.find_by_kind(&EMAIL), now)?;
+                self.sessions.open(user, &signed_in_context, &NewAccountSession::new(entry, 0, device), effects.now)?;
+                effects.record(user, &signed_in_context, &EMAIL, &AccountChange::Created(Vec::new()))?;
 
-            self.editor.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                break;
-            }
-        }
+                self.editor.save(tx, edit).await?;
+                Ok(())
+            })
+            .await?;
 
         let signed_in = self.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })

@@ -42,7 +42,7 @@ pub use context::{VerificationContext, Verified, attempts_key};
 pub use outcome::{InternalError, ProductRefusal, Result, UseCaseError, none_if_refused};
 pub use record_key::{KIB, RecordKey};
 pub use records::{Indexed, MAX_WRITE_ATTEMPTS, Paged, Records, Update};
-pub use transaction::Transaction;
+pub use transaction::{ReturnsFuture, Transaction, TransactionBody};
 pub use verify::{
     CountedAttempt, count_and_verify, count_attempt, load_uncounted, refund_if_unverified, reject_not_enrolled, verify,
 };

@@ -19,8 +19,35 @@ const OPTIMISTIC_ATTEMPTS: u32 = 3;
 
 type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
 
+/// The body of a transaction: an async closure that reads, decides and stages its changes. After a conflict it runs again,
+/// so anything that must happen only once belongs after the transaction.
+pub trait TransactionBody<T, E>:
+    Clone
+    + for<'r, 't> AsyncFnOnce(&'r mut Transaction<'t>) -> Result<T, E>
+    + for<'r, 't> ReturnsFuture<&'r mut Transaction<'t>, Result<T, E>, Future: Send>
+{
+}
+
+impl<F, T, E> TransactionBody<T, E> for F where
+    F: Clone
+        + for<'r, 't> AsyncFnOnce(&'r mut Transaction<'t>) -> Result<T, E>
+        + for<'r, 't> ReturnsFuture<&'r mut Transaction<'t>, Result<T, E>, Future: Send>
+{
+}
+
+/// Gives the future of an async closure a name, so that [`TransactionBody`] can require it to be `Send`. Stable Rust has no
+/// other way to say that. The technique is that of the crate diesel-async.
+pub trait ReturnsFuture<A, R>: AsyncFnOnce(A) -> R + FnOnce(A) -> <Self as ReturnsFuture<A, R>>::Future {
+    /// The future that a call returns.
+    type Future: Future<Output = R>;
+}
+
+impl<F: AsyncFnOnce(A) -> R + FnOnce(A) -> U, U: Future<Output = R>, A, R> ReturnsFuture<A, R> for F {
+    type Future = U;
+}
+
 /// Collects changes to records, and commits them if nothing that was read has changed meanwhile. After a conflict
-/// it is empty again, and the caller starts over.
+/// it is empty again, and [`run`](Self::run) starts over.
 ///
 /// A transaction on identity data that keeps conflicting [reserves](crate::port::Store::reserve) what it has read for
 /// its next attempt. Otherwise a session could hold off its own revocation by writing faster.
@@ -29,18 +56,15 @@ type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
 /// # use postern_core::engine::{InternalError, RecordKey, Records, Transaction};
 /// # use postern_core::model::Timestamp;
 /// async fn increment(records: &Records, key: &RecordKey<u32>, now: Timestamp) -> Result<u32, InternalError> {
-///     let mut tx = Transaction::new(records, now);
-///     loop {
-///         let count = tx.get(key).await?.unwrap_or(0) + 1;
-///         tx.put(key, &count, None)?;
-///         if tx.commit().await?.is_done() {
-///             return Ok(count);
-///         }
-///     }
+///     Transaction::new(records, now)
+///         .run(async |tx| {
+///             let count = tx.get(key).await?.unwrap_or(0) + 1;
+///             tx.put(key, &count, None)?;
+///             Ok(count)
+///         })
+///         .await
 /// }
 /// ```
-///
-/// The API does not take a closure because the compiler cannot prove that a borrowing async closure's future is `Send`.
 #[must_use]
 pub struct Transaction<'a> {
     /// The time of all reads and writes.
@@ -50,12 +74,46 @@ pub struct Transaction<'a> {
     after_commit: Vec<Task>,
     conflicts: u32,
     reservation: Option<Reservation>,
+    is_rolled_back: bool,
 }
 
 impl<'a> Transaction<'a> {
     /// Begins a transaction. This does not call the store.
     pub fn new(records: &'a Records, now: Timestamp) -> Self {
-        Self { now, records, commit: Commit::default(), after_commit: Vec::new(), conflicts: 0, reservation: None }
+        Self {
+            now,
+            records,
+            commit: Commit::default(),
+            after_commit: Vec::new(),
+            conflicts: 0,
+            reservation: None,
+            is_rolled_back: false,
+        }
+    }
+
+    /// Runs `attempt` and commits what it has staged. After a conflict, both are repeated. Returns the value of the
+    /// attempt that was committed.
+    ///
+    /// # Errors
+    /// An error of `attempt` is returned at once, and nothing is committed. Also fails like [`commit`](Self::commit).
+    pub async fn run<T, E: From<InternalError>>(mut self, attempt: impl TransactionBody<T, E>) -> Result<T, E> {
+        loop {
+            // An attempt can hold several records. Boxing it keeps the futures of all callers small.
+            let value = Box::pin(attempt.clone()(&mut self)).await?;
+            if self.is_rolled_back || self.commit().await?.is_done() {
+                return Ok(value);
+            }
+        }
+    }
+
+    /// Makes [`run`](Self::run) return `value` without a commit, for an attempt that finds nothing to do. Whatever the
+    /// attempt has staged is dropped.
+    ///
+    /// # Errors
+    /// Never fails. It returns a `Result`, so that an attempt can end with `return tx.rollback_with(value)`.
+    pub const fn rollback_with<T, E>(&mut self, value: T) -> Result<T, E> {
+        self.is_rolled_back = true;
+        Ok(value)
     }
 
     /// Returns the time of the transaction with its bounds.
@@ -146,7 +204,8 @@ impl<'a> Transaction<'a> {
         self.after_commit.push(Box::pin(task));
     }
 
-    /// Applies all changes, or none if a record has changed since it was read.
+    /// Applies all changes, or none if a record has changed since it was read. Prefer [`run`](Self::run), unless a
+    /// conflict needs more than another attempt.
     ///
     /// # Errors
     /// [`InternalError::Contended`] at conflict number [`MAX_WRITE_ATTEMPTS`].

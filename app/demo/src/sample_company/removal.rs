@@ -66,25 +66,23 @@ async fn remove_account(
     let address_key = accounts::tables::address(&backend.lookup, &address.normalized());
     let name_key = accounts::tables::user_name(&backend.lookup, user_name);
 
-    let mut tx = backend.begin();
-    loop {
-        if let Some(edit) = identity.editor.edit(&mut tx, id).await? {
-            let reason = DeletionReason::Requested { releases_address: true };
-            deletion.stage(&mut tx, edit, reason, admin.caller().event(Action::AccountDeleted)).await?;
-        }
+    backend
+        .transact(async |tx| {
+            if let Some(edit) = identity.editor.edit(tx, id).await? {
+                let reason = DeletionReason::Requested { releases_address: true };
+                deletion.stage(tx, edit, reason, admin.caller().event(Action::AccountDeleted)).await?;
+            }
 
-        if tx.get(&address_key).await?.is_some_and(|entry| entry.user == id) {
-            tx.delete(&address_key);
-        }
-        if tx.get(&name_key).await? == Some(id) {
-            tx.delete(&name_key);
-        }
-        tx.delete(&tables::entry(record));
-
-        if tx.commit().await?.is_done() {
-            return Ok(());
-        }
-    }
+            if tx.get(&address_key).await?.is_some_and(|entry| entry.user == id) {
+                tx.delete(&address_key);
+            }
+            if tx.get(&name_key).await? == Some(id) {
+                tx.delete(&name_key);
+            }
+            tx.delete(&tables::entry(record));
+            Ok(())
+        })
+        .await
 }
 
 /// Keys belong to an address, so the next company would inherit them. The target of an unfinished rotation stays.
@@ -126,11 +124,11 @@ async fn remove_group_unless_used(simulation: &Simulation, id: GroupId) -> Resul
 }
 
 async fn delete_entry(simulation: &Simulation, record: &SampleRecord) -> Result<()> {
-    let mut tx = simulation.backend.begin();
-    loop {
-        tx.delete(&tables::entry(record));
-        if tx.commit().await?.is_done() {
-            return Ok(());
-        }
-    }
+    simulation
+        .backend
+        .transact(async |tx| {
+            tx.delete(&tables::entry(record));
+            Ok(())
+        })
+        .await
 }

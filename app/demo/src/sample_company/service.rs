@@ -136,24 +136,23 @@ impl SampleCompany {
 
     /// Replaces the state of this revision, together with the company's history in the audit log.
     async fn write_state(&self, revision: Option<Revision>, state: &State, history: &[AuditEvent]) -> Result<()> {
-        let mut tx = self.backend.begin();
-        loop {
-            if self.load_state().await?.map(|(_, current)| current) != revision {
-                return Err(CompanyRefusal::Busy.into());
-            }
+        self.backend
+            .transact(async |tx| {
+                if self.load_state().await?.map(|(_, current)| current) != revision {
+                    return Err(CompanyRefusal::Busy.into());
+                }
 
-            tx.expect(&tables::state(), revision.map_or(Expect::Absent, Expect::Revision));
-            tx.put(&tables::state(), state, None)?;
-            if !stage_demo_marker(&mut tx).await? {
-                tracing::error!("cannot create the sample company: a real portal uses the store");
-                return Err(CompanyRefusal::NotCreated.into());
-            }
+                tx.expect(&tables::state(), revision.map_or(Expect::Absent, Expect::Revision));
+                tx.put(&tables::state(), state, None)?;
+                if !stage_demo_marker(tx).await? {
+                    tracing::error!("cannot create the sample company: a real portal uses the store");
+                    return Err(CompanyRefusal::NotCreated.into());
+                }
 
-            self.audit.stage_sample_history(&mut tx, history).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                self.audit.stage_sample_history(tx, history).await?;
+                Ok(())
+            })
+            .await
     }
 }
 

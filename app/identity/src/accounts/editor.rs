@@ -278,52 +278,53 @@ impl AccountEditor {
     /// # Errors
     /// Returns the errors of [`Self::edit_own`], `change` and [`Self::save`]. Also fails if the commit fails or keeps
     /// conflicting.
-    pub async fn update<T>(
+    pub async fn update<T: Send>(
         &self,
         context: &SessionContext,
-        mut change: impl FnMut(&mut User, &mut Effects<'_>) -> Result<T>,
+        change: impl Fn(&mut User, &mut Effects<'_>) -> Result<T> + Sync,
     ) -> Result<T> {
         let handle = context.session.handle;
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.edit_own(&mut tx, context).await?;
-            let before = Privileges::for_session(&edit.user, handle, tx.now);
-            let outcome = change(&mut edit.user, &mut edit.effects)?;
-            let is_elevated = Privileges::for_session(&edit.user, handle, tx.now).exceed(before);
-            if is_elevated {
-                edit.user.advance_generation(handle);
-            }
-            edit.user.record_next_id(context);
-            let generation = edit.user.generation(handle);
-
-            self.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                if is_elevated || generation > context.generation() {
-                    context.rotation.request_for_generation(generation);
+        let (outcome, is_elevated, generation) = self
+            .backend
+            .transact(async |tx| -> Result<_> {
+                let mut edit = self.edit_own(tx, context).await?;
+                let before = Privileges::for_session(&edit.user, handle, tx.now);
+                let outcome = change(&mut edit.user, &mut edit.effects)?;
+                let is_elevated = Privileges::for_session(&edit.user, handle, tx.now).exceed(before);
+                if is_elevated {
+                    edit.user.advance_generation(handle);
                 }
-                return Ok(outcome);
-            }
+                edit.user.record_next_id(context);
+                let generation = edit.user.generation(handle);
+
+                self.save(tx, edit).await?;
+                Ok((outcome, is_elevated, generation))
+            })
+            .await?;
+
+        if is_elevated || generation > context.generation() {
+            context.rotation.request_for_generation(generation);
         }
+        Ok(outcome)
     }
 
     /// Like [`Self::update`], without a session.
     ///
     /// # Errors
     /// Fails with [`Refusal::NotEnrolled`] if the account does not exist, and otherwise like [`Self::update`].
-    pub async fn update_account<T>(
+    pub async fn update_account<T: Send>(
         &self,
         id: UserId,
-        mut change: impl FnMut(&mut User, &mut Effects<'_>) -> Result<T>,
+        change: impl Fn(&mut User, &mut Effects<'_>) -> Result<T> + Sync,
     ) -> Result<T> {
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.edit(&mut tx, id).await?.ok_or(Refusal::NotEnrolled)?;
-            let outcome = change(&mut edit.user, &mut edit.effects)?;
-            self.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(outcome);
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                let mut edit = self.edit(tx, id).await?.ok_or(Refusal::NotEnrolled)?;
+                let outcome = change(&mut edit.user, &mut edit.effects)?;
+                self.save(tx, edit).await?;
+                Ok(outcome)
+            })
+            .await
     }
 
     /// Releases a former address for sign-up. `owner` is `None` for admins.

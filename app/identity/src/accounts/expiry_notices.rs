@@ -16,21 +16,22 @@ use crate::people::{self, PersonRow};
 /// Does nothing until a jump of the clock has settled. If the clock were corrected, the queue would drop the email
 /// or hold it back.
 pub async fn announce_expiries(backend: &Backend, emails: &EmailQueue, id: UserId) -> Result<(), InternalError> {
-    let mut tx = backend.begin();
+    let tx = backend.begin();
     let now = tx.now;
     let time = tx.time_bounds();
     if time.earliest != time.latest {
         return Ok(());
     }
 
-    while let Some(mut user) = tx.get(&tables::user(id)).await? {
+    tx.run(async |tx| {
+        let Some(mut user) = tx.get(&tables::user(id)).await? else { return tx.rollback_with(()) };
         let due: Vec<_> = ExpiringCredential::all_of(&user).filter(|it| it.needs_notice(now)).collect();
         if due.is_empty() || user.is_disabled_or_ended(now) {
-            break;
+            return tx.rollback_with(());
         }
         let row_before = PersonRow::of(&user);
         let owner = address_of(&user)?.map(|address| Person::new(&user, address));
-        let (Some(owner), Some(account)) = (owner, &mut user.account) else { break };
+        let (Some(owner), Some(account)) = (owner, &mut user.account) else { return tx.rollback_with(()) };
 
         for credential in due {
             let expires_at = credential.notice_period.end;
@@ -38,17 +39,15 @@ pub async fn announce_expiries(backend: &Backend, emails: &EmailQueue, id: UserI
                 email::expiry_notice(emails.sender(), owner.clone(), credential.kind, &credential.name, expires_at, now)
             });
 
-            emails.stage(&mut tx, notice)?;
+            emails.stage(tx, notice)?;
             mark_announced(account, credential.id);
         }
 
         tx.put(&tables::user(id), &user, None)?;
-        people::stage_row(backend, &mut tx, id, row_before.as_ref(), PersonRow::of(&user).as_ref())?;
-        if tx.commit().await?.is_done() {
-            break;
-        }
-    }
-    Ok(())
+        people::stage_row(backend, tx, id, row_before.as_ref(), PersonRow::of(&user).as_ref())?;
+        Ok(())
+    })
+    .await
 }
 
 fn mark_announced(account: &mut Account, id: AppPasswordId) {

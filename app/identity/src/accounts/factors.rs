@@ -36,7 +36,7 @@ impl FactorEditor {
         kind: &FactorKind,
         limit: usize,
         name: &str,
-        state: impl Fn(&User) -> Result<FactorState>,
+        state: impl Fn(&User) -> Result<FactorState> + Sync,
     ) -> Result<FactorRecord> {
         let id: FactorId = self.backend.entropy.id();
         self.editor

@@ -346,26 +346,25 @@ impl EmailQueue {
         let expires_at = period_end + NOTIFICATION_LIFETIME;
         let created_at = notification.email.created_at;
 
-        let mut tx = Transaction::new(&self.backend.records, now);
-        loop {
-            let stored = tx.get(&key).await?;
-            if stored.is_none() {
-                let job = EmailJob::Digest { to: to.clone(), period_end };
-                tx.enqueue(self.job(Lane::Notification, &job, period_end, expires_at)?);
-            }
+        Transaction::new(&self.backend.records, now)
+            .run(async |tx| {
+                let stored = tx.get(&key).await?;
+                if stored.is_none() {
+                    let job = EmailJob::Digest { to: to.clone(), period_end };
+                    tx.enqueue(self.job(Lane::Notification, &job, period_end, expires_at)?);
+                }
 
-            let mut digest = stored.unwrap_or_else(|| Digest::new(to.clone(), created_at));
-            digest.add(notification, created_at);
-            digest.report_link = match (digest.report_link.take(), &notification.report_link) {
-                (Some(earlier), Some(later)) => Some(report_link::merge(&self.backend, &earlier, later)?),
-                (earlier, later) => earlier.or_else(|| later.clone()),
-            };
+                let mut digest = stored.unwrap_or_else(|| Digest::new(to.clone(), created_at));
+                digest.add(notification, created_at);
+                digest.report_link = match (digest.report_link.take(), &notification.report_link) {
+                    (Some(earlier), Some(later)) => Some(report_link::merge(&self.backend, &earlier, later)?),
+                    (earlier, later) => earlier.or_else(|| later.clone()),
+                };
 
-            tx.put(&key, &digest, Some(expires_at))?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                tx.put(&key, &digest, Some(expires_at))?;
+                Ok(())
+            })
+            .await
     }
 
     /// Returns the settings that every email needs for rendering.

@@ -144,17 +144,16 @@ impl Targets {
     pub(crate) async fn update_account(
         &self,
         id: UserId,
-        mut change: impl FnMut(&mut UserEdit<'_>) -> Result<Change>,
+        change: impl Fn(&mut UserEdit<'_>) -> Result<Change> + Sync,
     ) -> Result<()> {
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.edit(&mut tx, id).await?;
-            let change = change(&mut edit)?;
-            self.save(&mut tx, edit, change).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                let mut edit = self.edit(tx, id).await?;
+                let change = change(&mut edit)?;
+                self.save(tx, edit, change).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Begins a change to an account that the admin may change. The commit fails if they lose their role meanwhile.

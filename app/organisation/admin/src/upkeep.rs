@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
-use postern_core::model::{EmailAddress, FactorLevel, TimeBounds, Timestamp, UserId};
+use postern_core::model::{EmailAddress, FactorLevel, TimeBounds, Timestamp, User, UserId};
 use postern_core::port::Lane;
 use postern_identity::accounts::records::{ApiKeyFollowUp, FollowUp};
 use postern_identity::accounts::{
@@ -110,57 +110,57 @@ impl Upkeep {
     }
 
     async fn suspend_api_keys(&self, id: UserId, reason: Suspension) -> Result<(), InternalError> {
-        let mut tx = self.backend.begin();
-        while let Some(user) = tx.get(&tables::user(id)).await? {
-            self.api_keys.suspend_keys(&mut tx, id, &user, reason).await?;
-            if tx.commit().await?.is_done() {
-                break;
-            }
-        }
-        Ok(())
+        self.backend
+            .transact(async |tx| {
+                let Some(user) = tx.get(&tables::user(id)).await? else { return tx.rollback_with(()) };
+                self.api_keys.suspend_keys(tx, id, &user, reason).await?;
+                Ok(())
+            })
+            .await
     }
 
     async fn suspend_orphaned_api_keys(&self, id: UserId, address: &EmailAddress) -> Result<(), InternalError> {
-        let mut tx = self.backend.begin();
-        loop {
-            self.api_keys.suspend_orphaned_keys(&mut tx, id, address).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                self.api_keys.suspend_orphaned_keys(tx, id, address).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// A withdrawn invitation is void already. This takes its groups away, and lets lists and the audit log show it.
     async fn revoke_if_withdrawn(&self, id: UserId) -> Result<()> {
-        let mut tx = self.backend.begin();
-        while let Some(mut edit) = self.editor.edit(&mut tx, id).await?
-            && end_withdrawn_invitation(&self.backend, &mut tx, &mut edit).await?
-        {
-            let event = self.audit.event(Action::InvitationRevoked, Actor::SYSTEM, None).about(id, &edit.user);
-            edit.effects.audit.push(AuditEvent { address: address_of(&edit.user)?, ..event });
-            self.editor.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                break;
-            }
-        }
-        Ok(())
+        self.backend
+            .transact(async |tx| {
+                let Some(mut edit) = self.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
+                if !end_withdrawn_invitation(&self.backend, tx, &mut edit).await? {
+                    return tx.rollback_with(());
+                }
+
+                let event = self.audit.event(Action::InvitationRevoked, Actor::SYSTEM, None).about(id, &edit.user);
+                edit.effects.audit.push(AuditEvent { address: address_of(&edit.user)?, ..event });
+                self.editor.save(tx, edit).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// A used invitation or recovery link adds no factor once it is withdrawn. This ends the access that it has given.
     async fn end_enrolment_if_withdrawn(&self, id: UserId) -> Result<()> {
-        let mut tx = self.backend.begin();
-        while let Some(mut edit) = self.editor.edit(&mut tx, id).await?
-            && end_withdrawn_enrolment(&self.backend, &self.audit, &mut tx, &mut edit).await?
-        {
-            if edit.user.is_disabled() {
-                self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::Disabled).await?;
-            }
-            self.editor.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                break;
-            }
-        }
-        Ok(())
+        self.backend
+            .transact(async |tx| {
+                let Some(mut edit) = self.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
+                if !end_withdrawn_enrolment(&self.backend, &self.audit, tx, &mut edit).await? {
+                    return tx.rollback_with(());
+                }
+
+                if edit.user.is_disabled() {
+                    self.api_keys.suspend_keys(tx, id, &edit.user, Suspension::Disabled).await?;
+                }
+                self.editor.save(tx, edit).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Writes the failures that this process has counted, each with the account that it was for.
@@ -233,16 +233,17 @@ impl Upkeep {
     }
 
     async fn correct_email_code_time(&self, id: UserId) -> Result<()> {
-        let mut tx = self.backend.begin();
-        while let Some(mut edit) = self.editor.edit(&mut tx, id).await?
-            && edit.user.correct_email_code_time(self.backend.time_bounds().latest)
-        {
-            self.editor.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                break;
-            }
-        }
-        Ok(())
+        self.backend
+            .transact(async |tx| {
+                let Some(mut edit) = self.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
+                if !edit.user.correct_email_code_time(self.backend.time_bounds().latest) {
+                    return tx.rollback_with(());
+                }
+
+                self.editor.save(tx, edit).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Erases the activity of accounts and the refusals of applications that are past their retention. A log expires by
@@ -300,22 +301,22 @@ impl Upkeep {
 
     /// Skips an unreadable account, which would otherwise make every call start over.
     async fn open_window_for_second_factor(&self, id: UserId) -> Result<()> {
-        let mut tx = self.backend.begin();
-        while let Some(mut edit) = InternalError::skip_unreadable(self.editor.edit(&mut tx, id).await)?
-            && self.policy.lacks_second_factor(&edit.user)
-            && let Some(account) = &mut edit.user.account
-        {
-            account.second_factor_required_at = Some(tx.now);
+        self.backend
+            .transact(async |tx| {
+                let found = InternalError::skip_unreadable(self.editor.edit(tx, id).await)?;
+                let Some(mut edit) = found.filter(|edit| self.policy.lacks_second_factor(&edit.user)) else {
+                    return tx.rollback_with(());
+                };
+                let Some(account) = &mut edit.user.account else { return tx.rollback_with(()) };
+                account.second_factor_required_at = Some(tx.now);
 
-            let event =
-                self.audit.event(Action::EnrolmentWindowOpened, Actor::SYSTEM, None).detail("second factor only");
-            edit.effects.audit.push(event.about(id, &edit.user));
-            self.editor.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                break;
-            }
-        }
-        Ok(())
+                let event =
+                    self.audit.event(Action::EnrolmentWindowOpened, Actor::SYSTEM, None).detail("second factor only");
+                edit.effects.audit.push(event.about(id, &edit.user));
+                self.editor.save(tx, edit).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Emails the owners of the app passwords and admin tokens that are in use and expire soon, once for each. A
@@ -338,16 +339,17 @@ impl Upkeep {
     }
 
     async fn disable_ended_account(&self, id: UserId, time: Timestamp) -> Result<()> {
-        let mut tx = self.backend.begin();
-        while let Some(mut edit) = self.editor.edit(&mut tx, id).await?
-            && disable_if_ended(&mut tx, &mut edit, time, &*self.api_keys, &self.audit).await?
-        {
-            self.editor.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                break;
-            }
-        }
-        Ok(())
+        self.backend
+            .transact(async |tx| {
+                let Some(mut edit) = self.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
+                if !disable_if_ended(tx, &mut edit, time, &*self.api_keys, &self.audit).await? {
+                    return tx.rollback_with(());
+                }
+
+                self.editor.save(tx, edit).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Deletes the accounts that nobody has used for `accounts.delete_unused_after`, except those that are invited, are
@@ -374,18 +376,21 @@ impl Upkeep {
     }
 
     async fn delete_if_unused(&self, id: UserId, since: Timestamp) -> Result<()> {
-        let mut tx = self.backend.begin();
-        while let Some(edit) = self.editor.edit(&mut tx, id).await?
-            && edit.user.account.as_ref().is_some_and(|account| !account.is_permanent())
-            && !edit.user.is_invited()
-            && last_written(&edit.user) <= Some(since)
-        {
-            let event = self.audit.event(Action::AccountDeleted, Actor::SYSTEM, None).detail("unused");
-            self.deletion.stage(&mut tx, edit, DeletionReason::Unused, event).await?;
-            if tx.commit().await?.is_done() {
-                break;
-            }
-        }
-        Ok(())
+        let is_unused = |user: &User| {
+            user.account.as_ref().is_some_and(|account| !account.is_permanent())
+                && !user.is_invited()
+                && last_written(user) <= Some(since)
+        };
+
+        self.backend
+            .transact(async |tx| {
+                let Some(edit) = self.editor.edit(tx, id).await?.filter(|edit| is_unused(&edit.user)) else {
+                    return tx.rollback_with(());
+                };
+                let event = self.audit.event(Action::AccountDeleted, Actor::SYSTEM, None).detail("unused");
+                self.deletion.stage(tx, edit, DeletionReason::Unused, event).await?;
+                Ok(())
+            })
+            .await
     }
 }

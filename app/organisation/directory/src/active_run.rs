@@ -49,16 +49,16 @@ impl ActiveRun {
         started_by: Option<String>,
     ) -> Result<Option<Self>, InternalError> {
         let id = backend.entropy.id();
-        let mut tx = backend.begin();
+        let tx = backend.begin();
         let started_at = tx.now;
         let progress = Progress { kind, started_at: started_at.rfc3339(), done: 0, total: None };
         let run = Run::begun(kind, started_by, started_at);
 
-        loop {
-            let mut history = load_history(&mut tx).await?;
+        tx.run(async |tx| {
+            let mut history = load_history(tx).await?;
             let is_early = started_at < history.next_run_at(connection.settings.every, started_at);
-            if (kind == RunKind::Scheduled && is_early) || load_lease(&mut tx).await?.is_some() {
-                return Ok(None);
+            if (kind == RunKind::Scheduled && is_early) || load_lease(tx).await?.is_some() {
+                return tx.rollback_with(None);
             }
 
             history.begin(run.clone(), started_at);
@@ -66,19 +66,18 @@ impl ActiveRun {
             let lease = Lease { run: id, progress: progress.clone() };
             tx.put(&tables::lease(), &lease, Some(started_at + LEASE_DURATION))?;
 
-            if tx.commit().await?.is_done() {
-                return Ok(Some(Self {
-                    backend: Arc::clone(backend),
-                    connection: Arc::clone(connection),
-                    id,
-                    started_at,
-                    progress: watch::Sender::new(progress),
-                    run,
-                    is_first: !history.is_confirmed,
-                    printed_digest: history.printed_digest,
-                }));
-            }
-        }
+            Ok(Some(Self {
+                backend: Arc::clone(backend),
+                connection: Arc::clone(connection),
+                id,
+                started_at,
+                progress: watch::Sender::new(progress.clone()),
+                run: run.clone(),
+                is_first: !history.is_confirmed,
+                printed_digest: history.printed_digest,
+            }))
+        })
+        .await
     }
 
     pub fn settings(&self) -> &DirectorySettings {
@@ -120,15 +119,14 @@ impl ActiveRun {
     }
 
     async fn renew_lease(&self) -> Result<(), InternalError> {
-        let mut tx = self.backend.begin();
-        loop {
-            self.check_lease(&mut tx).await?;
-            let lease = Lease { run: self.id, progress: self.progress.borrow().clone() };
-            tx.put(&tables::lease(), &lease, Some(tx.now + LEASE_DURATION))?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                self.check_lease(tx).await?;
+                let lease = Lease { run: self.id, progress: self.progress.borrow().clone() };
+                tx.put(&tables::lease(), &lease, Some(tx.now + LEASE_DURATION))?;
+                Ok(())
+            })
+            .await
     }
 
     async fn check_lease(&self, tx: &mut Transaction<'_>) -> Result<(), InternalError> {
@@ -154,13 +152,13 @@ impl ActiveRun {
     /// Fails with [`InternalError::Contended`] if the run has lost its lease. Also fails if the report exceeds its size
     /// limit.
     pub async fn end(&self, mut run: Run, report: Option<&Report>, is_printed: bool) -> Result<Run, InternalError> {
-        let mut tx = self.backend.begin();
+        let tx = self.backend.begin();
         run.duration_ms = self.started_at.until(tx.now).as_millis().try_into().unwrap_or(u64::MAX);
         let report = report.map(Report::shortened);
 
-        loop {
-            self.check_lease(&mut tx).await?;
-            let mut history = load_history(&mut tx).await?;
+        tx.run(async |tx| {
+            self.check_lease(tx).await?;
+            let mut history = load_history(tx).await?;
             history.end(run.clone());
 
             if let Some(report) = &report {
@@ -175,10 +173,9 @@ impl ActiveRun {
 
             tx.put(&tables::history(), &history, None)?;
             tx.delete(&tables::lease());
-            if tx.commit().await?.is_done() {
-                return Ok(run);
-            }
-        }
+            Ok(run.clone())
+        })
+        .await
     }
 }
 

@@ -37,19 +37,22 @@ impl Setup {
         self.backend.entropy.fill(&mut random);
         let ticket = Secret::new(BASE64URL_NOPAD.encode(&random));
 
-        let mut tx = self.backend.begin();
+        let tx = self.backend.begin();
         let link = SetupLink { hash: self.hash(ticket.expose()), issued_at: tx.now, issuer: issuer.clone() };
         let expires_at = link.issued_at + LINK_LIFETIME;
-        loop {
-            if has_administrator(&mut tx).await? {
-                return Ok(None);
-            }
+        let is_issued = tx
+            .run(async |tx| -> Result<_, InternalError> {
+                if has_administrator(tx).await? {
+                    return tx.rollback_with(false);
+                }
 
-            tx.put(&tables::setup_link(), &link, Some(expires_at))?;
-            self.audit.stage(&mut tx, self.audit.event(Action::SetupLinkIssued, issuer.clone(), None))?;
-            if tx.commit().await?.is_done() {
-                break;
-            }
+                tx.put(&tables::setup_link(), &link, Some(expires_at))?;
+                self.audit.stage(tx, self.audit.event(Action::SetupLinkIssued, issuer.clone(), None))?;
+                Ok(true)
+            })
+            .await?;
+        if !is_issued {
+            return Ok(None);
         }
 
         let url = format!("{}{}?ticket={}", self.backend.settings.origin, paths::SETUP, ticket.expose());

@@ -219,31 +219,31 @@ impl Setup {
                 .with_browser(&context.browser);
         // The link does not prove the address, so the first application asks for an email code.
         let email = FactorRecord { last_used_at: None, ..address_factor(address, self.backend.entropy.id(), now) };
-        let mut tx = self.backend.begin();
-        loop {
-            let link = self.valid_link(&mut tx, new.ticket.expose()).await?;
-            self.check_available(&mut tx, new.id, &new.details).await?;
-            let mut account = Account::new(new.details.user_name(), context.browser.language, now);
-            account.display_name = Some(name.clone());
-            account.role = Some(RoleGrant { console_passkeys: vec![key.id], ..RoleGrant::new(Role::Administrator) });
+        self.backend
+            .transact(async |tx| {
+                let link = self.valid_link(tx, new.ticket.expose()).await?;
+                self.check_available(tx, new.id, &new.details).await?;
+                let mut account = Account::new(new.details.user_name(), context.browser.language, now);
+                account.display_name = Some(name.clone());
+                account.role =
+                    Some(RoleGrant { console_passkeys: vec![key.id], ..RoleGrant::new(Role::Administrator) });
 
-            let mut edit = self.editor.create(&mut tx, new.id);
-            edit.user.account = Some(account);
-            edit.user.factors.push(email.clone());
-            assurance::add_factor(&mut edit.user, key.clone(), FactorLevel::Key, context.session.handle, now);
-            // After a typo in the address, a stranger gets the next notification. Its link must not reach back to this key.
-            if let Some(account) = &mut edit.user.account {
-                account.changes.invalidate_links(now);
-            }
+                let mut edit = self.editor.create(tx, new.id);
+                edit.user.account = Some(account);
+                edit.user.factors.push(email.clone());
+                assurance::add_factor(&mut edit.user, key.clone(), FactorLevel::Key, context.session.handle, now);
+                // After a typo in the address, a stranger gets the next notification. Its link must not reach back to this key.
+                if let Some(account) = &mut edit.user.account {
+                    account.changes.invalidate_links(now);
+                }
 
-            self.open_session(&mut edit, context, device, &key)?;
-            self.record_creation(&mut edit, context, &key, &link.issuer)?;
-            // Saving an administrator deletes the link.
-            self.editor.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                self.open_session(&mut edit, context, device, &key)?;
+                self.record_creation(&mut edit, context, &key, &link.issuer)?;
+                // Saving an administrator deletes the link.
+                self.editor.save(tx, edit).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Opens a session as if the new passkey had signed in, so that the role works at once.

@@ -453,17 +453,16 @@ impl Quorum {
         self.authenticate(id, &session, network, private_key).await?;
 
         let key = tables::session(id);
-        let mut tx = self.backend.begin();
-        while let Some(current) = tx.get(&key).await? {
-            if current.has_new_shares() {
-                return Err(QuorumRefusal::SessionEnded.into());
-            }
-            tx.delete(&key);
-            if tx.commit().await?.is_done() {
-                break;
-            }
-        }
-        Ok(())
+        self.backend
+            .transact(async |tx| {
+                let Some(current) = tx.get(&key).await? else { return tx.rollback_with(()) };
+                if current.has_new_shares() {
+                    return Err(QuorumRefusal::SessionEnded.into());
+                }
+                tx.delete(&key);
+                Ok(())
+            })
+            .await
     }
 
     /// Checks that the caller has the session's private key, and returns the parsed key. The key is too long to guess,

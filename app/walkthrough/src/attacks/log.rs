@@ -71,19 +71,18 @@ pub async fn record_outcome(
 async fn update(
     request: &RequestContext,
     kind: &FactorKind,
-    change: impl Fn(&mut FactorLog),
+    change: impl Fn(&mut FactorLog) + Sync,
 ) -> Result<(), InternalError> {
     let session = &request.context.session;
     let key = tables::attack_log::<AttackLog>(session.handle);
 
-    let mut tx = Transaction::new(request.app.records(), request.app.now());
-    loop {
-        let mut log = tx.get(&key).await?.unwrap_or_default();
-        change(log.0.entry(kind.clone()).or_default());
-        tx.put(&key, &log, Some(session.expires_at))?;
-        tx.defer();
-        if tx.commit().await?.is_done() {
-            return Ok(());
-        }
-    }
+    Transaction::new(request.app.records(), request.app.now())
+        .run(async |tx| {
+            let mut log = tx.get(&key).await?.unwrap_or_default();
+            change(log.0.entry(kind.clone()).or_default());
+            tx.put(&key, &log, Some(session.expires_at))?;
+            tx.defer();
+            Ok(())
+        })
+        .await
 }

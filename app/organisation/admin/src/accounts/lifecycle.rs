@@ -27,17 +27,16 @@ impl AccountService {
     pub async fn disable(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_leaver(AccountAction::Disable, account).await?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.targets.edit_to_disable(&mut tx, id).await?;
-            self.require_successor(&mut tx, &edit).await?;
-            assurance::disable(&mut edit.user, tx.now);
-            self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::Disabled).await?;
-            self.targets.save(&mut tx, edit, self.admin.event(Action::AccountDisabled).into()).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                let mut edit = self.targets.edit_to_disable(tx, id).await?;
+                self.require_successor(tx, &edit).await?;
+                assurance::disable(&mut edit.user, tx.now);
+                self.api_keys.suspend_keys(tx, id, &edit.user, Suspension::Disabled).await?;
+                self.targets.save(tx, edit, self.admin.event(Action::AccountDisabled).into()).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Lets a disabled account sign in again, and lifts the suspension of its API keys. Nothing else is revived. If
@@ -50,27 +49,26 @@ impl AccountService {
     pub async fn enable(&self, account: AccountRef<'_>) -> Result<LifecycleState> {
         let id = self.targets.find_for(AccountAction::Enable, account).await?.id;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.targets.edit(&mut tx, id).await?;
-            self.check_may_enable(&edit).await?;
-            if edit.user.has_ended(tx.now) {
-                return Err(AdminRefusal::EndDatePassed.into());
-            }
+        self.backend
+            .transact(async |tx| {
+                let mut edit = self.targets.edit(tx, id).await?;
+                self.check_may_enable(&edit).await?;
+                if edit.user.has_ended(tx.now) {
+                    return Err(AdminRefusal::EndDatePassed.into());
+                }
 
-            let account = account_mut(&mut edit.user)?;
-            account.accept_return();
-            if account.disabled_at.take().is_none() && account.disabled_by_directory_at().is_some() {
-                return Err(AdminRefusal::DisabledByDirectory.into());
-            }
-            self.resume_if_enabled(&mut tx, &edit).await?;
+                let account = account_mut(&mut edit.user)?;
+                account.accept_return();
+                if account.disabled_at.take().is_none() && account.disabled_by_directory_at().is_some() {
+                    return Err(AdminRefusal::DisabledByDirectory.into());
+                }
+                self.resume_if_enabled(tx, &edit).await?;
 
-            let state = LifecycleState::of(&edit.user);
-            self.targets.save(&mut tx, edit, self.admin.event(Action::AccountEnabled).into()).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(state);
-            }
-        }
+                let state = LifecycleState::of(&edit.user);
+                self.targets.save(tx, edit, self.admin.event(Action::AccountEnabled).into()).await?;
+                Ok(state)
+            })
+            .await
     }
 
     /// Sets the first instant at which an account has no access, or removes it. A later date, or none, needs the same
@@ -83,29 +81,28 @@ impl AccountService {
     pub async fn set_end_date(&self, account: AccountRef<'_>, ends_at: Option<Timestamp>) -> Result<LifecycleState> {
         let id = self.targets.find_for(AccountAction::SetEndDate, account).await?.id;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let now = tx.now;
-            let mut edit = self.targets.edit(&mut tx, id).await?;
-            let change = EndDateChange { old: edit.user.ends_at(), new: ends_at };
-            change.check_in_future(now)?;
-            if change.is_extension() {
-                self.check_may_extend(&edit).await?;
-            } else if ends_at.is_some() {
-                require_other_administrator(&mut tx, &edit).await?;
-            }
+        self.backend
+            .transact(async |tx| {
+                let now = tx.now;
+                let mut edit = self.targets.edit(tx, id).await?;
+                let change = EndDateChange { old: edit.user.ends_at(), new: ends_at };
+                change.check_in_future(now)?;
+                if change.is_extension() {
+                    self.check_may_extend(&edit).await?;
+                } else if ends_at.is_some() {
+                    require_other_administrator(tx, &edit).await?;
+                }
 
-            // If the upkeep has not run yet, the new date would revive sessions and tokens.
-            disable_if_ended(&mut tx, &mut edit, now, &*self.api_keys, &self.audit).await?;
-            account_mut(&mut edit.user)?.ends_at = ends_at;
-            self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::EndDateChanged).await?;
+                // If the upkeep has not run yet, the new date would revive sessions and tokens.
+                disable_if_ended(tx, &mut edit, now, &*self.api_keys, &self.audit).await?;
+                account_mut(&mut edit.user)?.ends_at = ends_at;
+                self.api_keys.suspend_keys(tx, id, &edit.user, Suspension::EndDateChanged).await?;
 
-            let state = LifecycleState::of(&edit.user);
-            self.targets.save(&mut tx, edit, change.event(&self.admin).into()).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(state);
-            }
-        }
+                let state = LifecycleState::of(&edit.user);
+                self.targets.save(tx, edit, change.event(&self.admin).into()).await?;
+                Ok(state)
+            })
+            .await
     }
 
     async fn check_may_extend(&self, edit: &UserEdit<'_>) -> Result<()> {
@@ -147,22 +144,21 @@ impl AccountService {
     pub async fn delete(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_leaver(AccountAction::Delete, account).await?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.targets.edit(&mut tx, id).await?;
-            self.require_successor(&mut tx, &edit).await?;
-            if account_mut(&mut edit.user)?.source_entry().is_some_and(SourceEntry::is_enabled) {
-                return Err(AdminRefusal::StillInDirectory.into());
-            }
-            self.admin.check_change(&edit)?;
+        self.backend
+            .transact(async |tx| {
+                let mut edit = self.targets.edit(tx, id).await?;
+                self.require_successor(tx, &edit).await?;
+                if account_mut(&mut edit.user)?.source_entry().is_some_and(SourceEntry::is_enabled) {
+                    return Err(AdminRefusal::StillInDirectory.into());
+                }
+                self.admin.check_change(&edit)?;
 
-            edit.effects.notify_of_admin(&edit.user, &AccountChange::Deleted)?;
-            let reason = DeletionReason::Requested { releases_address: false };
-            self.deletion.stage(&mut tx, edit, reason, self.admin.event(Action::AccountDeleted)).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                edit.effects.notify_of_admin(&edit.user, &AccountChange::Deleted)?;
+                let reason = DeletionReason::Requested { releases_address: false };
+                self.deletion.stage(tx, edit, reason, self.admin.event(Action::AccountDeleted)).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Like [`require_other_administrator`], except for the command line, which can appoint one at any time.

@@ -24,44 +24,43 @@ impl AccountService {
         let id = self.targets.find_for(AccountAction::GrantRole, account).await?.id;
         self.admin.require_person()?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.targets.edit(&mut tx, id).await?;
-            if role != Role::Administrator {
-                self.require_successor(&mut tx, &edit).await?;
-            }
+        self.backend
+            .transact(async |tx| {
+                let mut edit = self.targets.edit(tx, id).await?;
+                if role != Role::Administrator {
+                    self.require_successor(tx, &edit).await?;
+                }
 
-            let account = account_mut(&mut edit.user)?;
-            // The help desk may have issued it.
-            account.recovery_link = None;
+                let account = account_mut(&mut edit.user)?;
+                // The help desk may have issued it.
+                account.recovery_link = None;
 
-            let old = account.role.as_ref().map(|grant| grant.role);
-            if old.is_some_and(|old| ![old, Role::Administrator].contains(&role)) {
-                account.changes.withdraw_all(tx.now);
-            }
-            // A key that was confirmed for a lesser role must be confirmed again.
-            if old.is_some_and(|old| ![role, Role::Administrator].contains(&old)) {
-                account.revoke_admin_tokens();
-                account.role = None;
-            }
+                let old = account.role.as_ref().map(|grant| grant.role);
+                if old.is_some_and(|old| ![old, Role::Administrator].contains(&role)) {
+                    account.changes.withdraw_all(tx.now);
+                }
+                // A key that was confirmed for a lesser role must be confirmed again.
+                if old.is_some_and(|old| ![role, Role::Administrator].contains(&old)) {
+                    account.revoke_admin_tokens();
+                    account.role = None;
+                }
 
-            account.role.get_or_insert_with(|| RoleGrant::new(role)).role = role;
-            if let Some(approval_code) = approval_code {
-                self.admin.check_own_account(AccountAction::ApproveKey, id)?;
-                self.confirm_key(&mut edit, approval_code)?;
-            }
+                account.role.get_or_insert_with(|| RoleGrant::new(role)).role = role;
+                if let Some(approval_code) = approval_code {
+                    self.admin.check_own_account(AccountAction::ApproveKey, id)?;
+                    self.confirm_key(&mut edit, approval_code)?;
+                }
 
-            if old != Some(role) && edit.user.ends_at().is_some() {
-                require_other_administrator(&mut tx, &edit).await?;
-            }
+                if old != Some(role) && edit.user.ends_at().is_some() {
+                    require_other_administrator(tx, &edit).await?;
+                }
 
-            self.targets
-                .save(&mut tx, edit, self.targets.notified_change(AccountChange::RoleChanged(Some(role))))
-                .await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                self.targets
+                    .save(tx, edit, self.targets.notified_change(AccountChange::RoleChanged(Some(role))))
+                    .await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Takes an account's role away, with its admin tokens and the invitations and recovery links that it has issued.
@@ -73,22 +72,21 @@ impl AccountService {
     pub async fn revoke_role(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_for(AccountAction::RevokeRole, account).await?.id;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.targets.edit(&mut tx, id).await?;
-            self.require_successor(&mut tx, &edit).await?;
+        self.backend
+            .transact(async |tx| {
+                let mut edit = self.targets.edit(tx, id).await?;
+                self.require_successor(tx, &edit).await?;
 
-            let account = account_mut(&mut edit.user)?;
-            let grant = account.role.take().ok_or(AdminRefusal::Invalid(Field::Role))?;
-            account.changes.withdraw_all(tx.now);
+                let account = account_mut(&mut edit.user)?;
+                let grant = account.role.take().ok_or(AdminRefusal::Invalid(Field::Role))?;
+                account.changes.withdraw_all(tx.now);
 
-            let event = self.admin.event(Action::RoleRevoked).detail(grant.role.name());
-            self.targets
-                .save(&mut tx, edit, Change { event, notification: Some(AccountChange::RoleChanged(None)) })
-                .await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                let event = self.admin.event(Action::RoleRevoked).detail(grant.role.name());
+                self.targets
+                    .save(tx, edit, Change { event, notification: Some(AccountChange::RoleChanged(None)) })
+                    .await?;
+                Ok(())
+            })
+            .await
     }
 }

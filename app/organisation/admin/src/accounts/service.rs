@@ -238,29 +238,29 @@ impl AccountService {
     pub async fn recover(&self, account: AccountRef<'_>, lost: &[FactorId]) -> Result<IssuedRecoveryLink> {
         let found = self.targets.find_for(AccountAction::RecoveryLink, account).await?;
 
-        let mut tx = self.backend.begin();
-        let link = loop {
-            let issuer = self.admin.issue(&mut tx).await?;
-            let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: tx.now, issuer };
+        let link = self
+            .backend
+            .transact(async |tx| -> Result<_> {
+                let issuer = self.admin.issue(tx).await?;
+                let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: tx.now, issuer };
 
-            let mut edit = self.targets.edit(&mut tx, found.id).await?;
-            if edit.user.is_disabled_or_ended(tx.now) {
-                return Err(Refusal::AccountDisabled.into());
-            }
+                let mut edit = self.targets.edit(tx, found.id).await?;
+                if edit.user.is_disabled_or_ended(tx.now) {
+                    return Err(Refusal::AccountDisabled.into());
+                }
 
-            let removed = self.remove_lost_factors(&mut edit, lost)?;
-            account_mut(&mut edit.user)?.recovery_link = Some(link);
-            // A lockout would block enrolling a replacement factor.
-            self.reset_attempts(&mut edit);
+                let removed = self.remove_lost_factors(&mut edit, lost)?;
+                account_mut(&mut edit.user)?.recovery_link = Some(link);
+                // A lockout would block enrolling a replacement factor.
+                self.reset_attempts(&mut edit);
 
-            let issuer = load_issuer(&mut tx, issuer).await?;
-            let change =
-                AccountChange::RecoveryLinkIssued(Box::new(Recovery { issuer, removed, intruder_since: None }));
-            self.targets.save(&mut tx, edit, self.targets.notified_change(change)).await?;
-            if tx.commit().await?.is_done() {
-                break link;
-            }
-        };
+                let issuer = load_issuer(tx, issuer).await?;
+                let change =
+                    AccountChange::RecoveryLinkIssued(Box::new(Recovery { issuer, removed, intruder_since: None }));
+                self.targets.save(tx, edit, self.targets.notified_change(change)).await?;
+                Ok(link)
+            })
+            .await?;
 
         let url =
             self.backend.seal_link(RECOVER, &tables::recovery_ticket(), &RecoveryTicket { user: found.id, link })?;
@@ -308,54 +308,53 @@ impl AccountService {
     ) -> Result<()> {
         let id = self.targets.find_for(AccountAction::SetAddress, account).await?.id;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.targets.edit(&mut tx, id).await?;
-            if let Some(name) = name {
-                let change = self.rename(&mut edit.user, name)?;
-                record_change(&mut edit, change)?;
-            }
-
-            // With a recovery link, a new address takes any account over.
-            self.admin.require_assertion()?;
-
-            let UserEdit { user, effects, .. } = &mut edit;
-            if !has_address(user, new)? {
-                effects.notify_of_admin(user, &AccountChange::AddressReplaced(new.masked()))?;
-            }
-
-            set_address(user, new, None, self.backend.entropy.id(), tx.now)?;
-            // Nobody has shown yet that they can read this mailbox.
-            user.find_by_kind_mut(&email_code::KIND).into_iter().for_each(|email| email.last_used_at = None);
-            assurance::revoke_access(user, None);
-            let account = account_mut(user)?;
-            account.recovery_link = None;
-            account.changes.invalidate_links(tx.now);
-
-            if let Some(invitation) = &mut account.invitation {
-                invitation.link_nonce = None;
-                invitation.is_rejected = false;
-            }
-
-            if let Some(invitation) = account.invitation
-                && is_valid_invitation(&mut tx, invitation).await?
-            {
-                let resent_by = self.admin.issue(&mut tx).await?;
-                let catalog = self.registry.current().await?;
-                let invitation = PendingInvitation { resent_by, ..invitation };
-                self.invitations.send_invitation(&mut tx, &mut edit, invitation, catalog.groups(), None).await?;
-                if !tx.is_retry() {
-                    self.email_service.count_email_to(new).await?;
+        self.backend
+            .transact(async |tx| {
+                let mut edit = self.targets.edit(tx, id).await?;
+                if let Some(name) = name {
+                    let change = self.rename(&mut edit.user, name)?;
+                    record_change(&mut edit, change)?;
                 }
-            }
 
-            let Change { event, notification } =
-                self.targets.notified_change(AccountChange::AddressChanged(new.masked()));
-            self.targets.save(&mut tx, edit, Change { event: event.address(new), notification }).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                // With a recovery link, a new address takes any account over.
+                self.admin.require_assertion()?;
+
+                let UserEdit { user, effects, .. } = &mut edit;
+                if !has_address(user, new)? {
+                    effects.notify_of_admin(user, &AccountChange::AddressReplaced(new.masked()))?;
+                }
+
+                set_address(user, new, None, self.backend.entropy.id(), tx.now)?;
+                // Nobody has shown yet that they can read this mailbox.
+                user.find_by_kind_mut(&email_code::KIND).into_iter().for_each(|email| email.last_used_at = None);
+                assurance::revoke_access(user, None);
+                let account = account_mut(user)?;
+                account.recovery_link = None;
+                account.changes.invalidate_links(tx.now);
+
+                if let Some(invitation) = &mut account.invitation {
+                    invitation.link_nonce = None;
+                    invitation.is_rejected = false;
+                }
+
+                if let Some(invitation) = account.invitation
+                    && is_valid_invitation(tx, invitation).await?
+                {
+                    let resent_by = self.admin.issue(tx).await?;
+                    let catalog = self.registry.current().await?;
+                    let invitation = PendingInvitation { resent_by, ..invitation };
+                    self.invitations.send_invitation(tx, &mut edit, invitation, catalog.groups(), None).await?;
+                    if !tx.is_retry() {
+                        self.email_service.count_email_to(new).await?;
+                    }
+                }
+
+                let Change { event, notification } =
+                    self.targets.notified_change(AccountChange::AddressChanged(new.masked()));
+                self.targets.save(tx, edit, Change { event: event.address(new), notification }).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Releases a reserved former email address, making it available for sign-up.
@@ -367,21 +366,20 @@ impl AccountService {
     pub async fn release_address(&self, address: &EmailAddress) -> Result<()> {
         self.admin.require(ManageAccounts)?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let owner = self.repository.address_owner(&mut tx, address).await?.ok_or(Refusal::AddressNotReserved)?;
-            self.editor.release_address(&mut tx, address, None).await?;
-            self.admin.check_own_account(AccountAction::SetAddress, owner)?;
-            if let Some(edit) = self.editor.edit(&mut tx, owner).await? {
-                self.admin.check_target(&edit.user)?;
-                self.admin.check_change(&edit)?;
-            }
+        self.backend
+            .transact(async |tx| {
+                let owner = self.repository.address_owner(tx, address).await?.ok_or(Refusal::AddressNotReserved)?;
+                self.editor.release_address(tx, address, None).await?;
+                self.admin.check_own_account(AccountAction::SetAddress, owner)?;
+                if let Some(edit) = self.editor.edit(tx, owner).await? {
+                    self.admin.check_target(&edit.user)?;
+                    self.admin.check_change(&edit)?;
+                }
 
-            self.audit.stage(&mut tx, self.admin.event(Action::AddressReleased).address(address))?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                self.audit.stage(tx, self.admin.event(Action::AddressReleased).address(address))?;
+                Ok(())
+            })
+            .await
     }
 
     /// Revokes the account's sessions, pending sign-ins, trusted browsers and admin tokens.

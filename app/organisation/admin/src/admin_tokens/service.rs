@@ -86,36 +86,35 @@ impl AdminTokenService {
         let value = AdminTokenValue(AppPasswordValue::new(id, entropy.id(), entropy.id()));
         let scopes: Vec<_> = Permission::VARIANTS.iter().copied().filter(|scope| new.scopes.contains(scope)).collect();
 
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.editor.edit(&mut tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
-            // The session may have been ended since it was authorised, and the token must not outlive that.
-            let is_current = self.admin.is_still_authorised(&edit.user);
-            let grant = account_mut(&mut edit.user)?.role.as_mut().filter(|_| is_current);
-            let tokens = &mut grant.ok_or(AdminRefusal::Forbidden)?.tokens;
+        self.backend
+            .transact(async |tx| {
+                let mut edit = self.editor.edit(tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
+                // The session may have been ended since it was authorised, and the token must not outlive that.
+                let is_current = self.admin.is_still_authorised(&edit.user);
+                let grant = account_mut(&mut edit.user)?.role.as_mut().filter(|_| is_current);
+                let tokens = &mut grant.ok_or(AdminRefusal::Forbidden)?.tokens;
 
-            let time = tx.time_bounds();
-            tokens.retain(|token| token.is_live(time.earliest) || token.is_live(time.latest));
-            if tokens.len() >= MAX_TOKENS {
-                return Err(AdminRefusal::TooManyAdminTokens.into());
-            }
+                let time = tx.time_bounds();
+                tokens.retain(|token| token.is_live(time.earliest) || token.is_live(time.latest));
+                if tokens.len() >= MAX_TOKENS {
+                    return Err(AdminRefusal::TooManyAdminTokens.into());
+                }
 
-            let expires_at = tx.now + Duration::from_hours(24 * new.days);
-            tokens.push(AdminToken::new(&value, name.clone(), scopes.clone(), key, tx.now..expires_at));
+                let expires_at = tx.now + Duration::from_hours(24 * new.days);
+                tokens.push(AdminToken::new(&value, name.clone(), scopes.clone(), key, tx.now..expires_at));
 
-            let change = AccountChange::AdminTokenCreated(name.clone());
-            edit.effects.record(&edit.user, context, &email_code::KIND, &change)?;
-            edit.effects.add_values(scopes.iter().map(|scope| AuditValue::new("scopes", scope.scope())));
-            edit.effects.add_values([
-                AuditValue::new("expires_at", &expires_at.rfc3339()),
-                AuditValue::new("id", &value.0.id.to_string()),
-            ]);
+                let change = AccountChange::AdminTokenCreated(name.clone());
+                edit.effects.record(&edit.user, context, &email_code::KIND, &change)?;
+                edit.effects.add_values(scopes.iter().map(|scope| AuditValue::new("scopes", scope.scope())));
+                edit.effects.add_values([
+                    AuditValue::new("expires_at", &expires_at.rfc3339()),
+                    AuditValue::new("id", &value.0.id.to_string()),
+                ]);
 
-            self.admin.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(value.to_text());
-            }
-        }
+                self.admin.save(tx, edit).await?;
+                Ok(value.to_text())
+            })
+            .await
     }
 
     /// Revokes one of the caller's admin tokens, with the invitations and recovery links that it has issued. Does

@@ -118,17 +118,16 @@ impl ApiKeyService {
     pub async fn suspend(&self, handle: &str) -> Result<()> {
         self.admin.require(ManageApplications)?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let mut api_key = self.load(&mut tx, handle).await?;
-            if !api_key.needs_admin_to_resume() {
-                api_key.suspended_by = Some(SuspensionCause::Admin);
-                self.save(&mut tx, &api_key, self.event(Action::ApiKeySuspended, &api_key)).await?;
-            }
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                let mut api_key = self.load(tx, handle).await?;
+                if !api_key.needs_admin_to_resume() {
+                    api_key.suspended_by = Some(SuspensionCause::Admin);
+                    self.save(tx, &api_key, self.event(Action::ApiKeySuspended, &api_key)).await?;
+                }
+                Ok(())
+            })
+            .await
     }
 
     /// Resumes a key, whatever has suspended it. Does nothing if it is not suspended.
@@ -139,28 +138,27 @@ impl ApiKeyService {
     pub async fn resume(&self, handle: &str) -> Result<()> {
         self.admin.require(ManageApplications)?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let mut api_key = self.load(&mut tx, handle).await?;
-            if !api_key.is_suspended() {
-                return Ok(());
-            }
-            let owner = match self.repository.address_owner(&mut tx, &api_key.address).await? {
-                Some(id) => tx.get(&tables::user(id)).await?,
-                None => None,
-            };
-            if owner.as_ref().is_some_and(|user| user.is_disabled_or_ended(tx.now)) {
-                return Err(AdminRefusal::OwnerDisabled.into());
-            }
+        self.backend
+            .transact(async |tx| {
+                let mut api_key = self.load(tx, handle).await?;
+                if !api_key.is_suspended() {
+                    return tx.rollback_with(());
+                }
+                let owner = match self.repository.address_owner(tx, &api_key.address).await? {
+                    Some(id) => tx.get(&tables::user(id)).await?,
+                    None => None,
+                };
+                if owner.as_ref().is_some_and(|user| user.is_disabled_or_ended(tx.now)) {
+                    return Err(AdminRefusal::OwnerDisabled.into());
+                }
 
-            api_key.is_owner_disabled = false;
-            api_key.owner_ends_at = owner.and_then(|user| user.ends_at());
-            api_key.suspended_by = None;
-            self.save(&mut tx, &api_key, self.event(Action::ApiKeyResumed, &api_key)).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                api_key.is_owner_disabled = false;
+                api_key.owner_ends_at = owner.and_then(|user| user.ends_at());
+                api_key.suspended_by = None;
+                self.save(tx, &api_key, self.event(Action::ApiKeyResumed, &api_key)).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Lets a key send `per_day` email codes a day in the name of `service`. A limit of 0 ends that.
@@ -173,31 +171,30 @@ impl ApiKeyService {
         self.admin.require(ManageApplications)?;
         let permission = EmailPermission::new(service, per_day).map_err(AdminRefusal::EmailPermission)?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let mut api_key = self.load(&mut tx, handle).await?;
-            // The rotation has taken the permission from this key, so a change here would have no effect.
-            if api_key.rotated.is_some() {
-                return Err(AdminRefusal::ApiKeyRotating.into());
-            }
-            if api_key.email_permission == permission {
-                return Ok(());
-            }
+        self.backend
+            .transact(async |tx| {
+                let mut api_key = self.load(tx, handle).await?;
+                // The rotation has taken the permission from this key, so a change here would have no effect.
+                if api_key.rotated.is_some() {
+                    return Err(AdminRefusal::ApiKeyRotating.into());
+                }
+                if api_key.email_permission == permission {
+                    return tx.rollback_with(());
+                }
 
-            let old = api_key.email_permission.as_ref();
-            let new = permission.as_ref();
-            let limit = |permission: &EmailPermission| permission.per_day.to_string();
-            let event = self
-                .event(Action::ApiKeyEmailCodesChanged, &api_key)
-                .change("name", old.map(|it| &*it.service), new.map(|it| &*it.service))
-                .change("per_day", old.map(limit).as_deref(), new.map(limit).as_deref());
+                let old = api_key.email_permission.as_ref();
+                let new = permission.as_ref();
+                let limit = |permission: &EmailPermission| permission.per_day.to_string();
+                let event = self
+                    .event(Action::ApiKeyEmailCodesChanged, &api_key)
+                    .change("name", old.map(|it| &*it.service), new.map(|it| &*it.service))
+                    .change("per_day", old.map(limit).as_deref(), new.map(limit).as_deref());
 
-            api_key.set_email_permission(permission.clone());
-            self.save(&mut tx, &api_key, event).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                api_key.set_email_permission(permission.clone());
+                self.save(tx, &api_key, event).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Gives a key to an account, as if that had issued it now, and notifies it. A suspended key stays suspended.
@@ -209,39 +206,37 @@ impl ApiKeyService {
     pub async fn hand_over(&self, handle: &str, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_target(ManageApplications, account).await?.id;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let mut api_key = self.load(&mut tx, handle).await?;
-            let mut edit = self.targets.edit(&mut tx, id).await?;
-            let is_active = edit.user.has_proved_address() && !edit.user.is_disabled_or_ended(tx.now);
-            let address = address_of(&edit.user)?.filter(|_| is_active).ok_or(AdminRefusal::InactiveRecipient)?;
+        self.backend
+            .transact(async |tx| {
+                let mut api_key = self.load(tx, handle).await?;
+                let mut edit = self.targets.edit(tx, id).await?;
+                let is_active = edit.user.has_proved_address() && !edit.user.is_disabled_or_ended(tx.now);
+                let address = address_of(&edit.user)?.filter(|_| is_active).ok_or(AdminRefusal::InactiveRecipient)?;
 
-            // An account can still reserve an address that it has forgotten, and whose keys it has thereby lost.
-            let history = account_mut(&mut edit.user)?.address_history();
-            let is_remembered =
-                api_key.is_owned_by(&address) || history.iter().any(|former| api_key.is_owned_by(former));
-            if is_remembered && self.repository.address_owner(&mut tx, &api_key.address).await? == Some(id) {
-                return Err(AdminRefusal::SameOwner.into());
-            }
+                // An account can still reserve an address that it has forgotten, and whose keys it has thereby lost.
+                let history = account_mut(&mut edit.user)?.address_history();
+                let is_remembered =
+                    api_key.is_owned_by(&address) || history.iter().any(|former| api_key.is_owned_by(former));
+                if is_remembered && self.repository.address_owner(tx, &api_key.address).await? == Some(id) {
+                    return Err(AdminRefusal::SameOwner.into());
+                }
 
-            let event = self.event(Action::ApiKeyHandedOver, &api_key);
-            let notification = Some(AccountChange::ApiKeyReceived(api_key.key.prefix().to_owned()));
-            let former = api_key.address.clone();
-            let change = account_mut(&mut edit.user)?.changes.advance(tx.now);
-            // The upkeep may not have disabled the former owner yet.
-            api_key.is_owner_disabled |= api_key.has_owner_ended(tx.now);
-            api_key.owner_ends_at = edit.user.ends_at();
-            api_key.hand_over(address, Some(Issuer { account: id, change, token: None }));
-            match self.keys.hand_over(&mut tx, &api_key, &former).await? {
-                HandOver::Staged => self.targets.save(&mut tx, edit, Change { event, notification }).await?,
-                HandOver::Rotating => return Err(AdminRefusal::ApiKeyRotating.into()),
-                HandOver::TooManyKeys => return Err(AdminRefusal::TooManyApiKeys.into()),
-            }
-
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                let event = self.event(Action::ApiKeyHandedOver, &api_key);
+                let notification = Some(AccountChange::ApiKeyReceived(api_key.key.prefix().to_owned()));
+                let former = api_key.address.clone();
+                let change = account_mut(&mut edit.user)?.changes.advance(tx.now);
+                // The upkeep may not have disabled the former owner yet.
+                api_key.is_owner_disabled |= api_key.has_owner_ended(tx.now);
+                api_key.owner_ends_at = edit.user.ends_at();
+                api_key.hand_over(address, Some(Issuer { account: id, change, token: None }));
+                match self.keys.hand_over(tx, &api_key, &former).await? {
+                    HandOver::Staged => self.targets.save(tx, edit, Change { event, notification }).await?,
+                    HandOver::Rotating => return Err(AdminRefusal::ApiKeyRotating.into()),
+                    HandOver::TooManyKeys => return Err(AdminRefusal::TooManyApiKeys.into()),
+                }
+                Ok(())
+            })
+            .await
     }
 
     async fn load(&self, tx: &mut Transaction<'_>, handle: &str) -> Result<ApiKeyRecord> {

@@ -146,35 +146,36 @@ impl ApplicationService {
             (fields.hosts.is_none() && fields.public != Some(true)).then(|| self.new_client_secret())
         };
 
-        let mut tx = self.backend.begin();
-        loop {
-            let catalog = self.registry.read(&mut tx).await?;
-            if catalog.applications().filter(|other| other.source == Source::Store).count() >= MAX_APPLICATIONS {
-                return Err(AdminRefusal::TooManyApplications.into());
-            }
-
-            let mut fields = fields.clone();
-            let (admin_group, groups) = match administrators {
-                Some(chosen) => {
-                    let (group, all) = Box::pin(chosen.stage(&mut tx, &self.groups, &catalog, &mut fields)).await?;
-                    (Some(group), all)
+        self.backend
+            .transact(async |tx| {
+                let catalog = self.registry.read(tx).await?;
+                if catalog.applications().filter(|other| other.source == Source::Store).count() >= MAX_APPLICATIONS {
+                    return Err(AdminRefusal::TooManyApplications.into());
                 }
-                None => (None, Arc::clone(catalog.groups())),
-            };
 
-            let application = fields.create(id.clone(), Source::Store, secret.as_ref().map(|it| it.expose().as_str()));
-            let application = application.map_err(AdminRefusal::InvalidApplication)?;
-            let stored = self.check_application(&catalog, &groups, &application, None)?;
-            let need_passkey = self.need_passkey(&application, &groups).await?;
+                let mut fields = fields.clone();
+                let (admin_group, groups) = match administrators {
+                    Some(chosen) => {
+                        let (group, all) = Box::pin(chosen.stage(tx, &self.groups, &catalog, &mut fields)).await?;
+                        (Some(group), all)
+                    }
+                    None => (None, Arc::clone(catalog.groups())),
+                };
 
-            let mut event = self.application_event(Action::ApplicationRegistered, &application);
-            event.values = changed_values(None, Some(&application));
-            self.stage_application(&mut tx, &stored, event).await?;
-            if tx.commit().await?.is_done() {
-                let credentials = self.credentials(&catalog, &application, secret);
-                return Ok(ApplicationCredentials { need_passkey, admin_group, ..credentials });
-            }
-        }
+                let application =
+                    fields.create(id.clone(), Source::Store, secret.as_ref().map(|it| it.expose().as_str()));
+                let application = application.map_err(AdminRefusal::InvalidApplication)?;
+                let stored = self.check_application(&catalog, &groups, &application, None)?;
+                let need_passkey = self.need_passkey(&application, &groups).await?;
+
+                let mut event = self.application_event(Action::ApplicationRegistered, &application);
+                event.values = changed_values(None, Some(&application));
+                self.stage_application(tx, &stored, event).await?;
+
+                let credentials = self.credentials(&catalog, &application, secret.clone());
+                Ok(ApplicationCredentials { need_passkey, admin_group, ..credentials })
+            })
+            .await
     }
 
     /// Says what [`Self::change`] would do, and changes nothing.
@@ -229,34 +230,34 @@ impl ApplicationService {
     ) -> Result<ApplicationChange> {
         self.admin.require(ManageApplications)?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let catalog = self.registry.read(&mut tx).await?;
-            let current = find_stored(&catalog, application)?;
-            if version.is_some_and(|shown| shown != ApplicationFields::from(current).version()) {
-                return Err(AdminRefusal::ApplicationChanged.into());
-            }
+        self.backend
+            .transact(async |tx| {
+                let catalog = self.registry.read(tx).await?;
+                let current = find_stored(&catalog, application)?;
+                if version.is_some_and(|shown| shown != ApplicationFields::from(current).version()) {
+                    return Err(AdminRefusal::ApplicationChanged.into());
+                }
 
-            let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
-            let zone = &self.backend.settings.time_zone;
-            let changed = fields.change(current, tx.now, zone).map_err(AdminRefusal::InvalidApplication)?;
-            let stored = self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;
+                let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
+                let zone = &self.backend.settings.time_zone;
+                let changed = fields.change(current, tx.now, zone).map_err(AdminRefusal::InvalidApplication)?;
+                let stored = self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;
 
-            let change = ApplicationChange { saved: true, ..self.describe_change(&catalog, current, &changed).await? };
-            if digest.is_some_and(|shown| shown != change.digest) {
-                return Err(AdminRefusal::ChangedSincePreview.into());
-            }
-            if changed == *current {
-                return Ok(change);
-            }
+                let change =
+                    ApplicationChange { saved: true, ..self.describe_change(&catalog, current, &changed).await? };
+                if digest.is_some_and(|shown| shown != change.digest) {
+                    return Err(AdminRefusal::ChangedSincePreview.into());
+                }
+                if changed == *current {
+                    return tx.rollback_with(change);
+                }
 
-            let mut event = self.application_event(Action::ApplicationChanged, &changed);
-            event.values = changed_values(Some(current), Some(&changed));
-            self.stage_application(&mut tx, &stored, event.detail(changed_settings(current, &changed))).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(change);
-            }
-        }
+                let mut event = self.application_event(Action::ApplicationChanged, &changed);
+                event.values = changed_values(Some(current), Some(&changed));
+                self.stage_application(tx, &stored, event.detail(changed_settings(current, &changed))).await?;
+                Ok(change)
+            })
+            .await
     }
 
     /// Sets the icon of an application, or removes it.
@@ -269,28 +270,27 @@ impl ApplicationService {
         let image = file.map(IconImage::new).transpose().map_err(AdminRefusal::InvalidIcon)?;
         let icon_id = image.is_some().then(|| HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>()));
 
-        let mut tx = self.backend.begin();
-        loop {
-            let catalog = self.registry.read(&mut tx).await?;
-            let current = find_stored(&catalog, application)?;
-            if current.icon_id == icon_id {
-                return Ok(());
-            }
+        self.backend
+            .transact(async |tx| {
+                let catalog = self.registry.read(tx).await?;
+                let current = find_stored(&catalog, application)?;
+                if current.icon_id == icon_id {
+                    return tx.rollback_with(());
+                }
 
-            let key = tables::icon(&current.id);
-            match &image {
-                Some(image) => tx.put(&key, image, None)?,
-                None => tx.delete(&key),
-            }
+                let key = tables::icon(&current.id);
+                match &image {
+                    Some(image) => tx.put(&key, image, None)?,
+                    None => tx.delete(&key),
+                }
 
-            let changed = Application { icon_id: icon_id.clone(), ..current.clone() };
-            let mut event = self.application_event(Action::ApplicationChanged, &changed).detail("icon");
-            event.values = vec![AuditValue::change("icon", current.icon_id.as_deref(), icon_id.as_deref())];
-            self.stage_application(&mut tx, &with_group_ids(catalog.groups(), &changed)?, event).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                let changed = Application { icon_id: icon_id.clone(), ..current.clone() };
+                let mut event = self.application_event(Action::ApplicationChanged, &changed).detail("icon");
+                event.values = vec![AuditValue::change("icon", current.icon_id.as_deref(), icon_id.as_deref())];
+                self.stage_application(tx, &with_group_ids(catalog.groups(), &changed)?, event).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Gives an application a new secret. The previous one works until it is [removed](Self::remove_previous_secret).
@@ -333,28 +333,27 @@ impl ApplicationService {
         self.change_secrets(application, Action::ApplicationSecretRemoved, remove).await.map(drop)
     }
 
-    async fn change_secrets<T>(
+    async fn change_secrets<T: Send>(
         &self,
         application: &str,
         action: Action,
-        change: impl Fn(&mut Connection) -> Result<T, AdminRefusal>,
+        change: impl Fn(&mut Connection) -> Result<T, AdminRefusal> + Sync,
     ) -> Result<(Application, T)> {
         self.admin.require(ManageApplications)?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let catalog = self.registry.read(&mut tx).await?;
-            let mut changed = find_stored(&catalog, application)?.clone();
-            if !changed.connection.has_secret() {
-                return Err(AdminRefusal::NoSecret.into());
-            }
-            let outcome = change(&mut changed.connection)?;
-            let event = self.application_event(action, &changed);
-            self.stage_application(&mut tx, &with_group_ids(catalog.groups(), &changed)?, event).await?;
-            if tx.commit().await?.is_done() {
-                return Ok((changed, outcome));
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                let catalog = self.registry.read(tx).await?;
+                let mut changed = find_stored(&catalog, application)?.clone();
+                if !changed.connection.has_secret() {
+                    return Err(AdminRefusal::NoSecret.into());
+                }
+                let outcome = change(&mut changed.connection)?;
+                let event = self.application_event(action, &changed);
+                self.stage_application(tx, &with_group_ids(catalog.groups(), &changed)?, event).await?;
+                Ok((changed, outcome))
+            })
+            .await
     }
 
     /// Removes an application. Its OpenID Connect tokens end, and no rule of its own covers its hosts any more.
@@ -364,19 +363,18 @@ impl ApplicationService {
     pub async fn remove(&self, application: &str) -> Result<()> {
         self.admin.require(ManageApplications)?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            self.admin.authorise_again(&mut tx).await?;
-            let catalog = self.registry.read(&mut tx).await?;
-            let application = find_stored(&catalog, application)?;
-            self.registry.delete_application(&mut tx, &application.id)?;
-            let mut event = self.application_event(Action::ApplicationRemoved, application);
-            event.values = changed_values(Some(application), None);
-            self.audit.stage(&mut tx, event)?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                self.admin.authorise_again(tx).await?;
+                let catalog = self.registry.read(tx).await?;
+                let application = find_stored(&catalog, application)?;
+                self.registry.delete_application(tx, &application.id)?;
+                let mut event = self.application_event(Action::ApplicationRemoved, application);
+                event.values = changed_values(Some(application), None);
+                self.audit.stage(tx, event)?;
+                Ok(())
+            })
+            .await
     }
 
     /// Publishes new signing keys, and returns when they begin to sign: after a day, so that no sign-in fails. With

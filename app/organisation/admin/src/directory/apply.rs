@@ -72,13 +72,12 @@ impl Applier {
     }
 
     async fn create_mapped_group(&self, name: &GroupName) -> Result<()> {
-        let mut tx = self.backend.begin();
-        loop {
-            self.groups.stage_groups(&mut tx, slice::from_ref(name)).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                self.groups.stage_groups(tx, slice::from_ref(name)).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Checks that the admin may let an entry decide about this account, which includes enabling it. A run
@@ -116,28 +115,27 @@ impl Applier {
     }
 
     async fn commit_directory_change(&self, change: &Change<'_>, invites: bool) -> Result<()> {
-        let mut tx = self.backend.begin();
-        loop {
-            let groups = self.groups.stage_groups(&mut tx, &change.after.groups).await?;
-            let mut edit = match change.account {
-                Some(account) => self.targets.edit(&mut tx, account.id).await?,
-                None => self.create_joiner(&mut tx, change).await?,
-            };
-            self.check_planned_for(change, &edit.user, &groups.all)?;
+        self.backend
+            .transact(async |tx| {
+                let groups = self.groups.stage_groups(tx, &change.after.groups).await?;
+                let mut edit = match change.account {
+                    Some(account) => self.targets.edit(tx, account.id).await?,
+                    None => self.create_joiner(tx, change).await?,
+                };
+                self.check_planned_for(change, &edit.user, &groups.all)?;
 
-            self.follow_entry(&mut tx, &mut edit, change, change.after.with_groups(groups.ids), &groups.all).await?;
-            if change.kind() == ChangeKind::Create
-                && invites
-                && let Some(invitation) = edit.user.invitation().copied()
-            {
-                self.invitations.send_invitation(&mut tx, &mut edit, invitation, &groups.all, None).await?;
-            }
+                self.follow_entry(tx, &mut edit, change, change.after.with_groups(groups.ids), &groups.all).await?;
+                if change.kind() == ChangeKind::Create
+                    && invites
+                    && let Some(invitation) = edit.user.invitation().copied()
+                {
+                    self.invitations.send_invitation(tx, &mut edit, invitation, &groups.all, None).await?;
+                }
 
-            self.admin.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                self.admin.save(tx, edit).await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Like [`Self::apply_directory_change`], for a login name.
@@ -156,29 +154,28 @@ impl Applier {
         let account = person.account.as_ref().or(person.address.as_ref()).ok_or(AdminRefusal::NoAccount)?;
         let id = self.targets.find_id(account).await?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            // A leaver keeps their name until somebody else gets it.
-            if !is_dropped
-                && let Some(holder) = tx.get(&tables::login_name(&self.backend.lookup, name)).await?
-                && let Some(edit) = self.editor.edit(&mut tx, holder).await?
-            {
-                self.drop_login_name(&mut tx, edit, name).await?;
-            }
+        self.backend
+            .transact(async |tx| {
+                // A leaver keeps their name until somebody else gets it.
+                if !is_dropped
+                    && let Some(holder) = tx.get(&tables::login_name(&self.backend.lookup, name)).await?
+                    && let Some(edit) = self.editor.edit(tx, holder).await?
+                {
+                    self.drop_login_name(tx, edit, name).await?;
+                }
 
-            let mut edit = self.targets.edit(&mut tx, id).await?;
-            if account_mut(&mut edit.user)?.source_entry().is_none_or(|entry| entry.id != person.entry) {
-                return Err(AdminRefusal::ChangedSincePreview.into());
-            }
-            if *is_dropped {
-                self.drop_login_name(&mut tx, edit, name).await?;
-            } else {
-                self.give_login_name(&mut tx, edit, name).await?;
-            }
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                let mut edit = self.targets.edit(tx, id).await?;
+                if account_mut(&mut edit.user)?.source_entry().is_none_or(|entry| entry.id != person.entry) {
+                    return Err(AdminRefusal::ChangedSincePreview.into());
+                }
+                if *is_dropped {
+                    self.drop_login_name(tx, edit, name).await?;
+                } else {
+                    self.give_login_name(tx, edit, name).await?;
+                }
+                Ok(())
+            })
+            .await
     }
 
     async fn give_login_name(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, name: &str) -> Result<()> {

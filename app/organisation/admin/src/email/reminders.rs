@@ -64,33 +64,32 @@ impl EmailService {
         let id = self.targets.find_for(AccountAction::Remind, account).await?.id;
         let catalog = self.registry.current().await?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.targets.edit(&mut tx, id).await?;
-            self.check_reminder(&edit.user, reminder)?;
-            let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
+        self.backend
+            .transact(async |tx| {
+                let mut edit = self.targets.edit(tx, id).await?;
+                self.check_reminder(&edit.user, reminder)?;
+                let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
 
-            if !tx.is_retry() {
-                self.count_email_to(&address).await?;
-            }
-            let mut event = self.admin.event(Action::ReminderSent).address(&address);
-            if let Some(application) = reminder.application.as_ref().and_then(|name| catalog.find(name)) {
-                event = event.application(application.audited());
-            }
+                if !tx.is_retry() {
+                    self.count_email_to(&address).await?;
+                }
+                let mut event = self.admin.event(Action::ReminderSent).address(&address);
+                if let Some(application) = reminder.application.as_ref().and_then(|name| catalog.find(name)) {
+                    event = event.application(application.audited());
+                }
 
-            let needed_by = reminder.application.as_deref().map(|application| (application, reminder.starts_at));
-            let to = email::Person::new(&edit.user, address);
-            let render = || email::reminder(self.emails.sender(), to, reminder.needs_passkey(), needed_by, tx.now);
-            let email = i18n::with_language(account_mut(&mut edit.user)?.language, render);
-            stage_queued_email(&mut tx, id, &email)?;
-            self.emails.stage(&mut tx, email)?;
+                let needed_by = reminder.application.as_deref().map(|application| (application, reminder.starts_at));
+                let to = email::Person::new(&edit.user, address);
+                let render = || email::reminder(self.emails.sender(), to, reminder.needs_passkey(), needed_by, tx.now);
+                let email = i18n::with_language(account_mut(&mut edit.user)?.language, render);
+                stage_queued_email(tx, id, &email)?;
+                self.emails.stage(tx, email)?;
 
-            // A reminder does not change the account.
-            edit.effects.audit.push(event.about(id, &edit.user));
-            edit.effects.stage(&mut tx)?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                // A reminder does not change the account.
+                edit.effects.audit.push(event.about(id, &edit.user));
+                edit.effects.stage(tx)?;
+                Ok(())
+            })
+            .await
     }
 }

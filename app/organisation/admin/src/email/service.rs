@@ -116,14 +116,13 @@ impl EmailService {
     }
 
     async fn commit_event(&self, event: AuditEvent) -> Result<()> {
-        let mut tx = self.backend.begin();
-        loop {
-            self.admin.authorise_again(&mut tx).await?;
-            self.audit.stage(&mut tx, event.clone())?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                self.admin.authorise_again(tx).await?;
+                self.audit.stage(tx, event.clone())?;
+                Ok(())
+            })
+            .await
     }
 
     async fn record_passed_test(&self, now: Timestamp) -> Result<(), InternalError> {

@@ -54,15 +54,16 @@ impl GroupService {
         let action = if change.join.is_empty() { AccountAction::RemoveGroup } else { AccountAction::AddGroup };
         let id = self.targets.find_for(action, account).await?.id;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let StagedGroups { created, all, .. } = self.stage_groups(&mut tx, change.create).await?;
-            let Some(edit) = self.edit_memberships(&mut tx, id, change, &all).await? else { return Ok(false) };
-            self.admin.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(!created.is_empty());
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                let StagedGroups { created, all, .. } = self.stage_groups(tx, change.create).await?;
+                let Some(edit) = self.edit_memberships(tx, id, change, &all).await? else {
+                    return tx.rollback_with(false);
+                };
+                self.admin.save(tx, edit).await?;
+                Ok(!created.is_empty())
+            })
+            .await
     }
 
     /// Like [`Self::add_member`], as a part of adding an application. Returns all groups as they are after the commit.

@@ -116,15 +116,14 @@ impl GroupService {
         let name = fields.name()?.ok_or(AdminRefusal::Invalid(Field::Name))?;
         let group = Group { id: self.backend.entropy.id(), name, description: fields.description(None)? };
 
-        let mut tx = self.backend.begin();
-        loop {
-            self.admin.authorise_again(&mut tx).await?;
-            let catalog = self.registry.read(&mut tx).await?;
-            self.stage_new_group(&mut tx, catalog.groups(), &group)?;
-            if tx.commit().await?.is_done() {
-                return Ok(self.describe_group(&group, 0, &applications_by_group(&catalog)));
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                self.admin.authorise_again(tx).await?;
+                let catalog = self.registry.read(tx).await?;
+                self.stage_new_group(tx, catalog.groups(), &group)?;
+                Ok(self.describe_group(&group, 0, &applications_by_group(&catalog)))
+            })
+            .await
     }
 
     /// Renames a group, or changes its description. Members and stored applications keep it.
@@ -134,38 +133,37 @@ impl GroupService {
     pub async fn change(&self, group: &GroupName, fields: &GroupFields) -> Result<GroupView> {
         self.admin.require(ManageAccounts)?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            self.admin.authorise_again(&mut tx).await?;
-            let catalog = self.registry.read(&mut tx).await?;
-            let current = find_group(catalog.groups(), group)?;
+        self.backend
+            .transact(async |tx| {
+                self.admin.authorise_again(tx).await?;
+                let catalog = self.registry.read(tx).await?;
+                let current = find_group(catalog.groups(), group)?;
 
-            let name = fields.name()?.unwrap_or_else(|| current.name.clone());
-            // A file still matches a name whose case has changed.
-            if name != current.name {
-                check_available(catalog.groups(), &name)?;
-                self.check_not_in_file(&catalog, &current.name)?;
-                self.check_not_in_file(&catalog, &name)?;
-            }
+                let name = fields.name()?.unwrap_or_else(|| current.name.clone());
+                // A file still matches a name whose case has changed.
+                if name != current.name {
+                    check_available(catalog.groups(), &name)?;
+                    self.check_not_in_file(&catalog, &current.name)?;
+                    self.check_not_in_file(&catalog, &name)?;
+                }
 
-            let is_renamed = name.as_str() != current.name.as_str();
-            let detail = if is_renamed { detail::renaming(&current.name, &name) } else { name.to_string() };
-            let changed = Group { id: current.id, name, description: fields.description(current.description.clone())? };
-            let before = self.group_view(&catalog, current).await?;
+                let is_renamed = name.as_str() != current.name.as_str();
+                let detail = if is_renamed { detail::renaming(&current.name, &name) } else { name.to_string() };
+                let changed =
+                    Group { id: current.id, name, description: fields.description(current.description.clone())? };
+                let before = self.group_view(&catalog, current).await?;
 
-            self.registry.put_group(&mut tx, &changed)?;
-            let event = self
-                .admin
-                .event(Action::GroupChanged)
-                .detail(detail)
-                .change("name", Some(current.name.as_str()), Some(changed.name.as_str()))
-                .change("description", current.description.as_deref(), changed.description.as_deref());
-            self.audit.stage(&mut tx, event)?;
-
-            if tx.commit().await?.is_done() {
-                return Ok(GroupView { name: changed.name.into(), description: changed.description, ..before });
-            }
-        }
+                self.registry.put_group(tx, &changed)?;
+                let event = self
+                    .admin
+                    .event(Action::GroupChanged)
+                    .detail(detail)
+                    .change("name", Some(current.name.as_str()), Some(changed.name.as_str()))
+                    .change("description", current.description.as_deref(), changed.description.as_deref());
+                self.audit.stage(tx, event)?;
+                Ok(GroupView { name: changed.name.into(), description: changed.description, ..before })
+            })
+            .await
     }
 
     /// Deletes a group, which takes it from all its members. Returns what it was.
@@ -175,24 +173,23 @@ impl GroupService {
     pub async fn delete(&self, group: &GroupName) -> Result<GroupView> {
         self.admin.require(ManageAccounts)?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            self.admin.authorise_again(&mut tx).await?;
-            let catalog = self.registry.read(&mut tx).await?;
-            let group = find_group(catalog.groups(), group)?;
+        self.backend
+            .transact(async |tx| {
+                self.admin.authorise_again(tx).await?;
+                let catalog = self.registry.read(tx).await?;
+                let group = find_group(catalog.groups(), group)?;
 
-            let view = self.group_view(&catalog, group).await?;
-            self.check_not_in_file(&catalog, &group.name)?;
-            if !view.applications.is_empty() {
-                return Err(AdminRefusal::GroupInUse(view.applications.into_iter().take(10).collect()).into());
-            }
+                let view = self.group_view(&catalog, group).await?;
+                self.check_not_in_file(&catalog, &group.name)?;
+                if !view.applications.is_empty() {
+                    return Err(AdminRefusal::GroupInUse(view.applications.into_iter().take(10).collect()).into());
+                }
 
-            self.registry.delete_group(&mut tx, group.id)?;
-            self.audit.stage(&mut tx, self.admin.event(Action::GroupDeleted).detail(&group.name))?;
-            if tx.commit().await?.is_done() {
-                return Ok(view);
-            }
-        }
+                self.registry.delete_group(tx, group.id)?;
+                self.audit.stage(tx, self.admin.event(Action::GroupDeleted).detail(&group.name))?;
+                Ok(view)
+            })
+            .await
     }
 
     /// Looks up the groups of these names, and creates those that do not exist in the transaction.

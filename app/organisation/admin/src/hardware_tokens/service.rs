@@ -206,26 +206,25 @@ impl HardwareTokenService {
     ) -> Result<()> {
         let key = tables::token(serial);
 
-        let mut tx = self.backend.begin();
-        loop {
-            self.admin.authorise_again(&mut tx).await?;
-            let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
-            check(assignee(&mut tx, &record).await?)?;
+        self.backend
+            .transact(async |tx| {
+                self.admin.authorise_again(tx).await?;
+                let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+                check(assignee(tx, &record).await?)?;
 
-            if let Some(previous) = record.user.filter(|previous| Some(*previous) != target) {
-                self.take_token_from(&mut tx, previous, serial).await?;
-            }
-            if let Some(target) = target {
-                self.give_token_to(&mut tx, target, serial).await?;
-            }
+                if let Some(previous) = record.user.filter(|previous| Some(*previous) != target) {
+                    self.take_token_from(tx, previous, serial).await?;
+                }
+                if let Some(target) = target {
+                    self.give_token_to(tx, target, serial).await?;
+                }
 
-            // Read again, because taking the token back has updated its state.
-            let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
-            tx.put(&key, &InventoryRecord { user: target, ..record }, None)?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                // Read again, because taking the token back has updated its state.
+                let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+                tx.put(&key, &InventoryRecord { user: target, ..record }, None)?;
+                Ok(())
+            })
+            .await
     }
 
     async fn take_token_from(&self, tx: &mut Transaction<'_>, id: UserId, serial: &str) -> Result<()> {
@@ -265,27 +264,26 @@ impl HardwareTokenService {
         self.admin.require(ManageAccounts)?;
         let key = tables::token(serial);
 
-        let mut tx = self.backend.begin();
-        loop {
-            self.admin.authorise_again(&mut tx).await?;
-            let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
-            if assignee(&mut tx, &record).await?.is_some() {
-                return Err(AdminRefusal::HardwareTokenAssigned.into());
-            }
+        self.backend
+            .transact(async |tx| {
+                self.admin.authorise_again(tx).await?;
+                let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+                if assignee(tx, &record).await?.is_some() {
+                    return Err(AdminRefusal::HardwareTokenAssigned.into());
+                }
 
-            let seed_key = tables::seed(&self.backend.lookup, &record.state);
-            if is_replaceable(&record) {
-                tx.delete(&seed_key);
-            } else {
-                tx.put(&seed_key, &tables::RETIRED_SEED.to_owned(), None)?;
-            }
-            tx.delete(&key);
+                let seed_key = tables::seed(&self.backend.lookup, &record.state);
+                if is_replaceable(&record) {
+                    tx.delete(&seed_key);
+                } else {
+                    tx.put(&seed_key, &tables::RETIRED_SEED.to_owned(), None)?;
+                }
+                tx.delete(&key);
 
-            self.audit.stage(&mut tx, self.admin.event(Action::HardwareTokenDeleted).detail(serial))?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                self.audit.stage(tx, self.admin.event(Action::HardwareTokenDeleted).detail(serial))?;
+                Ok(())
+            })
+            .await
     }
 
     /// Returns the token with this serial number.

@@ -152,26 +152,25 @@ impl InvitationService {
     pub async fn resend(&self, address: &EmailAddress) -> Result<Invitation> {
         self.admin.require(SupportAccounts)?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            let resent_by = self.admin.issue(&mut tx).await?;
-            let (mut edit, invitation) = self.edit_invitation(&mut tx, address).await?;
-            if !invitation.is_from_administrator {
-                self.check_may_invite(address)?;
-            }
+        self.backend
+            .transact(async |tx| {
+                let resent_by = self.admin.issue(tx).await?;
+                let (mut edit, invitation) = self.edit_invitation(tx, address).await?;
+                if !invitation.is_from_administrator {
+                    self.check_may_invite(address)?;
+                }
 
-            let catalog = self.registry.current().await?;
-            let invitation = PendingInvitation { resent_by, ..invitation };
-            let sent = self.send_invitation(&mut tx, &mut edit, invitation, catalog.groups(), None).await?;
-            self.admin.save(&mut tx, edit).await?;
+                let catalog = self.registry.current().await?;
+                let invitation = PendingInvitation { resent_by, ..invitation };
+                let sent = self.send_invitation(tx, &mut edit, invitation, catalog.groups(), None).await?;
+                self.admin.save(tx, edit).await?;
 
-            if !tx.is_retry() {
-                self.email_service.count_email_to(address).await?;
-            }
-            if tx.commit().await?.is_done() {
-                return Ok(sent);
-            }
-        }
+                if !tx.is_retry() {
+                    self.email_service.count_email_to(address).await?;
+                }
+                Ok(sent)
+            })
+            .await
     }
 
     /// Revokes an invitation. The account stays, without its groups, and cannot sign in until it is invited again.
@@ -182,22 +181,24 @@ impl InvitationService {
     pub async fn revoke(&self, address: &EmailAddress) -> Result<()> {
         self.admin.require(SupportAccounts)?;
 
-        let mut tx = self.backend.begin();
-        loop {
-            self.admin.authorise_again(&mut tx).await?;
-            let (mut edit, _) = self.edit_invitation(&mut tx, address).await?;
-            if has_administrators_grants(&edit.user) && !self.admin.has(ManageAccounts) {
-                return Err(self.admin.refuse(AdminRefusal::AdministratorsInvitation, ManageAccounts.scope()).into());
-            }
+        self.backend
+            .transact(async |tx| {
+                self.admin.authorise_again(tx).await?;
+                let (mut edit, _) = self.edit_invitation(tx, address).await?;
+                if has_administrators_grants(&edit.user) && !self.admin.has(ManageAccounts) {
+                    return Err(self
+                        .admin
+                        .refuse(AdminRefusal::AdministratorsInvitation, ManageAccounts.scope())
+                        .into());
+                }
 
-            revoke_invitation(&self.backend, &mut tx, &mut edit).await?;
-            self.targets
-                .save(&mut tx, edit, self.admin.event(Action::InvitationRevoked).address(address).into())
-                .await?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+                revoke_invitation(&self.backend, tx, &mut edit).await?;
+                self.targets
+                    .save(tx, edit, self.admin.event(Action::InvitationRevoked).address(address).into())
+                    .await?;
+                Ok(())
+            })
+            .await
     }
 
     /// Returns a page of the invitations that were neither accepted nor revoked, sorted by address.
@@ -236,16 +237,15 @@ impl InvitationService {
         invitee: &Invitee,
         earlier_groups: EarlierGroups,
     ) -> Result<PlannedInvitation> {
-        let mut tx = self.backend.begin();
-        loop {
-            let staged = self.stage_invitation(&mut tx, invitee, earlier_groups).await?;
-            if !tx.is_retry() {
-                self.email_service.count_email_to(&invitee.address).await?;
-            }
-            if tx.commit().await?.is_done() {
-                return Ok(staged);
-            }
-        }
+        self.backend
+            .transact(async |tx| {
+                let staged = self.stage_invitation(tx, invitee, earlier_groups).await?;
+                if !tx.is_retry() {
+                    self.email_service.count_email_to(&invitee.address).await?;
+                }
+                Ok(staged)
+            })
+            .await
     }
 
     pub(super) async fn stage_invitation(

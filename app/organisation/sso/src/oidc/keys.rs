@@ -229,30 +229,30 @@ impl SigningKeys {
         let TimeBounds { now, earliest, latest } = self.backend.time_bounds();
         let new = self.generate(now).await?;
 
-        let mut tx = Transaction::new(&self.backend.records, now);
-        loop {
-            // With `drop_old` nothing is read, so that a corrupt record is replaced too.
-            let mut ring = if drop_old { Vec::new() } else { tx.get(&key).await?.unwrap_or_default() };
-            // Keys from a clock that was ahead would keep every rotation waiting.
-            if ring.len() > 1 && now == latest {
-                ring.pop_if(|keys| keys.signs_from.is_ahead_of(now + PUBLICATION_PERIOD));
-            }
-            if let Some(waiting) = ring.iter().skip(1).find(|keys| latest < keys.signs_from) {
-                return Ok(waiting.signs_from);
-            }
+        Transaction::new(&self.backend.records, now)
+            .run(async |tx| {
+                // With `drop_old` nothing is read, so that a corrupt record is replaced too.
+                let mut ring = if drop_old { Vec::new() } else { tx.get(&key).await?.unwrap_or_default() };
+                // Keys from a clock that was ahead would keep every rotation waiting.
+                if ring.len() > 1 && now == latest {
+                    ring.pop_if(|keys| keys.signs_from.is_ahead_of(now + PUBLICATION_PERIOD));
+                }
+                if let Some(waiting) = ring.iter().skip(1).find(|keys| latest < keys.signs_from) {
+                    return tx.rollback_with(waiting.signs_from);
+                }
 
-            let withdrawn = ring.iter().rposition(|keys| keys.signs_from + RETENTION_PERIOD <= earliest).unwrap_or(0);
-            ring.drain(..withdrawn);
+                let withdrawn =
+                    ring.iter().rposition(|keys| keys.signs_from + RETENTION_PERIOD <= earliest).unwrap_or(0);
+                ring.drain(..withdrawn);
 
-            let signs_from = if ring.is_empty() { now } else { latest + PUBLICATION_PERIOD };
-            ring.push(StoredKeys { signs_from, ..new.clone() });
+                let signs_from = if ring.is_empty() { now } else { latest + PUBLICATION_PERIOD };
+                ring.push(StoredKeys { signs_from, ..new.clone() });
 
-            tx.put(&key, &ring, None)?;
-            audit.stage(&mut tx, event.clone())?;
-            if tx.commit().await?.is_done() {
-                return Ok(signs_from);
-            }
-        }
+                tx.put(&key, &ring, None)?;
+                audit.stage(tx, event.clone())?;
+                Ok(signs_from)
+            })
+            .await
     }
 
     async fn generate(&self, signs_from: Timestamp) -> Result<StoredKeys, InternalError> {

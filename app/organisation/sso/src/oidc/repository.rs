@@ -97,21 +97,25 @@ impl GrantRepository {
     }
 
     /// Applies `change` to a grant, again after a conflict. Writes nothing if it is missing or stays unchanged.
-    pub async fn update(&self, account: UserId, id: GrantId, change: impl Fn(&mut Grant)) -> Result<(), InternalError> {
+    pub async fn update(
+        &self,
+        account: UserId,
+        id: GrantId,
+        change: impl Fn(&mut Grant) + Sync,
+    ) -> Result<(), InternalError> {
         // A revocation must also reach a grant that has expired only by a clock that is ahead.
-        let mut tx = Transaction::new(&self.backend.records, self.backend.time_bounds().earliest);
-        while let Some(stored) = tx.get(&tables::grant(account, id)).await? {
+        let tx = Transaction::new(&self.backend.records, self.backend.time_bounds().earliest);
+        tx.run(async |tx| {
+            let Some(stored) = tx.get(&tables::grant(account, id)).await? else { return tx.rollback_with(()) };
             let mut grant = stored.clone();
             change(&mut grant);
             if grant == stored {
-                break;
+                return tx.rollback_with(());
             }
             tx.put(&tables::grant(account, id), &grant, grant.kept_until())?;
-            if tx.commit().await?.is_done() {
-                break;
-            }
-        }
-        Ok(())
+            Ok(())
+        })
+        .await
     }
 
     /// Adds a grant that is being redeemed to the index. Where it exceeds a limit, another one ends.
@@ -173,17 +177,15 @@ impl GrantRepository {
 
         let key = accounts::tables::grant_index(account);
         let catalog = self.registry.current().await?;
-        let mut tx = self.backend.begin();
-        while let Some(mut index) = tx.get(&key).await? {
-            index.retain(|id| grants.iter().all(|grant| grant.id != *id));
-            tx.put(&key, &index, None)?;
-            self.delete(&mut tx, account, grants, &[], &catalog)?;
-
-            if tx.commit().await?.is_done() {
-                break;
-            }
-        }
-        Ok(())
+        self.backend
+            .transact(async |tx| {
+                let Some(mut index) = tx.get(&key).await? else { return tx.rollback_with(()) };
+                index.retain(|id| grants.iter().all(|grant| grant.id != *id));
+                tx.put(&key, &index, None)?;
+                self.delete(tx, account, grants, &[], &catalog)?;
+                Ok(())
+            })
+            .await
     }
 
     /// Deletes the grants that are no longer valid. The same commit queues their back-channel logouts, and lets the

@@ -21,26 +21,26 @@ impl Radius {
         let catalog = self.registry.current().await?;
         let Some(application) = catalog.find(application) else { return Ok(None) };
 
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.editor.edit_own(&mut tx, context).await?;
-            if !edit.user.account.as_ref().is_some_and(|account| account.radius_failures.is_locked(&application.id)) {
-                return Ok(None);
-            }
-            self.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
+        self.backend
+            .transact(async |tx| {
+                let mut edit = self.editor.edit_own(tx, context).await?;
+                if !edit.user.account.as_ref().is_some_and(|account| account.radius_failures.is_locked(&application.id))
+                {
+                    return tx.rollback_with(None);
+                }
+                self.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
 
-            clear_application(&mut edit, &application.id);
-            let source = context.network.into();
-            let unlocked = Event::of_application(tx.now, EventKind::ApplicationUnlocked, source, &application.name);
-            edit.effects.log_event(&unlocked)?;
-            let event = edit.effects.session_event(Action::ApplicationUnlocked, &edit.user, context);
-            edit.effects.audit.push(event.application(application.audited()));
+                clear_application(&mut edit, &application.id);
+                let source = context.network.into();
+                let unlocked = Event::of_application(tx.now, EventKind::ApplicationUnlocked, source, &application.name);
+                edit.effects.log_event(&unlocked)?;
+                let event = edit.effects.session_event(Action::ApplicationUnlocked, &edit.user, context);
+                edit.effects.audit.push(event.application(application.audited()));
 
-            self.editor.save(&mut tx, edit).await?;
-            if tx.commit().await?.is_done() {
-                return Ok(Some(application.name.clone()));
-            }
-        }
+                self.editor.save(tx, edit).await?;
+                Ok(Some(application.name.clone()))
+            })
+            .await
     }
 }
 

@@ -50,14 +50,13 @@ impl DirectoryRun {
 
     async fn commit_confirmation(&self, changes: usize) -> Result<()> {
         let DirectoryService { admin, backend, audit, .. } = &self.service;
-        let mut tx = backend.begin();
-        loop {
-            admin.authorise_again(&mut tx).await?;
-            self.active.stage_confirmation(&mut tx).await?;
-            audit.stage(&mut tx, admin.event(Action::DirectoryConfirmed).detail(changes))?;
-            if tx.commit().await?.is_done() {
-                return Ok(());
-            }
-        }
+        backend
+            .transact(async |tx| {
+                admin.authorise_again(tx).await?;
+                self.active.stage_confirmation(tx).await?;
+                audit.stage(tx, admin.event(Action::DirectoryConfirmed).detail(changes))?;
+                Ok(())
+            })
+            .await
     }
 }
