@@ -38,7 +38,7 @@ pub struct Services {
     pub backend: Arc<Backend>,
     pub audit: AuditLog,
     pub emails: EmailQueue,
-    pub identity: Arc<IdentityServices>,
+    pub identity: IdentityServices,
     pub repository: UserRepository,
     pub notes: Notes,
     pub submissions: Submissions,
@@ -105,7 +105,6 @@ impl Services {
         let rules = Arc::new(registry.clone());
         let identity =
             IdentityServices::new(backend.clone(), audit.clone(), emails.clone(), second_factors(&methods), rules);
-        let identity = Arc::new(identity);
 
         let notes = Notes::new(backend.clone());
         let email_codes = EmailCodes::new(&identity);

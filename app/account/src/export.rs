@@ -105,13 +105,14 @@ impl Accounts {
     /// # Errors
     /// Fails if the session has ended or needs a step-up.
     pub async fn export(&self, context: &SessionContext) -> Result<Export> {
-        let state = self.sessions.load_state(context).await?;
+        let state = self.identity.sessions.load_state(context).await?;
         let Account {
             user_name, display_name, created_at, groups, app_passwords, radius_failures, last_accesses, ..
         } = state.require_account()?;
-        self.editor
+        self.identity
+            .editor
             .update(context, |user, effects| {
-                self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
+                self.identity.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
                 effects.record(user, context, &EMAIL, &AccountChange::Exported)
             })
             .await?;

@@ -54,10 +54,10 @@ impl Accounts {
     /// Refuses an address that is taken or may not sign up. Only somebody who has verified it may learn which.
     pub(crate) async fn check_can_sign_up(&self, address: &EmailAddress) -> Result<()> {
         // Checked first, so that somebody who has an account or an invitation is told to sign in.
-        if self.repository.find_by_address(address, self.backend.now()).await?.is_some() {
+        if self.identity.repository.find_by_address(address, self.identity.backend.now()).await?.is_some() {
             return Err(Refusal::AddressTaken.into());
         }
-        if self.backend.settings.sign_up.allows(address) { Ok(()) } else { Err(Refusal::SignUpClosed.into()) }
+        if self.identity.backend.settings.sign_up.allows(address) { Ok(()) } else { Err(Refusal::SignUpClosed.into()) }
     }
 
     async fn convert_visitor(
@@ -67,18 +67,19 @@ impl Accounts {
         selected: &[FactorId],
         skipped: &[FactorId],
     ) -> Result<SignedIn> {
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         if context.is_signed_in() {
             return Err(Refusal::AddressOfAccount.into());
         }
         let id = context.session.user;
-        let signed_in_context = self.sessions.account_context(context, id, now);
-        let device = self.sessions.new_device(id, &User::default(), &context.browser).await?;
+        let signed_in_context = self.identity.sessions.account_context(context, id, now);
+        let device = self.identity.sessions.new_device(id, &User::default(), &context.browser).await?;
 
         let address = self
+            .identity
             .backend
             .transact(async |tx| -> Result<_> {
-                let mut edit = self.editor.edit_own(tx, context).await?;
+                let mut edit = self.identity.editor.edit_own(tx, context).await?;
                 let address = check_fresh(context, &edit.user, selected, now)?;
                 self.check_can_sign_up(&address).await?;
                 if address.to_string() != shown_address {
@@ -86,17 +87,24 @@ impl Accounts {
                 }
                 check_all_chosen(&edit.user, selected, skipped)?;
 
-                let account =
-                    admit(&self.backend, &self.repository, tx, id, &address, context.browser.language).await?;
+                let account = admit(
+                    &self.identity.backend,
+                    &self.identity.repository,
+                    tx,
+                    id,
+                    &address,
+                    context.browser.language,
+                )
+                .await?;
                 convert_to_account(&mut edit.user, account, &signed_in_context, device, selected, now);
                 edit.effects.record(&edit.user, &signed_in_context, &email_code::KIND, &creation(&edit.user))?;
 
-                self.editor.save(tx, edit).await?;
+                self.identity.editor.save(tx, edit).await?;
                 Ok(address)
             })
             .await?;
 
-        let signed_in = self.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
+        let signed_in = self.identity.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }
 }

@@ -65,5 +65,5 @@ pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, r
         .provide(accounts.clone())
         .provide(accounts.security_keys.clone())
         .provide(gate)
-        .api(api::routes().with_state(accounts.sessions.clone()))
+        .api(api::routes().with_state(accounts.identity.sessions.clone()))
 }

@@ -10,11 +10,10 @@ use postern_core::model::{
     ChangeNumber, EventKind, FactorId, PendingSignIn, Refusal, Session, SessionContext, Timestamp, User,
 };
 use postern_core::rules::limits;
-use postern_identity::accounts::{AccountEditor, UserEdit, UserRepository};
-use postern_identity::audit::{Action, Actor, AuditLog};
+use postern_identity::accounts::UserEdit;
+use postern_identity::audit::{Action, Actor};
 use postern_identity::email::{AccountChange, EarlierFactor, ReportEffects, ReportTicket, report_link};
-use postern_identity::sessions::SessionService;
-use postern_identity::{ApiKeys, Backend, IdentityServices, Suspension, i18n};
+use postern_identity::{ApiKeys, IdentityServices, Suspension, i18n};
 
 /// The event behind a "This wasn't me" link, and the effects of reporting it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,35 +40,24 @@ pub enum RestoreRequirement {
 /// Handles "This wasn't me" reports and restores replaced addresses.
 #[derive(Clone)]
 pub struct Reports {
-    backend: Arc<Backend>,
-    editor: Arc<AccountEditor>,
-    pub(super) sessions: Arc<SessionService>,
-    repository: UserRepository,
-    audit: AuditLog,
+    pub(super) identity: IdentityServices,
     api_keys: Arc<dyn ApiKeys>,
 }
 
 impl Reports {
     pub fn new(identity: &IdentityServices, api_keys: Arc<dyn ApiKeys>) -> Self {
-        Self {
-            backend: identity.backend.clone(),
-            editor: identity.editor.clone(),
-            sessions: identity.sessions.clone(),
-            repository: identity.repository.clone(),
-            audit: identity.audit.clone(),
-            api_keys,
-        }
+        Self { identity: identity.clone(), api_keys }
     }
 
     /// Decrypts a link token, checks its expiry and loads its account.
     async fn load_report_ticket(&self, context: &SessionContext, token: &str) -> Result<(ReportTicket, User)> {
-        let Some(ticket) = report_link::open(&self.backend, token) else {
+        let Some(ticket) = report_link::open(&self.identity.backend, token) else {
             tracing::info!(target: "postern::auth", result = "forged ticket", network = %context.network);
             return Err(Refusal::LinkExpired.into());
         };
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         let is_live = now.is_within_last(limits::REPORT_LINK_LIFETIME, ticket.expires_at);
-        let found = self.repository.load(ticket.user, now).await?.filter(|_| is_live);
+        let found = self.identity.repository.load(ticket.user, now).await?.filter(|_| is_live);
         Ok((ticket, found.ok_or(Refusal::LinkExpired)?.0))
     }
 
@@ -80,7 +68,7 @@ impl Reports {
     /// [`Refusal::LinkExpired`] if the link is invalid, void or expired.
     pub async fn earlier_factors(&self, context: &SessionContext, token: &str) -> Result<Vec<EarlierFactor>> {
         let (ticket, user) = self.load_report_ticket(context, token).await?;
-        ticket.check_valid(&user, self.backend.now())?;
+        ticket.check_valid(&user, self.identity.backend.now())?;
         Ok(ticket.earlier_factors(&user))
     }
 
@@ -97,7 +85,8 @@ impl Reports {
     ) -> Result<ReportLinkDetails> {
         let (ticket, user) = self.load_report_ticket(context, token).await?;
         let ticket = ticket.starting_at(start, &user);
-        let effects = ticket.effects(&user, self.backend.settings.session_timeouts, self.backend.now())?;
+        let effects =
+            ticket.effects(&user, self.identity.backend.settings.session_timeouts, self.identity.backend.now())?;
 
         let since = ticket.first_reportable_change(&user);
         let keys: Vec<_> = user.factors.iter().filter(|factor| assurance::is_approved_key(&user, factor.id)).collect();
@@ -123,11 +112,12 @@ impl Reports {
         let id = ticket.user;
 
         let effects = self
+            .identity
             .backend
             .transact(async |tx| -> Result<_> {
-                let mut edit = self.editor.edit(tx, id).await?.ok_or(Refusal::LinkExpired)?;
+                let mut edit = self.identity.editor.edit(tx, id).await?.ok_or(Refusal::LinkExpired)?;
                 let ticket = ticket.starting_at(start, &edit.user);
-                let effects = ticket.effects(&edit.user, self.backend.settings.session_timeouts, tx.now)?;
+                let effects = ticket.effects(&edit.user, self.identity.backend.settings.session_timeouts, tx.now)?;
 
                 let since = ticket.first_reportable_change(&edit.user);
                 let change = AccountChange::report(&edit.user, since, effects.clone());
@@ -135,7 +125,7 @@ impl Reports {
                 self.api_keys.suspend_keys(tx, id, &edit.user, Suspension::Reported(since)).await?;
                 self.record_report(&mut edit, context, &ticket, &change)?;
 
-                self.editor.save(tx, edit).await?;
+                self.identity.editor.save(tx, edit).await?;
                 Ok(effects)
             })
             .await?;
@@ -153,7 +143,7 @@ impl Reports {
         change: &AccountChange,
     ) -> Result<()> {
         effects.log_external(EventKind::Disowned, context.network.into())?;
-        let event = self.audit.event(Action::AccountReported, Actor::ANONYMOUS, Some(context.network));
+        let event = self.identity.audit.event(Action::AccountReported, Actor::ANONYMOUS, Some(context.network));
         effects.audit.push(event.about(*id, user));
         effects.notify(user, context, change)?;
         if let Some(former) = ticket.former_address(user, effects.now) {
@@ -174,7 +164,7 @@ impl Reports {
         token: &str,
     ) -> Result<Option<RestoreRequirement>> {
         let (ticket, user) = self.load_report_ticket(context, token).await?;
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         Ok(ticket.former_address(&user, now).and_then(|former| restore_requirement(&user, former.record.id, now)))
     }
 
@@ -187,28 +177,29 @@ impl Reports {
     pub async fn begin_address_restore(&self, context: &SessionContext, token: &str) -> Result<Option<Session>> {
         let (ticket, user) = self.load_report_ticket(context, token).await?;
         let id = ticket.user;
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         let former = &ticket.former_address(&user, now).ok_or(Refusal::LinkExpired)?.record;
         let address = email_code::State::read(&former.state)?.address;
 
         // An admin may have released the address, and somebody else may have it now.
-        let owner = self.repository.find_by_address(&address, now).await?;
+        let owner = self.identity.repository.find_by_address(&address, now).await?;
         if owner.is_some_and(|owner| owner.id != id) {
             return Err(Refusal::AddressTaken.into());
         }
         if restore_requirement(&user, former.id, now) == Some(RestoreRequirement::OlderFactor) {
             let epoch = user.sign_in_epoch().unwrap_or_default();
-            let session = self.sessions.with_time_to_sign_in(context).session;
+            let session = self.identity.sessions.with_time_to_sign_in(context).session;
             let expires_at = session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
             let pending =
                 PendingSignIn { user: id, address, proved_at: now, epoch, expires_at, restores: Some(former.id) };
             return Ok(Some(Session { pending: Some(pending), ..session }));
         }
 
-        let owner = self.sessions.account_context(context, id, now);
-        self.backend
+        let owner = self.identity.sessions.account_context(context, id, now);
+        self.identity
+            .backend
             .transact(async |tx| {
-                let mut edit = self.editor.edit(tx, id).await?.ok_or(Refusal::LinkExpired)?;
+                let mut edit = self.identity.editor.edit(tx, id).await?.ok_or(Refusal::LinkExpired)?;
                 let former = ticket.former_address(&edit.user, tx.now).ok_or(Refusal::LinkExpired)?.record.id;
                 if restore_requirement(&edit.user, former, tx.now) != Some(RestoreRequirement::Link) {
                     return Err(Refusal::LinkExpired.into());
@@ -217,7 +208,7 @@ impl Reports {
                 edit.restore_address(former, &owner)?;
                 edit.effects.log(&edit.user, &owner, &EMAIL, EventKind::AddressRestored)?;
 
-                self.editor.save(tx, edit).await?;
+                self.identity.editor.save(tx, edit).await?;
                 Ok(None)
             })
             .await

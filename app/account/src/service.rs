@@ -1,7 +1,5 @@
 //! Management of an account by its owner: activity, sessions, address, language, export and deletion.
 
-use std::sync::Arc;
-
 use postern_core::assurance::{self, OwnerAction};
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{KIND as EMAIL, LEVEL, Purpose};
@@ -12,14 +10,13 @@ use postern_core::model::{
 };
 use postern_directory::proposed_address;
 use postern_identity::accounts::{
-    AccountEditor, AccountPolicy, ActivityLog, AuthEvent, FactorEditor, UserRepository, address_of,
-    checked_display_name, has_address, log, log_result, set_address,
+    AuthEvent, address_of, checked_display_name, has_address, log, log_result, set_address,
 };
 use postern_identity::applications::{ApplicationVerdict, Principal, Registry};
 use postern_identity::audit::{Action, AuditEvent};
 use postern_identity::email::{AccountChange, CodeForm, FactorSummary};
-use postern_identity::sessions::{SessionService, SessionState};
-use postern_identity::{AccountDeletion, Backend, DeletionReason, IdentityServices};
+use postern_identity::sessions::SessionState;
+use postern_identity::{AccountDeletion, DeletionReason, IdentityServices};
 use postern_sign_in::factors::email::{EmailCodes, SendReceipt};
 use postern_sign_in::factors::recovery::RecoveryCodeService;
 use postern_sign_in::factors::webauthn::SecurityKeys;
@@ -28,16 +25,10 @@ use postern_sso::oidc::{Device, Provider};
 /// Lets owners create and manage their accounts.
 #[derive(Clone)]
 pub struct Accounts {
-    pub(super) backend: Arc<Backend>,
-    pub(super) editor: Arc<AccountEditor>,
-    pub(super) factor_editor: Arc<FactorEditor>,
-    pub(super) policy: Arc<AccountPolicy>,
-    pub(super) sessions: Arc<SessionService>,
+    pub(super) identity: IdentityServices,
     pub(super) security_keys: SecurityKeys,
     pub(super) recovery_codes: RecoveryCodeService,
     pub(super) email_codes: EmailCodes,
-    pub(super) repository: UserRepository,
-    pub(super) activity: ActivityLog,
     deletion: AccountDeletion,
     provider: Provider,
     pub(super) registry: Registry,
@@ -46,13 +37,7 @@ pub struct Accounts {
 impl Accounts {
     pub fn new(identity: &IdentityServices, deletion: AccountDeletion, provider: Provider, registry: Registry) -> Self {
         Self {
-            backend: identity.backend.clone(),
-            editor: identity.editor.clone(),
-            factor_editor: identity.factor_editor.clone(),
-            policy: identity.policy.clone(),
-            sessions: identity.sessions.clone(),
-            repository: identity.repository.clone(),
-            activity: identity.activity.clone(),
+            identity: identity.clone(),
             security_keys: SecurityKeys::new(identity),
             recovery_codes: RecoveryCodeService::new(identity),
             email_codes: EmailCodes::new(identity),
@@ -67,9 +52,9 @@ impl Accounts {
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn activity(&self, context: &SessionContext) -> Result<Vec<Event>> {
-        let now = self.backend.now();
-        self.sessions.load_user(context, now).await?;
-        Ok(self.activity.list(context.session.user, now).await?)
+        let now = self.identity.backend.now();
+        self.identity.sessions.load_user(context, now).await?;
+        Ok(self.identity.activity.list(context.session.user, now).await?)
     }
 
     /// Returns the applications that are meant for the account, including those for which it needs another factor.
@@ -85,7 +70,7 @@ impl Accounts {
         now: Timestamp,
     ) -> Result<Vec<ApplicationVerdict>> {
         let catalog = self.registry.current().await?;
-        let principal = Principal::of(id, user, catalog.groups(), &self.backend.settings)?;
+        let principal = Principal::of(id, user, catalog.groups(), &self.identity.backend.settings)?;
         let verdicts = principal.iter().flat_map(|principal| catalog.verdicts(principal, now));
         Ok(verdicts.filter(|verdict| verdict.access.is_entitled()).collect())
     }
@@ -100,10 +85,11 @@ impl Accounts {
     /// # Errors
     /// Fails if the current session has ended or needs a step-up.
     pub async fn sign_out_device(&self, context: &SessionContext, device: DeviceHandle) -> Result<()> {
-        let is_signed_in = self.repository.is_signed_in_on(context.session.user, device).await?;
-        self.editor
+        let is_signed_in = self.identity.repository.is_signed_in_on(context.session.user, device).await?;
+        self.identity
+            .editor
             .update(context, |user, effects| {
-                self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
+                self.identity.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
                 if !is_signed_in || user.session(context.session.handle).is_some_and(|own| own.is_on(device)) {
                     return Ok(());
                 }
@@ -121,7 +107,7 @@ impl Accounts {
     /// Fails if the current session has ended or needs a step-up.
     pub async fn end_other_sessions(&self, context: &SessionContext) -> Result<()> {
         let current = context.session.handle;
-        let state = self.sessions.load_state(context).await?;
+        let state = self.identity.sessions.load_state(context).await?;
 
         // A corrupt list of grants must not keep the owner from ending them.
         let devices = self.provider.devices(state.session.user, state.user()).await;
@@ -129,9 +115,10 @@ impl Accounts {
         let has_other_devices = devices.iter().any(|device| Some(device.handle) != state.device());
         let has_grants = devices.iter().any(|device| !device.applications.is_empty());
 
-        self.editor
+        self.identity
+            .editor
             .update(context, |user, effects| {
-                self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
+                self.identity.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
                 assurance::count_sign_out(user, current, None)?;
                 let ends_others = has_other_devices || user.sessions.len() > 1 || !user.admin_tokens().is_empty();
 
@@ -154,16 +141,17 @@ impl Accounts {
 
     /// Returns the address that the directory has for the account, if the owner can change to it.
     pub fn proposed_address<'s>(&self, state: &'s SessionState) -> Option<&'s EmailAddress> {
-        if self.policy.is_reserved_for_admins(OwnerAction::ChangeAddress, state.user()) {
+        if self.identity.policy.is_reserved_for_admins(OwnerAction::ChangeAddress, state.user()) {
             return None;
         }
-        proposed_address(state.user()).filter(|address| self.backend.settings.sign_up.allows_change_to(address))
+        proposed_address(state.user())
+            .filter(|address| self.identity.backend.settings.sign_up.allows_change_to(address))
     }
 
     async fn authorize_address_change(&self, context: &SessionContext) -> Result<SessionState> {
-        let state = self.sessions.load_state(context).await?;
+        let state = self.identity.sessions.load_state(context).await?;
         state.require_account()?;
-        self.policy.authorize(OwnerAction::ChangeAddress, context, state.user(), state.now)?;
+        self.identity.policy.authorize(OwnerAction::ChangeAddress, context, state.user(), state.now)?;
         Ok(state)
     }
 
@@ -177,7 +165,7 @@ impl Accounts {
         if has_address(state.user(), &new)? {
             return Err(Refusal::AddressOfAccount.into());
         }
-        if !self.backend.settings.sign_up.allows_change_to(&new) {
+        if !self.identity.backend.settings.sign_up.allows_change_to(&new) {
             return Err(Refusal::SignUpClosed.into());
         }
         self.email_codes.send(context, CodeForm::ChangeAddress, address).await
@@ -200,15 +188,16 @@ impl Accounts {
 
     async fn change_address(&self, context: &SessionContext, address: EmailAddress) -> Result<EmailAddress> {
         let handle = context.session.handle;
-        let new_id = self.backend.entropy.id::<FactorId>();
+        let new_id = self.identity.backend.entropy.id::<FactorId>();
 
-        self.editor
+        self.identity
+            .editor
             .update(context, |user, effects| {
-                let level = self.policy.authorize(OwnerAction::ChangeAddress, context, user, effects.now)?;
+                let level = self.identity.policy.authorize(OwnerAction::ChangeAddress, context, user, effects.now)?;
                 effects.notify(user, context, &AccountChange::AddressReplaced(address.masked()))?;
 
                 let previous = user.find_by_kind(&EMAIL).filter(|record| record.id != new_id).cloned();
-                let time = self.backend.time_bounds_at(effects.now);
+                let time = self.identity.backend.time_bounds_at(effects.now);
                 let factor = set_address(user, &address, Some(handle), new_id, time.latest)?;
                 // Also end passkey-only sessions, which are not tied to the old email address.
                 user.end_other_sessions(handle);
@@ -233,15 +222,16 @@ impl Accounts {
     ///
     /// [`Refusal::AddressNotReserved`] for any other address; [`Refusal::AddressReplaced`] while it can be restored.
     pub async fn release_former_address(&self, context: &SessionContext, address: &str) -> Result<()> {
-        self.backend
+        self.identity
+            .backend
             .transact(async |tx| {
-                let mut edit = self.editor.edit_own(tx, context).await?;
+                let mut edit = self.identity.editor.edit_own(tx, context).await?;
                 edit.user.account.as_ref().ok_or(Refusal::NoSession)?;
-                self.policy.authorize(OwnerAction::ChangeAddress, context, &edit.user, tx.now)?;
+                self.identity.policy.authorize(OwnerAction::ChangeAddress, context, &edit.user, tx.now)?;
                 let address: EmailAddress = address.parse().map_err(Refusal::from)?;
-                self.editor.release_address(tx, &address, Some(edit.id)).await?;
+                self.identity.editor.release_address(tx, &address, Some(edit.id)).await?;
                 edit.effects.record(&edit.user, context, &EMAIL, &AccountChange::AddressReleased(address.masked()))?;
-                self.editor.save(tx, edit).await?;
+                self.identity.editor.save(tx, edit).await?;
                 Ok(())
             })
             .await
@@ -252,7 +242,8 @@ impl Accounts {
     /// # Errors
     /// [`Refusal::NoSession`] unless the session is signed in.
     pub async fn set_language(&self, context: &SessionContext, language: Language) -> Result<()> {
-        self.editor
+        self.identity
+            .editor
             .update(context, |user, _| {
                 user.account.as_mut().ok_or(Refusal::NoSession)?.language = language;
                 Ok(())
@@ -264,7 +255,7 @@ impl Accounts {
     /// directory has given it to somebody else.
     pub(crate) async fn radius_name(&self, state: &SessionState) -> Result<String> {
         if let Some(name) = state.require_account()?.login_name()
-            && let Some((holder, _)) = self.repository.find_by_login(name, state.now).await?
+            && let Some((holder, _)) = self.identity.repository.find_by_login(name, state.now).await?
             && holder.id == state.session.user
         {
             return Ok(name.to_owned());
@@ -278,7 +269,8 @@ impl Accounts {
     /// Fails if the name is invalid or comes from the directory, or the session has ended or needs a step-up.
     pub async fn set_display_name(&self, context: &SessionContext, name: &str) -> Result<()> {
         let name = checked_display_name(name)?;
-        self.editor
+        self.identity
+            .editor
             .update(context, |user, effects| {
                 let account = user.account.as_mut().ok_or(Refusal::NoSession)?;
                 if account.has_name_from_directory() {
@@ -286,7 +278,7 @@ impl Accounts {
                 }
 
                 let old_name = std::mem::replace(&mut account.display_name, name.clone());
-                self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
+                self.identity.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
 
                 let new_event = |action| effects.session_event(action, user, context);
                 let event = AuditEvent::account_renamed(new_event, old_name.as_deref(), name.as_deref());
@@ -302,9 +294,10 @@ impl Accounts {
     /// # Errors
     /// Fails if `confirmation` does not match, or the session has ended or needs a step-up.
     pub async fn delete(&self, context: &SessionContext, confirmation: &str, releases_address: bool) -> Result<()> {
-        self.backend
+        self.identity
+            .backend
             .transact(async |tx| -> Result<_> {
-                let mut edit = self.editor.edit_own(tx, context).await?;
+                let mut edit = self.identity.editor.edit_own(tx, context).await?;
                 self.authorize_deletion(context, &edit.user, confirmation, tx.now)?;
                 edit.effects.notify(&edit.user, context, &AccountChange::Deleted)?;
                 let event = edit.effects.session_event(Action::AccountDeleted, &edit.user, context);
@@ -328,7 +321,7 @@ impl Accounts {
         if user.account.is_none() {
             return Err(Refusal::NoSession.into());
         }
-        self.policy.authorize(OwnerAction::Delete, context, user, now)?;
+        self.identity.policy.authorize(OwnerAction::Delete, context, user, now)?;
         let address = address_of(user)?.ok_or(Refusal::NoSession)?;
         let is_confirmed =
             confirmation.parse::<EmailAddress>().is_ok_and(|parsed| parsed.normalized() == address.normalized());
@@ -337,7 +330,7 @@ impl Accounts {
 
     /// Returns the trusted browsers of the account, the oldest first.
     pub fn trusted_browsers<'s>(&self, state: &'s SessionState) -> Vec<&'s TrustedBrowser> {
-        self.sessions.trusted_browsers(state.user(), state.now)
+        self.identity.sessions.trusted_browsers(state.user(), state.now)
     }
 
     /// Revokes the trusted browser identified by `session`, or all of them if `None`. Does not end any session.
@@ -345,7 +338,8 @@ impl Accounts {
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn revoke_browser_trust(&self, context: &SessionContext, session: Option<SessionHandle>) -> Result<()> {
-        self.editor
+        self.identity
+            .editor
             .update(context, |user, effects| {
                 if let Some(account) = &mut user.account {
                     let before = account.trusted_browsers.clone();
@@ -369,10 +363,11 @@ impl Accounts {
     ///
     /// [`Refusal::NotEnrolled`] if the factor is not suspended, or any error from [`assurance::authorize`].
     pub async fn keep_factor(&self, context: &SessionContext, id: FactorId) -> Result<String> {
-        self.editor
+        self.identity
+            .editor
             .update(context, |user, effects| {
                 let factor = user.suspended().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?.clone();
-                self.policy.authorize(OwnerAction::KeepFactor(id), context, user, effects.now)?;
+                self.identity.policy.authorize(OwnerAction::KeepFactor(id), context, user, effects.now)?;
                 assurance::resume_factor(user, id, effects.now);
 
                 let change = AccountChange::FactorKept(FactorSummary::new(user, &factor));
@@ -388,12 +383,13 @@ impl Accounts {
     ///
     /// [`Refusal::NotEnrolled`] if the key is not awaiting approval, or any error from [`assurance::authorize`].
     pub async fn approve_key(&self, context: &SessionContext, approval_code: &str) -> Result<()> {
-        self.editor
+        self.identity
+            .editor
             .update(context, |user, effects| {
                 let waiting = user.factors.iter().filter(|factor| factor.provenance.needs_approval);
                 let key =
                     security_key::find_by_approval_code(waiting, approval_code).ok_or(Refusal::NotEnrolled)?.clone();
-                self.policy.authorize(OwnerAction::ApproveKey, context, user, effects.now)?;
+                self.identity.policy.authorize(OwnerAction::ApproveKey, context, user, effects.now)?;
                 assurance::approve_key(user, key.id, effects.now);
                 effects.record(user, context, &key.kind, &AccountChange::KeyApproved(FactorSummary::new(user, &key)))
             })
@@ -405,9 +401,10 @@ impl Accounts {
     /// # Errors
     /// Fails if the session has ended or needs a step-up.
     pub async fn remove_app_password(&self, context: &SessionContext, id: AppPasswordId) -> Result<()> {
-        self.editor
+        self.identity
+            .editor
             .update(context, |user, effects| {
-                self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
+                self.identity.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
                 let passwords = &mut user.account.as_mut().ok_or(Refusal::NoSession)?.app_passwords;
                 let Some(index) = passwords.iter().position(|password| password.id == id) else {
                     return Ok(());

@@ -89,7 +89,8 @@ impl Accounts {
     /// upcoming level. The earliest comes first.
     pub async fn upcoming_levels(&self, state: &SessionState) -> Result<Vec<(String, UpcomingLevel)>> {
         let catalog = self.registry.current().await?;
-        let principal = Principal::of(state.session.user, state.user(), catalog.groups(), &self.backend.settings)?;
+        let principal =
+            Principal::of(state.session.user, state.user(), catalog.groups(), &self.identity.backend.settings)?;
         let levels = principal.iter().flat_map(|principal| catalog.upcoming_levels(principal, state.now));
         Ok(levels.map(|(application, upcoming)| (application.name.clone(), upcoming)).collect())
     }
@@ -99,7 +100,8 @@ impl Accounts {
     /// # Errors
     /// [`Refusal::NoSession`] unless the session is signed in.
     pub(crate) async fn dismiss_passkey_suggestion(&self, context: &SessionContext) -> Result<()> {
-        self.editor
+        self.identity
+            .editor
             .update(context, |user, effects| {
                 user.account.as_mut().ok_or(Refusal::NoSession)?.passkey_suggestion_dismissed_at = Some(effects.now);
                 Ok(())

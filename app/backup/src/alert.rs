@@ -32,7 +32,7 @@ impl Maintenance {
     /// administrators. The same commit marks the email as sent, so that no other instance repeats it.
     pub async fn record_backup_failure(&self, step: BackupStep) -> Result<(), InternalError> {
         let key: RecordKey<FailingBackups> = failing_backups();
-        let tx = self.backend.begin();
+        let tx = self.identity.backend.begin();
         let now = tx.now;
         // A clock that is behind must not make the failure look older once it is corrected.
         let latest = tx.time_bounds().latest;
@@ -43,9 +43,10 @@ impl Maintenance {
             let mut is_announced = known.is_some_and(|known| known.is_announced);
 
             if !is_announced && since + ALERT_DELAY <= now {
-                let render = |to| backup_alert(self.emails.sender(), to, step, since, now);
+                let render = |to| backup_alert(self.identity.emails.sender(), to, step, since, now);
                 // If there is no administrator yet, the email is sent once there is one.
-                is_announced = email_administrators(&self.repository, &self.emails, tx, None, render).await? > 0;
+                is_announced =
+                    email_administrators(&self.identity.repository, &self.identity.emails, tx, None, render).await? > 0;
             }
 
             tx.put(&key, &FailingBackups { since, is_announced }, Some(latest + RETENTION))?;
@@ -57,8 +58,8 @@ impl Maintenance {
     /// Records that the newest backup is current, and uploaded if there is a bucket. This ends a run of failures.
     pub async fn record_backup_success(&self) -> Result<(), InternalError> {
         let key = failing_backups::<FailingBackups>().untyped();
-        if self.backend.exists(&key).await? {
-            self.backend.remove(&key).await?;
+        if self.identity.backend.exists(&key).await? {
+            self.identity.backend.remove(&key).await?;
         }
         Ok(())
     }

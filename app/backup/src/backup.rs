@@ -78,10 +78,10 @@ impl Maintenance {
         let _turn = self.backup_start.lock().await;
         self.add_checkpoint(self.last_commit().await?).await;
         let mut history = self.history().await?;
-        let audit = if history.position.is_none() { AuditSnapshot::take(&self.backend).await? } else { None };
+        let audit = if history.position.is_none() { AuditSnapshot::take(&self.identity.backend).await? } else { None };
 
-        let bounds = self.backend.time_bounds();
-        let scan = self.backend.store.scan(Scope::Everything, bounds.earliest).await?;
+        let bounds = self.identity.backend.time_bounds();
+        let scan = self.identity.backend.store.scan(Scope::Everything, bounds.earliest).await?;
         history.position = scan.position();
 
         let pages = stream::try_unfold(Some((scan, audit)), move |state| async move {
@@ -106,45 +106,48 @@ impl Maintenance {
 
     /// Returns `None` on Redis, which has no commit numbers.
     pub async fn last_commit(&self) -> Result<Option<u64>, StoreError> {
-        last_commit(&*self.backend.store, self.backend.now()).await
+        last_commit(&*self.identity.backend.store, self.identity.backend.now()).await
     }
 
     pub async fn history(&self) -> Result<History, StoreError> {
-        History::load(&*self.backend.store, self.backend.now()).await
+        History::load(&*self.identity.backend.store, self.identity.backend.now()).await
     }
 
     /// Numbers a backup that is about to begin. `after` is the highest number at its destination, which is ahead of
     /// the store's after a restore or a rollback. A number that cannot be read or saved does not stop the backup.
     pub async fn next_backup_number(&self, after: u64) -> u64 {
-        let stored = self.backend.get(&tables::backup_number()).await.ok().flatten().unwrap_or(0);
+        let stored = self.identity.backend.get(&tables::backup_number()).await.ok().flatten().unwrap_or(0);
         let number = stored.max(after).saturating_add(1);
 
-        let saved = self.backend.put(&tables::backup_number(), &number, None).await;
+        let saved = self.identity.backend.put(&tables::backup_number(), &number, None).await;
         metrics::best_effort("backup number", saved);
         number
     }
 
     /// Returns the store's settled time, if it disagrees with a clock that shows `now`.
     pub fn differing_settled_time(&self, now: Timestamp) -> Option<Timestamp> {
-        let bounds = self.backend.store.time_bounds(now);
+        let bounds = self.identity.backend.store.time_bounds(now);
         [bounds.earliest, bounds.latest].into_iter().find(|time| *time != now)
     }
 
     /// Appends a checkpoint that distinguishes the store from earlier copies. A failure is only logged, so that a full
     /// store can still be opened and backed up.
     pub async fn add_checkpoint(&self, last_commit: Option<u64>) {
-        let checkpoint = Checkpoint::new(&*self.backend.entropy, last_commit, Cause::Routine).log_entry();
-        metrics::best_effort("backup checkpoint", self.backend.store.append(checkpoint, self.backend.now()).await);
+        let checkpoint = Checkpoint::new(&*self.identity.backend.entropy, last_commit, Cause::Routine).log_entry();
+        metrics::best_effort(
+            "backup checkpoint",
+            self.identity.backend.store.append(checkpoint, self.identity.backend.now()).await,
+        );
     }
 
     pub fn backup_sealer(&self) -> BackupSealer {
-        let records = &self.backend.records;
+        let records = &self.identity.backend.records;
         BackupSealer { sealer: Arc::clone(&records.sealer), entropy: Arc::clone(&records.entropy) }
     }
 
     /// Marks the store as migrated elsewhere, which prevents it from being opened again.
     pub async fn mark_moved(&self) -> Result<()> {
-        Ok(write_version(&*self.backend.store, State::Moved, self.backend.now()).await?)
+        Ok(write_version(&*self.identity.backend.store, State::Moved, self.identity.backend.now()).await?)
     }
 }
 

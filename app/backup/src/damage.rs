@@ -37,11 +37,11 @@ impl fmt::Display for DamagedRecord {
 impl Maintenance {
     /// Decrypts every long-lived value of the store, and returns those that fail.
     pub async fn damaged_records(&self) -> Result<Vec<DamagedRecord>> {
-        let now = self.backend.now();
-        let sealer = &self.backend.records.sealer;
+        let now = self.identity.backend.now();
+        let sealer = &self.identity.backend.records.sealer;
 
         let mut keys = BTreeSet::new();
-        let mut scan = self.backend.store.scan(Scope::Everything, now).await?;
+        let mut scan = self.identity.backend.store.scan(Scope::Everything, now).await?;
         while let Some(mut values) = scan.next().await? {
             values.retain(|value| value.is_long_lived(now) && is_damaged(sealer, &value.key, &value.content));
             keys.extend(values.into_iter().map(|value| value.key));
@@ -51,7 +51,7 @@ impl Maintenance {
 
         let mut addresses = HashMap::new();
         if !keys.is_empty() {
-            let people = People::new(Arc::clone(&self.backend));
+            let people = People::new(Arc::clone(&self.identity.backend));
             // The list may be what is damaged. The key then has to name the record.
             let _ = people.for_each(|id, row| drop(addresses.insert(id, row.address.clone()))).await;
         }

@@ -38,7 +38,7 @@ impl Maintenance {
     /// Counts the accounts by the hosts of their keys. Scans the store, and skips damaged records. A demo answers at
     /// any host, so nothing is counted there.
     pub async fn key_hosts(&self) -> Result<KeyHosts> {
-        let backend = &self.backend;
+        let backend = &self.identity.backend;
         let mut hosts = KeyHosts::default();
         if backend.settings.is_demo {
             return Ok(hosts);

@@ -15,7 +15,7 @@ const CONCURRENCY: usize = 64;
 impl Maintenance {
     /// Calls [`Self::rebuild`] if a restore has not got that far.
     pub async fn rebuild_if_needed(&self) -> Result<()> {
-        if self.backend.exists(&tables::rebuild_marker()).await? {
+        if self.identity.backend.exists(&tables::rebuild_marker()).await? {
             self.rebuild().await?;
         }
         Ok(())
@@ -42,14 +42,15 @@ impl Maintenance {
             on_progress(done);
         }
 
-        self.backend.remove(&tables::rebuild_marker()).await?;
+        self.identity.backend.remove(&tables::rebuild_marker()).await?;
         Ok(())
     }
 
     async fn rebuild_account(&self, id: UserId) -> Result<()> {
-        self.backend
+        self.identity
+            .backend
             .transact(async |tx| {
-                rebuild_derived(&self.backend, &self.audit, tx, id).await?;
+                rebuild_derived(&self.identity.backend, &self.identity.audit, tx, id).await?;
                 self.hardware_tokens.rebuild(tx, id).await?;
                 Ok(())
             })

@@ -74,7 +74,8 @@ impl Maintenance {
     ///
     /// Includes what is about to expire, because a new entry extends a log, and a restore extends a record.
     pub async fn reseal(&self) -> Result<impl Stream<Item = Result<RotationCounts>>> {
-        let mut scan = self.backend.store.scan(Scope::Everything, self.backend.time_bounds().earliest).await?;
+        let mut scan =
+            self.identity.backend.store.scan(Scope::Everything, self.identity.backend.time_bounds().earliest).await?;
         scan.release_snapshot();
         Ok(stream::try_unfold(scan, move |mut scan| async move {
             let Some(values) = scan.next().await? else { return Ok(None) };
@@ -90,10 +91,10 @@ impl Maintenance {
 
     /// Schedules all but the newest master key for retirement after `grace`.
     pub async fn retire_older_keys(&self, grace: Duration) -> Result<()> {
-        let store = &*self.backend.store;
+        let store = &*self.identity.backend.store;
         // A clock that is behind must not shorten the grace period.
-        let now = self.backend.time_bounds().latest;
-        let newest = self.backend.records.sealer.ids().swap_remove(0);
+        let now = self.identity.backend.time_bounds().latest;
+        let newest = self.identity.backend.records.sealer.ids().swap_remove(0);
         let retire = |keys: &mut Vec<KeyInUse>| {
             for key in keys.iter_mut().filter(|key| key.id != newest) {
                 key.until = Some(key.until.map_or(now + grace, |until| until.min(now + grace)));
@@ -113,7 +114,7 @@ impl Maintenance {
         }
 
         // An unreadable entry stays as it is, and does not keep the rest of its log on an older key.
-        let records = &self.backend.records;
+        let records = &self.identity.backend.records;
         for entry in &mut entries {
             match records.sealer.age(entry) {
                 KeyAge::Newest => {}
@@ -143,11 +144,13 @@ impl Maintenance {
         content: Content,
         resealed: Vec<Vec<u8>>,
     ) -> Result<WriteOutcome<()>, InternalError> {
-        let store = &self.backend.store;
+        let store = &self.identity.backend.store;
         match content {
             Content::Record(LoadedRecord { revision, .. }, expires_at) => {
                 let write = Write::new(key, Expect::Revision(revision), resealed.concat(), expires_at);
-                Ok(WriteOutcome::done_if(store.write(write, self.backend.time_bounds().earliest).await?.is_done()))
+                Ok(WriteOutcome::done_if(
+                    store.write(write, self.identity.backend.time_bounds().earliest).await?.is_done(),
+                ))
             }
             Content::Log(entries, _) => Ok(store.replace_entries(&key, &entries, &resealed).await?),
             Content::Attempts(..) | Content::Sum(_) => Ok(WriteOutcome::Done(())),

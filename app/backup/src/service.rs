@@ -13,11 +13,9 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
 use postern_core::model::{Timestamp, UserId};
 use postern_core::port::{Commit, Expect, Key, Operation, RecordChange, Scope, Store, StoreError, Write};
-use postern_identity::accounts::{AccountEditor, UserRepository, tables};
-use postern_identity::audit::AuditLog;
-use postern_identity::email::EmailQueue;
+use postern_identity::accounts::tables;
 use postern_identity::hardware_tokens::HardwareTokens;
-use postern_identity::{Backend, IdentityServices, portal_key};
+use postern_identity::{IdentityServices, portal_key};
 
 use super::demo::{check_not_demo, check_not_portal, write_marker};
 use super::master_keys::{has_newest, list_key, register_newest};
@@ -63,39 +61,30 @@ impl From<StoreError> for NotReady {
 /// Checks, backs up and re-encrypts the store.
 #[derive(Clone)]
 pub struct Maintenance {
-    pub(super) backend: Arc<Backend>,
-    pub(super) editor: Arc<AccountEditor>,
-    pub(super) repository: UserRepository,
-    pub(super) audit: AuditLog,
-    pub(super) emails: EmailQueue,
+    pub(super) identity: IdentityServices,
     pub(super) hardware_tokens: HardwareTokens,
-    pub(super) identity: Arc<StoreIdentity>,
+    pub(super) store_identity: Arc<StoreIdentity>,
     /// Held from the checkpoint of a backup until its scan has begun, so that no other checkpoint comes between them.
     pub(super) backup_start: Arc<Mutex<()>>,
 }
 
 impl Maintenance {
-    pub fn new(services: &IdentityServices, hardware_tokens: HardwareTokens, identity: Arc<StoreIdentity>) -> Self {
-        Self {
-            backend: services.backend.clone(),
-            editor: services.editor.clone(),
-            repository: services.repository.clone(),
-            audit: services.audit.clone(),
-            emails: services.emails.clone(),
-            hardware_tokens,
-            identity,
-            backup_start: Arc::default(),
-        }
+    pub fn new(
+        identity: &IdentityServices,
+        hardware_tokens: HardwareTokens,
+        store_identity: Arc<StoreIdentity>,
+    ) -> Self {
+        Self { identity: identity.clone(), hardware_tokens, store_identity, backup_start: Arc::default() }
     }
 
     /// Returns whether the store was empty when this process opened it.
     pub fn is_store_new(&self) -> bool {
-        self.identity.is_new
+        self.store_identity.is_new
     }
 
     /// Returns whether the canary was encrypted with one of the portal's master keys.
     pub fn verify_canary(&self, ciphertext: &[u8]) -> bool {
-        is_canary(&self.backend.records.sealer, ciphertext)
+        is_canary(&self.identity.backend.records.sealer, ciphertext)
     }
 
     /// Checks that this process may serve the store, and marks it unless this is a demo. A failure to mark it is only
@@ -105,31 +94,31 @@ impl Maintenance {
     ///
     /// As [`check_not_portal`] for a demo, and otherwise as [`check_not_demo`].
     pub async fn claim_store(&self) -> Result<(), OpenError> {
-        let store = &*self.backend.store;
-        if self.backend.settings.is_demo {
-            return check_not_portal(store, self.backend.now()).await;
+        let store = &*self.identity.backend.store;
+        if self.identity.backend.settings.is_demo {
+            return check_not_portal(store, self.identity.backend.now()).await;
         }
         metrics::best_effort("store marker", self.mark_store().await);
-        check_not_demo(store, self.backend.now()).await
+        check_not_demo(store, self.identity.backend.now()).await
     }
 
     /// Marks the store as a demo's or a real portal's, whichever this is.
     pub async fn mark_store(&self) -> Result<(), InternalError> {
-        write_marker(&self.backend).await
+        write_marker(&self.identity.backend).await
     }
 
     pub fn store(&self) -> &dyn Store {
-        &*self.backend.store
+        &*self.identity.backend.store
     }
 
     /// Returns the public store ID.
     pub fn store_identity(&self) -> &str {
-        &self.identity.text
+        &self.store_identity.text
     }
 
     /// Returns when this process last detected a wiped store, if ever.
     pub fn store_emptied_at(&self) -> Option<Timestamp> {
-        let lost_at = self.identity.lost_at.load(Ordering::SeqCst);
+        let lost_at = self.store_identity.lost_at.load(Ordering::SeqCst);
         (lost_at > 0).then(|| Timestamp::from_millis(lost_at))
     }
 
@@ -149,9 +138,11 @@ impl Maintenance {
     ///
     /// Returns the first failure.
     pub async fn check_store(&self) -> Result<(), NotReady> {
-        let store = &self.backend.store;
+        let store = &self.identity.backend.store;
         store.ping().await?;
-        if self.backend.settings.is_demo && store.load(&portal_marker(), self.backend.now()).await?.is_some() {
+        if self.identity.backend.settings.is_demo
+            && store.load(&portal_marker(), self.identity.backend.now()).await?.is_some()
+        {
             return Err(NotReady::UsedByPortal);
         }
         self.check_identity().await
@@ -163,14 +154,15 @@ impl Maintenance {
     ///
     /// Fails if the store is unavailable, was replaced, moved or upgraded, or was emptied within the last minute.
     pub async fn check_identity(&self) -> Result<(), NotReady> {
-        let store = &*self.backend.store;
-        let now = self.backend.now();
+        let store = &*self.identity.backend.store;
+        let now = self.identity.backend.now();
 
-        let keys: Vec<Key> = self.identity.records.iter().map(|(key, _)| key.clone()).chain([list_key()]).collect();
+        let keys: Vec<Key> =
+            self.store_identity.records.iter().map(|(key, _)| key.clone()).chain([list_key()]).collect();
         let mut records = store.load_each(&keys, now).await?;
         let master_keys = records.pop().flatten();
 
-        for ((key, expected), record) in self.identity.records.iter().zip(records) {
+        for ((key, expected), record) in self.store_identity.records.iter().zip(records) {
             match record {
                 None => {
                     self.report_emptied(EMPTIED_ADVICE).await?;
@@ -179,7 +171,7 @@ impl Maintenance {
                         .write(Write::new(key.clone(), Expect::Absent, expected.clone(), None), now)
                         .await?
                         .ignore_conflict();
-                    self.identity.lost_at.store(now.as_millis().max(1), Ordering::SeqCst);
+                    self.store_identity.lost_at.store(now.as_millis().max(1), Ordering::SeqCst);
                     tracing::error!(record = key.name(), "the store lost an identity record; it was written again");
                 }
                 // A mismatch can mean that another instance re-encrypted the record or upgraded the store.
@@ -189,7 +181,7 @@ impl Maintenance {
         }
 
         // Another instance may have retired the master key that this instance still uses.
-        let sealer = &self.backend.records.sealer;
+        let sealer = &self.identity.backend.records.sealer;
         if !master_keys.is_some_and(|list| has_newest(&list.value, sealer)) {
             register_newest(store, sealer, now).await?;
         }
@@ -203,7 +195,12 @@ impl Maintenance {
     /// while a scan is open.
     pub(super) async fn user_ids(&self) -> Result<Vec<UserId>> {
         let mut ids = Vec::new();
-        let mut scan = self.backend.store.scan(Scope::Named(tables::USER.to_owned()), self.backend.now()).await?;
+        let mut scan = self
+            .identity
+            .backend
+            .store
+            .scan(Scope::Named(tables::USER.to_owned()), self.identity.backend.now())
+            .await?;
         while let Some(values) = scan.next().await? {
             ids.extend(values.iter().filter_map(|value| tables::owner(&value.key)));
         }
@@ -218,7 +215,7 @@ impl Maintenance {
                 _ => NotReady::OtherStore,
             });
         }
-        let open = |ciphertext: &[u8]| self.backend.records.sealer.open(key, ciphertext).ok();
+        let open = |ciphertext: &[u8]| self.identity.backend.records.sealer.open(key, ciphertext).ok();
         match (open(expected), open(found)) {
             (Some(expected), Some(found)) if expected == found => Ok(()),
             _ => Err(NotReady::OtherStore),
@@ -226,9 +223,9 @@ impl Maintenance {
     }
 
     async fn probe(&self) -> Result<(), NotReady> {
-        let store = &*self.backend.store;
-        let now = self.backend.now();
-        let value: [u8; 16] = self.backend.entropy.id();
+        let store = &*self.identity.backend.store;
+        let now = self.identity.backend.now();
+        let value: [u8; 16] = self.identity.backend.entropy.id();
         // Use a random store key, because instances may probe concurrently.
         let key = portal_key(&format!("probe:{}", HEXLOWER.encode(&value[..8])));
         let write = Write::new(key.clone(), Expect::Anything, value.to_vec(), Some(now + PROBE_TTL));

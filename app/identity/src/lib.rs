@@ -63,7 +63,7 @@ pub use api_keys::{ApiKeys, HandOver, Suspension};
 pub use backend::{Adapters, Backend, CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, Settings, portal_key};
 pub use code_slot::CodeSlot;
 pub use deletion::{AccountDeletion, DeletionReason};
-pub use services::IdentityServices;
+pub use services::{IdentityParts, IdentityServices};
 pub use verification::{Passed, VerificationRequest, Verifier};
 
 translations!();

@@ -1,5 +1,6 @@
 //! Constructs the services that read and change accounts.
 
+use std::ops::Deref;
 use std::sync::Arc;
 
 use postern_core::factor::Factors;
@@ -14,8 +15,21 @@ use crate::people::People;
 use crate::sessions::SessionService;
 use crate::verification::Verifier;
 
-/// What the services of features are built from. It has no use cases: a constructor keeps the parts that it uses.
-pub struct IdentityServices {
+/// What the services of all features share. It has no use cases of its own. A clone is one pointer to the same
+/// [`IdentityParts`], so a service can keep a clone instead of copying the parts that it uses.
+#[derive(Clone)]
+pub struct IdentityServices(Arc<IdentityParts>);
+
+impl Deref for IdentityServices {
+    type Target = IdentityParts;
+
+    fn deref(&self) -> &IdentityParts {
+        &self.0
+    }
+}
+
+/// The contents of [`IdentityServices`].
+pub struct IdentityParts {
     /// The store, clock, randomness and settings.
     pub backend: Arc<Backend>,
     /// Records events for admins.
@@ -89,7 +103,7 @@ impl IdentityServices {
             factors: factors.clone(),
         });
 
-        Self {
+        Self(Arc::new(IdentityParts {
             backend,
             audit,
             emails,
@@ -102,6 +116,6 @@ impl IdentityServices {
             factor_editor,
             sessions,
             verifier,
-        }
+        }))
     }
 }

@@ -30,10 +30,10 @@ impl MfaApi {
 
         let mut accounts = administrators.to_vec();
         for (owner, _) in recipients.values() {
-            accounts.extend(self.repository.address_owner(tx, owner).await?);
+            accounts.extend(self.identity.repository.address_owner(tx, owner).await?);
         }
         for id in accounts {
-            let found = InternalError::skip_unreadable(self.repository.load(id, tx.now).await)?;
+            let found = InternalError::skip_unreadable(self.identity.repository.load(id, tx.now).await)?;
             if let Some((user, _)) = found
                 && !user.is_disabled_or_ended(tx.now)
                 && let (Some(account), Some(address)) = (&user.account, address_of(&user)?)
@@ -43,8 +43,8 @@ impl MfaApi {
         }
 
         for (to, language) in recipients.into_values() {
-            let email = i18n::with_language(language, || alert.render(self.emails.sender(), to, key, tx.now));
-            self.emails.stage_alert(tx, email)?;
+            let email = i18n::with_language(language, || alert.render(self.identity.emails.sender(), to, key, tx.now));
+            self.identity.emails.stage_alert(tx, email)?;
         }
         Ok(())
     }

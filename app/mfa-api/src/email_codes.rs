@@ -62,13 +62,14 @@ impl MfaApi {
         let (service, per_day) = match &api_key.email_permission {
             Some(permission) => (permission.service.as_str(), permission.per_day),
             // In the demo, every API key may send codes, because emails are only displayed and never delivered.
-            None if self.backend.settings.is_demo => ("Demo application", EmailPermission::MAX_PER_DAY),
+            None if self.identity.backend.settings.is_demo => ("Demo application", EmailPermission::MAX_PER_DAY),
             None => return Err(MfaApiRefusal::EmailNotAllowed.into()),
         };
 
-        let mut tx = self.backend.begin();
+        let mut tx = self.identity.backend.begin();
         let now = tx.now;
-        let limits = self.emails.service_limits(api_key.email_scope(), &to.address, to.network, to.is_known_browser);
+        let limits =
+            self.identity.emails.service_limits(api_key.email_scope(), &to.address, to.network, to.is_known_browser);
         let quota = Quota {
             key: tables::daily_emails(api_key, next_midnight(now)),
             limit: if to.is_known_browser { per_day } else { limit_for_new_browsers(per_day) },
@@ -94,14 +95,14 @@ impl MfaApi {
                 metrics::best_effort("daily limit alert", self.alert_of_daily_limit(api_key, until).await);
             }
             within_limits?;
-            if self.emails.has_outage() {
+            if self.identity.emails.has_outage() {
                 return Err(MfaApiRefusal::MailOutage.into());
             }
 
             let (code, pending) = slot.extend_or_replace(&mut tx, usable, &to.address).await?;
             let request = caller.stage_delivery(&mut tx, id, number, &pending)?;
             let email = i18n::with_language(to.language, || self.render(service, code.expose(), &pending));
-            self.emails.stage_for_service(&mut tx, request, email, &limits)?;
+            self.identity.emails.stage_for_service(&mut tx, request, email, &limits)?;
             caller.stage_outbox_entry(&mut tx, &to.address, &OutboxEntry { uuid: *id, code })?;
             tx.count_quota(quota.clone());
 
@@ -114,7 +115,7 @@ impl MfaApi {
     fn render(&self, service: &str, code: &str, pending: &PendingEmailCode) -> Email {
         let ttl = pending.sent_at.until(pending.expires_at);
         let envelope = Envelope { to: pending.address.clone(), created_at: pending.sent_at, ttl, requested_by: None };
-        email::service_code(self.emails.sender(), envelope, service, code)
+        email::service_code(self.identity.emails.sender(), envelope, service, code)
     }
 
     async fn check_limits(
@@ -124,10 +125,10 @@ impl MfaApi {
         quota: &Quota,
         now: Timestamp,
     ) -> Result<()> {
-        let counter = daily_emails(&self.backend, api_key, now).state(now).await?;
+        let counter = daily_emails(&self.identity.backend, api_key, now).state(now).await?;
         quota.count(counter).ok_or(MfaApiRefusal::DailyLimit { until: next_midnight(now) })?;
 
-        Ok(self.emails.check_service_limits(limits, now).await?)
+        Ok(self.identity.emails.check_service_limits(limits, now).await?)
     }
 
     /// Emails the API key's owner and the administrators that the key has reached a daily email limit.
@@ -140,7 +141,7 @@ impl MfaApi {
         let marker = tables::daily_limit_alert(api_key, until, limit);
         let alert = ApiKeyAlert::DailyLimit { service, stops_known_browsers, until };
 
-        let tx = self.backend.begin();
+        let tx = self.identity.backend.begin();
         let now = tx.now;
         tx.run(async |tx| {
             if tx.get(&marker).await?.is_some() {

@@ -57,28 +57,29 @@ impl MfaApi {
     /// - `SendTooSoon` or `TooManySends` if an email rate limit is reached.
     pub async fn request_key(&self, network: Network, address: &str, session: Option<&Session>) -> Result<()> {
         let typed: EmailAddress = address.parse().map_err(Refusal::from)?;
-        let to = self.repository.stored_spelling(&typed, self.backend.now()).await?.unwrap_or(typed);
+        let to = self.identity.repository.stored_spelling(&typed, self.identity.backend.now()).await?.unwrap_or(typed);
         let api_key = self.create_key(network, &to).await?;
 
         let requested_by = session.map(|session| session.handle);
         let envelope = Envelope { to, created_at: api_key.requested_at, ttl: API_KEY_ACTIVATION_PERIOD, requested_by };
-        let mut message = email::api_key(self.emails.sender(), envelope, &api_key.key);
+        let mut message = email::api_key(self.identity.emails.sender(), envelope, &api_key.key);
         message.session_expires_at = session.map(|session| session.expires_at);
-        self.emails.enqueue(Lane::Urgent, &message).await?;
+        self.identity.emails.enqueue(Lane::Urgent, &message).await?;
         Ok(())
     }
 
     /// Creates an API key that expires unless activated. Counts against the email rate limits.
     pub(super) async fn create_key(&self, network: Network, address: &EmailAddress) -> Result<ApiKeyRecord> {
-        let now = self.backend.now();
-        if !self.backend.settings.is_demo {
-            let requests = tables::key_requests(&self.backend.lookup, address, network);
-            self.backend
+        let now = self.identity.backend.now();
+        if !self.identity.backend.settings.is_demo {
+            let requests = tables::key_requests(&self.identity.backend.lookup, address, network);
+            self.identity
+                .backend
                 .count(&requests, &REQUEST_LIMIT, now)
                 .await?
                 .or_refuse(|until| Refusal::SendTooSoon { until })?;
         }
-        self.emails.count_send(address, network, now).await?;
+        self.identity.emails.count_send(address, network, now).await?;
 
         let api_key =
             ApiKeyRecord { issuer: self.ownership.upcoming_issuer(address).await?, ..self.new_api_key(address) };
@@ -100,10 +101,11 @@ impl MfaApi {
         let network = context.network;
 
         let (api_key, secret) = self
+            .identity
             .backend
             .transact(async |tx| -> Result<_> {
-                let edit = self.editor.edit_own(tx, context).await?;
-                self.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
+                let edit = self.identity.editor.edit_own(tx, context).await?;
+                self.identity.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
                 let owner = address_of(&edit.user)?.filter(|_| edit.user.has_proved_address());
                 let owner = owner.ok_or(MfaApiRefusal::AddressNotProved)?;
                 let actor = Actor::account(ActorKind::Session, context.session.user, &edit.user);
@@ -137,7 +139,8 @@ impl MfaApi {
     /// exists.
     pub(super) async fn insert_activated(&self, api_key: &ApiKeyRecord, actor: &Actor, dry_run: bool) -> Result<()> {
         let slot = self.slot(api_key.key.as_str());
-        self.backend
+        self.identity
+            .backend
             .transact(async |tx| {
                 if tx.get(&slot.key).await?.is_some() {
                     return Err(MfaApiRefusal::InvalidCredentials.into());
@@ -150,8 +153,8 @@ impl MfaApi {
 
     fn new_api_key(&self, address: &EmailAddress) -> ApiKeyRecord {
         let mut key = [0; 20];
-        self.backend.entropy.fill(&mut key);
-        ApiKeyRecord::new(self.backend.entropy.id(), key.into(), address.clone(), self.backend.now())
+        self.identity.backend.entropy.fill(&mut key);
+        ApiKeyRecord::new(self.identity.backend.entropy.id(), key.into(), address.clone(), self.identity.backend.now())
     }
 
     /// Activates an API key and returns its secret, which is never shown again.
@@ -181,10 +184,10 @@ impl MfaApi {
     ///
     /// Signed-in users need step-up authentication, so that a stolen session cookie is not enough to obtain a secret.
     pub(super) async fn show_owned_secret(&self, context: &SessionContext, key: &str) -> Result<ShownSecret> {
-        let state = self.sessions.load_state(context).await?;
+        let state = self.identity.sessions.load_state(context).await?;
         let owner = self.owner(&state).await?;
         if context.is_signed_in() {
-            self.policy.authorize(OwnerAction::Manage, context, state.user(), state.now)?;
+            self.identity.policy.authorize(OwnerAction::Manage, context, state.user(), state.now)?;
         }
 
         self.show_secret(context.network, &owner, key).await
@@ -199,6 +202,7 @@ impl MfaApi {
     ) -> Result<ShownSecret> {
         let slot = self.slot(key);
         let (api_key, secret) = self
+            .identity
             .backend
             .transact(async |tx| -> Result<_> {
                 let Some(mut api_key) = tx.get(&slot.key).await?.filter(|api_key| api_key.is_owned_by(owner)) else {
@@ -228,9 +232,9 @@ impl MfaApi {
     /// provisional until the owner uses it or confirms saving it.
     fn add_secret(&self, api_key: &mut ApiKeyRecord, is_from_ui: bool) -> ApiSecret {
         let mut bytes = [0; 32];
-        self.backend.entropy.fill(&mut bytes);
+        self.identity.backend.entropy.fill(&mut bytes);
         let secret = ApiSecret::new(Secret::new(bytes));
-        let at = self.backend.now();
+        let at = self.identity.backend.now();
         let verifier = verifier(&secret);
         let activation = api_key.activated.get_or_insert(Activation { at, verifier, unsaved: Vec::new() });
         activation.verifier = verifier;
@@ -251,7 +255,10 @@ impl MfaApi {
         self.ownership.tie_to_account(tx, &mut api_key, requester).await?;
         self.ownership.add_to_owner(tx, &api_key).await?;
         self.slot(api_key.key.as_str()).put(tx, &api_key)?;
-        Ok(self.audit.stage(tx, key_event(&self.audit, Action::ApiKeyActivated, actor, Some(network), &api_key))?)
+        Ok(self
+            .identity
+            .audit
+            .stage(tx, key_event(&self.identity.audit, Action::ApiKeyActivated, actor, Some(network), &api_key))?)
     }
 
     /// Records that the owner has saved an API secret, and revokes any other secrets issued for the same key.

@@ -1,8 +1,6 @@
 //! Tracks which email address and account own each API key. Suspends an account's keys when the account is disabled,
 //! deleted or reported as compromised.
 
-use std::sync::Arc;
-
 use async_trait::async_trait;
 use postern_core::engine::{InternalError, Paged, Transaction, none_if_refused};
 use postern_core::model::{
@@ -10,10 +8,10 @@ use postern_core::model::{
     SuspensionCause, Timestamp, Usage, User, UserId,
 };
 use postern_core::rules::limits::MAX_API_KEYS;
-use postern_identity::accounts::{AccountEditor, UserEdit, UserRepository, address_of};
+use postern_identity::accounts::{UserEdit, address_of};
 use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog};
-use postern_identity::email::{self, AccountChange, EmailQueue};
-use postern_identity::{ApiKeys, Backend, HandOver, IdentityServices, Suspension, i18n};
+use postern_identity::email::{self, AccountChange};
+use postern_identity::{ApiKeys, HandOver, IdentityServices, Suspension, i18n};
 
 use super::error::{MfaApiRefusal, Result};
 use super::records::{ApiKeySlot, daily_emails, is_target, unexpired_keys};
@@ -39,11 +37,7 @@ impl Requester<'_> {
 /// Maintains each email address's list of API keys, and suspends or resumes the keys when the owning account changes.
 /// Other crates use this type through the [`ApiKeys`] trait.
 pub struct Ownership {
-    backend: Arc<Backend>,
-    editor: Arc<AccountEditor>,
-    repository: UserRepository,
-    audit: AuditLog,
-    emails: EmailQueue,
+    identity: IdentityServices,
 }
 
 #[async_trait]
@@ -94,7 +88,9 @@ impl ApiKeys for Ownership {
 
             api_key.suspended_by = Some(SuspensionCause::ForgottenAddress);
             self.put(tx, &api_key)?;
-            self.audit.stage(tx, key_event(&self.audit, Action::ApiKeySuspended, &Actor::SYSTEM, None, &api_key))?;
+            self.identity
+                .audit
+                .stage(tx, key_event(&self.identity.audit, Action::ApiKeySuspended, &Actor::SYSTEM, None, &api_key))?;
             if matches!(api_key.state(), ApiKeyState::Active | ApiKeyState::Rotating) {
                 stopped.push(api_key.key);
             }
@@ -104,16 +100,16 @@ impl ApiKeys for Ownership {
     }
 
     async fn of_account(&self, id: UserId, user: &User) -> Result<Vec<ApiKeyRecord>, InternalError> {
-        let api_keys = self.load_for_account(&mut self.backend.begin(), id, user).await?;
+        let api_keys = self.load_for_account(&mut self.identity.backend.begin(), id, user).await?;
         Ok(api_keys.into_iter().filter_map(|(api_key, is_own)| is_own.then_some(api_key)).collect())
     }
 
     fn handle(&self, key: &ApiKey) -> String {
-        tables::api_key_hash(&self.backend.lookup, key.as_str())
+        tables::api_key_hash(&self.identity.backend.lookup, key.as_str())
     }
 
     async fn page(&self, after: Option<String>) -> Result<Paged<ApiKeyRecord>, InternalError> {
-        self.backend.records.page(&tables::api_keys(after), self.backend.now()).await
+        self.identity.backend.records.page(&tables::api_keys(after), self.identity.backend.now()).await
     }
 
     async fn usage(&self, key: &ApiKey) -> Result<Usage, InternalError> {
@@ -121,8 +117,8 @@ impl ApiKeys for Ownership {
     }
 
     async fn emails_today(&self, api_key: &ApiKeyRecord) -> Result<u32, InternalError> {
-        let now = self.backend.now();
-        Ok(daily_emails(&self.backend, api_key, now).state(now).await?.count)
+        let now = self.identity.backend.now();
+        Ok(daily_emails(&self.identity.backend, api_key, now).state(now).await?.count)
     }
 
     async fn get(&self, tx: &mut Transaction<'_>, handle: &str) -> Result<Option<ApiKeyRecord>, InternalError> {
@@ -139,7 +135,7 @@ impl ApiKeys for Ownership {
         api_key: &ApiKeyRecord,
         former: &EmailAddress,
     ) -> Result<HandOver, InternalError> {
-        if api_key.rotated.is_some() || is_target(&self.backend, tx, api_key).await? {
+        if api_key.rotated.is_some() || is_target(&self.identity.backend, tx, api_key).await? {
             return Ok(HandOver::Rotating);
         }
 
@@ -152,17 +148,11 @@ impl ApiKeys for Ownership {
 
 impl Ownership {
     pub(super) fn new(identity: &IdentityServices) -> Self {
-        Self {
-            backend: identity.backend.clone(),
-            editor: identity.editor.clone(),
-            repository: identity.repository.clone(),
-            audit: identity.audit.clone(),
-            emails: identity.emails.clone(),
-        }
+        Self { identity: identity.clone() }
     }
 
     fn slot(&self, key: &ApiKey) -> ApiKeySlot {
-        ApiKeySlot::new(&self.backend, key.as_str())
+        ApiKeySlot::new(&self.identity.backend, key.as_str())
     }
 
     /// Emails the account holder that the API keys of a former email address have been suspended.
@@ -175,12 +165,12 @@ impl Ownership {
         keys: &[ApiKey],
     ) -> Result<(), InternalError> {
         let now = tx.now;
-        let user = self.repository.load_or_default(id, now).await?;
+        let user = self.identity.repository.load_or_default(id, now).await?;
         let account = user.account.as_ref().filter(|_| !user.is_disabled_or_ended(now));
         let Some((account, to)) = account.zip(address_of(&user)?) else { return Ok(()) };
 
-        let render = || email::orphaned_api_keys(self.emails.sender(), to, keys, now);
-        self.emails.stage(tx, i18n::with_language(account.language, render))
+        let render = || email::orphaned_api_keys(self.identity.emails.sender(), to, keys, now);
+        self.identity.emails.stage(tx, i18n::with_language(account.language, render))
     }
 
     /// Returns the API keys issued to an account's current and former email addresses. Logs and skips unreadable
@@ -214,8 +204,8 @@ impl Ownership {
     ) -> Result<Vec<(ApiKeyRecord, bool)>, InternalError> {
         let mut api_keys = Vec::new();
         for address in addresses {
-            let is_own = self.repository.address_owner(tx, &address).await?.is_none_or(|owner| owner == id);
-            let list = tables::owned_keys(&self.backend.lookup, &address);
+            let is_own = self.identity.repository.address_owner(tx, &address).await?.is_none_or(|owner| owner == id);
+            let list = tables::owned_keys(&self.identity.backend.lookup, &address);
             let keys = InternalError::skip_unreadable(tx.get(&list).await)?.unwrap_or_default();
             for key in keys {
                 let found = InternalError::skip_unreadable(tx.get(&self.slot(&key).key).await)?;
@@ -236,8 +226,8 @@ impl Ownership {
         requester: Option<Requester<'_>>,
     ) -> Result<()> {
         api_key.issuer = None;
-        let Some(id) = self.repository.address_owner(tx, &api_key.address).await? else { return Ok(()) };
-        let Some(mut edit) = self.editor.edit(tx, id).await? else { return Ok(()) };
+        let Some(id) = self.identity.repository.address_owner(tx, &api_key.address).await? else { return Ok(()) };
+        let Some(mut edit) = self.identity.editor.edit(tx, id).await? else { return Ok(()) };
         if edit.user.is_disabled_or_ended(tx.now) {
             return Err(Refusal::AccountDisabled.into());
         }
@@ -253,7 +243,7 @@ impl Ownership {
                 Requester::Anonymous(network) => edit.effects.notify_of_stranger(&edit.user, network, &change)?,
             }
         }
-        Ok(self.editor.save(tx, edit).await?)
+        Ok(self.identity.editor.save(tx, edit).await?)
     }
 
     /// Returns the [`Issuer`], which records for which account an API key was requested, and when. Returns `None` if
@@ -261,10 +251,11 @@ impl Ownership {
     ///
     /// Anybody can request a key for any email address, so this function must not modify the account.
     pub(super) async fn upcoming_issuer(&self, address: &EmailAddress) -> Result<Option<Issuer>, InternalError> {
-        let mut tx = self.backend.begin();
+        let mut tx = self.identity.backend.begin();
         // Load a dummy ID for an unknown address, so that the response time does not reveal whether an account exists.
-        let id = self.repository.address_owner(&mut tx, address).await?.unwrap_or_else(|| UserId::from([0; 16]));
-        let user = self.repository.load_or_default(id, tx.now).await?;
+        let id =
+            self.identity.repository.address_owner(&mut tx, address).await?.unwrap_or_else(|| UserId::from([0; 16]));
+        let user = self.identity.repository.load_or_default(id, tx.now).await?;
         Ok(user.account.map(|account| Issuer { account: id, change: account.changes.upcoming(), token: None }))
     }
 
@@ -272,15 +263,15 @@ impl Ownership {
     /// key must not be activated, because an intruder or a former employee may have requested it in advance.
     pub(super) async fn is_request_void(&self, tx: &mut Transaction<'_>, api_key: &ApiKeyRecord) -> Result<bool> {
         let Some(issuer) = api_key.issuer else { return Ok(false) };
-        let Some(edit) = self.editor.edit(tx, issuer.account).await? else { return Ok(true) };
+        let Some(edit) = self.identity.editor.edit(tx, issuer.account).await? else { return Ok(true) };
         Ok(edit.user.account.as_ref().is_none_or(|account| account.changes.has_report_since(issuer.change)))
     }
 
     /// Returns the activated API keys of an address, oldest first. Unreadable records are logged and skipped.
     pub(super) async fn load_owned(&self, owner: &EmailAddress) -> Result<Vec<ApiKeyRecord>, InternalError> {
-        let list = tables::owned_keys(&self.backend.lookup, owner);
+        let list = tables::owned_keys(&self.identity.backend.lookup, owner);
         let mut api_keys = Vec::new();
-        for key in self.backend.get(&list).await?.unwrap_or_default() {
+        for key in self.identity.backend.get(&list).await?.unwrap_or_default() {
             let found = InternalError::skip_unreadable(self.slot(&key).get().await)?;
             api_keys.extend(found.filter(|api_key| api_key.is_owned_by(owner)));
         }
@@ -299,10 +290,10 @@ impl Ownership {
 
     /// Adds an API key to its owner's list, and drops the entries that have expired.
     pub(super) async fn add_to_owner(&self, tx: &mut Transaction<'_>, api_key: &ApiKeyRecord) -> Result<()> {
-        let list = tables::owned_keys(&self.backend.lookup, &api_key.address);
+        let list = tables::owned_keys(&self.identity.backend.lookup, &api_key.address);
         let mut keys = tx.get(&list).await?.unwrap_or_default();
         if !keys.is_empty() {
-            keys = unexpired_keys(&self.backend, keys).await?;
+            keys = unexpired_keys(&self.identity.backend, keys).await?;
         }
         if !keys.contains(&api_key.key) {
             if keys.len() >= MAX_API_KEYS {
@@ -319,7 +310,7 @@ impl Ownership {
         owner: &EmailAddress,
         key: &ApiKey,
     ) -> Result<(), InternalError> {
-        let list = tables::owned_keys(&self.backend.lookup, owner);
+        let list = tables::owned_keys(&self.identity.backend.lookup, owner);
         let mut keys = tx.get(&list).await?.unwrap_or_default();
         keys.retain(|other| other != key);
         if keys.is_empty() {

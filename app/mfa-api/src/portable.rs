@@ -250,7 +250,7 @@ impl MfaApi {
         let secret = credentials.secret.parse().map_err(|_| MfaApiRefusal::InvalidCredentials)?;
         let slot = self.slot(key.as_str());
         let verifier = verifier(&secret);
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
 
         let matches_file =
             key == portable.key && portable.verifier.as_ref().is_none_or(|expected| expected.0 == verifier);
@@ -258,7 +258,7 @@ impl MfaApi {
             return Err(MfaApiRefusal::InvalidCredentials.into());
         }
 
-        let mut api_key = ApiKeyRecord::new(self.backend.entropy.id(), key, portable.email.clone(), now);
+        let mut api_key = ApiKeyRecord::new(self.identity.backend.entropy.id(), key, portable.email.clone(), now);
         api_key.activated = Some(Activation { at: now, verifier, unsaved: Vec::new() });
         api_key.options = portable.options;
         // Fails if the API key already exists, so an import can never replace a key's secret.
@@ -267,7 +267,7 @@ impl MfaApi {
         if !dry_run {
             tracing::info!(target: "postern::auth", api_key_id = %api_key.id, result = "imported", "API key");
         }
-        Ok(Caller::new(&self.factors, slot, api_key, DerivedKeys::new(&secret), Network::LOCAL))
+        Ok(Caller::new(&self.identity.factors, slot, api_key, DerivedKeys::new(&secret), Network::LOCAL))
     }
 }
 

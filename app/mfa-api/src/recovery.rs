@@ -218,6 +218,7 @@ impl Recovery<'_> {
         let source = &self.from.api_key;
 
         self.mfa_api
+            .identity
             .backend
             .transact(async |tx| {
                 let mut target = self.load_target(tx).await?;
@@ -234,7 +235,7 @@ impl Recovery<'_> {
     async fn load_target(&self, tx: &mut Transaction<'_>) -> Result<ApiKeyRecord> {
         let target = tx.get(&self.to.slot.key).await?.filter(|target| target.state() == ApiKeyState::Active);
         let target = target.ok_or(MfaApiRefusal::RotatedElsewhere)?;
-        ensure_not_target(&self.mfa_api.backend, tx, &target).await?;
+        ensure_not_target(&self.mfa_api.identity.backend, tx, &target).await?;
 
         if self.from.api_key.accepts_target(&target) { Ok(target) } else { Err(MfaApiRefusal::HandedOver.into()) }
     }
@@ -255,8 +256,9 @@ impl Recovery<'_> {
     }
 
     async fn suspend(&self, holder: &Caller) -> Result<()> {
-        let audit = &self.mfa_api.audit;
+        let audit = &self.mfa_api.identity.audit;
         self.mfa_api
+            .identity
             .backend
             .transact(async |tx| {
                 let found = tx.get(&holder.slot.key).await?.filter(|api_key| !api_key.needs_admin_to_resume());

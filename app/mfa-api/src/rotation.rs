@@ -249,8 +249,8 @@ pub(super) async fn announce(
     target: &ApiKeyRecord,
     could_send: bool,
 ) -> Result<(), InternalError> {
-    let event = key_event(&mfa_api.audit, Action::ApiKeyRotated, actor, Some(initiator.network()), source);
-    mfa_api.audit.stage(tx, event.change("key", Some(source.key.prefix()), Some(target.key.prefix())))?;
+    let event = key_event(&mfa_api.identity.audit, Action::ApiKeyRotated, actor, Some(initiator.network()), source);
+    mfa_api.identity.audit.stage(tx, event.change("key", Some(source.key.prefix()), Some(target.key.prefix())))?;
 
     let origin = if initiator.is_admin() { EventSource::Admin } else { initiator.network().into() };
     let ends_email_codes = could_send && target.email_permission.is_none();
@@ -276,8 +276,9 @@ async fn authorize(
         return Ok(if let Initiator::Admin(actor) = initiator { actor.clone() } else { Actor::ANONYMOUS });
     }
 
-    let owner = mfa_api.repository.address_owner(tx, &source.address).await?;
-    let has_same_account = owner.is_some() && owner == mfa_api.repository.address_owner(tx, &target.address).await?;
+    let owner = mfa_api.identity.repository.address_owner(tx, &source.address).await?;
+    let has_same_account =
+        owner.is_some() && owner == mfa_api.identity.repository.address_owner(tx, &target.address).await?;
     if !has_same_account && !target.is_owned_by(&source.address) {
         return Err(MfaApiRefusal::InvalidCredentials.into());
     }
@@ -285,15 +286,15 @@ async fn authorize(
     match initiator {
         Initiator::Admin(actor) => Ok(actor.clone()),
         Initiator::Session(context) if context.is_signed_in() && owner == Some(context.session.user) => {
-            let mut edit = mfa_api.editor.edit_own(tx, context).await?;
+            let mut edit = mfa_api.identity.editor.edit_own(tx, context).await?;
             if !edit.user.has_proved_address() || is_inherited(source, edit.id) {
                 return Err(MfaApiRefusal::InvalidCredentials.into());
             }
-            mfa_api.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
+            mfa_api.identity.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
 
             let actor = Actor::account(ActorKind::Session, edit.id, &edit.user);
             target.issuer = next_issuer(&mut edit, tx.now);
-            mfa_api.editor.save(tx, edit).await?;
+            mfa_api.identity.editor.save(tx, edit).await?;
             Ok(actor)
         }
         Initiator::Session(_) | Initiator::Anonymous(_) => Err(MfaApiRefusal::InvalidCredentials.into()),

@@ -5,18 +5,16 @@ use std::time::Duration;
 
 use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, Transaction};
-use postern_core::factor::{Factors, email_code};
+use postern_core::factor::email_code;
 use postern_core::model::{
     ApiKey, ApiKeyId, ApiKeyOptions, ApiKeyRecord, ApiKeyState, ApiSecret, DisplayAddress, EmailAddress,
     EmailPermission, Network, Refusal, Secret, SessionContext, Timestamp, Usage,
 };
 use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::step_up;
-use postern_identity::accounts::{AccountEditor, AccountPolicy, UserRepository};
-use postern_identity::audit::{Action, Actor, ActorKind, AuditLog};
-use postern_identity::email::EmailQueue;
-use postern_identity::sessions::{SessionService, SessionState};
-use postern_identity::{ApiKeys as _, Backend, IdentityServices};
+use postern_identity::audit::{Action, Actor, ActorKind};
+use postern_identity::sessions::SessionState;
+use postern_identity::{ApiKeys as _, IdentityServices};
 use serde::{Deserialize, Serialize};
 use strum::IntoEnumIterator as _;
 use subtle::ConstantTimeEq as _;
@@ -35,14 +33,7 @@ const LAST_USE_INTERVAL: Duration = Duration::from_mins(1);
 pub struct MfaApi {
     /// Lets the account pages and the admin console manage API keys. Implements [`postern_identity::ApiKeys`].
     pub ownership: Arc<Ownership>,
-    pub(super) backend: Arc<Backend>,
-    pub(super) editor: Arc<AccountEditor>,
-    pub(super) policy: Arc<AccountPolicy>,
-    pub(super) sessions: Arc<SessionService>,
-    pub(super) repository: UserRepository,
-    pub(super) audit: AuditLog,
-    pub(super) emails: EmailQueue,
-    pub(super) factors: Factors,
+    pub(super) identity: IdentityServices,
     gateway_key: Option<Arc<Secret<String>>>,
 }
 
@@ -98,18 +89,7 @@ pub struct ApiKeySummary {
 impl MfaApi {
     /// Creates the service. To require an API gateway's secret, call [`with_gateway_key`](Self::with_gateway_key).
     pub fn new(identity: &IdentityServices) -> Self {
-        Self {
-            ownership: Arc::new(Ownership::new(identity)),
-            backend: identity.backend.clone(),
-            editor: identity.editor.clone(),
-            policy: identity.policy.clone(),
-            sessions: identity.sessions.clone(),
-            repository: identity.repository.clone(),
-            audit: identity.audit.clone(),
-            emails: identity.emails.clone(),
-            factors: identity.factors.clone(),
-            gateway_key: None,
-        }
+        Self { ownership: Arc::new(Ownership::new(identity)), identity: identity.clone(), gateway_key: None }
     }
 
     /// Sets a secret that is shared with an API gateway. Callers must then send this secret to request or activate API
@@ -127,7 +107,7 @@ impl MfaApi {
     }
 
     pub(super) fn slot(&self, api_key: &str) -> ApiKeySlot {
-        ApiKeySlot::new(&self.backend, api_key)
+        ApiKeySlot::new(&self.identity.backend, api_key)
     }
 
     /// Authenticates an API key.
@@ -144,7 +124,7 @@ impl MfaApi {
         // During a rotation, the new key can access the old key's users, so suspending the old key must block the new
         // key too.
         caller.load_source().await?;
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         if caller.source.as_ref().is_some_and(|source| is_stopped(&source.api_key, now)) {
             return self.reject_credentials(network, key, MfaApiRefusal::InvalidCredentials).await;
         }
@@ -153,7 +133,7 @@ impl MfaApi {
             caller.api_key.last_used_at = Some(now);
             // Ignore write conflicts: a concurrent or later request will update `last_used_at`.
             let written = caller.slot.write(&caller.api_key, Expect::Revision(revision)).await;
-            self.backend.check_last_use_write(written.map(WriteOutcome::ignore_conflict))?;
+            self.identity.backend.check_last_use_write(written.map(WriteOutcome::ignore_conflict))?;
         }
         Ok(caller)
     }
@@ -186,7 +166,7 @@ impl MfaApi {
 
         // A new API key can have several valid secrets, if its owner asked for the secret more than once. User records
         // must all be encrypted with one secret, so the first use of a secret revokes the others.
-        let is_use = found.as_ref().is_some_and(|(api_key, _)| !is_stopped(api_key, self.backend.now()));
+        let is_use = found.as_ref().is_some_and(|(api_key, _)| !is_stopped(api_key, self.identity.backend.now()));
         if is_use && !activation.unsaved.is_empty() {
             match revoke_other_secrets(&slot, &verifier).await {
                 Err(UseCaseError::Refused(_)) => return Ok(None),
@@ -196,7 +176,8 @@ impl MfaApi {
         }
 
         let keys = DerivedKeys::new(&secret);
-        Ok(found.map(|(api_key, revision)| (Caller::new(&self.factors, slot, api_key, keys, network), revision)))
+        Ok(found
+            .map(|(api_key, revision)| (Caller::new(&self.identity.factors, slot, api_key, keys, network), revision)))
     }
 
     /// Records an authentication failure. Fails with `refusal`, or with `TooManyRefusals` once rate limited.
@@ -206,7 +187,11 @@ impl MfaApi {
         api_key: &str,
         refusal: MfaApiRefusal,
     ) -> Result<T> {
-        let count = self.backend.count_auth_failure(network, "client-refusals", api_key, self.backend.now()).await?;
+        let count = self
+            .identity
+            .backend
+            .count_auth_failure(network, "client-refusals", api_key, self.identity.backend.now())
+            .await?;
         count.or_refuse(|until| MfaApiRefusal::TooManyRefusals { until })?;
         tracing::info!(target: "postern::auth", result = "refused", problem = refusal.code(), %network, "API key");
         Err(refusal.into())
@@ -226,7 +211,7 @@ impl MfaApi {
         if state.account().is_some() && !state.user().has_proved_address() {
             return Err(MfaApiRefusal::AddressNotProved.into());
         }
-        if state.account().is_none() && self.repository.has_account(&address, state.now).await? {
+        if state.account().is_none() && self.identity.repository.has_account(&address, state.now).await? {
             return Err(MfaApiRefusal::AddressHasAccount.into());
         }
         Ok(address)
@@ -263,7 +248,7 @@ impl MfaApi {
     /// authentication. Other users must have verified their email address within the last 10 minutes.
     pub(super) fn check_may_disable(&self, context: &SessionContext, state: &SessionState) -> Result<()> {
         if context.is_signed_in() {
-            self.policy.authorize(OwnerAction::Manage, context, state.user(), state.now)?;
+            self.identity.policy.authorize(OwnerAction::Manage, context, state.user(), state.now)?;
             return Ok(());
         }
         match state.factor_by_kind(&email_code::KIND).and_then(|record| state.verified_at(record.id)) {
@@ -276,7 +261,7 @@ impl MfaApi {
         // Reject a malformed ID first, so that the user is not asked to authenticate again for a request that must
         // fail.
         id.parse::<ApiKeyId>().map_err(|_| MfaApiRefusal::UnknownApiKey)?;
-        let state = self.sessions.load_state(context).await?;
+        let state = self.identity.sessions.load_state(context).await?;
         let owner = self.owner(&state).await?;
         self.check_may_disable(context, &state)?;
         let actor = match state.account() {
@@ -294,28 +279,29 @@ impl MfaApi {
     /// `UnknownApiKey` if the key is another account's, or is not suspended for that reason. `StepUp` if the user has
     /// not authenticated recently.
     pub async fn keep_owned(&self, context: &SessionContext, id: &str) -> Result<()> {
-        let state = self.sessions.load_state(context).await?;
+        let state = self.identity.sessions.load_state(context).await?;
         let owner = self.owner(&state).await?;
         let slot = self.slot(self.ownership.find_owned(&owner, id).await?.key.as_str());
         let account_id = context.session.user;
 
         let api_key_id = self
+            .identity
             .backend
             .transact(async |tx| -> Result<_> {
                 let found = tx.get(&slot.key).await?.filter(|api_key| api_key.awaits_review_by(account_id));
                 let mut api_key = found.ok_or(MfaApiRefusal::UnknownApiKey)?;
-                let mut edit = self.editor.edit(tx, account_id).await?.ok_or(Refusal::NoSession)?;
-                self.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
+                let mut edit = self.identity.editor.edit(tx, account_id).await?.ok_or(Refusal::NoSession)?;
+                self.identity.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
 
                 let actor = Actor::account(ActorKind::Session, account_id, &edit.user);
                 api_key.issuer = Some(next_issuer(&mut edit, tx.now).ok_or(Refusal::NoSession)?);
                 api_key.suspended_by = None;
 
-                self.editor.save(tx, edit).await?;
+                self.identity.editor.save(tx, edit).await?;
                 slot.put(tx, &api_key)?;
-                self.audit.stage(
+                self.identity.audit.stage(
                     tx,
-                    key_event(&self.audit, Action::ApiKeyResumed, &actor, Some(context.network), &api_key),
+                    key_event(&self.identity.audit, Action::ApiKeyResumed, &actor, Some(context.network), &api_key),
                 )?;
                 Ok(api_key.id)
             })
@@ -343,6 +329,7 @@ impl MfaApi {
     async fn disable(&self, key: &str, actor: &Actor, network: Network) -> Result<()> {
         let slot = self.slot(key);
         let api_key_id = self
+            .identity
             .backend
             .transact(async |tx| -> Result<_> {
                 let mut api_key = tx.get(&slot.key).await?.ok_or(MfaApiRefusal::UnknownApiKey)?;
@@ -370,7 +357,7 @@ impl MfaApi {
         }
         api_key.disabled_at = Some(tx.now);
         self.slot(api_key.key.as_str()).put(tx, api_key)?;
-        self.audit.stage(tx, key_event(&self.audit, Action::ApiKeyDisabled, actor, network, api_key))
+        self.identity.audit.stage(tx, key_event(&self.identity.audit, Action::ApiKeyDisabled, actor, network, api_key))
     }
 
     /// Deletes an API key and its users. The key is disabled first and deleted last, so an interrupted call can be
@@ -384,10 +371,11 @@ impl MfaApi {
     pub async fn delete_for_admin(&self, key: &str, actor: &Actor) -> Result<()> {
         let slot = self.slot(key);
         let api_key = self
+            .identity
             .backend
             .transact(async |tx| -> Result<_> {
                 let mut api_key = tx.get(&slot.key).await?.ok_or(MfaApiRefusal::UnknownApiKey)?;
-                ensure_not_target(&self.backend, tx, &api_key).await?;
+                ensure_not_target(&self.identity.backend, tx, &api_key).await?;
                 self.ensure_not_linked(&api_key).await?;
                 self.stage_disabling(tx, &mut api_key, actor, None)?;
                 Ok(api_key)
@@ -395,12 +383,13 @@ impl MfaApi {
             .await?;
 
         for kind in UserKind::iter() {
-            delete_all(&self.backend, &kind.record_name(&api_key)).await?;
+            delete_all(&self.identity.backend, &kind.record_name(&api_key)).await?;
         }
-        delete_all(&self.backend, &credential_index(&api_key)).await?;
+        delete_all(&self.identity.backend, &credential_index(&api_key)).await?;
         slot.reset_usage().await?;
 
-        self.backend
+        self.identity
+            .backend
             .transact(async |tx| -> Result<_> {
                 // Another call may have deleted the API key meanwhile.
                 if tx.get(&slot.key).await?.is_none_or(|current| current.id != api_key.id) {
@@ -409,7 +398,9 @@ impl MfaApi {
 
                 tx.delete(&slot.key);
                 self.ownership.remove_from_owner(tx, &api_key.address, &api_key.key).await?;
-                self.audit.stage(tx, key_event(&self.audit, Action::ApiKeyDeleted, actor, None, &api_key))?;
+                self.identity
+                    .audit
+                    .stage(tx, key_event(&self.identity.audit, Action::ApiKeyDeleted, actor, None, &api_key))?;
                 Ok(())
             })
             .await?;
@@ -439,7 +430,9 @@ impl MfaApi {
 
     pub(super) async fn load_all(&self) -> Result<Vec<ApiKeyRecord>, InternalError> {
         let mut api_keys: Vec<ApiKeyRecord> = Vec::new();
-        for entry in self.backend.records.range_all(&tables::api_keys(None), self.backend.now()).await? {
+        for entry in
+            self.identity.backend.records.range_all(&tables::api_keys(None), self.identity.backend.now()).await?
+        {
             api_keys.extend(InternalError::skip_unreadable::<Option<ApiKeyRecord>>(entry.record.map(Some))?);
         }
         api_keys.sort_by_key(|api_key| api_key.requested_at);

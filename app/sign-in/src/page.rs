@@ -190,7 +190,7 @@ async fn request_code(
     context: &SessionContext,
     address: Option<&str>,
 ) -> UiResult<SendReceipt> {
-    let context = sign_in.sessions.with_time_to_sign_in(context);
+    let context = sign_in.identity.sessions.with_time_to_sign_in(context);
     let receipt = match address {
         Some(address) => sign_in.email_codes.send(&context, CodeForm::SignIn, address).await?,
         None => sign_in.email_codes.resend(&context, CodeForm::SignIn).await?,

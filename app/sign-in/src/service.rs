@@ -8,7 +8,7 @@ use std::sync::Arc;
 use postern_core::assurance::{self, FactorReview};
 use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{KIND as EMAIL, LEVEL, Purpose};
-use postern_core::factor::{Factors, recovery_codes, security_key};
+use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{
     ChangeNumber, Code, DeviceHandle, EmailAddress, EventKind, FactorKind, FactorLevel, FactorRecord, Language,
     PendingSignIn, Proof, Refusal, Session, SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
@@ -16,16 +16,16 @@ use postern_core::model::{
 use postern_core::rules::{SignUp, limits};
 use postern_identity::accounts::records::{InvitationTicket, RecoveryTicket};
 use postern_identity::accounts::{
-    AccountEditor, AccountPolicy, AuthEvent, FoundAccount, UserEdit, UserRepository, address_factor, address_of,
-    has_address, is_upheld, load_issuer, log_result, tables,
+    AuthEvent, FoundAccount, UserEdit, address_factor, address_of, has_address, is_upheld, load_issuer, log_result,
+    tables,
 };
 use postern_identity::admission::{accept_invitation, admit, check_invitation_link};
 use postern_identity::email::{AccountChange, FactorSummary, Recovery};
 use postern_identity::factor_method::{Choice, Delivery, FactorAnswer, FactorMethod, Recipient};
 use postern_identity::sessions::{
-    NewAccountSession, SessionService, SessionState, SignInDevice, SignedIn, restored_address, session_origin,
+    NewAccountSession, SessionState, SignInDevice, SignedIn, restored_address, session_origin,
 };
-use postern_identity::{ApiKeys, Backend, IdentityServices, Passed, Suspension, VerificationRequest, Verifier};
+use postern_identity::{ApiKeys, IdentityServices, Passed, Suspension, VerificationRequest};
 use postern_web::session::Notes;
 
 use crate::factors::email::EmailCodes;
@@ -112,45 +112,24 @@ struct EmailSignIn<'a> {
 /// Handles sign-in, step-up, recovery links and the links in invitations.
 #[derive(Clone)]
 pub struct SignIn {
-    backend: Arc<Backend>,
-    editor: Arc<AccountEditor>,
-    pub(super) policy: Arc<AccountPolicy>,
-    pub(super) sessions: Arc<SessionService>,
-    verifier: Arc<Verifier>,
-    factors: Factors,
-    repository: UserRepository,
     api_keys: Arc<dyn ApiKeys>,
     pub(super) email_codes: EmailCodes,
     pub(super) notes: Notes,
     methods: Arc<[Arc<dyn FactorMethod>]>,
-    /// The services that each factor's verifier ([`FactorMethod`]) takes as an argument.
-    identity: Arc<IdentityServices>,
+    pub(super) identity: IdentityServices,
 }
 
 impl SignIn {
     /// Creates the sign-in service. `notes` is the storage for per-session values, and `methods` has one verifier for
     /// each factor kind.
     pub fn new(
-        identity: Arc<IdentityServices>,
+        identity: IdentityServices,
         api_keys: Arc<dyn ApiKeys>,
         email_codes: EmailCodes,
         notes: Notes,
         methods: Arc<[Arc<dyn FactorMethod>]>,
     ) -> Self {
-        Self {
-            backend: identity.backend.clone(),
-            editor: identity.editor.clone(),
-            policy: identity.policy.clone(),
-            sessions: identity.sessions.clone(),
-            verifier: identity.verifier.clone(),
-            factors: identity.factors.clone(),
-            repository: identity.repository.clone(),
-            api_keys,
-            email_codes,
-            notes,
-            methods,
-            identity,
-        }
+        Self { api_keys, email_codes, notes, methods, identity }
     }
 
     fn method(&self, kind: &FactorKind) -> Result<&dyn FactorMethod, Refusal> {
@@ -161,11 +140,12 @@ impl SignIn {
     /// replaces one that was sent earlier.
     pub(super) async fn send_challenge(&self, context: &SessionContext, kind: &FactorKind) -> Result<bool> {
         let sender = self.method(kind)?.sender().ok_or(Refusal::NotEnrolled)?;
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         let (account, user) = if context.is_signed_in() {
-            (context.session.user, self.sessions.load_state(context).await?.user().clone())
+            (context.session.user, self.identity.sessions.load_state(context).await?.user().clone())
         } else {
-            let (pending, user) = self.sessions.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
+            let (pending, user) =
+                self.identity.sessions.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
             (pending.user, with_second_factors_for(pending, user, now))
         };
         let factor = confirmed_factors(&user, kind).next().ok_or(Refusal::NotEnrolled)?;
@@ -196,7 +176,7 @@ impl SignIn {
                     Refusal::AccountDisabled | Refusal::InvitationExpired | Refusal::EnrolmentWindowClosed,
                 )) = outcome
                 {
-                    self.verifier.count_failure(context, &EMAIL, Some(&address));
+                    self.identity.verifier.count_failure(context, &EMAIL, Some(&address));
                 }
                 outcome
             }
@@ -206,8 +186,8 @@ impl SignIn {
     }
 
     async fn sign_in(&self, context: &SessionContext, address: EmailAddress) -> Result<SignInOutcome> {
-        let now = self.backend.now();
-        let Some(found) = self.repository.find_for_browser(&address, &context.browser, now).await? else {
+        let now = self.identity.backend.now();
+        let Some(found) = self.identity.repository.find_for_browser(&address, &context.browser, now).await? else {
             return self.sign_up(context, address, now).await.map(SignInOutcome::SignedIn);
         };
         // `Ada@example.org` and `ada@example.org` find the same account, but may be different mailboxes. So the code
@@ -249,21 +229,22 @@ impl SignIn {
         now: Timestamp,
     ) -> Result<SignedIn> {
         let epoch = found.user.sign_in_epoch().unwrap_or_default();
-        let signed_in_context = self.sessions.account_context(context, found.id, now);
-        let device = self.sessions.new_device(found.id, &found.user, &context.browser).await?;
+        let signed_in_context = self.identity.sessions.account_context(context, found.id, now);
+        let device = self.identity.sessions.new_device(found.id, &found.user, &context.browser).await?;
         let attempt = EmailSignIn { context: &signed_in_context, address: &address, epoch, device, proof };
 
         let is_new = self
+            .identity
             .backend
             .transact(async |tx| -> Result<_> {
-                let mut edit = self.editor.edit(tx, found.id).await?.ok_or(Refusal::NoSignIn)?;
+                let mut edit = self.identity.editor.edit(tx, found.id).await?.ok_or(Refusal::NoSignIn)?;
                 let is_new = self.open_session(tx, &mut edit, &attempt).await?;
-                self.editor.save(tx, edit).await?;
+                self.identity.editor.save(tx, edit).await?;
                 Ok(is_new)
             })
             .await?;
 
-        let signed_in = self.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
+        let signed_in = self.identity.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new, ..signed_in })
     }
 
@@ -324,11 +305,11 @@ impl SignIn {
                 removed.push(FactorSummary::new(user, &factor));
             }
             recovery = Some(Box::new(Recovery { issuer, removed, intruder_since }));
-        } else if self.policy.has_missed_enrolment(user, tx.now) {
+        } else if self.identity.policy.has_missed_enrolment(user, tx.now) {
             return Err(Refusal::EnrolmentWindowClosed.into());
         }
 
-        let is_new_browser = self.sessions.open(user, context, &new_session, tx.now)?;
+        let is_new_browser = self.identity.sessions.open(user, context, &new_session, tx.now)?;
         if is_first {
             // Send no "new browser" email, because any browser is new at an invited user's first sign-in.
             effects.log(user, context, &EMAIL, EventKind::AccountMade)?;
@@ -344,28 +325,43 @@ impl SignIn {
 
     /// Creates an account for an address whose email code was verified.
     async fn sign_up(&self, context: &SessionContext, address: EmailAddress, now: Timestamp) -> Result<SignedIn> {
-        let id: UserId = self.backend.entropy.id();
-        let signed_in_context = self.sessions.account_context(context, id, now);
-        let device = self.sessions.new_device(id, &User::default(), &context.browser).await?;
+        let id: UserId = self.identity.backend.entropy.id();
+        let signed_in_context = self.identity.sessions.account_context(context, id, now);
+        let device = self.identity.sessions.new_device(id, &User::default(), &context.browser).await?;
 
-        self.backend
+        self.identity
+            .backend
             .transact(async |tx| -> Result<_> {
-                let mut edit = self.editor.create(tx, id);
+                let mut edit = self.identity.editor.create(tx, id);
                 let UserEdit { user, effects, .. } = &mut edit;
-                user.account =
-                    Some(admit(&self.backend, &self.repository, tx, id, &address, context.browser.language).await?);
-                user.factors.push(address_factor(&address, self.backend.entropy.id(), now));
+                user.account = Some(
+                    admit(
+                        &self.identity.backend,
+                        &self.identity.repository,
+                        tx,
+                        id,
+                        &address,
+                        context.browser.language,
+                    )
+                    .await?,
+                );
+                user.factors.push(address_factor(&address, self.identity.backend.entropy.id(), now));
 
                 let entry = session_entry(&signed_in_context, device.handle, user.find_by_kind(&EMAIL), now)?;
-                self.sessions.open(user, &signed_in_context, &NewAccountSession::new(entry, 0, device), effects.now)?;
+                self.identity.sessions.open(
+                    user,
+                    &signed_in_context,
+                    &NewAccountSession::new(entry, 0, device),
+                    effects.now,
+                )?;
                 effects.record(user, &signed_in_context, &EMAIL, &AccountChange::Created(Vec::new()))?;
 
-                self.editor.save(tx, edit).await?;
+                self.identity.editor.save(tx, edit).await?;
                 Ok(())
             })
             .await?;
 
-        let signed_in = self.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
+        let signed_in = self.identity.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }
 
@@ -375,8 +371,8 @@ impl SignIn {
     ///
     /// Fails if a factor cannot be decoded.
     pub async fn pending(&self, context: &SessionContext) -> Result<Option<PendingSignInState>> {
-        let now = self.backend.now();
-        let Some((pending, user)) = self.sessions.pending_sign_in_or_recovery(context, now).await? else {
+        let now = self.identity.backend.now();
+        let Some((pending, user)) = self.identity.sessions.pending_sign_in_or_recovery(context, now).await? else {
             return Ok(None);
         };
         let user = with_second_factors_for(pending, user, now);
@@ -409,11 +405,11 @@ impl SignIn {
         answer: &FactorAnswer,
         trusts_browser: bool,
     ) -> Result<SignedIn> {
-        let now = self.backend.now();
-        let (pending, user) = self.sessions.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
+        let now = self.identity.backend.now();
+        let (pending, user) = self.identity.sessions.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
 
-        let signed_in_context = self.sessions.account_context(context, pending.user, now);
-        let device = self.sessions.new_device(pending.user, &user, &context.browser).await?;
+        let signed_in_context = self.identity.sessions.account_context(context, pending.user, now);
+        let device = self.identity.sessions.new_device(pending.user, &user, &context.browser).await?;
         let restores = restored_address(pending, &user, now);
         let email = restores.as_ref().map(|former| &former.record).or(user.find_by_kind(&EMAIL));
         let entry = session_entry(&signed_in_context, device.handle, email, pending.proved_at)?;
@@ -432,7 +428,7 @@ impl SignIn {
             answer,
         )
         .await?;
-        let signed_in = self.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
+        let signed_in = self.identity.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(pending.address.clone()), offers_passkey, ..signed_in })
     }
 
@@ -480,7 +476,7 @@ impl SignIn {
         now: Timestamp,
     ) -> Result<Vec<Choice>> {
         let mut choices = Vec::new();
-        for method in self.factors.by_level() {
+        for method in self.identity.factors.by_level() {
             choices.extend(self.choice(context, account, user, method.kind(), now).await?);
         }
         Ok(choices)
@@ -511,13 +507,13 @@ impl SignIn {
             Some(sender) => Some(sender.status(&self.identity, Recipient { context, factor, account }).await?),
             None => None,
         };
-        let next = self.verifier.next_attempt(account, &kind, now).await?;
+        let next = self.identity.verifier.next_attempt(account, &kind, now).await?;
         Ok(Some(Choice { kind, name, digits, delivery, next_attempt: next }))
     }
 
     /// Returns whether the request comes from one of the account's trusted browsers.
     fn trusts_browser(&self, user: &User, context: &SessionContext, now: Timestamp) -> bool {
-        let trusted = self.sessions.trusted_browsers(user, now);
+        let trusted = self.identity.sessions.trusted_browsers(user, now);
         trusted.iter().any(|browser| context.browser.devices.contains(&browser.device))
     }
 
@@ -528,18 +524,19 @@ impl SignIn {
         context: &SessionContext,
         address: &EmailAddress,
     ) -> Result<bool, InternalError> {
-        let found = self.repository.find_for_browser(address, &context.browser, self.backend.now()).await?;
+        let found =
+            self.identity.repository.find_for_browser(address, &context.browser, self.identity.backend.now()).await?;
         Ok(found.is_some_and(|found| found.known_device(&context.browser).is_some()))
     }
 
     /// Returns for how many days a trusted browser may skip the second factor, or `None` if the feature is disabled.
     pub(super) fn browser_trust_days(&self) -> Option<u64> {
-        self.backend.settings.trust_browser_for.map(|ttl| ttl.as_secs() / (24 * 60 * 60))
+        self.identity.backend.settings.trust_browser_for.map(|ttl| ttl.as_secs() / (24 * 60 * 60))
     }
 
     /// Returns whether anybody can create an account by signing in.
     pub(super) fn is_sign_up_open(&self) -> bool {
-        matches!(self.backend.settings.sign_up, SignUp::Open)
+        matches!(self.identity.backend.settings.sign_up, SignUp::Open)
     }
 
     /// Validates an invitation link without consuming it, and returns its details. `text` is the link's `ticket`
@@ -551,7 +548,7 @@ impl SignIn {
     /// replaced or expired, or its invitation was revoked.
     pub async fn read_invitation(&self, text: &str) -> Result<InvitationOffer> {
         let (ticket, user) = self.load_invited(text).await?;
-        let mut tx = self.backend.begin();
+        let mut tx = self.identity.backend.begin();
         let invitation = check_invitation_link(&mut tx, &ticket, &user).await?;
         Ok(InvitationOffer {
             id: ticket.user,
@@ -575,28 +572,28 @@ impl SignIn {
             let address = address_of(&user)?.ok_or(Refusal::LinkExpired)?;
             let found = FoundAccount { id: ticket.user, user };
             let proof = MailboxProof::InvitationLink(ticket);
-            self.sign_in_by_mailbox(context, &found, address, proof, self.backend.now()).await
+            self.sign_in_by_mailbox(context, &found, address, proof, self.identity.backend.now()).await
         };
         log_result(context, &EMAIL, AuthEvent::Verified, outcome.await)
     }
 
     /// Returns the language of the invited account, even if the invitation link is used or has expired.
     pub async fn invitation_language(&self, text: &str) -> Result<Option<Language>> {
-        let Some(ticket) = self.backend.open_link(&tables::invitation_ticket(), text) else { return Ok(None) };
-        let user = self.repository.load_or_default(ticket.user, self.backend.now()).await?;
+        let Some(ticket) = self.identity.backend.open_link(&tables::invitation_ticket(), text) else { return Ok(None) };
+        let user = self.identity.repository.load_or_default(ticket.user, self.identity.backend.now()).await?;
         Ok(user.account.map(|account| account.language))
     }
 
     /// Returns whether an invitation link is for the currently signed-in account.
     pub fn is_own_invitation(&self, context: &SessionContext, text: &str) -> bool {
-        let ticket = self.backend.open_link(&tables::invitation_ticket(), text);
+        let ticket = self.identity.backend.open_link(&tables::invitation_ticket(), text);
         context.is_signed_in() && ticket.is_some_and(|ticket| ticket.user == context.session.user)
     }
 
     /// Decrypts an invitation link and loads the invited user. Returns an empty `User` if the account was deleted.
     async fn load_invited(&self, text: &str) -> Result<(InvitationTicket, User)> {
-        let ticket = self.backend.open_link(&tables::invitation_ticket(), text).ok_or(Refusal::LinkExpired)?;
-        let user = self.repository.load_or_default(ticket.user, self.backend.now()).await?;
+        let ticket = self.identity.backend.open_link(&tables::invitation_ticket(), text).ok_or(Refusal::LinkExpired)?;
+        let user = self.identity.repository.load_or_default(ticket.user, self.identity.backend.now()).await?;
         Ok((ticket, user))
     }
 }

@@ -122,7 +122,8 @@ pub async fn answer_step_up(sign_in: &SignIn, kind: &FactorKind, answer: UiResul
         Ok(passed) => {
             // The step-up has issued a new session cookie, which an error response would not deliver. So if the
             // interrupted action cannot be resumed, only log the error.
-            let reply = metrics::best_effort("intent", resume(&request, &sign_in.sessions, passed.factor).await);
+            let reply =
+                metrics::best_effort("intent", resume(&request, &sign_in.identity.sessions, passed.factor).await);
             Ok(reply.unwrap_or_else(continue_without_form))
         }
         Err(UiError::Refused(FormRefusal::Shared(refusal))) => {

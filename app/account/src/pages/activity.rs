@@ -18,7 +18,7 @@ pub fn routes() -> Routes {
 
 async fn load_page(accounts: Accounts) -> UiResult {
     let state = request()?.account_state().await?;
-    let events = accounts.activity.list(state.session.user, state.now).await?;
+    let events = accounts.identity.activity.list(state.session.user, state.now).await?;
     let events = summarize(&events, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().cloned().collect();
     let page = view! { <ActivityPage events catalog=catalog() now=state.now /> };
     Ok(Reply::page(t!("account-activity"), &[], page))

@@ -99,7 +99,7 @@ async fn load_page(accounts: Accounts, page: Page) -> UiResult {
     // A fresh code is enough to add a key, so no step-up with an approved key will come first.
     let has_fresh_code =
         assurance::fresh_level(state.user(), state.session.handle, state.now) == Some(FactorLevel::Code);
-    let needs_approval = accounts.policy.new_key_needs_approval(state.session.user, state.user(), state.now)
+    let needs_approval = accounts.identity.policy.new_key_needs_approval(state.session.user, state.user(), state.now)
         && (has_fresh_code || !has_key)
         && !assurance::is_recovering(state.user(), state.session.handle, state.now);
 
@@ -159,7 +159,7 @@ async fn create_passkey(accounts: Service<Accounts>, answer: Input) -> UiResult 
     let request = request()?;
     let state = request.account_state().await?;
     // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
-    accounts.policy.authorize(OwnerAction::AddFactor, &request.context, state.user(), state.now)?;
+    accounts.identity.policy.authorize(OwnerAction::AddFactor, &request.context, state.user(), state.now)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
     let key = accounts.security_keys.finish_registration(&request.context, &answer, None).await?;
     after_setup(&request, &accounts.recovery_codes, key.id).await

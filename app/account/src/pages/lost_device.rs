@@ -74,10 +74,14 @@ async fn load_page(accounts: Accounts, gate: Gate) -> UiResult {
         codes_left: state.recovery_codes_left()?.unwrap_or(0),
         // Without a second factor, a step-up asks for an email code, which cannot be lost.
         is_confirmed: !state.has_second_factor()
-            || accounts.policy.authorize(OwnerAction::Manage, &request.context, state.user(), state.now).is_ok(),
+            || accounts
+                .identity
+                .policy
+                .authorize(OwnerAction::Manage, &request.context, state.user(), state.now)
+                .is_ok(),
         has_fresh_key,
         new_key_needs_approval: !has_fresh_key
-            && accounts.policy.new_key_needs_approval(state.session.user, state.user(), state.now),
+            && accounts.identity.policy.new_key_needs_approval(state.session.user, state.user(), state.now),
         devices,
         app_passwords: list_app_passwords(&gate, &account.app_passwords),
         support: request.app.support.clone(),

@@ -45,7 +45,7 @@ async fn load_page(accounts: Accounts) -> UiResult {
     let state = request.state().await?;
     let account = state.require_account()?;
 
-    let may = |action| !accounts.policy.is_reserved_for_admins(action, state.user());
+    let may = |action| !accounts.identity.policy.is_reserved_for_admins(action, state.user());
     let profile = Profile {
         address: state.account_address()?.to_string(),
         user_name: account.user_name.to_string(),

@@ -57,7 +57,7 @@ async fn remove_factor(accounts: Service<Accounts>, factor: Input) -> UiResult {
     let request = request()?;
     let state = request.account_state().await?;
     let record = factor.text().parse().ok().and_then(|id| find_removable(&state, id)).ok_or(Refusal::NotEnrolled)?;
-    let removed = accounts.factor_editor.remove_factor(&request.context, record.id).await;
+    let removed = accounts.identity.factor_editor.remove_factor(&request.context, record.id).await;
     removed.map(|()| AccountOutcome::FactorRemoved(record.name.clone()).redirect()).or_else(redirect_if_factor_missing)
 }
 

@@ -39,7 +39,7 @@ async fn load_page() -> UiResult {
 async fn rename(accounts: Service<Accounts>, factor: Input, name: Input) -> UiResult {
     let request = request()?;
     let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
-    accounts.factor_editor.rename_factor(&request.context, id, name.text()).await?;
+    accounts.identity.factor_editor.rename_factor(&request.context, id, name.text()).await?;
     Ok(AccountOutcome::FactorRenamed.redirect())
 }
 

@@ -94,7 +94,7 @@ async fn report(reports: Service<Reports>, notes: Service<Notes>, ticket: Input,
     let effects = reports.report(&request.context, ticket.text(), start).await?;
 
     // The session may be transient, or the report may have revoked it.
-    if request.control.context().is_none() || reports.sessions.load_state(&request.context).await.is_err() {
+    if request.control.context().is_none() || reports.identity.sessions.load_state(&request.context).await.is_err() {
         request = match request.replace_with_visitor_session().await {
             // Without a session, the result would not survive a redirect.
             Err(UseCaseError::Refused(_)) => {

@@ -182,7 +182,7 @@ impl Maintenance {
         let accounts = ids.len() as u64;
         self.rebuild_accounts(&ids, |done| on_progress(done, 2 * accounts)).await?;
 
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         let mut done = accounts;
         for batch in ids.chunks(MAX_CONCURRENT_WRITES) {
             try_join_all(batch.iter().map(|id| self.queue_jobs(*id, report, as_of, now))).await?;
@@ -194,14 +194,17 @@ impl Maintenance {
 
     async fn queue_jobs(&self, id: UserId, report: &RestoreReport, as_of: Timestamp, now: Timestamp) -> Result<()> {
         let key = tables::user(id);
-        let found = InternalError::skip_unreadable(self.backend.records.load(&key, now).await)?;
+        let found = InternalError::skip_unreadable(self.identity.backend.records.load(&key, now).await)?;
         let Some((user, _)) = found.filter(|(user, _)| user.account.is_some() && !user.is_invited()) else {
             return Ok(());
         };
 
-        self.editor.repeat_follow_up(id, &user, as_of).await?;
+        self.identity.editor.repeat_follow_up(id, &user, as_of).await?;
         if !report.is_move {
-            self.emails.enqueue_restore_notice(key.untyped(), report.vaults_as_of.unwrap_or(as_of), now).await?;
+            self.identity
+                .emails
+                .enqueue_restore_notice(key.untyped(), report.vaults_as_of.unwrap_or(as_of), now)
+                .await?;
         }
         Ok(())
     }

@@ -34,7 +34,7 @@ use super::offline_store::OfflineStore;
 pub struct UseCases {
     /// Acts as the demo's administrator, with all permissions.
     pub admin: Administration,
-    pub identity: Arc<IdentityServices>,
+    pub identity: IdentityServices,
     pub accounts: Accounts,
     pub mfa_api: MfaApi,
     pub deletion: AccountDeletion,

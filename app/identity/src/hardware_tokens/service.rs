@@ -1,7 +1,5 @@
 //! The inventory of hardware tokens, and their confirmation by the user.
 
-use std::sync::Arc;
-
 use postern_core::assurance::{self, OwnerAction};
 use postern_core::engine::{InternalError, Paged, Result, Transaction};
 use postern_core::factor::hotp;
@@ -12,11 +10,9 @@ use postern_core::rules::limits;
 use postern_core::rules::throttle::{Attempt, Policy};
 
 use super::tables::{self, InventoryRecord};
-use crate::accounts::{self, AccountEditor, AccountPolicy, AuthEvent, last_written, log_result};
-use crate::backend::Backend;
+use crate::accounts::{self, AuthEvent, last_written, log_result};
 use crate::email::{AccountChange, FactorSummary};
 use crate::services::IdentityServices;
-use crate::sessions::SessionService;
 
 /// The name under which attempts to confirm a token are counted.
 const CONFIRMATION: FactorKind = FactorKind::new("hardware-token");
@@ -24,26 +20,18 @@ const CONFIRMATION: FactorKind = FactorKind::new("hardware-token");
 /// Stores hardware tokens, and lets users confirm them.
 #[derive(Clone)]
 pub struct HardwareTokens {
-    backend: Arc<Backend>,
-    editor: Arc<AccountEditor>,
-    policy: Arc<AccountPolicy>,
-    sessions: Arc<SessionService>,
+    identity: IdentityServices,
 }
 
 impl HardwareTokens {
     /// Creates the service. It keeps no state outside the store.
     pub fn new(identity: &IdentityServices) -> Self {
-        Self {
-            backend: identity.backend.clone(),
-            editor: identity.editor.clone(),
-            policy: identity.policy.clone(),
-            sessions: identity.sessions.clone(),
-        }
+        Self { identity: identity.clone() }
     }
 
     /// Loads the token with this serial number from the inventory.
     pub async fn load(&self, serial: &str) -> Result<Option<InventoryRecord>, InternalError> {
-        self.backend.get(&tables::token(serial)).await
+        self.identity.backend.get(&tables::token(serial)).await
     }
 
     /// Returns a page of the inventory, ordered by serial number.
@@ -51,7 +39,7 @@ impl HardwareTokens {
     /// # Errors
     /// Unreadable records are logged and skipped.
     pub async fn page(&self, after: Option<String>, limit: usize) -> Result<Paged<InventoryRecord>, InternalError> {
-        self.backend.records.page(&tables::tokens(after, limit), self.backend.now()).await
+        self.identity.backend.records.page(&tables::tokens(after, limit), self.identity.backend.now()).await
     }
 
     /// Takes a token from an account, with its factor, and returns that factor if it was confirmed. The
@@ -89,7 +77,7 @@ impl HardwareTokens {
     /// # Errors
     /// Fails if an account or a token is unreadable, or the account that loses a token cannot be saved.
     pub async fn rebuild(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<()> {
-        let Some(mut edit) = self.editor.edit(tx, id).await? else { return Ok(()) };
+        let Some(mut edit) = self.identity.editor.edit(tx, id).await? else { return Ok(()) };
         let mut has_lost_token = false;
 
         for serial in assigned_serials(&edit.user) {
@@ -98,12 +86,12 @@ impl HardwareTokens {
 
             let mut winner = id;
             if let Some(other_id) = record.user
-                && let Some(mut other) = self.editor.edit(tx, other_id).await?
+                && let Some(mut other) = self.identity.editor.edit(tx, other_id).await?
                 && assigned_serials(&other.user).contains(&serial)
             {
                 if last_written(&edit.user) > last_written(&other.user) {
                     Self::take_back(tx, &mut other.user, &serial).await?;
-                    self.editor.save(tx, other).await?;
+                    self.identity.editor.save(tx, other).await?;
                 } else {
                     Self::take_back(tx, &mut edit.user, &serial).await?;
                     has_lost_token = true;
@@ -115,7 +103,7 @@ impl HardwareTokens {
             tx.put(&key, &InventoryRecord { user: Some(winner), ..record }, None)?;
         }
 
-        if has_lost_token { self.editor.save(tx, edit).await } else { Ok(()) }
+        if has_lost_token { self.identity.editor.save(tx, edit).await } else { Ok(()) }
     }
 
     /// Returns the tokens that are assigned to an account and wait for its confirmation.
@@ -149,16 +137,16 @@ impl HardwareTokens {
     ) -> Result<FactorId> {
         let id = context.session.user;
         let handle = context.session.handle;
-        let state = self.sessions.load_state(context).await?;
+        let state = self.identity.sessions.load_state(context).await?;
 
         // The assignment is checked before the inventory and again in the write, so a reassignment cannot overtake this.
         let factor = Self::unconfirmed(state.user()).find(|token| token.serial == serial).map(|token| token.factor);
         let factor = factor.ok_or(Refusal::NotEnrolled)?;
-        self.policy.authorize(OwnerAction::AddFactor, context, state.user(), state.now)?;
+        self.identity.policy.authorize(OwnerAction::AddFactor, context, state.user(), state.now)?;
         let record = self.load(serial).await?.filter(|it| it.user == Some(id));
         let token = record.ok_or(Refusal::NotEnrolled)?.state;
 
-        let attempts = self.backend.records.attempts(accounts::tables::attempts(id, &CONFIRMATION));
+        let attempts = self.identity.backend.records.attempts(accounts::tables::attempts(id, &CONFIRMATION));
         let policy = Policy { blocked_at: u32::MAX, ..limits::FACTOR };
         if let Attempt::Wait(until) = attempts.count(&policy, state.now).await? {
             return Err(Refusal::Throttled { until }.into());
@@ -167,8 +155,8 @@ impl HardwareTokens {
         let kind = token.kind();
         let name = t!("hardware-token-name", serial = serial);
 
-        let confirmed = self.editor.update(context, |user, effects| {
-            let authorized_by = self.policy.authorize(OwnerAction::AddFactor, context, user, effects.now)?;
+        let confirmed = self.identity.editor.update(context, |user, effects| {
+            let authorized_by = self.identity.policy.authorize(OwnerAction::AddFactor, context, user, effects.now)?;
             let assigned = Self::unconfirmed(user).find(|token| token.factor == factor).ok_or(Refusal::NotEnrolled)?;
             let limit = if kind == hotp::KIND { 1 } else { limits::MAX_APPS };
             if user.all_factors().filter(|it| it.kind == kind && it.confirmed_at.is_some()).count() >= limit {

@@ -108,7 +108,7 @@ async fn request_key(
         let created_at = api_key.requested_at.rfc3339();
         return Ok(Json(MadeApiKey { email, api_key_value, created_at }).into_response());
     }
-    creator.check_owner(mfa_api.backend.settings.features.mfa_api, &email).await?;
+    creator.check_owner(mfa_api.identity.backend.settings.features.mfa_api, &email).await?;
     mfa_api.request_key(network, &email, None).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
@@ -183,7 +183,7 @@ async fn activate(
             // store errors here.
             let record = mfa_api.slot(&api_key).get().await.ok().flatten();
             let created_at = record.map(|record| record.requested_at.rfc3339());
-            let activated_at = mfa_api.backend.now().rfc3339();
+            let activated_at = mfa_api.identity.backend.now().rfc3339();
             Some(AboutApiKey { email, api_key_value: api_key, activated_at, created_at })
         }
         None => None,

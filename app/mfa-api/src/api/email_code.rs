@@ -91,7 +91,7 @@ async fn send(
 ) -> ApiResult<Json<ClientEmailCode>> {
     let id = match &body.uuid {
         Some(text) => uuid("uuid", text)?,
-        None => mfa_api.backend.entropy.id(),
+        None => mfa_api.identity.backend.entropy.id(),
     };
     let address = body.email.parse().map_err(|error| {
         caller.log(&KIND, Some(&id), "refused", Some(&Refusal::NotAnAddress(error).into()));

@@ -46,7 +46,7 @@ pub enum Step {
 }
 
 fn notes(mfa_api: &MfaApi) -> Notes {
-    Notes::new(Arc::clone(&mfa_api.backend))
+    Notes::new(Arc::clone(&mfa_api.identity.backend))
 }
 
 async fn load_page(mfa_api: MfaApi, codes: EmailCodes) -> UiResult {

@@ -20,7 +20,7 @@ use super::admin::{Admin, Identity};
 use super::attempt::Attempt;
 use crate::upkeep::Upkeep;
 
-/// What the services of the areas are built from. Each takes only what it needs.
+/// What the services of all areas share.
 pub struct Dependencies {
     pub backend: Arc<Backend>,
     pub editor: Arc<AccountEditor>,
@@ -46,14 +46,14 @@ pub struct Dependencies {
 /// Hands out the service of each area, bound to one admin. An area adds the method that builds its own.
 #[derive(Clone)]
 pub struct Administration {
-    pub(crate) dependencies: Arc<Dependencies>,
+    pub(crate) shared: Arc<Dependencies>,
     admin: Admin,
 }
 
 impl Administration {
     /// Returns the use cases as the command line has them. It needs no role, because it has access to the store.
-    pub fn new(dependencies: Dependencies) -> Self {
-        Self::bind(Arc::new(dependencies), Identity::unrestricted(ActorKind::CommandLine, None))
+    pub fn new(shared: Dependencies) -> Self {
+        Self::bind(Arc::new(shared), Identity::unrestricted(ActorKind::CommandLine, None))
     }
 
     /// Returns the use cases for a command that this Unix user runs.
@@ -99,17 +99,17 @@ impl Administration {
     }
 
     pub(crate) fn acting_as(&self, identity: Identity) -> Self {
-        Self::bind(Arc::clone(&self.dependencies), identity)
+        Self::bind(Arc::clone(&self.shared), identity)
     }
 
-    fn bind(dependencies: Arc<Dependencies>, identity: Identity) -> Self {
-        let Dependencies { backend, editor, audit, .. } = &*dependencies;
+    fn bind(shared: Arc<Dependencies>, identity: Identity) -> Self {
+        let Dependencies { backend, editor, audit, .. } = &*shared;
         let admin = Admin::new(identity, Arc::clone(backend), editor.clone(), audit.clone());
-        Self { dependencies, admin }
+        Self { shared, admin }
     }
 
     /// Returns the zone in which admins enter dates.
     pub fn time_zone(&self) -> &TimeZone {
-        &self.dependencies.backend.settings.time_zone
+        &self.shared.backend.settings.time_zone
     }
 }

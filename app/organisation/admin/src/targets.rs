@@ -6,15 +6,14 @@ use std::sync::Arc;
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{Account, EmailAddress, EventSource, FactorRecord, Permission, User, UserId};
-use postern_identity::Backend;
-use postern_identity::accounts::{AccountEditor, FoundAccount, UserEdit, UserRepository};
+use postern_identity::accounts::{FoundAccount, UserEdit};
 use postern_identity::applications::{Catalog, Principal};
 use postern_identity::audit::AuditEvent;
 use postern_identity::email::AccountChange;
-use postern_identity::people::{People, PeopleCursor};
+use postern_identity::people::PeopleCursor;
 
 use super::admin::Admin;
-use super::administration::Administration;
+use super::administration::{Administration, Dependencies};
 use crate::account_action::AccountAction;
 use crate::error::{AdminRefusal, Result};
 use crate::field::Field;
@@ -40,32 +39,23 @@ impl From<AuditEvent> for Change {
 #[derive(Clone)]
 pub(crate) struct Targets {
     admin: Admin,
-    backend: Arc<Backend>,
-    editor: Arc<AccountEditor>,
-    repository: UserRepository,
-    people: People,
+    shared: Arc<Dependencies>,
 }
 
 impl Administration {
     pub(crate) fn targets(&self) -> Targets {
-        Targets {
-            admin: self.caller().clone(),
-            backend: self.dependencies.backend.clone(),
-            editor: self.dependencies.editor.clone(),
-            repository: self.dependencies.repository.clone(),
-            people: self.dependencies.people.clone(),
-        }
+        Targets { admin: self.caller().clone(), shared: self.shared.clone() }
     }
 }
 
 impl Targets {
     pub(crate) fn open_cursor(&self, cursor: Option<String>) -> Result<Option<PeopleCursor>, AdminRefusal> {
-        let open = |text: String| self.people.open_cursor(&text).ok_or(AdminRefusal::Invalid(Field::Cursor));
+        let open = |text: String| self.shared.people.open_cursor(&text).ok_or(AdminRefusal::Invalid(Field::Cursor));
         cursor.filter(|text| !text.is_empty()).map(open).transpose()
     }
 
     pub(crate) fn principal(&self, found: &FoundAccount, catalog: &Catalog) -> Result<Principal> {
-        let principal = Principal::of(found.id, &found.user, catalog.groups(), &self.backend.settings)?;
+        let principal = Principal::of(found.id, &found.user, catalog.groups(), &self.shared.backend.settings)?;
         Ok(principal.ok_or(AdminRefusal::NoAccount)?)
     }
 
@@ -75,11 +65,11 @@ impl Targets {
         let mut ids = Vec::new();
 
         if let Ok(address) = EmailAddress::parse_existing(&text) {
-            ids.extend(self.people.with_address(&address).await?);
-            let current = self.repository.find_by_address(&address, self.backend.now()).await?;
+            ids.extend(self.shared.people.with_address(&address).await?);
+            let current = self.shared.repository.find_by_address(&address, self.shared.backend.now()).await?;
             ids.extend(current.map(|found| found.id).filter(|id| !ids.contains(id)));
         } else if let Ok(name) = text.trim().parse() {
-            ids.extend(self.repository.find_by_name(&name).await?);
+            ids.extend(self.shared.repository.find_by_name(&name).await?);
         } else {
             ids.extend(text.trim().parse::<UserId>());
         }
@@ -93,7 +83,7 @@ impl Targets {
 
     pub(crate) async fn find_account(&self, account: AccountRef<'_>) -> Result<FoundAccount> {
         let id = self.find_id(account).await?;
-        let found = self.repository.load(id, self.backend.now()).await?;
+        let found = self.shared.repository.load(id, self.shared.backend.now()).await?;
         let (user, _) = found.filter(|(user, _)| user.account.is_some()).ok_or(AdminRefusal::NoAccount)?;
         Ok(FoundAccount { id, user })
     }
@@ -118,7 +108,7 @@ impl Targets {
     }
 
     async fn find_by_current_address(&self, address: &EmailAddress) -> Result<FoundAccount> {
-        if let Some(found) = self.repository.find_by_address(address, self.backend.now()).await? {
+        if let Some(found) = self.shared.repository.find_by_address(address, self.shared.backend.now()).await? {
             return Ok(found);
         }
         // This fails with `NoAccount` unless somebody had the address.
@@ -146,7 +136,8 @@ impl Targets {
         id: UserId,
         change: impl Fn(&mut UserEdit<'_>) -> Result<Change> + Sync,
     ) -> Result<()> {
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let mut edit = self.edit(tx, id).await?;
                 let change = change(&mut edit)?;
@@ -166,7 +157,7 @@ impl Targets {
     /// Like [`Self::edit`], but checks only that the admin [may disable](Admin::check_may_disable) the account.
     pub(crate) async fn edit_to_disable(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
         self.admin.authorise_again(tx).await?;
-        let edit = self.editor.edit(tx, id).await?.ok_or(AdminRefusal::NoAccount)?;
+        let edit = self.shared.editor.edit(tx, id).await?.ok_or(AdminRefusal::NoAccount)?;
         self.admin.check_may_disable(&edit.user)?;
         Ok(edit)
     }

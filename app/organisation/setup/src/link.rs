@@ -27,17 +27,17 @@ pub struct IssuedSetupLink {
 impl Setup {
     /// Returns whether an enabled account has the role of an administrator.
     pub async fn has_administrator(&self) -> Result<bool, InternalError> {
-        has_administrator(&mut self.backend.begin()).await
+        has_administrator(&mut self.identity.backend.begin()).await
     }
 
     /// Issues a link that is valid for 30 minutes, in place of any earlier one. Returns `None` if the portal has an
     /// administrator. `issuer` must have access to the store, because the link grants the role in their name.
     pub async fn issue_link(&self, issuer: &Actor) -> Result<Option<IssuedSetupLink>, InternalError> {
         let mut random = [0; 32];
-        self.backend.entropy.fill(&mut random);
+        self.identity.backend.entropy.fill(&mut random);
         let ticket = Secret::new(BASE64URL_NOPAD.encode(&random));
 
-        let tx = self.backend.begin();
+        let tx = self.identity.backend.begin();
         let link = SetupLink { hash: self.hash(ticket.expose()), issued_at: tx.now, issuer: issuer.clone() };
         let expires_at = link.issued_at + LINK_LIFETIME;
         let is_issued = tx
@@ -47,7 +47,9 @@ impl Setup {
                 }
 
                 tx.put(&tables::setup_link(), &link, Some(expires_at))?;
-                self.audit.stage(tx, self.audit.event(Action::SetupLinkIssued, issuer.clone(), None))?;
+                self.identity
+                    .audit
+                    .stage(tx, self.identity.audit.event(Action::SetupLinkIssued, issuer.clone(), None))?;
                 Ok(true)
             })
             .await?;
@@ -55,7 +57,7 @@ impl Setup {
             return Ok(None);
         }
 
-        let url = format!("{}{}?ticket={}", self.backend.settings.origin, paths::SETUP, ticket.expose());
+        let url = format!("{}{}?ticket={}", self.identity.backend.settings.origin, paths::SETUP, ticket.expose());
         Ok(Some(IssuedSetupLink { url: Secret::new(url), expires_at: expires_at.rfc3339() }))
     }
 
@@ -65,7 +67,7 @@ impl Setup {
     ///
     /// [`Refusal::LinkExpired`] if the link is unknown, used, replaced or expired.
     pub async fn read_link(&self, ticket: &str) -> Result<Timestamp> {
-        let link = self.valid_link(&mut self.backend.begin(), ticket).await?;
+        let link = self.valid_link(&mut self.identity.backend.begin(), ticket).await?;
         Ok(link.issued_at + LINK_LIFETIME)
     }
 
@@ -82,7 +84,7 @@ impl Setup {
 
     /// The hash is keyed, so the time that comparing two of them takes tells an attacker nothing.
     pub(super) fn hash(&self, ticket: &str) -> String {
-        self.backend.lookup.name("set-up link", ticket)
+        self.identity.backend.lookup.name("set-up link", ticket)
     }
 }
 

@@ -2,8 +2,6 @@
 //! So an abandoned attempt leaves nothing behind, and the account never exists without its passkey. Without one, access
 //! to the mailbox would be enough to take it over.
 
-use std::sync::Arc;
-
 use postern_core::assurance;
 use postern_core::engine::ceremony::{self, CeremonyKind};
 use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
@@ -15,14 +13,11 @@ use postern_core::model::{
     Account, EmailAddress, EventKind, EventSource, FactorLevel, FactorRecord, KeyResponseError, Proof, Refusal,
     RequestField, Role, RoleGrant, Secret, SessionContext, SessionEntry, User, UserId, UserName,
 };
-use postern_identity::accounts::{
-    AccountEditor, AuthEvent, UserEdit, UserRepository, address_factor, checked_display_name, log_result, user_names,
-};
-use postern_identity::audit::{Action, Actor, AuditLog};
+use postern_identity::IdentityServices;
+use postern_identity::accounts::{AuthEvent, UserEdit, address_factor, checked_display_name, log_result, user_names};
+use postern_identity::audit::{Action, Actor};
 use postern_identity::email::AccountChange;
-use postern_identity::people::People;
-use postern_identity::sessions::{NewAccountSession, SessionService, SignInDevice, SignedIn, session_origin};
-use postern_identity::{Backend, IdentityServices};
+use postern_identity::sessions::{NewAccountSession, SignInDevice, SignedIn, session_origin};
 use postern_sign_in::factors::recovery::RecoveryCodeService;
 use postern_sign_in::factors::webauthn::{SecurityKeys, default_name};
 use postern_web::session::Notes;
@@ -31,15 +26,10 @@ use serde::{Deserialize, Serialize};
 /// Issues set-up links, and creates the first administrator for whoever presents one.
 #[derive(Clone)]
 pub struct Setup {
-    pub(super) backend: Arc<Backend>,
-    repository: UserRepository,
-    editor: Arc<AccountEditor>,
-    pub(super) sessions: Arc<SessionService>,
+    pub(super) identity: IdentityServices,
     pub(super) recovery_codes: RecoveryCodeService,
-    pub(super) people: People,
     pub(super) security_keys: SecurityKeys,
     pub(super) notes: Notes,
-    pub(super) audit: AuditLog,
 }
 
 /// The names and the address of the first administrator, as [`Setup::check_details`] has accepted them.
@@ -78,12 +68,7 @@ pub struct NewAdministrator {
 impl Setup {
     pub fn new(identity: &IdentityServices) -> Self {
         Self {
-            backend: identity.backend.clone(),
-            repository: identity.repository.clone(),
-            editor: identity.editor.clone(),
-            sessions: identity.sessions.clone(),
-            people: identity.people.clone(),
-            audit: identity.audit.clone(),
+            identity: identity.clone(),
             security_keys: SecurityKeys::new(identity),
             recovery_codes: RecoveryCodeService::new(identity),
             notes: Notes::new(identity.backend.clone()),
@@ -114,7 +99,7 @@ impl Setup {
 
         let chosen_user_name = user_name.map(str::parse).transpose().map_err(|_| unusable_user_name())?;
         let details = AdministratorDetails { name, address, chosen_user_name };
-        self.check_available(&mut self.backend.begin(), self.backend.entropy.id(), &details).await?;
+        self.check_available(&mut self.identity.backend.begin(), self.identity.backend.entropy.id(), &details).await?;
         Ok(details)
     }
 
@@ -126,16 +111,16 @@ impl Setup {
         id: UserId,
         details: &AdministratorDetails,
     ) -> Result<()> {
-        if self.repository.find_by_address(&details.address, self.backend.now()).await?.is_some() {
+        if self.identity.repository.find_by_address(&details.address, self.identity.backend.now()).await?.is_some() {
             return Err(Refusal::AddressTaken.into());
         }
-        if self.repository.address_owner(tx, &details.address).await?.is_some() {
+        if self.identity.repository.address_owner(tx, &details.address).await?.is_some() {
             return Err(Refusal::AddressReserved.into());
         }
 
         let name = details.user_name();
         let needs_choice = details.chosen_user_name.is_none() && name.is_fallback();
-        if needs_choice || !user_names::is_available(&self.backend, tx, &name, id).await? {
+        if needs_choice || !user_names::is_available(&self.identity.backend, tx, &name, id).await? {
             return Err(unusable_user_name().into());
         }
         Ok(())
@@ -154,7 +139,7 @@ impl Setup {
         self.read_link(ticket).await?;
 
         // Each attempt has its own user handle. Otherwise a late one would overwrite the passkey that has won.
-        let id: UserId = self.backend.entropy.id();
+        let id: UserId = self.identity.backend.entropy.id();
         let entity = UserEntity {
             handle: self.security_keys.user_handle(id),
             name: details.address.to_string(),
@@ -170,7 +155,8 @@ impl Setup {
         let challenge_hash = ceremony.challenge_hash();
         let pending = PendingPasskey { id, details, ceremony };
         let scope = (&*self.hash(ticket), CeremonyKind::Registration);
-        ceremony::store(&self.backend.records, scope, &challenge_hash, &pending, self.backend.now()).await?;
+        ceremony::store(&self.identity.backend.records, scope, &challenge_hash, &pending, self.identity.backend.now())
+            .await?;
         Ok(options)
     }
 
@@ -184,7 +170,8 @@ impl Setup {
         self.read_link(ticket).await?;
         let challenge_hash = response.challenge_hash().map_err(Refusal::BadRegistration)?;
         let scope = (&*self.hash(ticket), CeremonyKind::Registration);
-        let pending = ceremony::take(&self.backend.records, scope, &challenge_hash, self.backend.now()).await?;
+        let pending =
+            ceremony::take(&self.identity.backend.records, scope, &challenge_hash, self.identity.backend.now()).await?;
         let PendingPasskey { id, details, ceremony } =
             pending.ok_or(Refusal::BadRegistration(KeyResponseError::NoCeremony))?;
         let passkey = security_key::verify_registration(&ceremony, response)
@@ -200,26 +187,33 @@ impl Setup {
     /// [`Refusal::LinkExpired`]. Also fails if another account has taken the address or the user name meanwhile, or has
     /// the passkey.
     pub async fn create_administrator(&self, context: &SessionContext, new: NewAdministrator) -> Result<SignedIn> {
-        let now = self.backend.now();
-        let signed_in_context = self.sessions.account_context(context, new.id, now);
-        let device = self.sessions.new_device(new.id, &User::default(), &context.browser).await?;
+        let now = self.identity.backend.now();
+        let signed_in_context = self.identity.sessions.account_context(context, new.id, now);
+        let device = self.identity.sessions.new_device(new.id, &User::default(), &context.browser).await?;
         let outcome = self.commit(&signed_in_context, device, &new).await;
         log_result(&signed_in_context, &security_key::KIND, AuthEvent::Enrolled, outcome)?;
-        let signed_in = self.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
+        let signed_in = self.identity.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { is_new: true, ..signed_in })
     }
 
     /// Stores the account. `context` is that of the administrator's new session.
     async fn commit(&self, context: &SessionContext, device: SignInDevice, new: &NewAdministrator) -> Result<()> {
         let AdministratorDetails { name, address, .. } = &new.details;
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         let key_name = default_name(&[], &new.passkey);
-        let key =
-            FactorRecord::confirmed(self.backend.entropy.id(), security_key::KIND, key_name, new.passkey.write(), now)
-                .with_browser(&context.browser);
+        let key = FactorRecord::confirmed(
+            self.identity.backend.entropy.id(),
+            security_key::KIND,
+            key_name,
+            new.passkey.write(),
+            now,
+        )
+        .with_browser(&context.browser);
         // The link does not prove the address, so the first application asks for an email code.
-        let email = FactorRecord { last_used_at: None, ..address_factor(address, self.backend.entropy.id(), now) };
-        self.backend
+        let email =
+            FactorRecord { last_used_at: None, ..address_factor(address, self.identity.backend.entropy.id(), now) };
+        self.identity
+            .backend
             .transact(async |tx| {
                 let link = self.valid_link(tx, new.ticket.expose()).await?;
                 self.check_available(tx, new.id, &new.details).await?;
@@ -228,7 +222,7 @@ impl Setup {
                 account.role =
                     Some(RoleGrant { console_passkeys: vec![key.id], ..RoleGrant::new(Role::Administrator) });
 
-                let mut edit = self.editor.create(tx, new.id);
+                let mut edit = self.identity.editor.create(tx, new.id);
                 edit.user.account = Some(account);
                 edit.user.factors.push(email.clone());
                 assurance::add_factor(&mut edit.user, key.clone(), FactorLevel::Key, context.session.handle, now);
@@ -240,7 +234,7 @@ impl Setup {
                 self.open_session(&mut edit, context, device, &key)?;
                 self.record_creation(&mut edit, context, &key, &link.issuer)?;
                 // Saving an administrator deletes the link.
-                self.editor.save(tx, edit).await?;
+                self.identity.editor.save(tx, edit).await?;
                 Ok(())
             })
             .await
@@ -258,7 +252,7 @@ impl Setup {
         let origin = Some(session_origin(context, device.handle));
         let entry = SessionEntry { handle: context.session.handle, proofs: vec![proof], origin };
         let epoch = user.sign_in_epoch().unwrap_or_default();
-        self.sessions.open(user, context, &NewAccountSession::new(entry, epoch, device), effects.now)?;
+        self.identity.sessions.open(user, context, &NewAccountSession::new(entry, epoch, device), effects.now)?;
         Ok(())
     }
 
@@ -280,7 +274,7 @@ impl Setup {
             enrolment.detail = Some(key.name.clone());
         }
 
-        let by_issuer = |action| self.audit.event(action, issuer.clone(), None).about(*id, user);
+        let by_issuer = |action| self.identity.audit.event(action, issuer.clone(), None).about(*id, user);
         effects.audit.push(by_issuer(Action::RoleGranted).detail(Role::Administrator.name()));
         effects
             .audit

@@ -36,9 +36,9 @@ impl SignIn {
     ///
     /// [`Refusal::LinkExpired`] if the link is invalid, used, replaced or expired.
     pub async fn read_recovery_link(&self, text: &str) -> Result<EmailAddress> {
-        let ticket = self.backend.open_link(&tables::recovery_ticket(), text).ok_or(Refusal::LinkExpired)?;
-        let user = self.repository.load_or_default(ticket.user, self.backend.now()).await?;
-        if !is_valid_link(&mut self.backend.begin(), &ticket, &user).await? {
+        let ticket = self.identity.backend.open_link(&tables::recovery_ticket(), text).ok_or(Refusal::LinkExpired)?;
+        let user = self.identity.repository.load_or_default(ticket.user, self.identity.backend.now()).await?;
+        if !is_valid_link(&mut self.identity.backend.begin(), &ticket, &user).await? {
             return Err(Refusal::LinkExpired.into());
         }
         Ok(address_of(&user)?.ok_or(Refusal::LinkExpired)?)
@@ -69,12 +69,12 @@ impl SignIn {
         }
 
         let link: Option<String> = self.notes.get(context, RECOVER).await?;
-        let of_link = link.and_then(|link| self.backend.open_link(&tables::recovery_ticket(), &link));
+        let of_link = link.and_then(|link| self.identity.backend.open_link(&tables::recovery_ticket(), &link));
         let code: Option<(RecoveryTicket, u32)> = self.notes.get(context, VERIFIED_ACCESS_CODE).await?;
         let of_code = code.filter(|(_, generation)| *generation <= context.generation()).map(|(ticket, _)| ticket);
 
         for ticket in of_link.into_iter().chain(of_code) {
-            if ticket.user == id && is_valid_link(&mut self.backend.begin(), &ticket, user).await? {
+            if ticket.user == id && is_valid_link(&mut self.identity.backend.begin(), &ticket, user).await? {
                 return Ok(Some(ticket));
             }
         }
@@ -105,9 +105,9 @@ impl SignIn {
     ///
     /// [`Refusal::NoSignIn`] if no recovery is pending, or the recovery link is no longer valid.
     pub async fn finish_recovery(&self, context: &SessionContext, review: FactorReview) -> Result<SignedIn> {
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         let (pending, user) =
-            self.sessions.pending_sign_in_or_recovery(context, now).await?.ok_or(Refusal::NoSignIn)?;
+            self.identity.sessions.pending_sign_in_or_recovery(context, now).await?.ok_or(Refusal::NoSignIn)?;
         let ticket = self.link_of_pending_recovery(context, pending, &user).await?.ok_or(Refusal::NoSignIn)?;
 
         let found = FoundAccount { id: pending.user, user };
@@ -151,7 +151,7 @@ impl SignIn {
         // a normal sign-in.
         self.notes.delete(context, HAS_ACCESS_CODE).await?;
 
-        Ok(note.is_some() || self.policy.has_missed_enrolment(&found.user, now))
+        Ok(note.is_some() || self.identity.policy.has_missed_enrolment(&found.user, now))
     }
 
     /// Verifies a temporary access code from an admin, and signs the user in.
@@ -169,14 +169,14 @@ impl SignIn {
     }
 
     async fn redeem_access_code(&self, context: &SessionContext, code: &AccessCode) -> Result<Option<SignedIn>> {
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         let (pending, user) =
-            self.sessions.pending_sign_in_or_recovery(context, now).await?.ok_or(Refusal::NoSignIn)?;
+            self.identity.sessions.pending_sign_in_or_recovery(context, now).await?.ok_or(Refusal::NoSignIn)?;
         let attempts_left = self.count_access_code_attempt(context, pending, now).await?;
 
         let ticket = self.redeemable_link(pending, &user).await?;
         let Some(ticket) = ticket.filter(|ticket| code.matches(&ticket.link)) else {
-            self.verifier.count_failure(context, &AccessCode::KIND, Some(&pending.address));
+            self.identity.verifier.count_failure(context, &AccessCode::KIND, Some(&pending.address));
             return Err(Refusal::Wrong { next: NextAttempt::Left(attempts_left), hint: None }.into());
         };
 
@@ -203,12 +203,12 @@ impl SignIn {
         now: Timestamp,
     ) -> Result<u32> {
         let key = if self.knows_browser(context, &pending.address).await? {
-            tables::returning_browser_access_code_attempts(&self.backend.lookup, pending.user, context.network)
+            tables::returning_browser_access_code_attempts(&self.identity.backend.lookup, pending.user, context.network)
         } else {
-            tables::access_code_attempts(&self.backend.lookup, pending.user, context.network)
+            tables::access_code_attempts(&self.identity.backend.lookup, pending.user, context.network)
         };
 
-        let count = self.backend.count(&key, &ATTEMPTS, now).await?;
+        let count = self.identity.backend.count(&key, &ATTEMPTS, now).await?;
         let used = count.or_refuse(|until| Refusal::Throttled { until })?;
         Ok(ATTEMPTS.limit.saturating_sub(used))
     }
@@ -228,6 +228,6 @@ impl SignIn {
         let Some(link) = user.account.as_ref().and_then(|account| account.recovery_link) else { return Ok(None) };
 
         let ticket = RecoveryTicket { user: id, link };
-        Ok(is_valid_link(&mut self.backend.begin(), &ticket, user).await?.then_some(ticket))
+        Ok(is_valid_link(&mut self.identity.backend.begin(), &ticket, user).await?.then_some(ticket))
     }
 }

@@ -63,10 +63,10 @@ impl Authorizer {
     ///
     /// `InvalidToken`, or `TooManyInvalidTokens` once the network is rate limited. A valid token is never limited.
     pub async fn for_token(&self, text: &str, network: Network) -> Result<Administration> {
-        let backend = &self.0.dependencies.backend;
+        let backend = &self.0.shared.backend;
         let value = text.parse::<AdminTokenValue>().ok();
         if let Some(value) = &value
-            && let Some((user, _)) = self.0.dependencies.repository.load(value.0.user, backend.now()).await?
+            && let Some((user, _)) = self.0.shared.repository.load(value.0.user, backend.now()).await?
             && let Some(grant) = user.role()
             && let Some(token) = assurance::valid_admin_tokens(&user, backend.now()).find(|token| token.matches(value))
         {
@@ -97,8 +97,8 @@ impl Authorizer {
 
     /// Notes that a token is in use, so that its owner is told before it expires.
     async fn record_use(&self, value: &AdminTokenValue) -> Result<(), InternalError> {
-        let editor = &self.0.dependencies.editor;
-        let mut tx = self.0.dependencies.backend.begin();
+        let editor = &self.0.shared.editor;
+        let mut tx = self.0.shared.backend.begin();
         let Some(mut edit) = editor.edit(&mut tx, value.0.user).await? else { return Ok(()) };
 
         let grant = edit.user.account.as_mut().and_then(|account| account.role.as_mut());
@@ -115,7 +115,7 @@ impl Authorizer {
     /// Returns the demo's administrator, if the portal is a demo and the session was admitted. It cannot manage roles,
     /// because that needs a key that was confirmed for the role.
     pub async fn for_demo(&self, context: &SessionContext) -> Result<Option<Administration>, InternalError> {
-        let notes = Notes::new(Arc::clone(&self.0.dependencies.backend));
+        let notes = Notes::new(Arc::clone(&self.0.shared.backend));
         if !notes.is_demo_administrator(context).await? {
             return Ok(None);
         }

@@ -8,17 +8,14 @@ use postern_core::engine::InternalError;
 use postern_core::metrics;
 use postern_core::model::Permission::{ReadAccounts, ReadAuditLog};
 use postern_core::model::{Timestamp, UserId};
-use postern_identity::Backend;
-use postern_identity::accounts::UserRepository;
-use postern_identity::applications::{Application, Groups, Principal, Registry};
-use postern_identity::audit::{Action, AuditLog};
-use postern_identity::people::People;
+use postern_identity::applications::{Application, Groups, Principal};
+use postern_identity::audit::Action;
 
 use super::format::ReviewFormat;
 use super::row::{ReviewedApplication, Row};
 use super::sections::sections;
 use crate::admin::Admin;
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminRefusal, Result};
 
 /// The maximum number of accounts in a batch.
@@ -34,24 +31,13 @@ pub type AccessReview = BoxStream<'static, Result<String, InternalError>>;
 #[derive(Clone)]
 pub struct AccessReviewService {
     admin: Admin,
-    backend: Arc<Backend>,
-    repository: UserRepository,
-    people: People,
-    audit: AuditLog,
-    registry: Registry,
+    shared: Arc<Dependencies>,
 }
 
 impl Administration {
     /// Returns the use case for access reviews.
     pub fn access_review(&self) -> AccessReviewService {
-        AccessReviewService {
-            admin: self.caller().clone(),
-            backend: self.dependencies.backend.clone(),
-            repository: self.dependencies.repository.clone(),
-            people: self.dependencies.people.clone(),
-            audit: self.dependencies.audit.clone(),
-            registry: self.dependencies.registry.clone(),
-        }
+        AccessReviewService { admin: self.caller().clone(), shared: self.shared.clone() }
     }
 }
 
@@ -66,7 +52,7 @@ impl AccessReviewService {
     pub async fn export(&self, application: Option<&str>, format: ReviewFormat) -> Result<AccessReview> {
         self.admin.require(ReadAccounts)?;
         self.admin.require(ReadAuditLog)?;
-        let catalog = self.registry.refresh().await?;
+        let catalog = self.shared.registry.refresh().await?;
         let mut event = self.admin.event(Action::AccessReviewExported);
         let mut selected: Vec<&Application> = catalog.applications().collect();
         if let Some(name) = application {
@@ -75,8 +61,8 @@ impl AccessReviewService {
             selected = vec![application];
         }
 
-        let ids = self.people.all_ids().await?;
-        metrics::best_effort("audit event", self.audit.record(event).await);
+        let ids = self.shared.people.all_ids().await?;
+        metrics::best_effort("audit event", self.shared.audit.record(event).await);
 
         let prepare =
             |it: &Application| ReviewedApplication { sections: sections(&catalog, it), application: it.clone() };
@@ -86,7 +72,7 @@ impl AccessReviewService {
             applications: selected.into_iter().map(prepare).collect(),
             remaining: ids.into_iter(),
             format,
-            started_at: self.backend.now(),
+            started_at: self.shared.backend.now(),
             written: 0,
         };
         Ok(export.into_stream())
@@ -130,9 +116,9 @@ impl Export {
         let ids: Vec<UserId> = self.remaining.by_ref().take(batch_size).collect();
 
         let mut rows = Vec::new();
-        for found in self.service.repository.load_accounts(&ids).await? {
+        for found in self.service.shared.repository.load_accounts(&ids).await? {
             // An account that cannot be read opens nothing.
-            let principal = Principal::of(found.id, &found.user, &self.groups, &self.service.backend.settings);
+            let principal = Principal::of(found.id, &found.user, &self.groups, &self.service.shared.backend.settings);
             let Some(principal) = InternalError::skip_unreadable(principal)? else { continue };
             for application in &self.applications {
                 rows.extend(application.rows_of(&found, &principal, self.started_at));

@@ -27,12 +27,13 @@ impl AccountService {
     pub async fn disable(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_leaver(AccountAction::Disable, account).await?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let mut edit = self.targets.edit_to_disable(tx, id).await?;
                 self.require_successor(tx, &edit).await?;
                 assurance::disable(&mut edit.user, tx.now);
-                self.api_keys.suspend_keys(tx, id, &edit.user, Suspension::Disabled).await?;
+                self.shared.api_keys.suspend_keys(tx, id, &edit.user, Suspension::Disabled).await?;
                 self.targets.save(tx, edit, self.admin.event(Action::AccountDisabled).into()).await?;
                 Ok(())
             })
@@ -49,7 +50,8 @@ impl AccountService {
     pub async fn enable(&self, account: AccountRef<'_>) -> Result<LifecycleState> {
         let id = self.targets.find_for(AccountAction::Enable, account).await?.id;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let mut edit = self.targets.edit(tx, id).await?;
                 self.check_may_enable(&edit).await?;
@@ -81,7 +83,8 @@ impl AccountService {
     pub async fn set_end_date(&self, account: AccountRef<'_>, ends_at: Option<Timestamp>) -> Result<LifecycleState> {
         let id = self.targets.find_for(AccountAction::SetEndDate, account).await?.id;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let now = tx.now;
                 let mut edit = self.targets.edit(tx, id).await?;
@@ -94,9 +97,9 @@ impl AccountService {
                 }
 
                 // If the upkeep has not run yet, the new date would revive sessions and tokens.
-                disable_if_ended(tx, &mut edit, now, &*self.api_keys, &self.audit).await?;
+                disable_if_ended(tx, &mut edit, now, &*self.shared.api_keys, &self.shared.audit).await?;
                 account_mut(&mut edit.user)?.ends_at = ends_at;
-                self.api_keys.suspend_keys(tx, id, &edit.user, Suspension::EndDateChanged).await?;
+                self.shared.api_keys.suspend_keys(tx, id, &edit.user, Suspension::EndDateChanged).await?;
 
                 let state = LifecycleState::of(&edit.user);
                 self.targets.save(tx, edit, change.event(&self.admin).into()).await?;
@@ -114,8 +117,8 @@ impl AccountService {
 
     /// Checks that the admin could grant everything that the account would get back.
     pub(crate) async fn check_may_enable(&self, edit: &UserEdit<'_>) -> Result<()> {
-        let catalog = self.registry.refresh().await?;
-        for permission in permissions_to_enable(&self.backend, &catalog, edit.id, &edit.user) {
+        let catalog = self.shared.registry.refresh().await?;
+        for permission in permissions_to_enable(&self.shared.backend, &catalog, edit.id, &edit.user) {
             self.admin.require(permission)?;
         }
         Ok(())
@@ -128,10 +131,10 @@ impl AccountService {
         }
         // A restore can leave two accounts with one address.
         let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
-        if self.repository.address_owner(tx, &address).await? != Some(edit.id) {
+        if self.shared.repository.address_owner(tx, &address).await? != Some(edit.id) {
             return Err(Refusal::AddressTaken.into());
         }
-        Ok(self.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Enabled).await?)
+        Ok(self.shared.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Enabled).await?)
     }
 
     /// Deletes the account and all data that belongs to it, except its audit events. The directory must not have the
@@ -144,7 +147,8 @@ impl AccountService {
     pub async fn delete(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_leaver(AccountAction::Delete, account).await?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let mut edit = self.targets.edit(tx, id).await?;
                 self.require_successor(tx, &edit).await?;
@@ -155,7 +159,7 @@ impl AccountService {
 
                 edit.effects.notify_of_admin(&edit.user, &AccountChange::Deleted)?;
                 let reason = DeletionReason::Requested { releases_address: false };
-                self.deletion.stage(tx, edit, reason, self.admin.event(Action::AccountDeleted)).await?;
+                self.shared.deletion.stage(tx, edit, reason, self.admin.event(Action::AccountDeleted)).await?;
                 Ok(())
             })
             .await

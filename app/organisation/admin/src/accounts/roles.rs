@@ -24,7 +24,8 @@ impl AccountService {
         let id = self.targets.find_for(AccountAction::GrantRole, account).await?.id;
         self.admin.require_person()?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let mut edit = self.targets.edit(tx, id).await?;
                 if role != Role::Administrator {
@@ -72,7 +73,8 @@ impl AccountService {
     pub async fn revoke_role(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_for(AccountAction::RevokeRole, account).await?.id;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let mut edit = self.targets.edit(tx, id).await?;
                 self.require_successor(tx, &edit).await?;

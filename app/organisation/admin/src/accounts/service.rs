@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::factor::{Factors, email_code, security_key};
+use postern_core::factor::{email_code, security_key};
 use postern_core::model::Permission::ManageAccounts;
 use postern_core::model::{
     AccessCode, DeviceHandle, EmailAddress, EnrolmentWindow, EventKind, EventSource, FactorId, FactorRecord,
@@ -14,23 +14,20 @@ use postern_core::model::{
 use postern_core::rules::limits;
 use postern_identity::accounts::records::RecoveryTicket;
 use postern_identity::accounts::{
-    AccountEditor, UserEdit, UserRepository, address_of, checked_display_name, has_address, load_issuer, set_address,
-    tables,
+    UserEdit, address_of, checked_display_name, has_address, load_issuer, set_address, tables,
 };
 use postern_identity::admission::is_valid_invitation;
-use postern_identity::applications::Registry;
-use postern_identity::audit::{Action, AuditEvent, AuditLog};
+use postern_identity::audit::{Action, AuditEvent};
 use postern_identity::email::{AccountChange, FactorSummary, Recovery};
 use postern_identity::sessions::RECOVER;
 use postern_identity::sessions::tables::email_code_failures;
-use postern_identity::{AccountDeletion, ApiKeys, Backend};
 use postern_sso::radius;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::account_action::AccountAction;
 use crate::admin::Admin;
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::email::EmailService;
 use crate::error::{AdminRefusal, Result};
 use crate::field::Field;
@@ -66,14 +63,7 @@ pub struct AccountService {
     pub(super) targets: Targets,
     invitations: InvitationService,
     email_service: EmailService,
-    pub(super) backend: Arc<Backend>,
-    editor: Arc<AccountEditor>,
-    factors: Factors,
-    pub(super) repository: UserRepository,
-    pub(super) audit: AuditLog,
-    pub(super) registry: Registry,
-    pub(super) api_keys: Arc<dyn ApiKeys>,
-    pub(super) deletion: AccountDeletion,
+    pub(super) shared: Arc<Dependencies>,
 }
 
 impl Administration {
@@ -84,14 +74,7 @@ impl Administration {
             targets: self.targets(),
             invitations: self.invitations(),
             email_service: self.email(),
-            backend: self.dependencies.backend.clone(),
-            editor: self.dependencies.editor.clone(),
-            factors: self.dependencies.factors.clone(),
-            repository: self.dependencies.repository.clone(),
-            audit: self.dependencies.audit.clone(),
-            registry: self.dependencies.registry.clone(),
-            api_keys: self.dependencies.api_keys.clone(),
-            deletion: self.dependencies.deletion.clone(),
+            shared: self.shared.clone(),
         }
     }
 }
@@ -113,7 +96,7 @@ impl AccountService {
         if !self.admin.has(ManageAccounts) {
             let unlocks = &mut account_mut(&mut edit.user)?.help_desk_unlocks;
             let refuse = |until| self.admin.refuse(AdminRefusal::TooManyUnlocks { until }, ManageAccounts.scope());
-            unlocks.count(self.backend.now()).map_err(refuse)?;
+            unlocks.count(self.shared.backend.now()).map_err(refuse)?;
         }
 
         self.reset_attempts(edit);
@@ -186,8 +169,8 @@ impl AccountService {
         let key = key.ok_or(AdminRefusal::UnknownApprovalCode)?.clone();
 
         let was_approved = assurance::is_approved_key(user, key.id);
-        assurance::revive_key(user, key.id, self.backend.now());
-        assurance::approve_key(user, key.id, self.backend.now());
+        assurance::revive_key(user, key.id, self.shared.backend.now());
+        assurance::approve_key(user, key.id, self.shared.backend.now());
         let others: Vec<FactorId> = user.all_factors().map(|it| it.id).filter(|id| *id != key.id).collect();
         if let Some(grant) = &mut account_mut(user)?.role {
             grant.console_passkeys.retain(|id| others.contains(id));
@@ -239,10 +222,11 @@ impl AccountService {
         let found = self.targets.find_for(AccountAction::RecoveryLink, account).await?;
 
         let link = self
+            .shared
             .backend
             .transact(async |tx| -> Result<_> {
                 let issuer = self.admin.issue(tx).await?;
-                let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: tx.now, issuer };
+                let link = RecoveryLink { nonce: self.shared.backend.entropy.id(), issued_at: tx.now, issuer };
 
                 let mut edit = self.targets.edit(tx, found.id).await?;
                 if edit.user.is_disabled_or_ended(tx.now) {
@@ -262,8 +246,11 @@ impl AccountService {
             })
             .await?;
 
-        let url =
-            self.backend.seal_link(RECOVER, &tables::recovery_ticket(), &RecoveryTicket { user: found.id, link })?;
+        let url = self.shared.backend.seal_link(
+            RECOVER,
+            &tables::recovery_ticket(),
+            &RecoveryTicket { user: found.id, link },
+        )?;
         let expires_at = (link.issued_at + limits::RECOVERY_LINK_LIFETIME).rfc3339();
         Ok(IssuedRecoveryLink { url: Secret::new(url), code: AccessCode::for_link(&link).grouped(), expires_at })
     }
@@ -308,7 +295,8 @@ impl AccountService {
     ) -> Result<()> {
         let id = self.targets.find_for(AccountAction::SetAddress, account).await?.id;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let mut edit = self.targets.edit(tx, id).await?;
                 if let Some(name) = name {
@@ -324,7 +312,7 @@ impl AccountService {
                     effects.notify_of_admin(user, &AccountChange::AddressReplaced(new.masked()))?;
                 }
 
-                set_address(user, new, None, self.backend.entropy.id(), tx.now)?;
+                set_address(user, new, None, self.shared.backend.entropy.id(), tx.now)?;
                 // Nobody has shown yet that they can read this mailbox.
                 user.find_by_kind_mut(&email_code::KIND).into_iter().for_each(|email| email.last_used_at = None);
                 assurance::revoke_access(user, None);
@@ -341,7 +329,7 @@ impl AccountService {
                     && is_valid_invitation(tx, invitation).await?
                 {
                     let resent_by = self.admin.issue(tx).await?;
-                    let catalog = self.registry.current().await?;
+                    let catalog = self.shared.registry.current().await?;
                     let invitation = PendingInvitation { resent_by, ..invitation };
                     self.invitations.send_invitation(tx, &mut edit, invitation, catalog.groups(), None).await?;
                     if !tx.is_retry() {
@@ -366,17 +354,19 @@ impl AccountService {
     pub async fn release_address(&self, address: &EmailAddress) -> Result<()> {
         self.admin.require(ManageAccounts)?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
-                let owner = self.repository.address_owner(tx, address).await?.ok_or(Refusal::AddressNotReserved)?;
-                self.editor.release_address(tx, address, None).await?;
+                let owner =
+                    self.shared.repository.address_owner(tx, address).await?.ok_or(Refusal::AddressNotReserved)?;
+                self.shared.editor.release_address(tx, address, None).await?;
                 self.admin.check_own_account(AccountAction::SetAddress, owner)?;
-                if let Some(edit) = self.editor.edit(tx, owner).await? {
+                if let Some(edit) = self.shared.editor.edit(tx, owner).await? {
                     self.admin.check_target(&edit.user)?;
                     self.admin.check_change(&edit)?;
                 }
 
-                self.audit.stage(tx, self.admin.event(Action::AddressReleased).address(address))?;
+                self.shared.audit.stage(tx, self.admin.event(Action::AddressReleased).address(address))?;
                 Ok(())
             })
             .await
@@ -405,7 +395,7 @@ impl AccountService {
     /// invalid value.
     pub async fn sign_out_device(&self, account: AccountRef<'_>, device: DeviceHandle) -> Result<()> {
         let id = self.targets.find_for(AccountAction::SignOutDevice, account).await?.id;
-        if !self.repository.is_signed_in_on(id, device).await? {
+        if !self.shared.repository.is_signed_in_on(id, device).await? {
             return Err(AdminRefusal::Invalid(Field::Device).into());
         }
         self.targets
@@ -441,12 +431,18 @@ impl AccountService {
 
     fn reset_attempts(&self, edit: &mut UserEdit<'_>) {
         let id = edit.id;
-        edit.effects.resets.extend(self.factors.kinds().map(|kind| tables::attempts(id, &kind)));
+        edit.effects.resets.extend(self.shared.factors.kinds().map(|kind| tables::attempts(id, &kind)));
     }
 
     /// This counter is a rate limit of an address, and so is no part of the account's commit.
     async fn reset_email_code_failures(&self, user: &User) -> Result<(), InternalError> {
         let Some(address) = address_of(user)? else { return Ok(()) };
-        Ok(self.backend.records.attempts(email_code_failures(&self.backend.lookup, &address)).reset().await?)
+        Ok(self
+            .shared
+            .backend
+            .records
+            .attempts(email_code_failures(&self.shared.backend.lookup, &address))
+            .reset()
+            .await?)
     }
 }

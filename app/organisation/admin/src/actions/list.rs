@@ -150,7 +150,7 @@ impl Administration {
             AccountAction::RemoveGroup if account.has_group_from_directory(group?.id) => Some(Skip::GroupFromDirectory),
             AccountAction::RemoveGroup => (!is_member?).then_some(Skip::NotMember),
             AccountAction::SendInvitation | AccountAction::ResendInvitation | AccountAction::RevokeInvitation => {
-                skip_invitation(action, user, self.dependencies.backend.now())
+                skip_invitation(action, user, self.shared.backend.now())
             }
             AccountAction::Remind => {
                 let refusal = self.email().check_reminder(user, &Reminder::SECOND_FACTOR).err()?;

@@ -7,14 +7,13 @@ use postern_core::factor::email_code;
 use postern_core::model::{
     AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, Permission, Secret, SessionContext,
 };
-use postern_identity::Backend;
-use postern_identity::accounts::{AccountEditor, checked_name};
+use postern_identity::accounts::checked_name;
 use postern_identity::audit::{Action, AuditValue};
 use postern_identity::email::AccountChange;
 use strum::VariantArray as _;
 
 use crate::admin::{Admin, step_up};
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminRefusal, Result};
 use crate::field::Field;
 use crate::targets::account_mut;
@@ -39,18 +38,13 @@ pub struct NewAdminToken<'a> {
 #[derive(Clone)]
 pub struct AdminTokenService {
     admin: Admin,
-    backend: Arc<Backend>,
-    editor: Arc<AccountEditor>,
+    shared: Arc<Dependencies>,
 }
 
 impl Administration {
     /// Returns the use cases for admin tokens.
     pub fn admin_tokens(&self) -> AdminTokenService {
-        AdminTokenService {
-            admin: self.caller().clone(),
-            backend: self.dependencies.backend.clone(),
-            editor: self.dependencies.editor.clone(),
-        }
+        AdminTokenService { admin: self.caller().clone(), shared: self.shared.clone() }
     }
 }
 
@@ -82,13 +76,14 @@ impl AdminTokenService {
         if !(1..=MAX_TOKEN_DAYS).contains(&new.days) {
             return Err(AdminRefusal::Invalid(Field::Days).into());
         }
-        let entropy = &*self.backend.entropy;
+        let entropy = &*self.shared.backend.entropy;
         let value = AdminTokenValue(AppPasswordValue::new(id, entropy.id(), entropy.id()));
         let scopes: Vec<_> = Permission::VARIANTS.iter().copied().filter(|scope| new.scopes.contains(scope)).collect();
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
-                let mut edit = self.editor.edit(tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
+                let mut edit = self.shared.editor.edit(tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
                 // The session may have been ended since it was authorised, and the token must not outlive that.
                 let is_current = self.admin.is_still_authorised(&edit.user);
                 let grant = account_mut(&mut edit.user)?.role.as_mut().filter(|_| is_current);
@@ -126,7 +121,7 @@ impl AdminTokenService {
     pub async fn revoke(&self, token: AppPasswordId) -> Result<()> {
         let (context, _) = self.owner()?;
         let id = context.session.user;
-        let revoked = self.editor.update_account(id, |user, effects| {
+        let revoked = self.shared.editor.update_account(id, |user, effects| {
             if let Some(token) = user.admin_tokens().iter().find(|it| it.id == token) {
                 effects.audit.push(self.admin.event(Action::AdminTokenRevoked).about(id, user).detail(&token.name));
             }

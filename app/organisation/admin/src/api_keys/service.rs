@@ -7,19 +7,19 @@ use futures::future::try_join_all;
 use postern_core::engine::{InternalError, Paged, Transaction};
 use postern_core::model::Permission::{ManageApplications, ReadAccounts};
 use postern_core::model::{ApiKey, ApiKeyRecord, EmailAddress, EmailPermission, Issuer, SuspensionCause, UserId};
-use postern_identity::accounts::{UserRepository, address_of, tables};
-use postern_identity::audit::{Action, AuditEvent, AuditLog};
+use postern_identity::HandOver;
+use postern_identity::accounts::{address_of, tables};
+use postern_identity::audit::{Action, AuditEvent};
 use postern_identity::email::AccountChange;
-use postern_identity::{ApiKeys, Backend, HandOver};
 
 use super::views::{ApiKeyFilter, ApiKeyStatus, ApiKeyView};
 use crate::admin::Admin;
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminRefusal, Result};
 use crate::targets::{AccountRef, Change, Targets, account_mut};
 use crate::views::PAGE_SIZE;
 
-/// How many [pages of stored keys](ApiKeys::page) one search reads.
+/// How many [pages of stored keys](postern_identity::ApiKeys::page) one search reads.
 const MAX_SEARCHED_PAGES: usize = 20;
 
 /// Lists and changes API keys.
@@ -27,30 +27,20 @@ const MAX_SEARCHED_PAGES: usize = 20;
 pub struct ApiKeyService {
     admin: Admin,
     targets: Targets,
-    backend: Arc<Backend>,
-    repository: UserRepository,
-    audit: AuditLog,
-    keys: Arc<dyn ApiKeys>,
+    shared: Arc<Dependencies>,
 }
 
 impl Administration {
     /// Returns the use cases for the keys of the MFA API.
     pub fn api_keys(&self) -> ApiKeyService {
-        ApiKeyService {
-            admin: self.caller().clone(),
-            targets: self.targets(),
-            backend: self.dependencies.backend.clone(),
-            repository: self.dependencies.repository.clone(),
-            audit: self.dependencies.audit.clone(),
-            keys: self.dependencies.api_keys.clone(),
-        }
+        ApiKeyService { admin: self.caller().clone(), targets: self.targets(), shared: self.shared.clone() }
     }
 }
 
 impl ApiKeyService {
     /// Returns the handle by which the other use cases name a key.
     pub fn handle(&self, key: &ApiKey) -> String {
-        self.keys.handle(key)
+        self.shared.api_keys.handle(key)
     }
 
     /// Returns a page of the keys that match, in the order of their handles. A search reads a bounded number of
@@ -65,7 +55,7 @@ impl ApiKeyService {
         let is_match = filter.predicate();
         let mut api_keys: Vec<ApiKeyRecord> = Vec::new();
         for _ in 0..MAX_SEARCHED_PAGES {
-            let page = self.keys.page(cursor).await?;
+            let page = self.shared.api_keys.page(cursor).await?;
             api_keys.extend(page.items.into_iter().filter(&is_match));
             cursor = page.next;
             if cursor.is_none() || api_keys.len() > PAGE_SIZE {
@@ -87,7 +77,7 @@ impl ApiKeyService {
     /// `NoApiKey` or `ApiKeyEnded`. Also fails if the admin may not read accounts.
     pub async fn get(&self, handle: &str) -> Result<ApiKeyView> {
         self.admin.require(ReadAccounts)?;
-        let api_key = self.load(&mut self.backend.begin(), handle).await?;
+        let api_key = self.load(&mut self.shared.backend.begin(), handle).await?;
         let account = self.find_owner(&api_key.address).await?;
         Ok(self.view(api_key, account).await?)
     }
@@ -101,8 +91,8 @@ impl ApiKeyService {
         self.admin.require(ReadAccounts)?;
 
         let mut views = Vec::new();
-        for account in self.repository.load_accounts(accounts).await? {
-            let mut api_keys = self.keys.of_account(account.id, &account.user).await?;
+        for account in self.shared.repository.load_accounts(accounts).await? {
+            let mut api_keys = self.shared.api_keys.of_account(account.id, &account.user).await?;
             api_keys
                 .retain(|api_key| matches!(ApiKeyStatus::of(api_key), ApiKeyStatus::Active | ApiKeyStatus::Rotating));
             views.extend(try_join_all(api_keys.into_iter().map(|api_key| self.view(api_key, Some(account.id)))).await?);
@@ -118,7 +108,8 @@ impl ApiKeyService {
     pub async fn suspend(&self, handle: &str) -> Result<()> {
         self.admin.require(ManageApplications)?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let mut api_key = self.load(tx, handle).await?;
                 if !api_key.needs_admin_to_resume() {
@@ -138,13 +129,14 @@ impl ApiKeyService {
     pub async fn resume(&self, handle: &str) -> Result<()> {
         self.admin.require(ManageApplications)?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let mut api_key = self.load(tx, handle).await?;
                 if !api_key.is_suspended() {
                     return tx.rollback_with(());
                 }
-                let owner = match self.repository.address_owner(tx, &api_key.address).await? {
+                let owner = match self.shared.repository.address_owner(tx, &api_key.address).await? {
                     Some(id) => tx.get(&tables::user(id)).await?,
                     None => None,
                 };
@@ -171,7 +163,8 @@ impl ApiKeyService {
         self.admin.require(ManageApplications)?;
         let permission = EmailPermission::new(service, per_day).map_err(AdminRefusal::EmailPermission)?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let mut api_key = self.load(tx, handle).await?;
                 // The rotation has taken the permission from this key, so a change here would have no effect.
@@ -206,7 +199,8 @@ impl ApiKeyService {
     pub async fn hand_over(&self, handle: &str, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_target(ManageApplications, account).await?.id;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let mut api_key = self.load(tx, handle).await?;
                 let mut edit = self.targets.edit(tx, id).await?;
@@ -217,7 +211,7 @@ impl ApiKeyService {
                 let history = account_mut(&mut edit.user)?.address_history();
                 let is_remembered =
                     api_key.is_owned_by(&address) || history.iter().any(|former| api_key.is_owned_by(former));
-                if is_remembered && self.repository.address_owner(tx, &api_key.address).await? == Some(id) {
+                if is_remembered && self.shared.repository.address_owner(tx, &api_key.address).await? == Some(id) {
                     return Err(AdminRefusal::SameOwner.into());
                 }
 
@@ -229,7 +223,7 @@ impl ApiKeyService {
                 api_key.is_owner_disabled |= api_key.has_owner_ended(tx.now);
                 api_key.owner_ends_at = edit.user.ends_at();
                 api_key.hand_over(address, Some(Issuer { account: id, change, token: None }));
-                match self.keys.hand_over(tx, &api_key, &former).await? {
+                match self.shared.api_keys.hand_over(tx, &api_key, &former).await? {
                     HandOver::Staged => self.targets.save(tx, edit, Change { event, notification }).await?,
                     HandOver::Rotating => return Err(AdminRefusal::ApiKeyRotating.into()),
                     HandOver::TooManyKeys => return Err(AdminRefusal::TooManyApiKeys.into()),
@@ -240,15 +234,15 @@ impl ApiKeyService {
     }
 
     async fn load(&self, tx: &mut Transaction<'_>, handle: &str) -> Result<ApiKeyRecord> {
-        let found = self.keys.get(tx, handle).await?.filter(|api_key| api_key.activated.is_some());
+        let found = self.shared.api_keys.get(tx, handle).await?.filter(|api_key| api_key.activated.is_some());
         let api_key = found.ok_or(AdminRefusal::NoApiKey)?;
         if ApiKeyStatus::of(&api_key).has_ended() { Err(AdminRefusal::ApiKeyEnded.into()) } else { Ok(api_key) }
     }
 
     async fn save(&self, tx: &mut Transaction<'_>, api_key: &ApiKeyRecord, event: AuditEvent) -> Result<()> {
         self.admin.authorise_again(tx).await?;
-        self.keys.put(tx, api_key)?;
-        Ok(self.audit.stage(tx, event)?)
+        self.shared.api_keys.put(tx, api_key)?;
+        Ok(self.shared.audit.stage(tx, event)?)
     }
 
     fn event(&self, action: Action, api_key: &ApiKeyRecord) -> AuditEvent {
@@ -256,7 +250,7 @@ impl ApiKeyService {
     }
 
     async fn find_owner(&self, address: &EmailAddress) -> Result<Option<UserId>, InternalError> {
-        let account = self.repository.find_by_address(address, self.backend.now()).await;
+        let account = self.shared.repository.find_by_address(address, self.shared.backend.now()).await;
         Ok(InternalError::skip_unreadable(account)?.map(|found| found.id))
     }
 
@@ -279,15 +273,15 @@ impl ApiKeyService {
         let status = ApiKeyStatus::of(api_key);
         let (ApiKeyStatus::Active, Some(incoming)) = (status, &api_key.incoming) else { return Ok(status) };
 
-        let source = self.keys.get(&mut self.backend.begin(), &self.handle(&incoming.key)).await;
+        let source = self.shared.api_keys.get(&mut self.shared.backend.begin(), &self.handle(&incoming.key)).await;
         let source = InternalError::skip_unreadable(source)?;
         let is_halted = source.is_some_and(|source| source.is_rotating_to(api_key.id) && source.is_suspended());
         Ok(if is_halted { ApiKeyStatus::SourceSuspended } else { status })
     }
 
     async fn view(&self, api_key: ApiKeyRecord, account: Option<UserId>) -> Result<ApiKeyView, InternalError> {
-        let usage = self.keys.usage(&api_key.key).await?;
-        let emails_today = self.keys.emails_today(&api_key).await?;
+        let usage = self.shared.api_keys.usage(&api_key.key).await?;
+        let emails_today = self.shared.api_keys.emails_today(&api_key).await?;
         let status = self.status(&api_key).await?;
 
         Ok(ApiKeyView {

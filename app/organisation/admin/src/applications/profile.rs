@@ -135,10 +135,10 @@ impl ApplicationService {
     /// Fails if the admin may not read accounts, or there is no such application.
     pub async fn profile(&self, application: &str) -> Result<ApplicationProfile> {
         let ApplicationDetails { application, refusals } = self.get(application).await?;
-        let catalog = self.registry.current().await?;
+        let catalog = self.shared.registry.current().await?;
         let stored = catalog.find(&application.id).ok_or(AdminRefusal::NoApplication)?;
         let coverage = self.level_coverage(&stored.requirement, catalog.groups()).await?;
-        let start_url = stored.start_page().map(|url| self.backend.relocate(url));
+        let start_url = stored.start_page().map(|url| self.shared.backend.relocate(url));
         Ok(ApplicationProfile { application, refusals, start_url, coverage })
     }
 
@@ -154,18 +154,19 @@ impl ApplicationService {
         cursor: Option<String>,
     ) -> Result<AdmittedPeople> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.registry.current().await?;
+        let catalog = self.shared.registry.current().await?;
         let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
 
-        let now = self.backend.now();
+        let now = self.shared.backend.now();
         let filter = AccountFilter { search, ..AccountFilter::default() };
         let is_admitted = self.admission(&catalog, application);
         let after = self.targets.open_cursor(cursor)?;
-        let page = self.people.page_where(&filter, is_admitted, AccountOrder::Name.into(), after, PAGE_SIZE).await?;
+        let page =
+            self.shared.people.page_where(&filter, is_admitted, AccountOrder::Name.into(), after, PAGE_SIZE).await?;
 
         let mut items = Vec::new();
-        for found in self.repository.load_accounts(&page.ids).await? {
-            let principal = Principal::of(found.id, &found.user, catalog.groups(), &self.backend.settings);
+        for found in self.shared.repository.load_accounts(&page.ids).await? {
+            let principal = Principal::of(found.id, &found.user, catalog.groups(), &self.shared.backend.settings);
             let principal = InternalError::skip_unreadable(principal)?;
             items.extend(NamedPerson::of(&found).zip(principal).map(|(person, principal)| AdmittedPerson {
                 person,
@@ -186,9 +187,9 @@ impl ApplicationService {
         catalog: &'a Catalog,
         application: &'a Application,
     ) -> impl FnMut(UserId, &PersonRow) -> bool + Send + 'a {
-        let now = self.backend.now();
+        let now = self.shared.backend.now();
         let requirement = &application.requirement;
-        let mut cohorts = Cohorts::<bool>::new([requirement], catalog.groups(), &self.backend);
+        let mut cohorts = Cohorts::<bool>::new([requirement], catalog.groups(), &self.shared.backend);
         move |id, row| {
             cohorts.evaluate(id, row, |principal| principal.explain(requirement, now).is_entitled()) == Some(&true)
         }
@@ -216,13 +217,13 @@ impl ApplicationService {
     /// Fails if the admin may not read accounts.
     pub async fn connection_settings(&self) -> Result<ConnectionSettings> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.registry.current().await?;
+        let catalog = self.shared.registry.current().await?;
         Ok(ConnectionSettings {
-            name: self.backend.settings.name.clone(),
-            issuer: self.provider.issuer().to_owned(),
-            address: PortalAddress::of(&self.backend.settings),
+            name: self.shared.backend.settings.name.clone(),
+            issuer: self.shared.provider.issuer().to_owned(),
+            address: PortalAddress::of(&self.shared.backend.settings),
             remote_user: catalog.gate().remote_user,
-            radius: RadiusServer::of(&self.backend.settings),
+            radius: RadiusServer::of(&self.shared.backend.settings),
         })
     }
 }

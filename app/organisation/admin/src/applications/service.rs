@@ -7,14 +7,11 @@ use itertools::Itertools;
 use postern_core::engine::Transaction;
 use postern_core::model::Permission::{ManageApplications, ReadAccounts};
 use postern_core::model::{GroupId, GroupName, Secret, Timestamp};
-use postern_identity::Backend;
-use postern_identity::accounts::UserRepository;
 use postern_identity::applications::{
-    AccessVerdict, Application, ApplicationFields, Catalog, Connection, Groups, IconImage, InvalidField, Monitor,
-    Registry, SecretHash, Source, changed_values, is_local_url, tables,
+    AccessVerdict, Application, ApplicationFields, Catalog, Connection, Groups, IconImage, InvalidField, SecretHash,
+    Source, changed_values, is_local_url, tables,
 };
-use postern_identity::audit::{Action, AuditEvent, AuditLog, AuditValue, detail};
-use postern_identity::people::People;
+use postern_identity::audit::{Action, AuditEvent, AuditValue, detail};
 use postern_sso::oidc::{Claims, Provider};
 use serde_json::json;
 
@@ -23,7 +20,7 @@ use super::named_accounts::{Addresses, load_named_account_addresses, named_addre
 use super::views::{ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView, ConnectionKind};
 use crate::accounts::AccountService;
 use crate::admin::Admin;
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::digest::plan_digest;
 use crate::email::EmailService;
 use crate::error::{AdminRefusal, Result};
@@ -41,13 +38,7 @@ pub struct ApplicationService {
     pub(super) accounts: AccountService,
     groups: GroupService,
     pub(super) email_service: EmailService,
-    pub(super) backend: Arc<Backend>,
-    pub(super) repository: UserRepository,
-    pub(super) people: People,
-    audit: AuditLog,
-    pub(super) registry: Registry,
-    monitor: Monitor,
-    pub(super) provider: Provider,
+    pub(super) shared: Arc<Dependencies>,
 }
 
 impl Administration {
@@ -59,13 +50,7 @@ impl Administration {
             accounts: self.accounts(),
             groups: self.groups(),
             email_service: self.email(),
-            backend: self.dependencies.backend.clone(),
-            repository: self.dependencies.repository.clone(),
-            people: self.dependencies.people.clone(),
-            audit: self.dependencies.audit.clone(),
-            registry: self.dependencies.registry.clone(),
-            monitor: self.dependencies.monitor.clone(),
-            provider: self.dependencies.provider.clone(),
+            shared: self.shared.clone(),
         }
     }
 }
@@ -77,11 +62,11 @@ impl ApplicationService {
     /// Fails if the admin may not read accounts.
     pub async fn list(&self) -> Result<Vec<ApplicationView>> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.registry.refresh().await?;
+        let catalog = self.shared.registry.refresh().await?;
         let applications: Vec<&Application> = catalog.applications().collect();
         let ids: Vec<&str> = applications.iter().map(|application| application.id.as_str()).collect();
-        let last_requests = self.monitor.last_requests(&ids).await?;
-        let addresses = load_named_account_addresses(&self.repository, &applications).await?;
+        let last_requests = self.shared.monitor.last_requests(&ids).await?;
+        let addresses = load_named_account_addresses(&self.shared.repository, &applications).await?;
 
         let rows = applications.into_iter().zip(last_requests);
         Ok(rows.map(|(application, last_request)| self.view(&catalog, application, last_request, &addresses)).collect())
@@ -93,9 +78,9 @@ impl ApplicationService {
     /// Fails if the admin may not read accounts, or there is no such application.
     pub async fn get(&self, application: &str) -> Result<ApplicationDetails> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.registry.refresh().await?;
+        let catalog = self.shared.registry.refresh().await?;
         let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
-        let refusals = self.monitor.refusals(&application.id).await?.into_iter().map(Into::into).collect();
+        let refusals = self.shared.monitor.refusals(&application.id).await?.into_iter().map(Into::into).collect();
         Ok(ApplicationDetails { application: self.load_view(&catalog, application).await?, refusals })
     }
 
@@ -106,10 +91,11 @@ impl ApplicationService {
     /// Fails if the admin may not read accounts, or there is no such application or account.
     pub async fn preview_claims(&self, application: &str, account: AccountRef<'_>) -> Result<(AccessVerdict, Claims)> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.registry.refresh().await?;
+        let catalog = self.shared.registry.refresh().await?;
         let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
         let found = self.targets.find_account(account).await?;
-        let verdict = self.targets.principal(&found, &catalog)?.explain_application(application, self.backend.now());
+        let verdict =
+            self.targets.principal(&found, &catalog)?.explain_application(application, self.shared.backend.now());
         let claims = match application.connection {
             Connection::OpenId(_) => Provider::preview_claims(found.id, &found.user, &catalog, &application.id)?,
             Connection::ReverseProxy(_) | Connection::Radius(_) => Claims::default(),
@@ -136,19 +122,20 @@ impl ApplicationService {
         administrators: Option<&ApplicationAdmins>,
     ) -> Result<ApplicationCredentials> {
         self.admin.require(ManageApplications)?;
-        let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
-        let fields = apply_recipe(fields, &self.backend.settings.name, self.admin.is_command_line())
+        let fields = resolve_addresses(&self.shared.repository, fields, self.shared.backend.now()).await?;
+        let fields = apply_recipe(fields, &self.shared.backend.settings.name, self.admin.is_command_line())
             .map_err(AdminRefusal::InvalidApplication)?;
-        let id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
+        let id = HEXLOWER.encode(&self.shared.backend.entropy.id::<[u8; 16]>());
         let secret = if fields.radius_clients.is_some() {
             Some(self.new_shared_secret())
         } else {
             (fields.hosts.is_none() && fields.public != Some(true)).then(|| self.new_client_secret())
         };
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
-                let catalog = self.registry.read(tx).await?;
+                let catalog = self.shared.registry.read(tx).await?;
                 if catalog.applications().filter(|other| other.source == Source::Store).count() >= MAX_APPLICATIONS {
                     return Err(AdminRefusal::TooManyApplications.into());
                 }
@@ -184,11 +171,12 @@ impl ApplicationService {
     /// Fails as that does, except that reading accounts is permission enough.
     pub async fn preview_change(&self, application: &str, fields: &ApplicationFields) -> Result<ApplicationChange> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.registry.refresh().await?;
+        let catalog = self.shared.registry.refresh().await?;
         let current = find_stored(&catalog, application)?;
-        let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
-        let zone = &self.backend.settings.time_zone;
-        let changed = fields.change(current, self.backend.now(), zone).map_err(AdminRefusal::InvalidApplication)?;
+        let fields = resolve_addresses(&self.shared.repository, fields, self.shared.backend.now()).await?;
+        let zone = &self.shared.backend.settings.time_zone;
+        let changed =
+            fields.change(current, self.shared.backend.now(), zone).map_err(AdminRefusal::InvalidApplication)?;
         self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;
         self.describe_change(&catalog, current, &changed).await
     }
@@ -230,16 +218,17 @@ impl ApplicationService {
     ) -> Result<ApplicationChange> {
         self.admin.require(ManageApplications)?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
-                let catalog = self.registry.read(tx).await?;
+                let catalog = self.shared.registry.read(tx).await?;
                 let current = find_stored(&catalog, application)?;
                 if version.is_some_and(|shown| shown != ApplicationFields::from(current).version()) {
                     return Err(AdminRefusal::ApplicationChanged.into());
                 }
 
-                let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
-                let zone = &self.backend.settings.time_zone;
+                let fields = resolve_addresses(&self.shared.repository, fields, self.shared.backend.now()).await?;
+                let zone = &self.shared.backend.settings.time_zone;
                 let changed = fields.change(current, tx.now, zone).map_err(AdminRefusal::InvalidApplication)?;
                 let stored = self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;
 
@@ -268,11 +257,12 @@ impl ApplicationService {
     pub async fn set_icon(&self, application: &str, file: Option<Vec<u8>>) -> Result<()> {
         self.admin.require(ManageApplications)?;
         let image = file.map(IconImage::new).transpose().map_err(AdminRefusal::InvalidIcon)?;
-        let icon_id = image.is_some().then(|| HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>()));
+        let icon_id = image.is_some().then(|| HEXLOWER.encode(&self.shared.backend.entropy.id::<[u8; 16]>()));
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
-                let catalog = self.registry.read(tx).await?;
+                let catalog = self.shared.registry.read(tx).await?;
                 let current = find_stored(&catalog, application)?;
                 if current.icon_id == icon_id {
                     return tx.rollback_with(());
@@ -314,7 +304,7 @@ impl ApplicationService {
         };
 
         let (changed, secret) = self.change_secrets(application, Action::ApplicationSecretReplaced, replace).await?;
-        Ok(self.credentials(&self.registry.last_known(), &changed, Some(secret)))
+        Ok(self.credentials(&self.shared.registry.last_known(), &changed, Some(secret)))
     }
 
     /// Ends the secret that an application had before its current one.
@@ -341,9 +331,10 @@ impl ApplicationService {
     ) -> Result<(Application, T)> {
         self.admin.require(ManageApplications)?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
-                let catalog = self.registry.read(tx).await?;
+                let catalog = self.shared.registry.read(tx).await?;
                 let mut changed = find_stored(&catalog, application)?.clone();
                 if !changed.connection.has_secret() {
                     return Err(AdminRefusal::NoSecret.into());
@@ -363,15 +354,16 @@ impl ApplicationService {
     pub async fn remove(&self, application: &str) -> Result<()> {
         self.admin.require(ManageApplications)?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
-                let catalog = self.registry.read(tx).await?;
+                let catalog = self.shared.registry.read(tx).await?;
                 let application = find_stored(&catalog, application)?;
-                self.registry.delete_application(tx, &application.id)?;
+                self.shared.registry.delete_application(tx, &application.id)?;
                 let mut event = self.application_event(Action::ApplicationRemoved, application);
                 event.values = changed_values(Some(application), None);
-                self.audit.stage(tx, event)?;
+                self.shared.audit.stage(tx, event)?;
                 Ok(())
             })
             .await
@@ -384,7 +376,7 @@ impl ApplicationService {
     /// Fails if the admin may not manage applications.
     pub async fn rotate_signing_keys(&self, drop_old: bool) -> Result<Timestamp> {
         self.admin.require(ManageApplications)?;
-        Ok(self.provider.rotate_keys(drop_old, self.admin.event(Action::SigningKeysRotated)).await?)
+        Ok(self.shared.provider.rotate_keys(drop_old, self.admin.event(Action::SigningKeysRotated)).await?)
     }
 
     /// Checks an application against the others, the groups and the configuration, and returns its stored form. What it
@@ -416,7 +408,10 @@ impl ApplicationService {
             return Err(AdminRefusal::RadiusClientTaken { client, name });
         }
 
-        if current.is_none() && application.proxy().is_some() && !self.backend.settings.origin.starts_with("https:") {
+        if current.is_none()
+            && application.proxy().is_some()
+            && !self.shared.backend.settings.origin.starts_with("https:")
+        {
             return Err(AdminRefusal::GateNeedsHttps);
         }
         // Otherwise an admin could make the portal post to a service that trusts this machine.
@@ -435,8 +430,8 @@ impl ApplicationService {
         event: AuditEvent,
     ) -> Result<()> {
         self.admin.authorise_again(tx).await?;
-        self.registry.put_application(tx, application)?;
-        Ok(self.audit.stage(tx, event)?)
+        self.shared.registry.put_application(tx, application)?;
+        Ok(self.shared.audit.stage(tx, event)?)
     }
 
     async fn describe_change(
@@ -453,8 +448,8 @@ impl ApplicationService {
     }
 
     async fn load_view(&self, catalog: &Catalog, application: &Application) -> Result<ApplicationView> {
-        let last_request = self.monitor.last_requests(&[&application.id]).await?.pop().flatten();
-        let addresses = load_named_account_addresses(&self.repository, &[application]).await?;
+        let last_request = self.shared.monitor.last_requests(&[&application.id]).await?.pop().flatten();
+        let addresses = load_named_account_addresses(&self.shared.repository, &[application]).await?;
         Ok(self.view(catalog, application, last_request, &addresses))
     }
 
@@ -477,7 +472,7 @@ impl ApplicationService {
             source: application.source,
             level: application.requirement.level,
             last_request_at: last_request.map(Timestamp::rfc3339),
-            warnings: catalog.warnings(application, &self.backend.settings),
+            warnings: catalog.warnings(application, &self.shared.backend.settings),
             settings: application.into(),
             addresses: named_addresses(application, addresses),
         }
@@ -489,14 +484,14 @@ impl ApplicationService {
 
     /// Returns 256 random bits in letters and digits, which every client sends unchanged.
     fn new_client_secret(&self) -> Secret<String> {
-        let bytes = Secret::new([(); 2].map(|()| self.backend.entropy.id::<[u8; 16]>()).concat());
+        let bytes = Secret::new([(); 2].map(|()| self.shared.backend.entropy.id::<[u8; 16]>()).concat());
         Secret::new(HEXLOWER.encode(bytes.expose()))
     }
 
     /// Returns 160 random bits in 32 letters and digits. Some RADIUS clients take no more characters.
     fn new_shared_secret(&self) -> Secret<String> {
         let mut bytes = zeroize::Zeroizing::new([0; 20]);
-        self.backend.entropy.fill(&mut *bytes);
+        self.shared.backend.entropy.fill(&mut *bytes);
         Secret::new(BASE32_NOPAD.encode(&*bytes))
     }
 
@@ -507,22 +502,26 @@ impl ApplicationService {
         secret: Option<Secret<String>>,
     ) -> ApplicationCredentials {
         let (client_secret, secret) = if application.radius().is_some() { (None, secret) } else { (secret, None) };
-        let client =
-            RegisteredClient { issuer: self.provider.issuer(), id: &application.id, secret: client_secret.as_ref() };
+        let client = RegisteredClient {
+            issuer: self.shared.provider.issuer(),
+            id: &application.id,
+            secret: client_secret.as_ref(),
+        };
         let choice = application.openid().and_then(|openid| openid.recipe.as_ref());
         let recipe = choice.and_then(|choice| Recipe::find(&choice.id));
-        let setup = recipe.and_then(|recipe| recipe.setup(&application.into(), &self.backend.settings.name, client));
+        let setup =
+            recipe.and_then(|recipe| recipe.setup(&application.into(), &self.shared.backend.settings.name, client));
 
         ApplicationCredentials {
             id: application.id.clone(),
-            issuer: application.openid().map(|_| self.provider.issuer().to_owned()),
+            issuer: application.openid().map(|_| self.shared.provider.issuer().to_owned()),
             client_id: application.openid().map(|_| application.id.clone()),
             client_secret,
             secret,
             need_passkey: None,
             admin_group: None,
             setup,
-            warnings: catalog.warnings(application, &self.backend.settings),
+            warnings: catalog.warnings(application, &self.shared.backend.settings),
         }
     }
 }

@@ -9,14 +9,13 @@ use postern_core::metrics;
 use postern_core::model::Permission::ReadAuditLog;
 use postern_core::model::{TimeZone, UserId};
 use postern_core::port::Order;
-use postern_identity::accounts::UserRepository;
-use postern_identity::applications::{Application, ApplicationFields, Catalog, Registry, Source};
+use postern_identity::applications::{Application, ApplicationFields, Catalog, Source};
 use postern_identity::audit::{
-    Action, ApplicationFilter, AuditEvent, AuditFilter, AuditLog, AuditRecord, AuditedApplication, TextSearch, Usage,
+    Action, ApplicationFilter, AuditEvent, AuditFilter, AuditRecord, AuditedApplication, TextSearch, Usage,
     Verification,
 };
 use postern_identity::import::non_blank;
-use postern_identity::people::{People, PersonRow};
+use postern_identity::people::PersonRow;
 use postern_identity::search::fold;
 use serde::{Deserialize, Serialize};
 use url::Url;
@@ -24,11 +23,10 @@ use utoipa::IntoParams;
 
 use super::export::ExportFormat;
 use crate::admin::Admin;
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminRefusal, Result, read_optional};
 use crate::field::Field;
 use crate::targets::Targets;
-use crate::upkeep::Upkeep;
 use crate::views::{NamedPerson, PAGE_SIZE};
 
 /// The number of events that an export holds in memory.
@@ -99,11 +97,7 @@ pub struct AuditChoices {
 pub struct AuditService {
     admin: Admin,
     targets: Targets,
-    repository: UserRepository,
-    people: People,
-    audit: AuditLog,
-    registry: Registry,
-    upkeep: Upkeep,
+    shared: Arc<Dependencies>,
     time_zone: TimeZone,
 }
 
@@ -113,12 +107,8 @@ impl Administration {
         AuditService {
             admin: self.caller().clone(),
             targets: self.targets(),
-            repository: self.dependencies.repository.clone(),
-            people: self.dependencies.people.clone(),
-            audit: self.dependencies.audit.clone(),
-            registry: self.dependencies.registry.clone(),
-            upkeep: self.dependencies.upkeep.clone(),
-            time_zone: self.dependencies.backend.settings.time_zone.clone(),
+            shared: self.shared.clone(),
+            time_zone: self.shared.backend.settings.time_zone.clone(),
         }
     }
 }
@@ -131,7 +121,7 @@ impl AuditService {
     /// Fails if the admin may not read the audit log, or a member of the query is invalid.
     pub async fn events(&self, query: &AuditQuery, cursor: Option<String>) -> Result<Paged<AuditRecord>> {
         let filter = self.prepare_query(query).await?;
-        Ok(self.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?.map(AuditRecord::from))
+        Ok(self.shared.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?.map(AuditRecord::from))
     }
 
     /// Returns the same page as [`Self::events`], with the names that people and applications have now.
@@ -141,11 +131,11 @@ impl AuditService {
     /// As [`Self::events`].
     pub async fn entries(&self, query: &AuditQuery, cursor: Option<String>) -> Result<Paged<AuditEntry>> {
         let filter = self.prepare_query(query).await?;
-        let page = self.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?;
+        let page = self.shared.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?;
         let ids = page.items.iter().flat_map(|event| [event.actor.id, event.subject_id()]).flatten();
         let people = self.name_people(ids.collect()).await?;
         let people: HashMap<UserId, NamedPerson> = people.into_iter().map(|person| (person.id, person)).collect();
-        let catalog = self.registry.current().await?;
+        let catalog = self.shared.registry.current().await?;
         Ok(page.map(|event| AuditEntry {
             actor: event.actor.id.and_then(|id| people.get(&id).cloned()),
             subject: event.subject_id().and_then(|id| people.get(&id).cloned()),
@@ -161,12 +151,12 @@ impl AuditService {
     /// Fails if the admin may not read the audit log.
     pub async fn choices(&self, mut relevant: BTreeSet<UserId>) -> Result<AuditChoices> {
         self.admin.require(ReadAuditLog)?;
-        if self.people.total().await? <= MAX_OFFERED_PEOPLE {
-            self.people.for_each(|id, _| relevant.extend([id])).await?;
+        if self.shared.people.total().await? <= MAX_OFFERED_PEOPLE {
+            self.shared.people.for_each(|id, _| relevant.extend([id])).await?;
         }
         let mut people = self.name_people(relevant).await?;
         people.sort_by_cached_key(|person| (fold(person.name()).into_owned(), person.user_name.clone()));
-        let catalog = self.registry.current().await?;
+        let catalog = self.shared.registry.current().await?;
         let applications =
             catalog.applications().map(|it| NamedApplication { id: it.id.clone(), name: it.name.clone() });
         Ok(AuditChoices { people, applications: applications.collect() })
@@ -174,7 +164,7 @@ impl AuditService {
 
     /// Leaves deleted accounts out.
     async fn name_people(&self, ids: BTreeSet<UserId>) -> Result<Vec<NamedPerson>, InternalError> {
-        let accounts = self.repository.load_accounts(&Vec::from_iter(ids)).await?;
+        let accounts = self.shared.repository.load_accounts(&Vec::from_iter(ids)).await?;
         Ok(accounts.iter().filter_map(NamedPerson::of).collect())
     }
 
@@ -189,7 +179,7 @@ impl AuditService {
         format: ExportFormat,
     ) -> Result<BoxStream<'static, Result<String, InternalError>>> {
         let filter = Arc::new(self.prepare_query(query).await?);
-        let audit = self.audit.clone();
+        let audit = self.shared.audit.clone();
         metrics::best_effort("audit event", audit.record(self.admin.event(Action::AuditExported)).await);
         // The state is the cursor. `None` ends the stream.
         let batches = stream::try_unfold(Some(None), move |state| {
@@ -207,7 +197,7 @@ impl AuditService {
     /// Returns how much of its size limit the audit log takes. Fails if the admin may not read it.
     pub async fn usage(&self) -> Result<Usage> {
         self.admin.require(ReadAuditLog)?;
-        Ok(self.audit.usage().await?)
+        Ok(self.shared.audit.usage().await?)
     }
 
     /// Checks the hash chains of the whole audit log.
@@ -217,14 +207,14 @@ impl AuditService {
     /// Fails if the admin may not read the audit log.
     pub async fn verify(&self) -> Result<Verification> {
         self.admin.require(ReadAuditLog)?;
-        self.upkeep.flush_failures().await;
-        Ok(self.audit.verify().await?)
+        self.shared.upkeep.flush_failures().await;
+        Ok(self.shared.audit.verify().await?)
     }
 
     async fn prepare_query(&self, query: &AuditQuery) -> Result<AuditFilter> {
         self.admin.require(ReadAuditLog)?;
-        self.upkeep.flush_failures().await;
-        let catalog = self.registry.current().await?;
+        self.shared.upkeep.flush_failures().await;
+        let catalog = self.shared.registry.current().await?;
         let account = match non_blank(query.account.as_ref()) {
             Some(account) => Some(self.targets.find_id(&account).await?),
             None => None,
@@ -255,7 +245,7 @@ impl AuditService {
                 accounts.insert(id);
             }
         };
-        self.people.for_each(collect_account).await?;
+        self.shared.people.for_each(collect_account).await?;
         let applications = catalog.applications().filter(|it| names_of(it).any(|name| fold(&name).contains(&text)));
         let applications = applications.flat_map(|it| [it.id.clone(), it.audit_name()]).collect();
         Ok(TextSearch { text, accounts, applications })

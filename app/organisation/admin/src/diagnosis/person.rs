@@ -58,7 +58,7 @@ impl DiagnosisService {
     pub async fn applications_without_logout(&self, account: AccountRef<'_>) -> Result<Vec<String>> {
         self.admin.require(ReadAccounts)?;
         let found = self.targets.find_account(account).await?;
-        Ok(self.provider.applications_without_logout(found.id, &found.user).await?)
+        Ok(self.shared.provider.applications_without_logout(found.id, &found.user).await?)
     }
 
     /// Loads a person. Rate limits are checked for the network of their last sign-in. `mail_failure` says why this
@@ -71,17 +71,17 @@ impl DiagnosisService {
         self.admin.require(ReadAccounts)?;
         let found = self.targets.find_account(account).await?;
         let user = &found.user;
-        let now = self.backend.now();
+        let now = self.shared.backend.now();
 
         let (activity, devices) = self.inspection.load_activity_and_devices(&found).await?;
         let account = self.inspection.account_view(&found, &activity, &devices).await?;
         let circumstances = Circumstances { network: last_network(&activity), mail_failure };
-        let catalog = self.registry.current().await?;
+        let catalog = self.shared.registry.current().await?;
 
         let mut groups = if account.groups.is_empty() { Vec::new() } else { self.groups.list().await? };
         groups.retain(|group| account.groups.iter().any(|name| name.as_str() == group.name));
         let inviter = match user.invitation() {
-            Some(invitation) => inviter_name(&mut self.backend.begin(), *invitation).await?,
+            Some(invitation) => inviter_name(&mut self.shared.backend.begin(), *invitation).await?,
             None => None,
         };
         let tokens = user.account.iter().flat_map(|account| &account.hardware_tokens);
@@ -90,16 +90,16 @@ impl DiagnosisService {
             account,
             sign_in: self.examine_account(&found, &circumstances).await?,
             applications: catalog.explain_applications(&self.targets.principal(&found, &catalog)?, now),
-            applications_without_logout: self.provider.applications_without_logout(found.id, user).await?,
+            applications_without_logout: self.shared.provider.applications_without_logout(found.id, user).await?,
             devices,
             activity,
             groups,
             token_factors: tokens.map(|token| token.factor.to_string()).collect(),
             inviter,
             has_administrators_grants: has_administrators_grants(user),
-            permissions_to_enable: permissions_to_enable(&self.backend, &catalog, found.id, user),
+            permissions_to_enable: permissions_to_enable(&self.shared.backend, &catalog, found.id, user),
             requires_second_factor: assurance::requires_second_factor(user),
-            has_missed_enrolment: self.policy.has_missed_enrolment(user, now),
+            has_missed_enrolment: self.shared.policy.has_missed_enrolment(user, now),
             is_caller: self.admin.actor().id == Some(found.id),
         })
     }

@@ -19,19 +19,15 @@ use postern_core::model::{
 use postern_core::rules::gate::Target;
 use postern_core::rules::limits;
 use postern_identity::accounts::records::RecoveryTicket;
-use postern_identity::accounts::{AccountPolicy, ActivityLog, FoundAccount, UserRepository, address_of, is_upheld};
+use postern_identity::accounts::{FoundAccount, address_of, is_upheld};
 use postern_identity::admission::is_valid_invitation;
-use postern_identity::applications::{AccessVerdict, Registry};
-use postern_identity::email::EmailQueue;
-use postern_identity::sessions::SessionService;
+use postern_identity::applications::AccessVerdict;
 use postern_identity::sessions::tables::email_code_failures;
-use postern_identity::{Backend, Verifier};
-use postern_sso::oidc::Provider;
 use postern_sso::radius;
 
 use super::views::{Diagnosis, Reason, SignInMethod};
 use crate::admin::Admin;
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminError, AdminRefusal, Result};
 use crate::field::Field;
 use crate::groups::GroupService;
@@ -62,16 +58,7 @@ pub struct DiagnosisService {
     pub(super) targets: Targets,
     pub(super) groups: GroupService,
     pub(super) inspection: InspectionService,
-    pub(super) backend: Arc<Backend>,
-    pub(super) policy: Arc<AccountPolicy>,
-    sessions: Arc<SessionService>,
-    verifier: Arc<Verifier>,
-    factors: Factors,
-    repository: UserRepository,
-    activity: ActivityLog,
-    emails: EmailQueue,
-    pub(super) registry: Registry,
-    pub(super) provider: Provider,
+    pub(super) shared: Arc<Dependencies>,
 }
 
 impl Administration {
@@ -82,16 +69,7 @@ impl Administration {
             targets: self.targets(),
             groups: self.groups(),
             inspection: self.inspection(),
-            backend: self.dependencies.backend.clone(),
-            policy: self.dependencies.policy.clone(),
-            sessions: self.dependencies.sessions.clone(),
-            verifier: self.dependencies.verifier.clone(),
-            factors: self.dependencies.factors.clone(),
-            repository: self.dependencies.repository.clone(),
-            activity: self.dependencies.activity.clone(),
-            emails: self.dependencies.emails.clone(),
-            registry: self.dependencies.registry.clone(),
-            provider: self.dependencies.provider.clone(),
+            shared: self.shared.clone(),
         }
     }
 }
@@ -121,13 +99,18 @@ impl DiagnosisService {
                 let address = address_of(&found.user)?.ok_or(AdminRefusal::NoAccount)?;
                 let mut findings = self.examine_account(&found, &circumstances).await?;
                 if let Some(former) = given.filter(|given| given.normalized() != address.normalized())
-                    && self.repository.is_reserved(&former).await?
+                    && self.shared.repository.is_reserved(&former).await?
                 {
                     findings.reasons.insert(0, Reason::AddressReserved);
                 }
-                let catalog = self.registry.refresh().await?;
-                applications_without_logout = self.provider.applications_without_logout(found.id, &found.user).await?;
-                (address, findings, catalog.verdicts(&self.targets.principal(&found, &catalog)?, self.backend.now()))
+                let catalog = self.shared.registry.refresh().await?;
+                applications_without_logout =
+                    self.shared.provider.applications_without_logout(found.id, &found.user).await?;
+                (
+                    address,
+                    findings,
+                    catalog.verdicts(&self.targets.principal(&found, &catalog)?, self.shared.backend.now()),
+                )
             }
             Err(AdminError::Refused(AdminRefusal::NoAccount)) => {
                 let address = given.ok_or(AdminRefusal::NoAccount)?;
@@ -142,11 +125,11 @@ impl DiagnosisService {
     }
 
     async fn examine_sign_up(&self, address: &EmailAddress, circumstances: &Circumstances) -> Result<Findings> {
-        let reason = if self.repository.is_reserved(address).await? {
+        let reason = if self.shared.repository.is_reserved(address).await? {
             Reason::AddressReserved
-        } else if !self.backend.settings.sign_up.allows(address) {
+        } else if !self.shared.backend.settings.sign_up.allows(address) {
             Reason::SignUpClosed
-        } else if self.repository.is_subaddress_of_disabled_account(address).await? {
+        } else if self.shared.repository.is_subaddress_of_disabled_account(address).await? {
             Reason::MailboxDisabled
         } else {
             Reason::NoAccount
@@ -168,7 +151,7 @@ impl DiagnosisService {
         circumstances: &Circumstances,
     ) -> Result<Findings> {
         let user = &found.user;
-        let now = self.backend.now();
+        let now = self.shared.backend.now();
         if let Some(ends_at) = user.ends_at().filter(|_| user.has_ended(now)) {
             return Ok(Findings { methods: Vec::new(), reasons: vec![Reason::Ended { at: ends_at.rfc3339() }] });
         }
@@ -191,10 +174,10 @@ impl DiagnosisService {
         };
 
         let address = address_of(user)?.ok_or(AdminRefusal::NoAccount)?;
-        let record = self.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
+        let record = self.shared.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
         // The demo shows every code in its outbox, whatever became of another email.
-        let record = record.filter(|it| !it.is_outdated && !self.backend.settings.is_demo);
-        let last_email = record.map(|it| LastEmail::new(it, self.backend.now()));
+        let record = record.filter(|it| !it.is_outdated && !self.shared.backend.settings.is_demo);
+        let last_email = record.map(|it| LastEmail::new(it, self.shared.backend.now()));
         let is_deliverable = check_delivery(last_email.as_ref(), circumstances, &mut reasons);
         let may_request_code =
             self.check_rate_limits(&address, user.account.as_ref(), circumstances.network, &mut reasons).await?;
@@ -210,7 +193,7 @@ impl DiagnosisService {
     }
 
     async fn examine_invitation(&self, invitation: PendingInvitation) -> Result<Findings, InternalError> {
-        let mut tx = self.backend.begin();
+        let mut tx = self.shared.backend.begin();
         if is_valid_invitation(&mut tx, invitation).await? {
             let reason = Reason::Invited { until: invitation.expires_at.rfc3339() };
             return Ok(Findings { methods: vec![SignInMethod::Invitation], reasons: vec![reason] });
@@ -224,7 +207,7 @@ impl DiagnosisService {
     async fn examine_factors(&self, found: &FoundAccount) -> Result<Findings, InternalError> {
         let user = &found.user;
         let mut reasons = Vec::new();
-        let has_missed_enrolment = self.policy.has_missed_enrolment(user, self.backend.now());
+        let has_missed_enrolment = self.shared.policy.has_missed_enrolment(user, self.shared.backend.now());
         let mut methods = if assurance::requires_second_factor(user) {
             self.check_second_factors(found, &mut reasons).await?
         } else if has_missed_enrolment {
@@ -242,12 +225,12 @@ impl DiagnosisService {
 
         let lacks_first_key = assurance::required_level(user) < FactorLevel::Key && !user.has_waiting_key();
         let needs_approval =
-            !methods.is_empty() && self.policy.new_key_needs_approval(found.id, user, self.backend.now());
+            !methods.is_empty() && self.shared.policy.new_key_needs_approval(found.id, user, self.shared.backend.now());
         let others = [
             (self.was_key_refused_as_clone(found).await?, Reason::KeyCloned),
             (user.suspended().next().is_some(), Reason::FactorsSuspended),
             (!user.has_proved_address(), Reason::AddressNotVerified),
-            (self.policy.lacks_second_factor(user) && !has_missed_enrolment, Reason::SecondFactorNeeded),
+            (self.shared.policy.lacks_second_factor(user) && !has_missed_enrolment, Reason::SecondFactorNeeded),
             (lacks_first_key && needs_approval, Reason::FirstKeyNeedsApproval),
             (user.role().is_some() && !has_console_passkey(user), Reason::ConsolePasskeyNeeded),
         ];
@@ -259,11 +242,11 @@ impl DiagnosisService {
     /// Returns a reason for each RADIUS application at which the account must wait. A lockout is reported as a verdict.
     async fn radius_back_offs(&self, FoundAccount { id, user }: &FoundAccount) -> Result<Vec<Reason>, InternalError> {
         let Some(Account { radius_failures, .. }) = &user.account else { return Ok(Vec::new()) };
-        let catalog = self.registry.current().await?;
+        let catalog = self.shared.registry.current().await?;
         let mut reasons = Vec::new();
         for application in radius_failures.applications().filter_map(|id| catalog.find(id)) {
             if !radius_failures.is_locked(&application.id)
-                && let Some(until) = radius::back_off_end(&self.backend, *id, &application.id).await?
+                && let Some(until) = radius::back_off_end(&self.shared.backend, *id, &application.id).await?
             {
                 let application = application.name.clone();
                 reasons.push(Reason::ApplicationWaits { application, until: until.rfc3339() });
@@ -278,10 +261,10 @@ impl DiagnosisService {
         FoundAccount { id, user }: &FoundAccount,
         reasons: &mut Vec<Reason>,
     ) -> Result<Vec<SignInMethod>, InternalError> {
-        let now = self.backend.now();
-        let relying_party = RelyingParty::from_origin(self.backend.name(), &self.backend.settings.origin);
+        let now = self.shared.backend.now();
+        let relying_party = RelyingParty::from_origin(self.shared.backend.name(), &self.shared.backend.settings.origin);
         let WorkingFactors { mut records, has_second_step } =
-            WorkingFactors::of(user, &self.factors, &relying_party.id, reasons);
+            WorkingFactors::of(user, &self.shared.factors, &relying_party.id, reasons);
         if records.is_empty() {
             reasons.push(Reason::RecoveryLinkNeeded);
         } else if (assurance::required_level(user) == FactorLevel::Key || user.has_waiting_key())
@@ -292,12 +275,12 @@ impl DiagnosisService {
 
         // Failed attempts do not count against a sign-in with a passkey.
         let has_passkey = records.iter().any(|record| assurance::is_passkey(record));
-        for kind in self.factors.kinds() {
+        for kind in self.shared.factors.kinds() {
             if !records.iter().any(|record| record.kind == kind) {
                 continue;
             }
             let factor = kind.to_string();
-            reasons.push(match self.verifier.next_attempt(*id, &kind, now).await? {
+            reasons.push(match self.shared.verifier.next_attempt(*id, &kind, now).await? {
                 NextAttempt::At(until) => Reason::FactorWaits { factor, until: until.rfc3339() },
                 NextAttempt::Never => Reason::FactorBlocked { factor },
                 NextAttempt::Left(_) => continue,
@@ -309,7 +292,7 @@ impl DiagnosisService {
             (has_passkey, SignInMethod::Passkey),
             (has_second_step && records.iter().any(|record| is_second_factor(record)), SignInMethod::SecondFactor),
             (has_second_step && records.iter().any(|it| it.kind == recovery_codes::KIND), SignInMethod::RecoveryCode),
-            (!self.sessions.trusted_browsers(user, now).is_empty(), SignInMethod::TrustedBrowser),
+            (!self.shared.sessions.trusted_browsers(user, now).is_empty(), SignInMethod::TrustedBrowser),
         ];
         Ok(methods.into_iter().filter_map(|(works, method)| works.then_some(method)).collect())
     }
@@ -317,7 +300,7 @@ impl DiagnosisService {
     /// Returns when the account's recovery link expires, if it has one that works.
     async fn recovery_link_expiry(&self, found: &FoundAccount) -> Result<Option<String>, InternalError> {
         let Some(link) = found.user.account.as_ref().and_then(|account| account.recovery_link) else { return Ok(None) };
-        let mut tx = self.backend.begin();
+        let mut tx = self.shared.backend.begin();
         let is_current = RecoveryTicket { user: found.id, link }.is_current(&found.user, tx.now);
         let is_valid = is_current && is_upheld(&mut tx, link.issuer).await?;
         Ok(is_valid.then(|| (link.issued_at + limits::RECOVERY_LINK_LIFETIME).rfc3339()))
@@ -327,7 +310,7 @@ impl DiagnosisService {
     async fn was_key_refused_as_clone(&self, found: &FoundAccount) -> Result<bool, InternalError> {
         let keys = found.user.factors.iter().filter(|record| record.kind == security_key::KIND);
         let Some(last_use) = keys.map(|key| key.last_used_at.unwrap_or(key.added_at)).max() else { return Ok(false) };
-        let events = self.activity.list(found.id, self.backend.now()).await?;
+        let events = self.shared.activity.list(found.id, self.shared.backend.now()).await?;
         Ok(events.iter().any(|event| event.kind == EventKind::Cloned && event.at > last_use))
     }
 
@@ -339,10 +322,10 @@ impl DiagnosisService {
         network: Option<Network>,
         reasons: &mut Vec<Reason>,
     ) -> Result<bool, InternalError> {
-        let now = self.backend.now();
+        let now = self.shared.backend.now();
         let mut works_in_new_browser = true;
-        for (limit, key, window) in self.verifier.sign_in_limits(address, network, now).await? {
-            if let Some(until) = self.backend.limited_until(&key, &window, now).await? {
+        for (limit, key, window) in self.shared.verifier.sign_in_limits(address, network, now).await? {
+            if let Some(until) = self.shared.backend.limited_until(&key, &window, now).await? {
                 works_in_new_browser &= !matches!(limit, SendLimit::Address | SendLimit::Portal);
                 reasons.push(Reason::SendsUsedUp { limit, until: until.rfc3339() });
             }
@@ -351,8 +334,8 @@ impl DiagnosisService {
         let mut works_in_returning_browser = false;
         let mut limited_until = None;
         for device in account.map(Account::known_devices).unwrap_or_default() {
-            let (_, key, window) = self.emails.device_limit(address, *device);
-            let until = self.backend.limited_until(&key, &window, now).await?;
+            let (_, key, window) = self.shared.emails.device_limit(address, *device);
+            let until = self.shared.backend.limited_until(&key, &window, now).await?;
             works_in_returning_browser |= until.is_none();
             limited_until = limited_until.max(until);
         }
@@ -360,13 +343,18 @@ impl DiagnosisService {
         reasons.extend(limited_until.map(|until| Reason::SendsUsedUp { limit, until: until.rfc3339() }));
 
         if let Some(network) = network
-            && let Some(until) = self.sessions.new_sessions_limited_until(network).await?
+            && let Some(until) = self.shared.sessions.new_sessions_limited_until(network).await?
         {
             reasons.push(Reason::TooManySessions { until: until.rfc3339() });
         }
 
-        let guesses =
-            self.backend.records.attempts(email_code_failures(&self.backend.lookup, address)).state(now).await?;
+        let guesses = self
+            .shared
+            .backend
+            .records
+            .attempts(email_code_failures(&self.shared.backend.lookup, address))
+            .state(now)
+            .await?;
         if guesses.count >= email_code::FAILURES_FOR_LONG_CODES {
             reasons.push(Reason::LongerCodes);
         }
@@ -375,7 +363,7 @@ impl DiagnosisService {
 
     /// The store has just been read, but every sign-in also writes.
     async fn store_problem(&self) -> Option<Reason> {
-        self.backend.ping().await.err().map(|error| Reason::StoreUnhealthy { problem: error.into_reason() })
+        self.shared.backend.ping().await.err().map(|error| Reason::StoreUnhealthy { problem: error.into_reason() })
     }
 
     /// Evaluates the gate's rules for an account and a URL. Without a scheme, the URL is taken to be `https`.
@@ -389,9 +377,9 @@ impl DiagnosisService {
         let (host, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
         let path = format!("/{}", path.split('#').next().unwrap_or_default().strip_prefix('/').unwrap_or(path));
         let target = Target::new(scheme, host, &path).map_err(|_| AdminRefusal::Invalid(Field::Url))?;
-        let catalog = self.registry.refresh().await?;
+        let catalog = self.shared.registry.refresh().await?;
         let principal = self.targets.principal(&self.targets.find_account(account).await?, &catalog)?;
-        Ok(catalog.explain_url(&principal, &target, self.backend.now()))
+        Ok(catalog.explain_url(&principal, &target, self.shared.backend.now()))
     }
 }
 

@@ -12,15 +12,15 @@ use postern_core::model::{
 };
 use postern_directory::plan::{Change, LoginNameChange};
 use postern_directory::{ChangeKind, EntryProblemKind};
-use postern_identity::accounts::{AccountEditor, UserEdit, address_factor, address_of, tables, user_names};
-use postern_identity::applications::{Groups, Registry};
+use postern_identity::Suspension;
+use postern_identity::accounts::{UserEdit, address_factor, address_of, tables, user_names};
+use postern_identity::applications::Groups;
 use postern_identity::audit::{Action, AuditEvent};
 use postern_identity::people::{PersonRow, has_unverified_address};
-use postern_identity::{ApiKeys, Backend, Suspension};
 
 use crate::accounts::{AccountService, require_other_administrator};
 use crate::admin::Admin;
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminError, AdminRefusal, Result};
 use crate::field::Field;
 use crate::groups::GroupService;
@@ -36,10 +36,7 @@ pub(super) struct Applier {
     groups: GroupService,
     accounts: AccountService,
     invitations: InvitationService,
-    backend: Arc<Backend>,
-    editor: Arc<AccountEditor>,
-    registry: Registry,
-    api_keys: Arc<dyn ApiKeys>,
+    shared: Arc<Dependencies>,
 }
 
 impl Administration {
@@ -50,10 +47,7 @@ impl Administration {
             groups: self.groups(),
             accounts: self.accounts(),
             invitations: self.invitations(),
-            backend: self.dependencies.backend.clone(),
-            editor: self.dependencies.editor.clone(),
-            registry: self.dependencies.registry.clone(),
-            api_keys: self.dependencies.api_keys.clone(),
+            shared: self.shared.clone(),
         }
     }
 }
@@ -72,7 +66,8 @@ impl Applier {
     }
 
     async fn create_mapped_group(&self, name: &GroupName) -> Result<()> {
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 self.groups.stage_groups(tx, slice::from_ref(name)).await?;
                 Ok(())
@@ -115,7 +110,8 @@ impl Applier {
     }
 
     async fn commit_directory_change(&self, change: &Change<'_>, invites: bool) -> Result<()> {
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let groups = self.groups.stage_groups(tx, &change.after.groups).await?;
                 let mut edit = match change.account {
@@ -154,12 +150,13 @@ impl Applier {
         let account = person.account.as_ref().or(person.address.as_ref()).ok_or(AdminRefusal::NoAccount)?;
         let id = self.targets.find_id(account).await?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 // A leaver keeps their name until somebody else gets it.
                 if !is_dropped
-                    && let Some(holder) = tx.get(&tables::login_name(&self.backend.lookup, name)).await?
-                    && let Some(edit) = self.editor.edit(tx, holder).await?
+                    && let Some(holder) = tx.get(&tables::login_name(&self.shared.backend.lookup, name)).await?
+                    && let Some(edit) = self.shared.editor.edit(tx, holder).await?
                 {
                     self.drop_login_name(tx, edit, name).await?;
                 }
@@ -198,13 +195,13 @@ impl Applier {
     async fn create_joiner(&self, tx: &mut Transaction<'_>, change: &Change<'_>) -> Result<UserEdit<'_>> {
         self.admin.authorise_again(tx).await?;
         let address = change.after.address.as_ref().ok_or(AdminRefusal::Invalid(Field::Address))?;
-        let id = self.backend.entropy.id();
-        let user_name = user_names::generate_from(&self.backend, tx, id, change.user_name.as_deref()).await?;
+        let id = self.shared.backend.entropy.id();
+        let user_name = user_names::generate_from(&self.shared.backend, tx, id, change.user_name.as_deref()).await?;
         let mut account = Account::new(user_name, change.language.unwrap_or_default(), tx.now);
         account.invitation = Some(PendingInvitation::unsent(tx.now));
-        let mut edit = self.editor.create(tx, id);
+        let mut edit = self.shared.editor.create(tx, id);
         edit.user.account = Some(account);
-        let email = address_factor(address, self.backend.entropy.id(), tx.now);
+        let email = address_factor(address, self.shared.backend.entropy.id(), tx.now);
         // Nobody has shown yet that they can read this mailbox.
         edit.user.factors.push(FactorRecord { last_used_at: None, ..email });
         Ok(edit)
@@ -306,7 +303,7 @@ impl Applier {
             require_other_administrator(tx, edit).await?;
         }
         assurance::disable_by_directory(&mut edit.user, tx.now);
-        Ok(self.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Disabled).await?)
+        Ok(self.shared.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Disabled).await?)
     }
 
     /// Returns whether a change lifts the directory's mark. Fails if its actor could not grant what would come back.
@@ -323,7 +320,7 @@ impl Applier {
             return Ok(false);
         }
 
-        let catalog = self.registry.refresh().await?;
+        let catalog = self.shared.registry.refresh().await?;
         let row = PersonRow::of(&edit.user).ok_or(AdminRefusal::NoAccount)?;
         if privileges::exceed_directory(&catalog, edit.id, &row) {
             return Err(AdminRefusal::ChangedSincePreview.into());

@@ -4,19 +4,16 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use postern_core::model::Permission::ReadAccounts;
-use postern_directory::{DirectorySettings, DirectoryStatus, DirectorySync, Report};
-use postern_identity::Backend;
-use postern_identity::accounts::UserRepository;
-use postern_identity::applications::Registry;
-use postern_identity::audit::{Action, ActorKind, AuditLog};
-use postern_identity::people::{People, PersonRow};
+use postern_directory::{DirectorySettings, DirectoryStatus, Report};
+use postern_identity::audit::{Action, ActorKind};
+use postern_identity::people::PersonRow;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::apply::Applier;
 use crate::account_action::AccountAction;
 use crate::admin::{Admin, Identity};
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminRefusal, Result};
 use crate::targets::{AccountRef, Targets, account_mut};
 
@@ -33,12 +30,7 @@ pub struct DirectoryDetails {
 pub struct DirectoryService {
     pub(super) admin: Admin,
     pub(super) targets: Targets,
-    pub(super) backend: Arc<Backend>,
-    pub(super) repository: UserRepository,
-    pub(super) people: People,
-    pub(super) audit: AuditLog,
-    pub(super) registry: Registry,
-    pub(super) directory: DirectorySync,
+    pub(super) shared: Arc<Dependencies>,
     /// Is recorded for what the admin decides.
     pub(super) as_admin: Arc<Applier>,
     /// Is recorded for all other changes.
@@ -51,12 +43,7 @@ impl Administration {
         DirectoryService {
             admin: self.caller().clone(),
             targets: self.targets(),
-            backend: self.dependencies.backend.clone(),
-            repository: self.dependencies.repository.clone(),
-            people: self.dependencies.people.clone(),
-            audit: self.dependencies.audit.clone(),
-            registry: self.dependencies.registry.clone(),
-            directory: self.dependencies.directory.clone(),
+            shared: self.shared.clone(),
             as_admin: Arc::new(self.applier()),
             as_directory: Arc::new(self.acting_as(Identity::unrestricted(ActorKind::Directory, None)).applier()),
         }
@@ -66,7 +53,7 @@ impl Administration {
 impl DirectoryService {
     /// Returns the settings of the directory, or `None` if the portal has none.
     pub fn settings(&self) -> Option<&DirectorySettings> {
-        self.directory.settings()
+        self.shared.directory.settings()
     }
 
     /// Returns the state of the directory runs, or `None` if the portal has no directory.
@@ -75,7 +62,7 @@ impl DirectoryService {
     /// Fails if the admin may not read accounts.
     pub async fn status(&self) -> Result<Option<DirectoryStatus>> {
         self.admin.require(ReadAccounts)?;
-        Ok(self.directory.status().await?)
+        Ok(self.shared.directory.status().await?)
     }
 
     /// Returns the report of the latest run or preview that could read the directory.
@@ -84,7 +71,7 @@ impl DirectoryService {
     /// Fails if the admin may not read accounts.
     pub async fn report(&self) -> Result<Option<Report>> {
         self.admin.require(ReadAccounts)?;
-        Ok(self.directory.report().await?)
+        Ok(self.shared.directory.report().await?)
     }
 
     /// Returns both the status and the report.
@@ -103,7 +90,7 @@ impl DirectoryService {
     pub async fn linked_accounts(&self) -> Result<usize> {
         self.admin.require(ReadAccounts)?;
         let mut count = 0;
-        self.people.for_each(|_, row| count += usize::from(row.entry.is_some())).await?;
+        self.shared.people.for_each(|_, row| count += usize::from(row.entry.is_some())).await?;
         Ok(count)
     }
 
@@ -121,7 +108,7 @@ impl DirectoryService {
             addresses.extend(address.cloned());
             names.extend(row.principal_name.clone().zip(address.cloned()));
         };
-        self.people.for_each(add).await?;
+        self.shared.people.for_each(add).await?;
 
         names.retain(|(name, holder)| name != holder && addresses.contains(name));
         Ok(names)

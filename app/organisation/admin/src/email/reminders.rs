@@ -38,7 +38,7 @@ impl EmailService {
     /// # Errors
     /// Fails if the account is disabled, has never signed in, has missed its enrolment window, or needs no reminder.
     pub(crate) fn check_reminder(&self, user: &User, reminder: &Reminder) -> Result<(), AdminRefusal> {
-        if user.is_disabled_or_ended(self.backend.now()) {
+        if user.is_disabled_or_ended(self.shared.backend.now()) {
             return Err(Refusal::AccountDisabled.into());
         }
         if user.is_invited() {
@@ -47,7 +47,7 @@ impl EmailService {
         if strongest_factor(user).number() >= reminder.level {
             return Err(AdminRefusal::NoReminderNeeded);
         }
-        if self.policy.has_missed_enrolment(user, self.backend.now()) {
+        if self.shared.policy.has_missed_enrolment(user, self.shared.backend.now()) {
             return Err(AdminRefusal::EnrolmentMissed);
         }
         Ok(())
@@ -62,9 +62,10 @@ impl EmailService {
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn remind(&self, account: AccountRef<'_>, reminder: &Reminder) -> Result<()> {
         let id = self.targets.find_for(AccountAction::Remind, account).await?.id;
-        let catalog = self.registry.current().await?;
+        let catalog = self.shared.registry.current().await?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let mut edit = self.targets.edit(tx, id).await?;
                 self.check_reminder(&edit.user, reminder)?;
@@ -80,10 +81,11 @@ impl EmailService {
 
                 let needed_by = reminder.application.as_deref().map(|application| (application, reminder.starts_at));
                 let to = email::Person::new(&edit.user, address);
-                let render = || email::reminder(self.emails.sender(), to, reminder.needs_passkey(), needed_by, tx.now);
+                let render =
+                    || email::reminder(self.shared.emails.sender(), to, reminder.needs_passkey(), needed_by, tx.now);
                 let email = i18n::with_language(account_mut(&mut edit.user)?.language, render);
                 stage_queued_email(tx, id, &email)?;
-                self.emails.stage(tx, email)?;
+                self.shared.emails.stage(tx, email)?;
 
                 // A reminder does not change the account.
                 edit.effects.audit.push(event.about(id, &edit.user));

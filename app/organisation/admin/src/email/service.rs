@@ -9,15 +9,13 @@ use postern_core::metrics;
 use postern_core::model::Permission::{ReadAccounts, SupportAccounts};
 use postern_core::model::{Email, EmailAddress, Session, Timestamp};
 use postern_core::port::{Mailer, Window};
-use postern_identity::accounts::{AccountEditor, AccountPolicy, UserRepository, address_of};
-use postern_identity::applications::Registry;
-use postern_identity::audit::{Action, AuditEvent, AuditLog, Subject};
-use postern_identity::email::EmailQueue;
-use postern_identity::{Backend, i18n};
+use postern_identity::accounts::address_of;
+use postern_identity::audit::{Action, AuditEvent, Subject};
+use postern_identity::i18n;
 
 use super::tables;
 use crate::admin::Admin;
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminRefusal, Result};
 use crate::targets::Targets;
 
@@ -38,29 +36,13 @@ pub struct MailStatus {
 pub struct EmailService {
     pub(super) admin: Admin,
     pub(super) targets: Targets,
-    pub(super) backend: Arc<Backend>,
-    editor: Arc<AccountEditor>,
-    pub(super) policy: Arc<AccountPolicy>,
-    repository: UserRepository,
-    audit: AuditLog,
-    pub(super) emails: EmailQueue,
-    pub(super) registry: Registry,
+    pub(super) shared: Arc<Dependencies>,
 }
 
 impl Administration {
     /// Returns the use cases for test emails and reminders.
     pub fn email(&self) -> EmailService {
-        EmailService {
-            admin: self.caller().clone(),
-            targets: self.targets(),
-            backend: self.dependencies.backend.clone(),
-            editor: self.dependencies.editor.clone(),
-            policy: self.dependencies.policy.clone(),
-            repository: self.dependencies.repository.clone(),
-            audit: self.dependencies.audit.clone(),
-            emails: self.dependencies.emails.clone(),
-            registry: self.dependencies.registry.clone(),
-        }
+        EmailService { admin: self.caller().clone(), targets: self.targets(), shared: self.shared.clone() }
     }
 }
 
@@ -72,8 +54,8 @@ impl EmailService {
     /// Fails if the admin may not read accounts.
     pub async fn status(&self) -> Result<MailStatus> {
         self.admin.require(ReadAccounts)?;
-        let tested_at = InternalError::skip_unreadable(self.backend.get(&tables::email_tested()).await)?;
-        Ok(MailStatus { last_sent_at: self.emails.last_sent_at().await?, tested_at })
+        let tested_at = InternalError::skip_unreadable(self.shared.backend.get(&tables::email_tested()).await)?;
+        Ok(MailStatus { last_sent_at: self.shared.emails.last_sent_at().await?, tested_at })
     }
 
     /// Sends a test email, bypassing the queue, and waits for the mail server's reply. If an account has the address,
@@ -84,26 +66,27 @@ impl EmailService {
     /// `TestEmailFailed` with the reply, and `TooManyTestEmails` after 10 in 10 minutes. Needs `accounts:support`.
     pub async fn send_test(&self, mailer: &dyn Mailer, to: &EmailAddress, session: Option<&Session>) -> Result<()> {
         self.admin.require(SupportAccounts)?;
-        let now = self.backend.now();
+        let now = self.shared.backend.now();
         let counter = tables::test_emails(self.admin.actor().id);
-        let count = self.backend.count(&counter, &TEST_EMAILS, now).await?;
+        let count = self.shared.backend.count(&counter, &TEST_EMAILS, now).await?;
         count.or_refuse(|until| AdminRefusal::TooManyTestEmails { until })?;
-        let found = self.repository.find_by_address(to, now).await?;
+        let found = self.shared.repository.find_by_address(to, now).await?;
         let stored_spelling = found.as_ref().and_then(|found| address_of(&found.user).ok().flatten());
         let to = stored_spelling.as_ref().unwrap_or(to);
         let subject = found.as_ref().and_then(|found| Subject::new(found.id, &found.user));
         self.commit_event(AuditEvent { subject, ..self.admin.event(Action::TestEmailSent).address(to) }).await?;
 
         let language = found.and_then(|found| found.user.account).map_or_else(i18n::current, |it| it.language);
-        let email =
-            i18n::with_language(language, || postern_identity::email::test(self.emails.sender(), to.clone(), now));
+        let email = i18n::with_language(language, || {
+            postern_identity::email::test(self.shared.emails.sender(), to.clone(), now)
+        });
         let (requested_by, session_expires_at) = session.map(|session| (session.handle, session.expires_at)).unzip();
         // There is no second attempt.
         let email = Email { requested_by, session_expires_at, expires_at: now, ..email };
-        let id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
+        let id = HEXLOWER.encode(&self.shared.backend.entropy.id::<[u8; 16]>());
         let result = mailer.deliver(&email, &id).await;
         // The admin learns the result even if it cannot be stored.
-        metrics::best_effort("last email", self.editor.record_delivery(&email, result.as_ref().copied()).await);
+        metrics::best_effort("last email", self.shared.editor.record_delivery(&email, result.as_ref().copied()).await);
         result.map_err(|error| AdminRefusal::TestEmailFailed { reply: error.reason().to_owned() })?;
         metrics::best_effort("passed test email", self.record_passed_test(now).await);
         Ok(())
@@ -111,22 +94,23 @@ impl EmailService {
 
     /// Counts an invitation or a reminder. Call it before the first commit, and not again after a conflict.
     pub(crate) async fn count_email_to(&self, to: &EmailAddress) -> Result<()> {
-        self.emails.count_invitation(to).await?.or_refuse(|until| AdminRefusal::TooManyEmails { until })?;
+        self.shared.emails.count_invitation(to).await?.or_refuse(|until| AdminRefusal::TooManyEmails { until })?;
         Ok(())
     }
 
     async fn commit_event(&self, event: AuditEvent) -> Result<()> {
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
-                self.audit.stage(tx, event.clone())?;
+                self.shared.audit.stage(tx, event.clone())?;
                 Ok(())
             })
             .await
     }
 
     async fn record_passed_test(&self, now: Timestamp) -> Result<(), InternalError> {
-        self.backend.put(&tables::email_tested(), &now, None).await?;
-        self.emails.record_sent().await
+        self.shared.backend.put(&tables::email_tested(), &now, None).await?;
+        self.shared.emails.record_sent().await
     }
 }

@@ -54,7 +54,8 @@ impl GroupService {
         let action = if change.join.is_empty() { AccountAction::RemoveGroup } else { AccountAction::AddGroup };
         let id = self.targets.find_for(action, account).await?.id;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let StagedGroups { created, all, .. } = self.stage_groups(tx, change.create).await?;
                 let Some(edit) = self.edit_memberships(tx, id, change, &all).await? else {
@@ -82,7 +83,7 @@ impl GroupService {
 
         // "Me" in a recipe needs no assertion: the new group opens only the application that the admin is adding.
         if self.admin.actor().id == Some(id) && !staged.created.is_empty() {
-            self.editor.save(tx, edit).await?;
+            self.shared.editor.save(tx, edit).await?;
         } else {
             self.admin.save(tx, edit).await?;
         }

@@ -7,16 +7,12 @@ use postern_core::engine::Transaction;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
 use postern_core::model::{Group, GroupId, GroupName};
 use postern_core::rules::gate::{Requirement, Rule};
-use postern_directory::DirectorySync;
-use postern_identity::Backend;
-use postern_identity::accounts::AccountEditor;
-use postern_identity::applications::{Application, Catalog, Groups, Registry, Source};
-use postern_identity::audit::{Action, AuditLog, detail};
-use postern_identity::people::People;
+use postern_identity::applications::{Application, Catalog, Groups, Source};
+use postern_identity::audit::{Action, detail};
 
 use super::views::{GroupApplication, GroupDetails, GroupFields, GroupView};
 use crate::admin::Admin;
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminRefusal, Result};
 use crate::field::Field;
 use crate::limits::MAX_GROUPS;
@@ -37,27 +33,13 @@ pub(crate) struct StagedGroups {
 pub struct GroupService {
     pub(super) admin: Admin,
     pub(super) targets: Targets,
-    pub(super) backend: Arc<Backend>,
-    pub(super) editor: Arc<AccountEditor>,
-    people: People,
-    audit: AuditLog,
-    registry: Registry,
-    directory: DirectorySync,
+    pub(super) shared: Arc<Dependencies>,
 }
 
 impl Administration {
     /// Returns the use cases for groups.
     pub fn groups(&self) -> GroupService {
-        GroupService {
-            admin: self.caller().clone(),
-            targets: self.targets(),
-            backend: self.dependencies.backend.clone(),
-            editor: self.dependencies.editor.clone(),
-            people: self.dependencies.people.clone(),
-            audit: self.dependencies.audit.clone(),
-            registry: self.dependencies.registry.clone(),
-            directory: self.dependencies.directory.clone(),
-        }
+        GroupService { admin: self.caller().clone(), targets: self.targets(), shared: self.shared.clone() }
     }
 }
 
@@ -68,8 +50,8 @@ impl GroupService {
     /// Fails if the admin may not read accounts.
     pub async fn list(&self) -> Result<Vec<GroupView>> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.registry.refresh().await?;
-        let members = self.people.group_sizes().await?;
+        let catalog = self.shared.registry.refresh().await?;
+        let members = self.shared.people.group_sizes().await?;
         let applications = applications_by_group(&catalog);
 
         let view = |group: &Group| {
@@ -84,7 +66,7 @@ impl GroupService {
     /// Fails if the admin may not read accounts.
     pub async fn names(&self) -> Result<Vec<String>> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.registry.current().await?;
+        let catalog = self.shared.registry.current().await?;
         Ok(catalog.groups().iter().map(|group| group.name.to_string()).collect())
     }
 
@@ -94,7 +76,7 @@ impl GroupService {
     /// Fails if the admin may not read accounts, or there is no such group.
     pub async fn get(&self, id: &str) -> Result<GroupDetails> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.registry.refresh().await?;
+        let catalog = self.shared.registry.refresh().await?;
         let id = id.parse::<GroupId>().ok();
         let group = catalog.groups().iter().find(|group| Some(group.id) == id).ok_or(AdminRefusal::UnknownGroupId)?;
         let applications = applications_by_group(&catalog).remove(&group.name).unwrap_or_default();
@@ -114,12 +96,13 @@ impl GroupService {
     pub async fn create(&self, fields: &GroupFields) -> Result<GroupView> {
         self.admin.require(ManageAccounts)?;
         let name = fields.name()?.ok_or(AdminRefusal::Invalid(Field::Name))?;
-        let group = Group { id: self.backend.entropy.id(), name, description: fields.description(None)? };
+        let group = Group { id: self.shared.backend.entropy.id(), name, description: fields.description(None)? };
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
-                let catalog = self.registry.read(tx).await?;
+                let catalog = self.shared.registry.read(tx).await?;
                 self.stage_new_group(tx, catalog.groups(), &group)?;
                 Ok(self.describe_group(&group, 0, &applications_by_group(&catalog)))
             })
@@ -133,10 +116,11 @@ impl GroupService {
     pub async fn change(&self, group: &GroupName, fields: &GroupFields) -> Result<GroupView> {
         self.admin.require(ManageAccounts)?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
-                let catalog = self.registry.read(tx).await?;
+                let catalog = self.shared.registry.read(tx).await?;
                 let current = find_group(catalog.groups(), group)?;
 
                 let name = fields.name()?.unwrap_or_else(|| current.name.clone());
@@ -153,14 +137,14 @@ impl GroupService {
                     Group { id: current.id, name, description: fields.description(current.description.clone())? };
                 let before = self.group_view(&catalog, current).await?;
 
-                self.registry.put_group(tx, &changed)?;
+                self.shared.registry.put_group(tx, &changed)?;
                 let event = self
                     .admin
                     .event(Action::GroupChanged)
                     .detail(detail)
                     .change("name", Some(current.name.as_str()), Some(changed.name.as_str()))
                     .change("description", current.description.as_deref(), changed.description.as_deref());
-                self.audit.stage(tx, event)?;
+                self.shared.audit.stage(tx, event)?;
                 Ok(GroupView { name: changed.name.into(), description: changed.description, ..before })
             })
             .await
@@ -173,10 +157,11 @@ impl GroupService {
     pub async fn delete(&self, group: &GroupName) -> Result<GroupView> {
         self.admin.require(ManageAccounts)?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
-                let catalog = self.registry.read(tx).await?;
+                let catalog = self.shared.registry.read(tx).await?;
                 let group = find_group(catalog.groups(), group)?;
 
                 let view = self.group_view(&catalog, group).await?;
@@ -185,8 +170,8 @@ impl GroupService {
                     return Err(AdminRefusal::GroupInUse(view.applications.into_iter().take(10).collect()).into());
                 }
 
-                self.registry.delete_group(tx, group.id)?;
-                self.audit.stage(tx, self.admin.event(Action::GroupDeleted).detail(&group.name))?;
+                self.shared.registry.delete_group(tx, group.id)?;
+                self.shared.audit.stage(tx, self.admin.event(Action::GroupDeleted).detail(&group.name))?;
                 Ok(view)
             })
             .await
@@ -194,7 +179,7 @@ impl GroupService {
 
     /// Looks up the groups of these names, and creates those that do not exist in the transaction.
     pub(crate) async fn stage_groups(&self, tx: &mut Transaction<'_>, names: &[GroupName]) -> Result<StagedGroups> {
-        let all = Arc::clone(self.registry.read(tx).await?.groups());
+        let all = Arc::clone(self.shared.registry.read(tx).await?.groups());
         let mut staged = StagedGroups { ids: Vec::new(), created: Vec::new(), all };
 
         for name in names {
@@ -203,7 +188,7 @@ impl GroupService {
                 continue;
             }
 
-            let group = Group { id: self.backend.entropy.id(), name: name.clone(), description: None };
+            let group = Group { id: self.shared.backend.entropy.id(), name: name.clone(), description: None };
             self.stage_new_group(tx, &staged.all, &group)?;
             staged.ids.push(group.id);
             staged.created.push(name.clone());
@@ -231,8 +216,8 @@ impl GroupService {
         if others.count() >= MAX_GROUPS {
             return Err(AdminRefusal::TooManyGroups.into());
         }
-        self.registry.put_group(tx, group)?;
-        Ok(self.audit.stage(tx, self.admin.event(Action::GroupCreated).detail(&group.name))?)
+        self.shared.registry.put_group(tx, group)?;
+        Ok(self.shared.audit.stage(tx, self.admin.event(Action::GroupCreated).detail(&group.name))?)
     }
 
     /// Files name groups, so a change of name would change whom they admit, or which group the directory fills.
@@ -240,12 +225,12 @@ impl GroupService {
         let in_rules = catalog.gate().rules.iter().filter_map(Rule::requirement).flat_map(Requirement::groups);
         let declared = catalog.applications().filter(|application| application.source != Source::Store);
         let is_named = in_rules.cloned().chain(declared.flat_map(Application::groups)).any(|group| group == *name);
-        let is_mapped = self.directory.mapping(name).is_some();
+        let is_mapped = self.shared.directory.mapping(name).is_some();
         if is_named || is_mapped { Err(AdminRefusal::GroupInFile(name.clone())) } else { Ok(()) }
     }
 
     async fn group_view(&self, catalog: &Catalog, group: &Group) -> Result<GroupView> {
-        let members = self.people.group_sizes().await?.get(&group.id).copied().unwrap_or_default();
+        let members = self.shared.people.group_sizes().await?.get(&group.id).copied().unwrap_or_default();
         Ok(self.describe_group(group, members, &applications_by_group(catalog)))
     }
 
@@ -261,7 +246,7 @@ impl GroupService {
             description: group.description.clone(),
             members,
             applications: applications.get(&group.name).into_iter().flatten().map(|it| it.name.clone()).collect(),
-            directory_dn: self.directory.mapping(&group.name).map(|mapping| mapping.dn.clone()),
+            directory_dn: self.shared.directory.mapping(&group.name).map(|mapping| mapping.dn.clone()),
         }
     }
 }

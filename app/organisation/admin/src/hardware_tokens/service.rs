@@ -7,19 +7,19 @@ use postern_core::engine::{InternalError, Paged, Transaction};
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
 use postern_core::model::{AssignedToken, Network, Secret, UserId};
 use postern_core::port::{WorkOrder, WorkPriority};
-use postern_identity::accounts::{self, AccountEditor, UserRepository};
-use postern_identity::audit::{Action, AuditLog};
+use postern_identity::accounts;
+use postern_identity::audit::Action;
 use postern_identity::email::AccountChange;
 use postern_identity::hardware_tokens::{
     HardwareTokens, InventoryRecord, SeedFile, TokenSeed, assigned_serials, read_seed_file, tables,
 };
+use postern_identity::i18n;
 use postern_identity::import::FileProblem;
-use postern_identity::{Backend, i18n};
 
 use super::views::{HardwareTokenView, InventoryToken, TokenImportReport};
 use crate::account_action::AccountAction;
 use crate::admin::Admin;
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminRefusal, Result};
 use crate::targets::{AccountRef, Change, Targets, account_mut};
 
@@ -52,25 +52,13 @@ impl TokenFilter {
 pub struct HardwareTokenService {
     admin: Admin,
     targets: Targets,
-    backend: Arc<Backend>,
-    editor: Arc<AccountEditor>,
-    repository: UserRepository,
-    audit: AuditLog,
-    hardware_tokens: HardwareTokens,
+    shared: Arc<Dependencies>,
 }
 
 impl Administration {
     /// Returns the use cases for hardware tokens.
     pub fn hardware_tokens(&self) -> HardwareTokenService {
-        HardwareTokenService {
-            admin: self.caller().clone(),
-            targets: self.targets(),
-            backend: self.dependencies.backend.clone(),
-            editor: self.dependencies.editor.clone(),
-            repository: self.dependencies.repository.clone(),
-            audit: self.dependencies.audit.clone(),
-            hardware_tokens: self.dependencies.hardware_tokens.clone(),
-        }
+        HardwareTokenService { admin: self.caller().clone(), targets: self.targets(), shared: self.shared.clone() }
     }
 }
 
@@ -83,11 +71,13 @@ impl HardwareTokenService {
     pub async fn import(&self, file: Secret<String>, password: Secret<String>) -> Result<TokenImportReport> {
         self.admin.require(ManageAccounts)?;
         let language = i18n::current();
-        let now = self.backend.now();
+        let now = self.shared.backend.now();
         let read = move || i18n::with_language(language, || read_seed_file(file.expose(), password.expose(), now));
         let order = WorkOrder::new(WorkPriority::Creation, Network::LOCAL);
-        self.add_tokens(self.backend.blocking_pool.execute(order, read).await?.map_err(AdminRefusal::invalid_file)?)
-            .await
+        self.add_tokens(
+            self.shared.backend.blocking_pool.execute(order, read).await?.map_err(AdminRefusal::invalid_file)?,
+        )
+        .await
     }
 
     /// Adds tokens to the inventory. Nothing is written unless all of them are valid. Known tokens are left as they
@@ -110,11 +100,11 @@ impl HardwareTokenService {
         let mut new_tokens = Vec::new();
 
         for token in tokens {
-            let seed_key = tables::seed(&self.backend.lookup, &token.state);
-            let seed_owner = self.backend.get(&seed_key).await?;
-            let known = self.hardware_tokens.load(&token.serial).await?;
+            let seed_key = tables::seed(&self.shared.backend.lookup, &token.state);
+            let seed_owner = self.shared.backend.get(&seed_key).await?;
+            let known = self.shared.hardware_tokens.load(&token.serial).await?;
             let has_same_seed =
-                known.as_ref().is_some_and(|known| tables::seed(&self.backend.lookup, &known.state) == seed_key);
+                known.as_ref().is_some_and(|known| tables::seed(&self.shared.backend.lookup, &known.state) == seed_key);
 
             if !serials.insert(token.serial.clone()) || !seeds.insert(seed_key.untyped()) {
                 problems.push(FileProblem::new(&token.serial, t!("import-duplicate")));
@@ -145,13 +135,13 @@ impl HardwareTokenService {
 
     /// Fails with `Contended` if a concurrent import has taken the seed or the serial number.
     async fn add_token(&self, TokenSeed { serial, state }: TokenSeed) -> Result<(), InternalError> {
-        let seed_key = tables::seed(&self.backend.lookup, &state);
+        let seed_key = tables::seed(&self.shared.backend.lookup, &state);
         let key = tables::token(&serial);
-        let mut tx = self.backend.begin();
+        let mut tx = self.shared.backend.begin();
         let is_seed_free = tx.get(&seed_key).await?.is_none_or(|owner| owner == serial);
         let is_serial_free = tx.get(&key).await?.is_none_or(|known| is_replaceable(&known));
         tx.put(&seed_key, &serial, None)?;
-        self.audit.stage(&mut tx, self.admin.event(Action::HardwareTokenImported).detail(&serial))?;
+        self.shared.audit.stage(&mut tx, self.admin.event(Action::HardwareTokenImported).detail(&serial))?;
         tx.put(&key, &InventoryRecord { serial, state, was_used: false, user: None }, None)?;
         if is_seed_free && is_serial_free && tx.commit().await?.is_done() {
             Ok(())
@@ -206,7 +196,8 @@ impl HardwareTokenService {
     ) -> Result<()> {
         let key = tables::token(serial);
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
                 let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
@@ -229,7 +220,7 @@ impl HardwareTokenService {
 
     async fn take_token_from(&self, tx: &mut Transaction<'_>, id: UserId, serial: &str) -> Result<()> {
         // After a restore, the inventory can name an account that is gone.
-        let Some(mut edit) = self.editor.edit(tx, id).await? else { return Ok(()) };
+        let Some(mut edit) = self.shared.editor.edit(tx, id).await? else { return Ok(()) };
         self.admin.check_target(&edit.user)?;
         let notification =
             HardwareTokens::take_back(tx, &mut edit.user, serial).await?.map(AccountChange::FactorRemoved);
@@ -248,7 +239,7 @@ impl HardwareTokenService {
             if tokens.len() >= MAX_ASSIGNED {
                 return Err(AdminRefusal::TooManyHardwareTokens.into());
             }
-            let factor = self.backend.entropy.id();
+            let factor = self.shared.backend.entropy.id();
             tokens.push(AssignedToken { serial: serial.to_owned(), factor, last_state: Secret::new(Vec::new()) });
         }
         self.targets.save(tx, edit, self.targets.notified_change(AccountChange::TokenAssigned(serial.to_owned()))).await
@@ -264,7 +255,8 @@ impl HardwareTokenService {
         self.admin.require(ManageAccounts)?;
         let key = tables::token(serial);
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
                 let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
@@ -272,7 +264,7 @@ impl HardwareTokenService {
                     return Err(AdminRefusal::HardwareTokenAssigned.into());
                 }
 
-                let seed_key = tables::seed(&self.backend.lookup, &record.state);
+                let seed_key = tables::seed(&self.shared.backend.lookup, &record.state);
                 if is_replaceable(&record) {
                     tx.delete(&seed_key);
                 } else {
@@ -280,7 +272,7 @@ impl HardwareTokenService {
                 }
                 tx.delete(&key);
 
-                self.audit.stage(tx, self.admin.event(Action::HardwareTokenDeleted).detail(serial))?;
+                self.shared.audit.stage(tx, self.admin.event(Action::HardwareTokenDeleted).detail(serial))?;
                 Ok(())
             })
             .await
@@ -293,8 +285,8 @@ impl HardwareTokenService {
     /// Fails if the admin may not read accounts, or there is no such token.
     pub async fn get(&self, serial: &str) -> Result<InventoryToken> {
         self.admin.require(ReadAccounts)?;
-        let record = self.hardware_tokens.load(serial).await?.ok_or(AdminRefusal::NoHardwareToken)?;
-        let accounts = self.repository.load_accounts(record.user.as_slice()).await?;
+        let record = self.shared.hardware_tokens.load(serial).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+        let accounts = self.shared.repository.load_accounts(record.user.as_slice()).await?;
         Ok(InventoryToken::new(record, &accounts))
     }
 
@@ -318,7 +310,7 @@ impl HardwareTokenService {
         let mut records = Vec::new();
         let mut next = cursor;
         for _ in 0..MAX_SEARCHED_PAGES {
-            let page = self.hardware_tokens.page(next, PAGE_SIZE).await?;
+            let page = self.shared.hardware_tokens.page(next, PAGE_SIZE).await?;
             records.extend(page.items.into_iter().filter(|record| filter.matches(record)));
             next = page.next;
             if next.is_none() || records.len() > PAGE_SIZE {
@@ -332,7 +324,7 @@ impl HardwareTokenService {
         }
 
         let ids: Vec<UserId> = records.iter().filter_map(|record| record.user).collect();
-        let accounts = self.repository.load_accounts(&ids).await?;
+        let accounts = self.shared.repository.load_accounts(&ids).await?;
         Ok(Paged { items: records.into_iter().map(|record| InventoryToken::new(record, &accounts)).collect(), next })
     }
 }

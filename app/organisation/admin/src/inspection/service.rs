@@ -10,22 +10,19 @@ use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::{Account, Event, FactorRecord, SessionOrigin, Timestamp, User, UserId};
 use postern_core::rules::{SessionTimeouts, level};
 use postern_directory::LinkView;
-use postern_identity::Backend;
 use postern_identity::accounts::records::EmailRecord;
-use postern_identity::accounts::{ActivityLog, FoundAccount, UserRepository, address_of};
-use postern_identity::applications::{Catalog, Groups, Registry};
+use postern_identity::accounts::{FoundAccount, address_of};
+use postern_identity::applications::{Catalog, Groups};
 use postern_identity::hardware_tokens::HardwareTokens;
-use postern_identity::people::{
-    AccountFilter, AccountSort, AccountStatus, LifecycleState, People, PeoplePage, StatusFilter,
-};
-use postern_sso::oidc::{Device, Provider};
+use postern_identity::people::{AccountFilter, AccountSort, AccountStatus, LifecycleState, PeoplePage, StatusFilter};
+use postern_sso::oidc::Device;
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
 use super::last_email::LastEmail;
 use super::views::{AccountPage, AccountSummary, AccountView, DisabledBy, EventView, FactorView, SessionView};
 use crate::admin::Admin;
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminRefusal, Result, read_optional};
 use crate::field::Field;
 use crate::targets::{AccountRef, Targets, second_factors};
@@ -85,27 +82,13 @@ impl AccountQuery {
 pub struct InspectionService {
     admin: Admin,
     targets: Targets,
-    backend: Arc<Backend>,
-    repository: UserRepository,
-    people: People,
-    activity: ActivityLog,
-    registry: Registry,
-    provider: Provider,
+    shared: Arc<Dependencies>,
 }
 
 impl Administration {
     /// Returns the use cases for listing and showing accounts.
     pub fn inspection(&self) -> InspectionService {
-        InspectionService {
-            admin: self.caller().clone(),
-            targets: self.targets(),
-            backend: self.dependencies.backend.clone(),
-            repository: self.dependencies.repository.clone(),
-            people: self.dependencies.people.clone(),
-            activity: self.dependencies.activity.clone(),
-            registry: self.dependencies.registry.clone(),
-            provider: self.dependencies.provider.clone(),
-        }
+        InspectionService { admin: self.caller().clone(), targets: self.targets(), shared: self.shared.clone() }
     }
 }
 
@@ -157,9 +140,9 @@ impl InspectionService {
         &self,
         ids: &[UserId],
     ) -> Result<Vec<(FoundAccount, AccountSummary)>, InternalError> {
-        let catalog = self.registry.current().await?;
-        let accounts = self.repository.load_accounts(ids).await?;
-        let last_emails = self.repository.last_emails(&accounts).await?;
+        let catalog = self.shared.registry.current().await?;
+        let accounts = self.shared.repository.load_accounts(ids).await?;
+        let last_emails = self.shared.repository.last_emails(&accounts).await?;
         let mut items = Vec::new();
         for (found, last_email) in accounts.into_iter().zip(last_emails) {
             let summary = InternalError::skip_unreadable(self.summarize(&found, last_email, catalog.groups()))?;
@@ -175,8 +158,8 @@ impl InspectionService {
         cursor: Option<String>,
         limit: usize,
     ) -> Result<PeoplePage> {
-        let filter = query.parse(self.registry.current().await?.groups())?;
-        Ok(self.people.page(&filter, query.parse_sort()?, self.targets.open_cursor(cursor)?, limit).await?)
+        let filter = query.parse(self.shared.registry.current().await?.groups())?;
+        Ok(self.shared.people.page(&filter, query.parse_sort()?, self.targets.open_cursor(cursor)?, limit).await?)
     }
 
     /// Returns the summary of an account; `None` for an anonymous user.
@@ -187,7 +170,7 @@ impl InspectionService {
         groups: &Groups,
     ) -> Result<Option<AccountSummary>, InternalError> {
         let (Some(account), Some(address)) = (&user.account, address_of(user)?) else { return Ok(None) };
-        let sessions = sessions(user, self.backend.settings.session_timeouts, self.backend.now());
+        let sessions = sessions(user, self.shared.backend.settings.session_timeouts, self.shared.backend.now());
         let last_seen = sessions.iter().map(|origin| origin.seen_at).max();
         let last_used_at = last_seen.unwrap_or(account.last_sign_in).max(account.last_sign_in);
 
@@ -195,7 +178,7 @@ impl InspectionService {
             id: id.to_string(),
             user_name: account.user_name.to_string(),
             state: LifecycleState::of(user),
-            status: AccountStatus::of(user, self.backend.now()),
+            status: AccountStatus::of(user, self.shared.backend.now()),
             display_name: account.display_name.clone(),
             address: (&address).into(),
             created_at: account.created_at.rfc3339(),
@@ -207,7 +190,7 @@ impl InspectionService {
             sessions: sessions.len(),
             app_passwords: account.app_passwords.len(),
             groups: groups.names(&account.groups),
-            last_email: last_email.map(|record| LastEmail::new(record, self.backend.now())),
+            last_email: last_email.map(|record| LastEmail::new(record, self.shared.backend.now())),
             directory: LinkView::of(user, groups),
             has_unsent_invitation: account.has_unsent_invitation(),
         }))
@@ -230,8 +213,8 @@ impl InspectionService {
         &self,
         found: &FoundAccount,
     ) -> Result<(Vec<Event>, Vec<Device>), InternalError> {
-        let activity = self.activity.list(found.id, self.backend.now()).await?;
-        let devices = InternalError::skip_unreadable(self.provider.devices(found.id, &found.user).await)?;
+        let activity = self.shared.activity.list(found.id, self.shared.backend.now()).await?;
+        let devices = InternalError::skip_unreadable(self.shared.provider.devices(found.id, &found.user).await)?;
         Ok((activity, devices))
     }
 
@@ -242,9 +225,9 @@ impl InspectionService {
         activity: &[Event],
         devices: &[Device],
     ) -> Result<AccountView> {
-        let now = self.backend.now();
-        let catalog = self.registry.refresh().await?;
-        let last_email = self.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
+        let now = self.shared.backend.now();
+        let catalog = self.shared.registry.refresh().await?;
+        let last_email = self.shared.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
         let summary = self.summarize(found, last_email, catalog.groups())?.ok_or(AdminRefusal::NoAccount)?;
         let user = &found.user;
 
@@ -274,7 +257,10 @@ impl InspectionService {
             has_unsent_invitation: summary.has_unsent_invitation,
             factors,
             unconfirmed_tokens: HardwareTokens::unconfirmed(user).map(|token| token.serial.clone()).collect(),
-            sessions: sessions(user, self.backend.settings.session_timeouts, now).into_iter().map(session).collect(),
+            sessions: sessions(user, self.shared.backend.settings.session_timeouts, now)
+                .into_iter()
+                .map(session)
+                .collect(),
             devices: devices.iter().cloned().map(Into::into).collect(),
             app_passwords: summary.app_passwords,
             locked_applications: locked_applications(user, &catalog),

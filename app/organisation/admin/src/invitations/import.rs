@@ -115,7 +115,7 @@ impl InvitationService {
 
     fn is_external(&self, address: &EmailAddress) -> bool {
         let mailbox = address.without_subaddress();
-        let mut domains = self.backend.settings.own_domains().peekable();
+        let mut domains = self.shared.backend.settings.own_domains().peekable();
         domains.peek().is_some() && !domains.any(|domain| domain.matches(&mailbox))
     }
 
@@ -129,7 +129,7 @@ impl InvitationService {
     ) -> Result<ImportPlan> {
         self.admin.require(SupportAccounts)?;
         let InviteeFile { mut rows, skipped, ignored_columns } =
-            InviteeFile::read(csv, groups, language, &self.backend.settings.time_zone)
+            InviteeFile::read(csv, groups, language, &self.shared.backend.settings.time_zone)
                 .map_err(AdminRefusal::invalid_file)?;
         for (_, invitee) in &mut rows {
             invitee.ends_at = invitee.ends_at.or(ends_at);
@@ -164,11 +164,11 @@ impl InvitationService {
             first_places.extend(keys.into_iter().flatten().map(|key| (key, place.clone())));
 
             // A trial, whose transaction is dropped.
-            match self.stage_invitation(&mut self.backend.begin(), &invitee, earlier_groups).await {
+            match self.stage_invitation(&mut self.shared.backend.begin(), &invitee, earlier_groups).await {
                 Ok(staged) if staged.is_repetition => report.already_invited += 1,
                 Ok(staged) => {
                     let planned = emails_per_mailbox.entry(address.without_subaddress()).or_default();
-                    if let Some(until) = self.emails.next_invitation_at(address, *planned).await? {
+                    if let Some(until) = self.shared.emails.next_invitation_at(address, *planned).await? {
                         problems.push(FileProblem::new(&place, AdminRefusal::TooManyEmails { until }.message()));
                     }
                     *planned += 1;
@@ -192,7 +192,7 @@ impl InvitationService {
             return Err(AdminRefusal::invalid_file(problems).into());
         }
 
-        let existing = Arc::clone(self.registry.refresh().await?.groups());
+        let existing = Arc::clone(self.shared.registry.refresh().await?.groups());
         let named = trials.iter().flat_map(|(invitee, _)| &invitee.groups);
         let new_groups: BTreeSet<&GroupName> = named.filter(|name| existing.find(name).is_none()).collect();
         if existing.count() + new_groups.len() > MAX_GROUPS {

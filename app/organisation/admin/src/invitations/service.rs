@@ -11,20 +11,19 @@ use postern_core::model::{
 use postern_core::rules::limits;
 use postern_identity::accounts::records::InvitationTicket;
 use postern_identity::accounts::{
-    AccountEditor, UserEdit, UserRepository, address_factor, address_of, load_issuer, stage_queued_email, tables,
-    user_names,
+    UserEdit, address_factor, address_of, load_issuer, stage_queued_email, tables, user_names,
 };
 use postern_identity::admission::{INVITATION, Invitee, end_withdrawn_invitation, revoke_invitation};
-use postern_identity::applications::{Groups, Principal, Registry};
+use postern_identity::applications::{Groups, Principal};
 use postern_identity::audit::Action;
-use postern_identity::email::{EmailQueue, InvitationEmail, Person};
-use postern_identity::people::{AccountFilter, AccountOrder, People};
-use postern_identity::{Backend, i18n};
+use postern_identity::email::{InvitationEmail, Person};
+use postern_identity::i18n;
+use postern_identity::people::{AccountFilter, AccountOrder};
 
 use super::views::Invitation;
 use crate::account_action::AccountAction;
 use crate::admin::Admin;
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::email::EmailService;
 use crate::end_date::EndDateChange;
 use crate::error::{AdminError, AdminRefusal, Result};
@@ -64,12 +63,7 @@ pub struct InvitationService {
     targets: Targets,
     pub(super) groups: GroupService,
     email_service: EmailService,
-    pub(super) backend: Arc<Backend>,
-    editor: Arc<AccountEditor>,
-    repository: UserRepository,
-    people: People,
-    pub(super) emails: EmailQueue,
-    pub(super) registry: Registry,
+    pub(super) shared: Arc<Dependencies>,
 }
 
 impl Administration {
@@ -80,12 +74,7 @@ impl Administration {
             targets: self.targets(),
             groups: self.groups(),
             email_service: self.email(),
-            backend: self.dependencies.backend.clone(),
-            editor: self.dependencies.editor.clone(),
-            repository: self.dependencies.repository.clone(),
-            people: self.dependencies.people.clone(),
-            emails: self.dependencies.emails.clone(),
-            registry: self.dependencies.registry.clone(),
+            shared: self.shared.clone(),
         }
     }
 }
@@ -121,13 +110,14 @@ impl InvitationService {
         let mut taken: Vec<UserName> = invitees.iter().filter_map(|invitee| invitee.user_name.clone()).collect();
         for invitee in invitees.iter().filter(|invitee| invitee.user_name.is_none()) {
             self.require_for(invitee)?;
-            let gets_derived_name = user_names::is_at_own_domain(&self.backend, &invitee.address)
-                && self.repository.find_by_address(&invitee.address, self.backend.now()).await?.is_none();
+            let gets_derived_name = user_names::is_at_own_domain(&self.shared.backend, &invitee.address)
+                && self.shared.repository.find_by_address(&invitee.address, self.shared.backend.now()).await?.is_none();
             if gets_derived_name {
                 continue;
             }
 
-            let trial = self.stage_invitation(&mut self.backend.begin(), invitee, EarlierGroups::KeepUnlessGiven).await;
+            let trial =
+                self.stage_invitation(&mut self.shared.backend.begin(), invitee, EarlierGroups::KeepUnlessGiven).await;
             let invitation = match trial {
                 Ok(planned) if UserName::is_random(&planned.invitation.user_name) => planned.invitation,
                 // Sending the invitation reports the refusal.
@@ -136,7 +126,7 @@ impl InvitationService {
             };
 
             let display_name = invitation.display_name.as_deref();
-            let name = user_names::propose(&self.backend, &invitee.address, display_name, &taken).await?;
+            let name = user_names::propose(&self.shared.backend, &invitee.address, display_name, &taken).await?;
             taken.push(name.clone());
             proposals.push((invitee.address.clone(), name));
         }
@@ -152,7 +142,8 @@ impl InvitationService {
     pub async fn resend(&self, address: &EmailAddress) -> Result<Invitation> {
         self.admin.require(SupportAccounts)?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let resent_by = self.admin.issue(tx).await?;
                 let (mut edit, invitation) = self.edit_invitation(tx, address).await?;
@@ -160,7 +151,7 @@ impl InvitationService {
                     self.check_may_invite(address)?;
                 }
 
-                let catalog = self.registry.current().await?;
+                let catalog = self.shared.registry.current().await?;
                 let invitation = PendingInvitation { resent_by, ..invitation };
                 let sent = self.send_invitation(tx, &mut edit, invitation, catalog.groups(), None).await?;
                 self.admin.save(tx, edit).await?;
@@ -181,7 +172,8 @@ impl InvitationService {
     pub async fn revoke(&self, address: &EmailAddress) -> Result<()> {
         self.admin.require(SupportAccounts)?;
 
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
                 let (mut edit, _) = self.edit_invitation(tx, address).await?;
@@ -192,7 +184,7 @@ impl InvitationService {
                         .into());
                 }
 
-                revoke_invitation(&self.backend, tx, &mut edit).await?;
+                revoke_invitation(&self.shared.backend, tx, &mut edit).await?;
                 self.targets
                     .save(tx, edit, self.admin.event(Action::InvitationRevoked).address(address).into())
                     .await?;
@@ -210,12 +202,13 @@ impl InvitationService {
         self.admin.require(ReadAccounts)?;
         let filter = AccountFilter { has_invitation: true, ..AccountFilter::default() };
         let page = self
+            .shared
             .people
             .page(&filter, AccountOrder::Address.into(), self.targets.open_cursor(cursor)?, PAGE_SIZE)
             .await?;
-        let accounts = self.repository.load_accounts(&page.ids).await?;
-        let catalog = self.registry.refresh().await?;
-        let now = self.backend.now();
+        let accounts = self.shared.repository.load_accounts(&page.ids).await?;
+        let catalog = self.shared.registry.refresh().await?;
+        let now = self.shared.backend.now();
         let items = accounts.iter().filter_map(|found| Invitation::of(&found.user, catalog.groups(), now)).collect();
         Ok(Paged { items, next: page.next })
     }
@@ -226,7 +219,7 @@ impl InvitationService {
     }
 
     fn check_may_invite(&self, address: &EmailAddress) -> Result<(), AdminRefusal> {
-        if is_outside(&self.backend, address) && !self.admin.has(ManageAccounts) {
+        if is_outside(&self.shared.backend, address) && !self.admin.has(ManageAccounts) {
             return Err(self.admin.refuse(AdminRefusal::OutsideAddress, ManageAccounts.scope()));
         }
         Ok(())
@@ -237,7 +230,8 @@ impl InvitationService {
         invitee: &Invitee,
         earlier_groups: EarlierGroups,
     ) -> Result<PlannedInvitation> {
-        self.backend
+        self.shared
+            .backend
             .transact(async |tx| {
                 let staged = self.stage_invitation(tx, invitee, earlier_groups).await?;
                 if !tx.is_retry() {
@@ -339,8 +333,8 @@ impl InvitationService {
             return Err(AdminRefusal::EndDateWithRole.into());
         }
         if change.is_extension() {
-            let catalog = self.registry.refresh().await?;
-            for permission in permissions_to_enable(&self.backend, &catalog, edit.id, &edit.user) {
+            let catalog = self.shared.registry.refresh().await?;
+            for permission in permissions_to_enable(&self.shared.backend, &catalog, edit.id, &edit.user) {
                 self.admin.require(permission)?;
             }
         }
@@ -351,11 +345,11 @@ impl InvitationService {
     }
 
     async fn create_invited(&self, tx: &mut Transaction<'_>, invitee: &Invitee) -> Result<UserEdit<'_>> {
-        let id = self.backend.entropy.id();
+        let id = self.shared.backend.entropy.id();
         let user_name = self.user_name_for(tx, id, invitee).await?;
-        let mut edit = self.editor.create(tx, id);
+        let mut edit = self.shared.editor.create(tx, id);
         edit.user.account = Some(Account::new(user_name, invitee.default_language, tx.now));
-        let email = address_factor(&invitee.address, self.backend.entropy.id(), tx.now);
+        let email = address_factor(&invitee.address, self.shared.backend.entropy.id(), tx.now);
         // Nobody has shown yet that they can read this mailbox.
         edit.user.factors.push(FactorRecord { last_used_at: None, ..email });
         Ok(edit)
@@ -363,16 +357,16 @@ impl InvitationService {
 
     async fn user_name_for(&self, tx: &mut Transaction<'_>, id: UserId, invitee: &Invitee) -> Result<UserName> {
         match &invitee.user_name {
-            Some(name) if user_names::is_available(&self.backend, tx, name, id).await? => Ok(name.clone()),
+            Some(name) if user_names::is_available(&self.shared.backend, tx, name, id).await? => Ok(name.clone()),
             Some(_) => Err(AdminRefusal::UserNameTaken.into()),
-            None => Ok(user_names::generate(&self.backend, tx, id, &invitee.address).await?),
+            None => Ok(user_names::generate(&self.shared.backend, tx, id, &invitee.address).await?),
         }
     }
 
     /// Begins a change to the invited account that has an address. Returns `None` if no account has it.
     async fn edit_invited(&self, tx: &mut Transaction<'_>, address: &EmailAddress) -> Result<Option<UserEdit<'_>>> {
-        let Some(found) = self.repository.find_by_address(address, tx.now).await? else { return Ok(None) };
-        let Some(mut edit) = self.editor.edit(tx, found.id).await? else { return Ok(None) };
+        let Some(found) = self.shared.repository.find_by_address(address, tx.now).await? else { return Ok(None) };
+        let Some(mut edit) = self.shared.editor.edit(tx, found.id).await? else { return Ok(None) };
         if !edit.user.is_invited() {
             return Err(Refusal::AddressTaken.into());
         }
@@ -380,7 +374,7 @@ impl InvitationService {
             return Err(Refusal::AccountDisabled.into());
         }
         self.admin.check_target(&edit.user)?;
-        end_withdrawn_invitation(&self.backend, tx, &mut edit).await?;
+        end_withdrawn_invitation(&self.shared.backend, tx, &mut edit).await?;
         Ok(Some(edit))
     }
 
@@ -411,8 +405,8 @@ impl InvitationService {
         let now = tx.now;
         let expires_at = now + limits::INVITATION_LIFETIME;
         let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
-        let ticket = InvitationTicket { user: edit.id, nonce: self.backend.entropy.id() };
-        let link = self.backend.seal_link(INVITATION, &tables::invitation_ticket(), &ticket)?;
+        let ticket = InvitationTicket { user: edit.id, nonce: self.shared.backend.entropy.id() };
+        let link = self.shared.backend.seal_link(INVITATION, &tables::invitation_ticket(), &ticket)?;
 
         let email = InvitationEmail {
             to: Person::new(&edit.user, address.clone()),
@@ -433,9 +427,9 @@ impl InvitationService {
         let names: Vec<String> = groups.names(&account.groups).into_iter().map(String::from).collect();
         event.detail = (!names.is_empty()).then(|| names.join(" "));
 
-        let email = i18n::with_language(account.language, || email.render(self.emails.sender(), now));
+        let email = i18n::with_language(account.language, || email.render(self.shared.emails.sender(), now));
         stage_queued_email(tx, edit.id, &email)?;
-        self.emails.stage(tx, email)?;
+        self.shared.emails.stage(tx, email)?;
 
         tx.put(&tables::last_invitation(), &expires_at, Some(expires_at))?;
         edit.effects.audit.push(event.about(edit.id, &edit.user));
@@ -444,8 +438,8 @@ impl InvitationService {
 
     /// Returns the names of the applications that admit an account.
     async fn application_names(&self, edit: &UserEdit<'_>, groups: &Groups) -> Result<Vec<String>, InternalError> {
-        let catalog = self.registry.current().await?;
-        let principal = Principal::of(edit.id, &edit.user, groups, &self.backend.settings)?;
+        let catalog = self.shared.registry.current().await?;
+        let principal = Principal::of(edit.id, &edit.user, groups, &self.shared.backend.settings)?;
         let verdicts = principal.iter().flat_map(|principal| catalog.verdicts(principal, edit.effects.now));
         Ok(verdicts.filter(|verdict| verdict.access.is_entitled()).map(|verdict| verdict.name).collect())
     }

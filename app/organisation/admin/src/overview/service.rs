@@ -7,21 +7,18 @@ use postern_core::engine::InternalError;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
 use postern_core::model::{Timestamp, UserId};
 use postern_core::rules::level;
-use postern_identity::Backend;
-use postern_identity::accounts::{self, AccountPolicy, FoundAccount, UserRepository};
-use postern_identity::applications::{Catalog, Registry};
-use postern_identity::audit::{AuditLog, DailyCounts, Usage};
-use postern_identity::people::{Coverage, People, StatusFilter, StatusMatches};
+use postern_identity::accounts::{self, FoundAccount};
+use postern_identity::applications::Catalog;
+use postern_identity::audit::{DailyCounts, Usage};
+use postern_identity::people::{Coverage, StatusFilter, StatusMatches};
 use postern_identity::settings::Settings;
-use postern_sso::oidc::Provider;
 
 use super::tables;
 use crate::admin::Admin;
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::error::Result;
 use crate::inspection::{AccountSummary, InspectionService};
 use crate::targets::has_console_passkey;
-use crate::upkeep::Upkeep;
 
 /// How many of the people who need attention are named.
 const MAX_NAMED: usize = 3;
@@ -77,41 +74,23 @@ pub struct Totals {
 #[derive(Clone)]
 pub struct OverviewService {
     admin: Admin,
-    backend: Arc<Backend>,
-    repository: UserRepository,
-    policy: Arc<AccountPolicy>,
-    people: People,
+    shared: Arc<Dependencies>,
     inspection: InspectionService,
-    audit: AuditLog,
-    registry: Registry,
-    provider: Provider,
-    upkeep: Upkeep,
 }
 
 impl Administration {
     /// Returns the use cases for the overview.
     pub fn overview(&self) -> OverviewService {
-        OverviewService {
-            admin: self.caller().clone(),
-            backend: self.dependencies.backend.clone(),
-            repository: self.dependencies.repository.clone(),
-            policy: self.dependencies.policy.clone(),
-            people: self.dependencies.people.clone(),
-            inspection: self.inspection(),
-            audit: self.dependencies.audit.clone(),
-            registry: self.dependencies.registry.clone(),
-            provider: self.dependencies.provider.clone(),
-            upkeep: self.dependencies.upkeep.clone(),
-        }
+        OverviewService { admin: self.caller().clone(), shared: self.shared.clone(), inspection: self.inspection() }
     }
 }
 
 impl OverviewService {
     /// Returns the totals, which every admin may see.
     pub async fn totals(&self) -> Result<Totals, InternalError> {
-        let catalog = self.registry.current().await?;
+        let catalog = self.shared.registry.current().await?;
         Ok(Totals {
-            people: self.people.total().await?,
+            people: self.shared.people.total().await?,
             groups: catalog.groups().iter().count(),
             applications: catalog.applications().count(),
         })
@@ -119,7 +98,7 @@ impl OverviewService {
 
     /// Returns the settings of the portal.
     pub fn settings(&self) -> &Settings {
-        &self.backend.settings
+        &self.shared.backend.settings
     }
 
     /// Returns the figures of the whole portal.
@@ -129,10 +108,10 @@ impl OverviewService {
     /// Fails if the admin may not read accounts.
     pub async fn load(&self) -> Result<Overview> {
         self.admin.require(ReadAccounts)?;
-        self.upkeep.flush_failures().await;
+        self.shared.upkeep.flush_failures().await;
 
-        let now = self.backend.now();
-        let catalog = self.registry.current().await?;
+        let now = self.shared.backend.now();
+        let catalog = self.shared.registry.current().await?;
         let statuses = [
             StatusFilter::NotEnrolled,
             StatusFilter::EndingSoon,
@@ -141,17 +120,17 @@ impl OverviewService {
             StatusFilter::Rejected,
         ];
         let [not_enrolled, ending_soon, waiting_keys, expired, rejected] =
-            self.people.first_by_status(statuses, MAX_NAMED).await?;
+            self.shared.people.first_by_status(statuses, MAX_NAMED).await?;
 
-        let not_enrolled = self.repository.load_accounts(&not_enrolled.first).await?;
+        let not_enrolled = self.shared.repository.load_accounts(&not_enrolled.first).await?;
         let with_previous_secret = catalog.applications().filter(|it| it.has_previous_secret());
         let previous_secrets = with_previous_secret.map(|it| (it.id.clone(), it.name.clone())).collect();
 
         Ok(Overview {
-            days: self.audit.daily_counts().await?,
-            coverage: self.people.coverage().await?,
+            days: self.shared.audit.daily_counts().await?,
+            coverage: self.shared.people.coverage().await?,
             not_enrolled: not_enrolled.iter().map(name).collect(),
-            can_remind: not_enrolled.iter().any(|found| !self.policy.has_missed_enrolment(&found.user, now)),
+            can_remind: not_enrolled.iter().any(|found| !self.shared.policy.has_missed_enrolment(&found.user, now)),
             ending_soon: self.named_people(ending_soon).await?,
             waiting_keys: self.named_people(waiting_keys).await?,
             administrators: self.administrators().await?,
@@ -163,9 +142,9 @@ impl OverviewService {
             previous_secrets,
             old_signing_keys_since: self.old_signing_keys_since(&catalog).await?,
             passkey_applications: catalog.applications().filter(|it| it.requirement.level == level::PASSKEY).count(),
-            audit_usage: self.audit.usage().await?,
-            is_checklist_hidden: self.backend.exists(&tables::checklist_hidden()).await?,
-            last_sample_day: self.audit.last_sample_day().await?,
+            audit_usage: self.shared.audit.usage().await?,
+            is_checklist_hidden: self.shared.backend.exists(&tables::checklist_hidden()).await?,
+            last_sample_day: self.shared.audit.last_sample_day().await?,
         })
     }
 
@@ -176,12 +155,12 @@ impl OverviewService {
     /// Fails if the admin may not manage accounts.
     pub async fn hide_checklist(&self) -> Result<()> {
         self.admin.require(ManageAccounts)?;
-        self.backend.put(&tables::checklist_hidden(), &(), None).await?;
+        self.shared.backend.put(&tables::checklist_hidden(), &(), None).await?;
         Ok(())
     }
 
     async fn named_people(&self, matches: StatusMatches) -> Result<StatusMatches<String>> {
-        let first = self.repository.load_accounts(&matches.first).await?.iter().map(name).collect();
+        let first = self.shared.repository.load_accounts(&matches.first).await?.iter().map(name).collect();
         Ok(StatusMatches { total: matches.total, first })
     }
 
@@ -190,13 +169,13 @@ impl OverviewService {
             return Ok(None);
         }
 
-        let since = InternalError::skip_unreadable(self.provider.newest_keys_sign_from().await)?;
-        Ok(since.filter(|since| *since + OLD_SIGNING_KEYS <= self.backend.now()))
+        let since = InternalError::skip_unreadable(self.shared.provider.newest_keys_sign_from().await)?;
+        Ok(since.filter(|since| *since + OLD_SIGNING_KEYS <= self.shared.backend.now()))
     }
 
     async fn administrators(&self) -> Result<Administrators> {
-        let ids = self.backend.begin().get(&accounts::tables::administrators()).await?.unwrap_or_default();
-        let accounts = self.repository.load_accounts(&ids).await?;
+        let ids = self.shared.backend.begin().get(&accounts::tables::administrators()).await?.unwrap_or_default();
+        let accounts = self.shared.repository.load_accounts(&ids).await?;
         let administrators = accounts.iter().filter(|found| found.user.is_administrator());
         let (with_key, without_key): (Vec<_>, Vec<_>) =
             administrators.partition(|found| has_console_passkey(&found.user));

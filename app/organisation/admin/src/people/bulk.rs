@@ -152,7 +152,7 @@ impl PeopleService {
     pub async fn addresses_of(&self, people: &[UserId]) -> Result<Vec<String>> {
         self.admin.require(ReadAccounts)?;
 
-        let mut accounts = self.repository.load_accounts(&distinct(people)?).await?;
+        let mut accounts = self.shared.repository.load_accounts(&distinct(people)?).await?;
         accounts.sort_by_key(|found| found.user.role().is_none());
         Ok(accounts.iter().map(|found| BulkEntry::new(found.id, Some(found), None).address).collect())
     }
@@ -215,12 +215,12 @@ impl PeopleService {
 
     async fn existing_group(&self, name: Option<&GroupName>) -> Result<Option<Group>> {
         let Some(name) = name else { return Ok(None) };
-        let catalog = self.registry.refresh().await?;
+        let catalog = self.shared.registry.refresh().await?;
         Ok(Some(catalog.groups().find(name).ok_or_else(|| AdminRefusal::NoGroup(name.clone()))?.clone()))
     }
 
     async fn load_accounts(&self, ids: &[UserId]) -> Result<HashMap<UserId, FoundAccount>, InternalError> {
-        let accounts = self.repository.load_accounts(ids).await?;
+        let accounts = self.shared.repository.load_accounts(ids).await?;
         Ok(accounts.into_iter().map(|found| (found.id, found)).collect())
     }
 }

@@ -1,10 +1,9 @@
 //! What the list of people and its actions depend on.
 
-use postern_identity::accounts::UserRepository;
-use postern_identity::applications::Registry;
+use std::sync::Arc;
 
 use crate::admin::Admin;
-use crate::administration::Administration;
+use crate::administration::{Administration, Dependencies};
 use crate::inspection::InspectionService;
 
 /// Lists people with the actions that apply to them, and applies one to several.
@@ -13,8 +12,7 @@ pub struct PeopleService {
     pub(super) admin: Admin,
     pub(super) administration: Administration,
     pub(super) inspection: InspectionService,
-    pub(super) repository: UserRepository,
-    pub(super) registry: Registry,
+    pub(super) shared: Arc<Dependencies>,
 }
 
 impl Administration {
@@ -24,8 +22,7 @@ impl Administration {
             admin: self.caller().clone(),
             administration: self.clone(),
             inspection: self.inspection(),
-            repository: self.dependencies.repository.clone(),
-            registry: self.dependencies.registry.clone(),
+            shared: self.shared.clone(),
         }
     }
 }

@@ -24,7 +24,7 @@ pub struct LogFilters {
 impl Administration {
     /// Returns the use cases for the log filter.
     pub fn log_filters(&self) -> LogFilters {
-        LogFilters { backend: self.dependencies.backend.clone(), audit: self.dependencies.audit.clone() }
+        LogFilters { backend: self.shared.backend.clone(), audit: self.shared.audit.clone() }
     }
 }
 

@@ -25,7 +25,7 @@ pub async fn show(process: &Arc<dyn Process>, request: &RequestContext, setup: &
 
 async fn codes_page(process: &Arc<dyn Process>, request: &RequestContext, setup: &Setup) -> UiResult {
     let context = request.control.context().ok_or(InternalError::MissingSession)?;
-    let address = setup.sessions.load_state(&context).await?.account_address()?.to_string();
+    let address = setup.identity.sessions.load_state(&context).await?.account_address()?.to_string();
     let server = ServerState::load(process, setup).await?;
     // Last, so that no failure can lose codes that are valid already.
     let set = setup.recovery_codes.generate_after_enrolment(&context).await?;

@@ -25,7 +25,7 @@ impl Draft {
         context: &SessionContext,
         details: AdministratorDetails,
     ) -> Result<(), InternalError> {
-        let id = setup.backend.entropy.token();
+        let id = setup.identity.backend.entropy.token();
         setup.notes.put_with_ttl(context, paths::SETUP, &Self { id, details }, LINK_LIFETIME).await
     }
 }

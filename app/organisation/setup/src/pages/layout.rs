@@ -54,7 +54,7 @@ impl ServerState {
         Ok(Self {
             is_https: site().is_https(),
             relying_party: setup.security_keys.relying_party().id,
-            accounts: setup.people.total().await?,
+            accounts: setup.identity.people.total().await?,
             mail,
         })
     }

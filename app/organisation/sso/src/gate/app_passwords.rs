@@ -79,7 +79,7 @@ impl Gate {
     pub fn offered_hosts(&self, state: &SessionState) -> Vec<OfferedHost> {
         let mut offered: Vec<OfferedHost> = Vec::new();
         let catalog = self.registry.last_known();
-        let Ok(principal) = principal_of(state, &catalog, &self.backend.settings) else { return offered };
+        let Ok(principal) = principal_of(state, &catalog, &self.identity.backend.settings) else { return offered };
 
         for rule in catalog.all_rules().iter().flat_map(Rules::iter) {
             let first = rule.requirement();
@@ -132,19 +132,20 @@ impl Gate {
         let with_id = |host: &String| Some((host.clone(), catalog.stored_application_id(host)?.to_owned()));
         let applications: BTreeMap<_, _> = levels.keys().filter_map(with_id).collect();
 
-        let entropy = &*self.backend.entropy;
+        let entropy = &*self.identity.backend.entropy;
         let value = AppPasswordValue::new(context.session.user, entropy.id(), entropy.id());
 
-        self.editor
+        self.identity
+            .editor
             .update(context, |user, effects| {
                 let level = levels.values().copied().max().unwrap_or_default();
-                self.policy.authorize(OwnerAction::CreateAppPassword(level), context, user, effects.now)?;
+                self.identity.policy.authorize(OwnerAction::CreateAppPassword(level), context, user, effects.now)?;
                 let address = address_of(user)?.ok_or(Refusal::NoSession)?;
                 let account = user.account.as_mut().ok_or(Refusal::NoSession)?;
 
                 let passwords = &mut account.app_passwords;
                 if passwords.len() >= limits::MAX_APP_PASSWORDS {
-                    let time = self.backend.time_bounds();
+                    let time = self.identity.backend.time_bounds();
                     passwords.retain(|password| password.is_live(time.earliest) || password.is_live(time.latest));
                 }
                 if passwords.len() >= limits::MAX_APP_PASSWORDS {
@@ -205,12 +206,16 @@ impl Gate {
                 passwords.find(|password| password.id == value.id).is_some_and(|it| it.opened.insert(&name))
             };
 
-            self.sessions.record_access(&mut state, access, remember).await?;
+            self.identity.sessions.record_access(&mut state, access, remember).await?;
             return Ok(identity(&catalog, at_host, &state, state.level, principal));
         }
 
         let id = value.map(|value| value.id.to_string()).unwrap_or_default();
-        let count = self.backend.count_auth_failure(network, "app-password-refusals", &id, self.backend.now()).await?;
+        let count = self
+            .identity
+            .backend
+            .count_auth_failure(network, "app-password-refusals", &id, self.identity.backend.now())
+            .await?;
         if let Count::Over(until) = count {
             return Err(UseCaseError::Refused(AppPasswordRefusal::TooMany { until }));
         }
@@ -226,7 +231,7 @@ impl Gate {
         requirements: &[&Requirement],
         state: &SessionState,
     ) -> Result<Principal, UseCaseError<GateRefusal>> {
-        let principal = principal_of(state, catalog, &self.backend.settings)?;
+        let principal = principal_of(state, catalog, &self.identity.backend.settings)?;
         let checked = check_each(requirements, |it| check_session(it, &principal, state, state.level, state.now));
         if let Err(UseCaseError::Refused(refusal)) = checked {
             self.record_refusal(catalog, request, refusal, Some(state)).await;
@@ -244,8 +249,8 @@ impl Gate {
         catalog: &Catalog,
     ) -> Result<Option<SessionState>, InternalError> {
         let groups = catalog.groups();
-        let now = self.backend.now();
-        let Some((user, revision)) = self.repository.load(value.user, now).await? else {
+        let now = self.identity.backend.now();
+        let Some((user, revision)) = self.identity.repository.load(value.user, now).await? else {
             return Ok(None);
         };
         let Some(account) = user.account.as_ref().filter(|_| !user.has_ended(now)) else { return Ok(None) };
@@ -278,7 +283,7 @@ impl Gate {
         if !last.is_some_and(|last| now.is_within(last, limits::LAST_SEEN_PRECISION)) {
             // After a conflict or on a full disk, a later request updates the time.
             let written = Box::pin(self.record_last_use(value, user.clone(), revision, request.network)).await;
-            self.backend.check_last_use_write(written)?;
+            self.identity.backend.check_last_use_write(written)?;
         }
 
         // This synthetic session has no verification history, so it never satisfies a `max_age` rule.
@@ -291,8 +296,8 @@ impl Gate {
             pending: None,
             generation: Session::ANY_GENERATION,
         };
-        let must_enrol = self.policy.lacks_second_factor(&user);
-        let timeouts = self.backend.settings.session_timeouts;
+        let must_enrol = self.identity.policy.lacks_second_factor(&user);
+        let timeouts = self.identity.backend.settings.session_timeouts;
         Ok(Some(SessionState { session, now, level, must_enrol, timeouts, user }))
     }
 
@@ -304,7 +309,9 @@ impl Gate {
         user: &User,
         groups: &Groups,
     ) -> Result<bool, InternalError> {
-        let Some(principal) = Principal::of(id, user, groups, &self.backend.settings)? else { return Ok(false) };
+        let Some(principal) = Principal::of(id, user, groups, &self.identity.backend.settings)? else {
+            return Ok(false);
+        };
         let rules = || requirements.iter().filter_map(|it| it.for_account(principal.candidate()));
         Ok(rules().any(|rule| rule.allows_app_passwords) && !rules().any(needs_passkey))
     }
@@ -317,15 +324,15 @@ impl Gate {
         revision: Revision,
         network: Network,
     ) -> Result<(), InternalError> {
-        let mut tx = self.backend.begin();
-        let mut edit = self.editor.edit_of(value.user, user, tx.now);
+        let mut tx = self.identity.backend.begin();
+        let mut edit = self.identity.editor.edit_of(value.user, user, tx.now);
         let (Some(address), Some(account)) = (address_of(&edit.user)?, &mut edit.user.account) else { return Ok(()) };
         if let Some(password) = account.app_passwords.iter_mut().find(|password| password.id == value.id) {
             password.last_use = Some(LastUse { at: tx.now, network: network.to_string() });
             password.created_by.get_or_insert_with(|| Membership { address, groups: account.groups.clone() });
         }
         tx.expect(&tables::user(value.user), Expect::Revision(revision));
-        self.editor.save_without_refusal(&mut tx, edit).await?;
+        self.identity.editor.save_without_refusal(&mut tx, edit).await?;
 
         // After a conflict, a later request records its use.
         tx.commit().await?.ignore_conflict();

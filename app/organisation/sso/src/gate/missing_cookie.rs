@@ -23,7 +23,9 @@ impl Gate {
         let Some(cause) = MissingCookie::diagnose(&catalog, request.target, state, headers) else { return };
         let Some(application) = catalog.application_at(request.target.host()) else { return };
 
-        self.monitor.record_refusal(&application.id, cause.into_record(self.backend.now()), request.network).await;
+        self.monitor
+            .record_refusal(&application.id, cause.into_record(self.identity.backend.now()), request.network)
+            .await;
     }
 }
 

@@ -86,7 +86,9 @@ async fn load_page(gate: Gate) -> UiResult {
 
     // A shared cookie opens other applications too, so this may be the only chance to ask for them.
     let is_behind_proxy = |application: &Application| application.proxy().is_some();
-    if !is_framed && claim_level_prompt(&gate.backend, &gate.registry.last_known(), &state, is_behind_proxy).await {
+    if !is_framed
+        && claim_level_prompt(&gate.identity.backend, &gate.registry.last_known(), &state, is_behind_proxy).await
+    {
         return Ok(Reply::redirect(Page::UPCOMING_LEVEL));
     }
 
@@ -158,8 +160,8 @@ impl Interrupted {
 /// Counts a return to `url` and returns the count, which starts again once it has exceeded [`MAX_RETURNS`]. URLs share
 /// 256 counters, so that a session cannot create more records than that.
 async fn count_return(gate: &Gate, context: &SessionContext, url: &Target) -> UiResult<u8> {
-    let [bucket, ..] = gate.backend.lookup.hash("gate return", &[url.to_string().as_bytes()]);
-    let notes = Notes::new(Arc::clone(&gate.backend));
+    let [bucket, ..] = gate.identity.backend.lookup.hash("gate return", &[url.to_string().as_bytes()]);
+    let notes = Notes::new(Arc::clone(&gate.identity.backend));
     let key = format!("{PAGE}/returns/{bucket}");
     let count = notes.get::<u8>(context, &key).await?.filter(|count| *count <= MAX_RETURNS).unwrap_or(0) + 1;
     notes.put_with_ttl(context, &key, &count, REDIRECT_LOOP_WINDOW).await?;

@@ -7,11 +7,10 @@ use postern_core::model::{FactorLevel, Network, Timestamp, User};
 use postern_core::rules::gate::{Method, Requirement, Target, Unmatched, is_within};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits::CLOCK_SKEW;
-use postern_identity::accounts::{AccountEditor, AccountPolicy, UserRepository};
 use postern_identity::applications::{Application, Catalog, Monitor, Principal, Registry, RemoteUser, Source};
 use postern_identity::audit::{ActorKind, AuditedApplication};
-use postern_identity::sessions::{ApplicationAccess, SessionService, SessionState};
-use postern_identity::{Backend, IdentityServices, Settings};
+use postern_identity::sessions::{ApplicationAccess, SessionState};
+use postern_identity::{IdentityServices, Settings};
 
 use super::error::{CookieState, GateRefusal, Result, UseCaseError};
 use super::token_service::Tokens;
@@ -20,11 +19,7 @@ use super::tokens::{CookieClaims, GateCookie, Scope};
 /// The forward auth service.
 #[derive(Clone)]
 pub struct Gate {
-    pub(super) backend: Arc<Backend>,
-    pub(super) editor: Arc<AccountEditor>,
-    pub(super) policy: Arc<AccountPolicy>,
-    pub(super) sessions: Arc<SessionService>,
-    pub(super) repository: UserRepository,
+    pub(super) identity: IdentityServices,
     pub(super) registry: Registry,
     pub(super) monitor: Monitor,
     pub(super) tokens: Arc<Tokens>,
@@ -85,16 +80,7 @@ pub(super) fn check_each(requirements: &[&Requirement], check: impl Fn(&Requirem
 impl Gate {
     pub fn new(identity: &IdentityServices, registry: Registry, monitor: Monitor) -> Self {
         let tokens = Arc::new(Tokens::new(identity.backend.clone()));
-        Self {
-            backend: identity.backend.clone(),
-            editor: identity.editor.clone(),
-            policy: identity.policy.clone(),
-            sessions: identity.sessions.clone(),
-            repository: identity.repository.clone(),
-            registry,
-            monitor,
-            tokens,
-        }
+        Self { identity: identity.clone(), registry, monitor, tokens }
     }
 
     /// Returns the catalog that decides about a host. The rules file stays in force while the store is unavailable.
@@ -141,7 +127,7 @@ impl Gate {
         let access = ApplicationAccess { application, by: ActorKind::Session, level, network: request.network };
         let remember =
             |user: &mut User| user.opened_applications(handle).is_some_and(|it| it.insert(&application.name));
-        self.sessions.record_access(&mut state, access, remember).await?;
+        self.identity.sessions.record_access(&mut state, access, remember).await?;
         Ok(identity(&catalog, at_host, &state, level, principal))
     }
 
@@ -156,7 +142,7 @@ impl Gate {
         level: Level,
         until: Timestamp,
     ) -> Result<Principal> {
-        let principal = principal_of(state, catalog, &self.backend.settings)?;
+        let principal = principal_of(state, catalog, &self.identity.backend.settings)?;
         let checked = check_each(requirements, |it| check_session(it, &principal, state, level, until));
         if let Err(UseCaseError::Refused(refusal)) = checked
             && refusal.is_final_for(&principal)
@@ -175,7 +161,7 @@ impl Gate {
         state: Option<&SessionState>,
     ) {
         let Some(application) = catalog.application_at(request.target.host()) else { return };
-        let refusal = refusal.to_record(state, Some(request.target.path()), self.backend.now());
+        let refusal = refusal.to_record(state, Some(request.target.path()), self.identity.backend.now());
         Box::pin(self.monitor.record_refusal(&application.id, refusal, request.network)).await;
     }
 
@@ -190,7 +176,7 @@ impl Gate {
 
         // Either may be left from an earlier session. A refusal renews the shared one, which must then win.
         let is_newer = |own: &CookieClaims, shared: &CookieClaims| {
-            shared.issued_at < own.issued_at && own.issued_at <= self.backend.now() + CLOCK_SKEW
+            shared.issued_at < own.issued_at && own.issued_at <= self.identity.backend.now() + CLOCK_SKEW
         };
         match (own, shared) {
             (Ok(own), Ok(shared)) if is_newer(&own, &shared) => Ok(own),
@@ -206,7 +192,7 @@ impl Gate {
     ) -> Result<(CookieClaims, SessionState)> {
         let claims = self.choose_cookie(domain, request).map_err(GateRefusal::SignIn)?;
         let session_ended = GateRefusal::SignIn(CookieState::Invalid);
-        let admitted = self.sessions.touch_as_of(&claims.context(request.network), claims.generation).await;
+        let admitted = self.identity.sessions.touch_as_of(&claims.context(request.network), claims.generation).await;
         let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
         Ok((claims, state))
     }
@@ -225,7 +211,7 @@ impl Gate {
     pub(super) fn refused_user(&self, target: &Target, method: &Method, state: &SessionState) -> Option<RefusedUser> {
         let catalog = self.registry.last_known();
         let requirements = catalog.requirements(target, method).ok()??;
-        let principal = principal_of(state, &catalog, &self.backend.settings).ok()?;
+        let principal = principal_of(state, &catalog, &self.identity.backend.settings).ok()?;
         RefusedUser::new(state, requirements.into_iter().find(|it| it.for_account(principal.candidate()).is_none()))
     }
 

@@ -102,7 +102,7 @@ impl Provider {
         let catalog = self.registry.current().await?;
         let current = catalog.client(&application.id)?;
         let mut requirement = current.map_or(Requirement::NOBODY, |it| it.requirement.clone());
-        let principal = principal_of(state, &catalog, &self.backend.settings)?;
+        let principal = principal_of(state, &catalog, &self.identity.backend.settings)?;
 
         // A program's grant survives the browser's sign-out, so a stolen session must not be enough to get one.
         let is_program = request.is_native() && request.scopes.contains(&Scope::OfflineAccess);
@@ -136,7 +136,7 @@ impl Provider {
             (tables::device_authorizations(session.user, origin.device), CODES_PER_DEVICE),
             (tables::authorizations(session.user), CODES_PER_ACCOUNT),
         ] {
-            if let Count::Over(until) = self.backend.count(&key, &window, state.now).await? {
+            if let Count::Over(until) = self.identity.backend.count(&key, &window, state.now).await? {
                 return Ok(Authorization::RateLimited { until });
             }
         }
@@ -144,7 +144,7 @@ impl Provider {
             self.record_first_access(context, application).await.map_err(signed_out)?;
         }
 
-        let entropy = &*self.backend.entropy;
+        let entropy = &*self.identity.backend.entropy;
         let secret = Secret::new(entropy.id::<[u8; 16]>());
         let code = Token { kind: TokenKind::Code, user: session.user, grant: entropy.id(), secret };
         let redirect_uri = Hash::of(&request.redirect_uri);
@@ -175,10 +175,10 @@ impl Provider {
             awaits_logout: false,
         };
 
-        let mut tx = self.backend.begin();
+        let mut tx = self.identity.backend.begin();
         GrantRepository::put(&mut tx, session.user, &grant, Expect::Anything)?;
         tx.commit_once().await?;
-        Ok(Authorization::Code(code.to_text(&self.backend.lookup)))
+        Ok(Authorization::Code(code.to_text(&self.identity.backend.lookup)))
     }
 
     /// Returns whether the application has redeemed a code for a pending request of the account that is signed in.
@@ -199,7 +199,7 @@ impl Provider {
         application: &OpenIdApplication,
     ) -> postern_core::engine::Result<()> {
         let name = application.audit_name();
-        let recorded = self.editor.update(context, |user, effects| {
+        let recorded = self.identity.editor.update(context, |user, effects| {
             if let Some(account) = &mut user.account {
                 account.has_grants = true;
             }

@@ -204,20 +204,20 @@ impl Provider {
     async fn exchange(&self, application: &OpenIdApplication, client: ClientCredentials<'_>) -> Result<TokenResponse> {
         let (presented, kind, text) = Presented::parse(client.form)?;
         let invalid = || InvalidGrant.because("the code or token is invalid, expired or revoked");
-        let token = Token::parse(kind, text, &self.backend.lookup).ok_or_else(invalid)?;
+        let token = Token::parse(kind, text, &self.identity.backend.lookup).ok_or_else(invalid)?;
 
         // Loaded first, so that a failure uses nothing up.
         let keys = self.keys.load().await?;
         // A cached catalog could lack a new group, and the application would keep that list of groups for its session.
         let catalog = self.registry.refresh().await?;
 
-        let mut tx = self.backend.begin();
+        let mut tx = self.identity.backend.begin();
         let now = tx.now;
         loop {
             let loaded = self.grants.load(token.user, token.grant).await?.ok_or_else(invalid)?;
             let LoadedGrant { user, user_revision, grant: stored, revision } = loaded;
             let is_valid = stored.client_id == application.id
-                && stored.is_valid(token.user, &user, &catalog, &self.backend.settings, now)?
+                && stored.is_valid(token.user, &user, &catalog, &self.identity.backend.settings, now)?
                 && (stored.is_redeemed() || stored.has_session(&user));
             if !is_valid {
                 return Err(invalid().into());
@@ -255,9 +255,10 @@ impl Provider {
                 }
 
                 if is_replay && kind == TokenKind::Refresh {
-                    let event = self.audit.event(Action::RefreshTokenReused, Actor::ANONYMOUS, Some(client.network));
+                    let event =
+                        self.identity.audit.event(Action::RefreshTokenReused, Actor::ANONYMOUS, Some(client.network));
                     let event = event.application(application.audited());
-                    self.audit.stage(&mut tx, event.about(token.user, &user))?;
+                    self.identity.audit.stage(&mut tx, event.about(token.user, &user))?;
                 }
 
                 if tx.commit().await?.is_conflict() {
@@ -289,11 +290,11 @@ impl Provider {
         }
 
         tx.expect(&accounts::tables::user(id), Expect::Revision(revision));
-        let mut edit = self.editor.edit_of(id, user.clone(), tx.now);
+        let mut edit = self.identity.editor.edit_of(id, user.clone(), tx.now);
         if let Some(account) = &mut edit.user.account {
             account.last_accesses.record(client_id, tx.now);
         }
-        Box::pin(self.editor.save_without_refusal(tx, edit)).await
+        Box::pin(self.identity.editor.save_without_refusal(tx, edit)).await
     }
 
     fn add_tokens(
@@ -304,8 +305,8 @@ impl Provider {
         scopes: Scopes,
         now: Timestamp,
     ) {
-        let salt: [u8; 16] = self.backend.entropy.id();
-        let hash = |kind| presented.successor(kind, &salt, &self.backend.lookup).hash();
+        let salt: [u8; 16] = self.identity.backend.entropy.id();
+        let hash = |kind| presented.successor(kind, &salt, &self.identity.backend.lookup).hash();
         let access_token = hash(TokenKind::Access);
 
         grant.access_tokens.retain(|token| token.is_live(now));
@@ -320,7 +321,7 @@ impl Provider {
             grant.refresh_token = grant.scopes.contains(&Scope::OfflineAccess).then(|| hash(TokenKind::Refresh));
         }
         grant.last_exchange = Some(Exchange { presented: presented.hash(), salt, access_token, at: now });
-        grant.expires_at = self.backend.time_bounds_at(now).latest + grant.token_lifetime(application);
+        grant.expires_at = self.identity.backend.time_bounds_at(now).latest + grant.token_lifetime(application);
         grant.awaits_logout |= application.connection.backchannel_logout_uri.is_some();
     }
 
@@ -334,8 +335,8 @@ impl Provider {
         user: &User,
         catalog: &Catalog,
     ) -> Result<Option<TokenResponse>> {
-        let lookup = &self.backend.lookup;
-        let now = self.backend.now();
+        let lookup = &self.identity.backend.lookup;
+        let now = self.identity.backend.now();
         let Some(Exchange { salt, .. }) = grant.last_exchange else { return Ok(None) };
         let [access_token, successor] =
             [TokenKind::Access, TokenKind::Refresh].map(|kind| presented.successor(kind, &salt, lookup));
@@ -421,19 +422,19 @@ impl Provider {
 
     /// Returns `None` if an access token is invalid, expired or revoked, or its application no longer admits the account.
     async fn find_active_token(&self, text: &str) -> Result<Option<ActiveToken>> {
-        let Some(token) = Token::parse(TokenKind::Access, text, &self.backend.lookup) else { return Ok(None) };
+        let Some(token) = Token::parse(TokenKind::Access, text, &self.identity.backend.lookup) else { return Ok(None) };
         let Some(LoadedGrant { user, grant, .. }) = self.grants.load(token.user, token.grant).await? else {
             return Ok(None);
         };
 
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         let hash = token.hash();
         let Some(mut stored) = grant.access_tokens.iter().find(|it| it.hash == hash && it.is_live(now)).cloned() else {
             return Ok(None);
         };
 
         let catalog = self.registry.current().await?;
-        if !grant.is_valid(token.user, &user, &catalog, &self.backend.settings, now)? {
+        if !grant.is_valid(token.user, &user, &catalog, &self.identity.backend.settings, now)? {
             return Ok(None);
         }
 
@@ -452,7 +453,7 @@ impl Provider {
     pub async fn revoke(&self, client: ClientCredentials<'_>) -> Result<()> {
         let application = self.authenticate_client(client).await?;
         let text = client.form.required("token")?;
-        let parse = |kind| Token::parse(kind, text, &self.backend.lookup);
+        let parse = |kind| Token::parse(kind, text, &self.identity.backend.lookup);
         let Some(token) = parse(TokenKind::Refresh).or_else(|| parse(TokenKind::Access)) else { return Ok(()) };
         let revoked = self.grants.update(token.user, token.grant, |grant| {
             if grant.client_id == application.id {

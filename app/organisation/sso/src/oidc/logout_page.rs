@@ -147,7 +147,7 @@ impl Provider {
             }
             _ => {
                 let location = uri.map(|uri| with_query(uri, state.map(|state| ("state", state))));
-                let location = location.map(|location| self.backend.relocate(location));
+                let location = location.map(|location| self.identity.backend.relocate(location));
                 return Ok(Some(LogoutRequest { application, hint, location }));
             }
         };
@@ -159,7 +159,7 @@ impl Provider {
     /// Returns the grants that an ID token names, as far as their account upholds them.
     async fn hinted_grants(&self, hint: &IdTokenHint) -> Result<Vec<Grant>, InternalError> {
         let mut grants = self.grants.list(hint.sub, Some(&hint.aud)).await?;
-        let user = self.repository.load_or_default(hint.sub, self.backend.now()).await?;
+        let user = self.identity.repository.load_or_default(hint.sub, self.identity.backend.now()).await?;
         grants.retain(|grant| grant.sid() == hint.sid && grant.is_upheld(&user));
         Ok(grants)
     }
@@ -190,7 +190,10 @@ impl Provider {
         match grants.iter().find(|grant| grant.is_program) {
             Some(program) => {
                 let application = application.audited();
-                self.sessions.sign_out_without_session(hint.sub, program.device(), network, Some(&application)).await
+                self.identity
+                    .sessions
+                    .sign_out_without_session(hint.sub, program.device(), network, Some(&application))
+                    .await
             }
             None => self.grants.end(hint.sub, &grants).await,
         }

@@ -204,14 +204,16 @@ impl Flow<'_> {
     async fn claim_level_prompt(&self, state: &SessionState) -> bool {
         let catalog = self.provider.registry.last_known();
         self.application.upcoming_level.is_some()
-            && gate::claim_level_prompt(&self.provider.backend, &catalog, state, |it| it.id == self.application.id)
-                .await
+            && gate::claim_level_prompt(&self.provider.identity.backend, &catalog, state, |it| {
+                it.id == self.application.id
+            })
+            .await
     }
 
     /// Makes the pages that follow lead back to this request.
     fn set_return_address(&self, parameters: &Parameters, is_account_selected: bool) -> UiResult<ReturnAddress> {
         let pending = PendingAuthorization {
-            id: self.pending_id.unwrap_or_else(|| self.provider.backend.entropy.id()),
+            id: self.pending_id.unwrap_or_else(|| self.provider.identity.backend.entropy.id()),
             application: self.application.name.clone(),
             query: parameters.authorization_query(),
             requested_at: self.requested_at,

@@ -6,12 +6,10 @@ use std::time::Duration;
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
 use postern_core::model::{FactorId, Network, SessionHandle, Timestamp, User, UserId};
-use postern_identity::accounts::{AccountEditor, UserRepository};
+use postern_identity::IdentityServices;
 use postern_identity::applications::{Algorithm, Catalog, Monitor, OpenIdApplication, Registry, Scope};
-use postern_identity::audit::{AuditEvent, AuditLog};
+use postern_identity::audit::AuditEvent;
 use postern_identity::schedule::Schedule;
-use postern_identity::sessions::SessionService;
-use postern_identity::{Backend, IdentityServices};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use strum::IntoEnumIterator as _;
@@ -29,11 +27,7 @@ const SWEEP_INTERVAL: Duration = Duration::from_hours(1);
 /// The OpenID provider.
 #[derive(Clone)]
 pub struct Provider {
-    pub(super) backend: Arc<Backend>,
-    pub(super) editor: Arc<AccountEditor>,
-    pub(super) sessions: Arc<SessionService>,
-    pub(super) repository: UserRepository,
-    pub(super) audit: AuditLog,
+    pub(super) identity: IdentityServices,
     pub(super) registry: Registry,
     pub(super) monitor: Monitor,
     pub(super) keys: Arc<SigningKeys>,
@@ -56,32 +50,20 @@ impl Provider {
         let keys = Arc::new(SigningKeys::new(backend.clone()));
         let logouts = LogoutQueue::new(backend.clone(), registry.clone(), monitor.clone(), keys.clone());
         let grants = Arc::new(GrantRepository::new(identity, registry.clone(), logouts.clone()));
-        let sweeps = Arc::new(Mutex::new(Schedule::new(backend.clone(), "grants")));
+        let sweeps = Arc::new(Mutex::new(Schedule::new(backend, "grants")));
 
-        Self {
-            editor: identity.editor.clone(),
-            sessions: identity.sessions.clone(),
-            repository: identity.repository.clone(),
-            audit: identity.audit.clone(),
-            backend,
-            registry,
-            monitor,
-            keys,
-            grants,
-            logouts,
-            sweeps,
-        }
+        Self { identity: identity.clone(), registry, monitor, keys, grants, logouts, sweeps }
     }
 
     /// Returns the issuer identifier, which is the public origin.
     pub fn issuer(&self) -> &str {
-        &self.backend.settings.origin
+        &self.identity.backend.settings.origin
     }
 
     /// Returns whether an application is registered. The demo has its sample applications, although only from their
     /// first use on.
     pub(super) async fn is_enabled(&self) -> Result<bool, InternalError> {
-        if self.backend.settings.is_demo {
+        if self.identity.backend.settings.is_demo {
             return Ok(true);
         }
         Ok(self.registry.current().await?.has_clients() || self.registry.refresh().await?.has_clients())
@@ -95,7 +77,7 @@ impl Provider {
     /// Calls [`Self::end_invalid_grants`] on one instance: hourly, and when the rules for tokens have changed. Until
     /// then, invalid tokens are only refused, and their applications get no logouts.
     pub async fn sweep_if_due(&self) {
-        let settings = &self.backend.settings;
+        let settings = &self.identity.backend.settings;
         let rules = format!("{} {}", settings.require_second_factor, self.registry.last_known().token_rules_hash());
         let job = async { best_effort("grant sweep", Box::pin(self.end_invalid_grants()).await).is_some() };
         self.sweeps.lock().await.run_if_due(SWEEP_INTERVAL, &rules, job).await;
@@ -133,7 +115,7 @@ impl Provider {
             return Ok(Vec::new());
         }
 
-        let index = InternalError::skip_unreadable(self.repository.grant_index(id).await)?;
+        let index = InternalError::skip_unreadable(self.identity.repository.grant_index(id).await)?;
         let catalog = self.registry.current().await?;
 
         let used = index.client_ids.iter().filter_map(|client_id| known_client(&catalog, client_id));
@@ -183,7 +165,7 @@ impl Provider {
         if !self.is_enabled().await? {
             return Ok(None);
         }
-        Ok(self.keys.load().await?.verify_id_token(token, self.backend.now()))
+        Ok(self.keys.load().await?.verify_id_token(token, self.identity.backend.now()))
     }
 
     /// Passes on a result. A refusal is recorded for the application's page.
@@ -220,6 +202,6 @@ impl Provider {
     /// # Errors
     /// Fails if keys cannot be generated, or the stored keys are unreadable and `drop_old` is not set.
     pub async fn rotate_keys(&self, drop_old: bool, event: AuditEvent) -> Result<Timestamp, InternalError> {
-        self.keys.rotate(drop_old, &self.audit, event).await
+        self.keys.rotate(drop_old, &self.identity.audit, event).await
     }
 }

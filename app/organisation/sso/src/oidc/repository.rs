@@ -10,9 +10,9 @@ use std::sync::Arc;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{FactorId, GrantId, SessionHandle, TimeBounds, User, UserId};
 use postern_core::port::{Expect, MAX_COMMIT_SIZE, Revision};
-use postern_identity::accounts::{self, AccountEditor, RecordCache, UserRepository};
+use postern_identity::IdentityServices;
+use postern_identity::accounts::{self, RecordCache};
 use postern_identity::applications::{Catalog, OpenIdApplication, Registry};
-use postern_identity::{Backend, IdentityServices};
 
 use super::grant::{Grant, MAX_LIFETIME};
 use super::logout::LogoutQueue;
@@ -35,9 +35,7 @@ pub(super) struct LoadedGrant {
 }
 
 pub(super) struct GrantRepository {
-    backend: Arc<Backend>,
-    editor: Arc<AccountEditor>,
-    accounts: UserRepository,
+    identity: IdentityServices,
     registry: Registry,
     logouts: LogoutQueue,
     cache: RecordCache<Arc<Grant>>,
@@ -45,14 +43,7 @@ pub(super) struct GrantRepository {
 
 impl GrantRepository {
     pub fn new(identity: &IdentityServices, registry: Registry, logouts: LogoutQueue) -> Self {
-        Self {
-            backend: identity.backend.clone(),
-            editor: identity.editor.clone(),
-            accounts: identity.repository.clone(),
-            registry,
-            logouts,
-            cache: RecordCache::default(),
-        }
+        Self { identity: identity.clone(), registry, logouts, cache: RecordCache::default() }
     }
 
     /// Loads a grant and its account in one round trip. Returns `None` if either is missing.
@@ -60,11 +51,11 @@ impl GrantRepository {
         let user_key = accounts::tables::user(account);
         let key = tables::grant(account, id);
         let keys = [user_key.untyped(), key.untyped()];
-        let mut records = self.backend.store.load_each(&keys, self.backend.now()).await?.into_iter();
+        let mut records = self.identity.backend.store.load_each(&keys, self.identity.backend.now()).await?.into_iter();
         let (Some(Some(user)), Some(Some(grant))) = (records.next(), records.next()) else { return Ok(None) };
-        let open = |ciphertext: &[u8]| self.backend.records.open(&key, ciphertext).map(Arc::new);
+        let open = |ciphertext: &[u8]| self.identity.backend.records.open(&key, ciphertext).map(Arc::new);
         Ok(Some(LoadedGrant {
-            user: self.accounts.decrypt(&user_key, user.value)?,
+            user: self.identity.repository.decrypt(&user_key, user.value)?,
             user_revision: user.revision,
             grant: self.cache.get_or_open(&key, grant.value, open)?,
             revision: grant.revision,
@@ -73,7 +64,7 @@ impl GrantRepository {
 
     /// Returns the redeemed grants of an account, for one application or for all. They may be invalid.
     pub async fn list(&self, account: UserId, client_id: Option<&str>) -> Result<Vec<Grant>, InternalError> {
-        let ids = self.accounts.grant_index(account).await?.select(None, client_id);
+        let ids = self.identity.repository.grant_index(account).await?.select(None, client_id);
         let (grants, _) = self.load_each(account, &ids).await?;
         Ok(grants)
     }
@@ -85,7 +76,12 @@ impl GrantRepository {
             return Ok((Vec::new(), Vec::new()));
         }
         let keys: Vec<_> = ids.iter().map(|id| tables::grant(account, *id)).collect();
-        let grants = self.backend.records.load_each_readable(&keys, self.backend.time_bounds().earliest).await?;
+        let grants = self
+            .identity
+            .backend
+            .records
+            .load_each_readable(&keys, self.identity.backend.time_bounds().earliest)
+            .await?;
         Ok(grants.into_iter().flatten().unzip())
     }
 
@@ -104,7 +100,7 @@ impl GrantRepository {
         change: impl Fn(&mut Grant) + Sync,
     ) -> Result<(), InternalError> {
         // A revocation must also reach a grant that has expired only by a clock that is ahead.
-        let tx = Transaction::new(&self.backend.records, self.backend.time_bounds().earliest);
+        let tx = Transaction::new(&self.identity.backend.records, self.identity.backend.time_bounds().earliest);
         tx.run(async |tx| {
             let Some(stored) = tx.get(&tables::grant(account, id)).await? else { return tx.rollback_with(()) };
             let mut grant = stored.clone();
@@ -177,7 +173,8 @@ impl GrantRepository {
 
         let key = accounts::tables::grant_index(account);
         let catalog = self.registry.current().await?;
-        self.backend
+        self.identity
+            .backend
             .transact(async |tx| {
                 let Some(mut index) = tx.get(&key).await? else { return tx.rollback_with(()) };
                 index.retain(|id| grants.iter().all(|grant| grant.id != *id));
@@ -196,14 +193,14 @@ impl GrantRepository {
         new_proofs: &[(SessionHandle, FactorId)],
     ) -> Result<(), InternalError> {
         let key = accounts::tables::grant_index(account);
-        let mut tx = self.backend.begin();
+        let mut tx = self.identity.backend.begin();
         let now = tx.now;
 
         loop {
             let stored = tx.get(&key).await?.unwrap_or_default();
             let (grants, revisions) = self.load_each(account, &stored.select(None, None)).await?;
             // The account is read last, so that it is at least as new as every grant.
-            let (mut user, user_revision) = match self.accounts.load(account, now).await? {
+            let (mut user, user_revision) = match self.identity.repository.load(account, now).await? {
                 Some((user, revision)) => (user, Expect::Revision(revision)),
                 None => (User::default(), Expect::Absent),
             };
@@ -211,7 +208,7 @@ impl GrantRepository {
             let catalog = self.registry.refresh().await?;
 
             // A grant that has expired only since it was read may have been refreshed meanwhile.
-            let time = TimeBounds { earliest: tx.time_bounds().earliest, ..self.backend.time_bounds() };
+            let time = TimeBounds { earliest: tx.time_bounds().earliest, ..self.identity.backend.time_bounds() };
             // An email code from a clock that was ahead will be dated back, so it must not end a grant before that.
             let mut corrected = user.clone();
             corrected.correct_email_code_time(time.latest);
@@ -228,7 +225,7 @@ impl GrantRepository {
                     // Restrictions that a grant has met are not held against later changes to its account.
                     if grant.application_epoch != application.epoch()
                         && (grant.refresh_token.is_none() || grant.can_refresh(&application, time.now))
-                        && grant.is_valid(account, &corrected, &catalog, &self.backend.settings, time.now)?
+                        && grant.is_valid(account, &corrected, &catalog, &self.identity.backend.settings, time.now)?
                     {
                         grant.application_epoch = application.epoch();
                     }
@@ -256,7 +253,10 @@ impl GrantRepository {
             if let Some(owner) = user.account.as_mut().filter(|owner| !owner.signed_out_devices.is_empty()) {
                 owner.signed_out_devices.clear();
                 tx.expect(&accounts::tables::user(account), user_revision);
-                self.editor.save_without_refusal(&mut tx, self.editor.edit_of(account, user, now)).await?;
+                self.identity
+                    .editor
+                    .save_without_refusal(&mut tx, self.identity.editor.edit_of(account, user, now))
+                    .await?;
                 has_changes = true;
             }
 
@@ -282,7 +282,7 @@ impl GrantRepository {
             return Ok(grant.is_upheld(user) && (is_recent(time.earliest) || is_recent(time.latest)));
         }
 
-        let is_valid_at = |at| grant.is_valid(account, user, catalog, &self.backend.settings, at);
+        let is_valid_at = |at| grant.is_valid(account, user, catalog, &self.identity.backend.settings, at);
         Ok(is_valid_at(time.earliest)? || is_valid_at(time.latest)?)
     }
 
@@ -290,7 +290,7 @@ impl GrantRepository {
     /// after it has tried every account.
     pub async fn sweep(&self) -> Result<(), InternalError> {
         let mut result = Ok(());
-        for slot in self.backend.slots(accounts::tables::GRANT_INDEX).await? {
+        for slot in self.identity.backend.slots(accounts::tables::GRANT_INDEX).await? {
             if let Some(id) = accounts::tables::owner_of_slot(&slot) {
                 let ended = InternalError::skip_unreadable(self.end_invalid(id, &[]).await);
                 result = result.and(ended);
@@ -302,17 +302,17 @@ impl GrantRepository {
     /// Queues a logout without `sid` for every application that the account has ever signed in to. If the account is
     /// deleted, then deletes its index.
     pub async fn log_out_everywhere(&self, account: UserId) -> Result<(), InternalError> {
-        let client_ids = self.accounts.grant_index(account).await?.client_ids;
+        let client_ids = self.identity.repository.grant_index(account).await?.client_ids;
         let catalog = self.registry.refresh().await?;
         let client_ids = client_ids.into_iter().filter(|client_id| takes_logouts(&catalog, client_id));
         let jobs: Vec<_> = client_ids.map(|client_id| LogoutJob { client_id, account, sid: None }).collect();
         for chunk in jobs.chunks(MAX_COMMIT_SIZE) {
-            let mut tx = self.backend.begin();
+            let mut tx = self.identity.backend.begin();
             chunk.iter().try_for_each(|job| self.logouts.enqueue(&mut tx, job))?;
             tx.commit_once().await?;
         }
-        if self.accounts.load(account, self.backend.now()).await?.is_none() {
-            self.backend.remove(&accounts::tables::grant_index(account)).await?;
+        if self.identity.repository.load(account, self.identity.backend.now()).await?.is_none() {
+            self.identity.backend.remove(&accounts::tables::grant_index(account)).await?;
         }
         Ok(())
     }

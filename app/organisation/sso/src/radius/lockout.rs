@@ -21,14 +21,15 @@ impl Radius {
         let catalog = self.registry.current().await?;
         let Some(application) = catalog.find(application) else { return Ok(None) };
 
-        self.backend
+        self.identity
+            .backend
             .transact(async |tx| {
-                let mut edit = self.editor.edit_own(tx, context).await?;
+                let mut edit = self.identity.editor.edit_own(tx, context).await?;
                 if !edit.user.account.as_ref().is_some_and(|account| account.radius_failures.is_locked(&application.id))
                 {
                     return tx.rollback_with(None);
                 }
-                self.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
+                self.identity.policy.authorize(OwnerAction::Manage, context, &edit.user, tx.now)?;
 
                 clear_application(&mut edit, &application.id);
                 let source = context.network.into();
@@ -37,7 +38,7 @@ impl Radius {
                 let event = edit.effects.session_event(Action::ApplicationUnlocked, &edit.user, context);
                 edit.effects.audit.push(event.application(application.audited()));
 
-                self.editor.save(tx, edit).await?;
+                self.identity.editor.save(tx, edit).await?;
                 Ok(Some(application.name.clone()))
             })
             .await

@@ -91,11 +91,11 @@ impl Radius {
     async fn find_account(&self, login: &Login<'_>) -> Result<Option<(FoundAccount, Revision)>, InternalError> {
         let Login { user_name, now, .. } = *login;
         if !user_name.contains('\\') {
-            return self.repository.find_by_login(user_name, now).await;
+            return self.identity.repository.find_by_login(user_name, now).await;
         }
 
         let Some(qualified) = QualifiedName::parse(user_name) else { return Ok(None) };
-        let found = self.repository.find_by_login(qualified.name, now).await?;
+        let found = self.identity.repository.find_by_login(qualified.name, now).await?;
         Ok(found.filter(|(FoundAccount { user, .. }, _)| {
             let link = user.account.as_ref().and_then(|account| account.directory.as_ref());
             link.is_some_and(|link| qualified.is_in_domain_of(&link.entry.dn))
@@ -111,10 +111,10 @@ impl Radius {
         refusal: RadiusRefusal,
     ) -> Result<(), InternalError> {
         let failure = self.audit_event(login, Action::SignInFailed, Actor::ANONYMOUS).about(id, &user);
-        self.audit.count_failure(failure);
+        self.identity.audit.count_failure(failure);
 
         let key = accounts::tables::user(id);
-        let mut tx = self.backend.begin();
+        let mut tx = self.identity.backend.begin();
         tx.expect(&key, Expect::Revision(revision));
         let mut current = Some(user);
         while let Some(mut user) = current {
@@ -138,9 +138,9 @@ impl Radius {
         user: &mut User,
         refusal: RadiusRefusal,
     ) -> Result<Effects<'_>, InternalError> {
-        let mut effects = self.editor.effects(id, login.now);
+        let mut effects = self.identity.editor.effects(id, login.now);
         let Some(account) = &mut user.account else { return Ok(effects) };
-        let time = self.backend.time_bounds_at(login.now);
+        let time = self.identity.backend.time_bounds_at(login.now);
         account.radius_failures.prune(time.earliest);
         let is_lockout = account.radius_failures.count(&login.application.id, time);
         effects.log_event(&refusal_event(login, refusal))?;
@@ -156,7 +156,10 @@ impl Radius {
     /// Tells the owner why no code was compared. No back-off limits such refusals, so repetitions are left out.
     async fn record_refusal(&self, login: &Login<'_>, id: UserId, refusal: RadiusRefusal) {
         if self.memory.recorded_refusals.insert((id, login.application.id.clone(), refusal.name()), login.now) {
-            metrics::best_effort("activity entry", self.activity.append(id, &refusal_event(login, refusal)).await);
+            metrics::best_effort(
+                "activity entry",
+                self.identity.activity.append(id, &refusal_event(login, refusal)).await,
+            );
         }
     }
 
@@ -177,7 +180,7 @@ impl Radius {
     }
 
     fn audit_event(&self, login: &Login<'_>, action: Action, actor: Actor) -> AuditEvent {
-        self.audit.event(action, actor, Some(login.network)).application(login.application.audited())
+        self.identity.audit.event(action, actor, Some(login.network)).application(login.application.audited())
     }
 }
 
@@ -251,7 +254,7 @@ impl Verification<'_> {
 
     fn check_access(&self, user: &User, now: Timestamp) -> Result<Principal, UseCaseError<Refused>> {
         let Login { catalog, application, .. } = self.login;
-        let principal = Principal::of(self.id, user, catalog.groups(), &self.radius.backend.settings)?;
+        let principal = Principal::of(self.id, user, catalog.groups(), &self.radius.identity.backend.settings)?;
         let principal = principal.ok_or(UseCaseError::Refused(Refused(RadiusRefusal::NotAllowed)))?;
         let refusal = match principal.explain_application(application, now) {
             AccessVerdict::Allowed { .. } => return Ok(principal),
@@ -290,11 +293,11 @@ impl VerificationContext for Verification<'_> {
     type Refusal = Refused;
 
     fn records(&self) -> &Records {
-        &self.radius.backend.records
+        &self.radius.identity.backend.records
     }
 
     fn factors(&self) -> &Factors {
-        &self.radius.factors
+        &self.radius.identity.factors
     }
 
     fn user_key(&self) -> &RecordKey<User> {
@@ -335,14 +338,14 @@ impl VerificationContext for Verification<'_> {
         let Self { radius, login, id, .. } = *self;
         // The account may have been disabled or locked since it was first loaded.
         let principal = self.check_access(&user, tx.now)?;
-        let mut edit = radius.editor.edit_of(id, user, tx.now);
+        let mut edit = radius.identity.editor.edit_of(id, user, tx.now);
         let UserEdit { user, effects, .. } = &mut edit;
         user.save_token_state(verified.id);
         let factor = verified.kind.clone();
         effects.log_event(&Event { factor: factor.clone(), ..activity_event(login, EventKind::RadiusAccepted) })?;
         let event = radius.audit_event(login, Action::ApplicationOpened, Actor::account(ActorKind::Radius, id, user));
         effects.audit.push(AuditEvent { factor: Some(factor), level: Some(RADIUS_LEVEL), ..event.about(id, user) });
-        radius.editor.save_without_refusal(tx, edit).await?;
+        radius.identity.editor.save_without_refusal(tx, edit).await?;
         Ok(principal.groups)
     }
 }

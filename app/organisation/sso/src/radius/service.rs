@@ -5,12 +5,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_core::engine::InternalError;
-use postern_core::factor::Factors;
 use postern_core::model::{GroupName, Network, Timestamp, UserId};
-use postern_identity::accounts::{AccountEditor, AccountPolicy, ActivityLog, UserRepository};
+use postern_identity::IdentityServices;
 use postern_identity::applications::{Application, Catalog, GroupAttribute, Monitor, RefusedRequest, Registry};
-use postern_identity::audit::AuditLog;
-use postern_identity::{Backend, IdentityServices};
 use sha2::{Digest as _, Sha256};
 
 use super::packet::{Packet, attribute, code};
@@ -39,13 +36,7 @@ const PROMPT: &str = "Code: ";
 /// Answers RADIUS requests. Clones share their state.
 #[derive(Clone)]
 pub struct Radius {
-    pub(super) backend: Arc<Backend>,
-    pub(super) editor: Arc<AccountEditor>,
-    pub(super) policy: Arc<AccountPolicy>,
-    pub(super) factors: Factors,
-    pub(super) activity: ActivityLog,
-    pub(super) repository: UserRepository,
-    pub(super) audit: AuditLog,
+    pub(super) identity: IdentityServices,
     pub(super) registry: Registry,
     pub(super) monitor: Monitor,
     pub(super) memory: Arc<Memory>,
@@ -122,18 +113,7 @@ impl Radius {
             recorded_refusals: Recent::new(MAX_REMEMBERED, REPETITION_PERIOD),
         };
 
-        Self {
-            backend: identity.backend.clone(),
-            editor: identity.editor.clone(),
-            policy: identity.policy.clone(),
-            factors: identity.factors.clone(),
-            activity: identity.activity.clone(),
-            repository: identity.repository.clone(),
-            audit: identity.audit.clone(),
-            registry,
-            monitor,
-            memory: Arc::new(memory),
-        }
+        Self { identity: identity.clone(), registry, monitor, memory: Arc::new(memory) }
     }
 
     /// Returns the response to a datagram. There is none for an unknown source, an invalid packet, or a copy of a
@@ -142,7 +122,7 @@ impl Radius {
     pub async fn respond(&self, source: SocketAddr, datagram: &[u8]) -> Option<Response> {
         self.try_respond(source, datagram).await.unwrap_or_else(|error| {
             count(postern_core::metrics::INTERNAL_ERROR);
-            if self.memory.logged_problems.insert((None, "internal error"), self.backend.now()) {
+            if self.memory.logged_problems.insert((None, "internal error"), self.identity.backend.now()) {
                 tracing::error!(target: "postern::radius", %error, "left a request unanswered");
             }
             None
@@ -174,7 +154,7 @@ impl Radius {
             client,
             network: request.calling_station().unwrap_or(client).into(),
             user_name: request.user_name(),
-            now: self.backend.now(),
+            now: self.identity.backend.now(),
         };
         let decision = self.decide_once(source, &request, &login).await?;
         Ok(decision.and_then(|decision| encode(&request, &decision)))
@@ -222,7 +202,7 @@ impl Radius {
 
         let (decision, result) = match (&request.query, state) {
             (Query::Status, _) => {
-                self.backend.ping().await?;
+                self.identity.backend.ping().await?;
                 (Decision::Accept(Vec::new()), "status")
             }
             (Query::Accounting, _) => (Decision::Acknowledge, "accounting"),
@@ -254,7 +234,7 @@ impl Radius {
     /// Returns a State that every instance can check, so that strangers store nothing by asking for challenges.
     fn new_state(&self, login: &Login<'_>) -> Result<Vec<u8>, InternalError> {
         let purpose = tables::challenge(&login.application.id, login.user_name);
-        self.backend.records.seal(&purpose, &(login.now + CHALLENGE_LIFETIME))
+        self.identity.backend.records.seal(&purpose, &(login.now + CHALLENGE_LIFETIME))
     }
 
     /// Returns whether a State is valid for this login. It stands for no proof, so it is enough that each instance
@@ -262,6 +242,7 @@ impl Radius {
     fn use_state(&self, login: &Login<'_>, state: &[u8]) -> bool {
         let purpose = tables::challenge(&login.application.id, login.user_name);
         let is_live = self
+            .identity
             .backend
             .records
             .open(&purpose, state)
@@ -283,7 +264,7 @@ impl Radius {
 
     /// Tells admins about a problem with a client, at most once a minute, because source addresses can be forged.
     async fn report(&self, application: Option<&Application>, client: IpAddr, error: &'static str, description: &str) {
-        let at = self.backend.now();
+        let at = self.identity.backend.now();
         if !self.memory.logged_problems.insert((application.map(|it| it.id.clone()), error), at) {
             return;
         }

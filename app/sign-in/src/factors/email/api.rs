@@ -62,7 +62,7 @@ async fn send(
     Json(SendOtp { email }): Json<SendOtp>,
 ) -> ApiResult<impl IntoResponse> {
     let sent = codes.send(&context, CodeForm::ConfirmAddress, &email).await?;
-    let now = codes.backend.now();
+    let now = codes.identity.backend.now();
     let SendReceipt { to, expires_at, resend_at, .. } = sent;
     let body = OtpSent {
         sent_to: to.masked(),
@@ -95,7 +95,7 @@ async fn verify(
     let verified = codes.verify(&context, &otp.code()?).await;
     // After too many wrong attempts, the `CodeVoid` error tells the client to wait until `resend_at` for a new code.
     // Once that wait is over, return `NoPendingCode` instead.
-    if matches!(verified, Err(UseCaseError::Refused(Refusal::CodeVoid { resend_at })) if resend_at <= codes.backend.now())
+    if matches!(verified, Err(UseCaseError::Refused(Refusal::CodeVoid { resend_at })) if resend_at <= codes.identity.backend.now())
     {
         return Err(Refusal::NoPendingCode.into());
     }

@@ -1,8 +1,6 @@
 //! Sends and verifies one-time codes by email. A session has at most one valid code for each purpose, such as signing
 //! in or changing the account's address.
 
-use std::sync::Arc;
-
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::email_code::{self, KIND, LEVEL, PendingEmailCode, Purpose};
 use postern_core::model::{
@@ -10,13 +8,11 @@ use postern_core::model::{
 };
 use postern_core::port::Lane;
 use postern_core::rules::SignUp;
-use postern_identity::accounts::{
-    AccountEditor, AuthEvent, Privileges, UserRepository, address_of, has_address, log_result, set_address,
-};
-use postern_identity::email::{self, CodeForm, EmailQueue, Envelope, RESEND_LIMIT};
+use postern_identity::accounts::{AuthEvent, Privileges, address_of, has_address, log_result, set_address};
+use postern_identity::email::{self, CodeForm, Envelope, RESEND_LIMIT};
 use postern_identity::factor_method::SentCode;
-use postern_identity::sessions::{SessionService, tables};
-use postern_identity::{Backend, CodeSlot, IdentityServices, Passed, Verifier};
+use postern_identity::sessions::tables;
+use postern_identity::{CodeSlot, IdentityServices, Passed};
 
 /// Details of a newly sent email code.
 #[derive(Clone, Debug)]
@@ -38,25 +34,13 @@ pub type EmailCode = SentCode<EmailAddress>;
 /// Sends and verifies email codes.
 #[derive(Clone)]
 pub struct EmailCodes {
-    pub(super) backend: Arc<Backend>,
-    repository: UserRepository,
-    editor: Arc<AccountEditor>,
-    sessions: Arc<SessionService>,
-    verifier: Arc<Verifier>,
-    emails: EmailQueue,
+    pub(super) identity: IdentityServices,
 }
 
 impl EmailCodes {
     /// Creates the service, which sends its codes through the email queue of `identity`.
     pub fn new(identity: &IdentityServices) -> Self {
-        Self {
-            backend: identity.backend.clone(),
-            repository: identity.repository.clone(),
-            editor: identity.editor.clone(),
-            sessions: identity.sessions.clone(),
-            verifier: identity.verifier.clone(),
-            emails: identity.emails.clone(),
-        }
+        Self { identity: identity.clone() }
     }
 
     /// Emails a code to `address` and invalidates the session's previous code.
@@ -76,26 +60,30 @@ impl EmailCodes {
     async fn try_send(&self, context: &SessionContext, form: CodeForm, address: &str) -> Result<SendReceipt> {
         let purpose = form.purpose();
         let to: EmailAddress = address.parse().map_err(Refusal::from)?;
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         context.session.check_live(now)?;
 
         self.check_may_request_code(context, form, &to, now).await?;
         let sends_key = tables::email_code_sends(context.session.handle);
-        self.backend.count(&sends_key, &RESEND_LIMIT, now).await?.or_refuse(|until| Refusal::SendTooSoon { until })?;
+        self.identity
+            .backend
+            .count(&sends_key, &RESEND_LIMIT, now)
+            .await?
+            .or_refuse(|until| Refusal::SendTooSoon { until })?;
 
-        let found = self.repository.find_for_browser(&to, &context.browser, now).await?;
+        let found = self.identity.repository.find_for_browser(&to, &context.browser, now).await?;
         let device = found.as_ref().and_then(|found| found.known_device(&context.browser));
         let counted = match device.filter(|_| purpose == Purpose::SignIn || context.is_signed_in()) {
             // A device that has signed in to this account before has its own limit on emails. The owner can then still
             // get a code after an attacker has requested too many for the same email address.
-            Some(device) => self.emails.count_device_send(&to, device, now).await,
-            None => self.emails.count_send(&to, context.network, now).await,
+            Some(device) => self.identity.emails.count_device_send(&to, device, now).await,
+            None => self.identity.emails.count_send(&to, context.network, now).await,
         };
         let is_for_known_addresses_only = match counted {
             Err(UseCaseError::Refused(Refusal::TooManySends {
                 limit: SendLimit::Network | SendLimit::Site, ..
-            })) if purpose == Purpose::SignIn && self.verifier.expects_known_addresses().await? => {
-                self.emails.count_known_address_send(&to, context.network, now).await.map(|()| true)
+            })) if purpose == Purpose::SignIn && self.identity.verifier.expects_known_addresses().await? => {
+                self.identity.emails.count_known_address_send(&to, context.network, now).await.map(|()| true)
             }
             counted => counted.map(|()| false),
         }?;
@@ -110,7 +98,7 @@ impl EmailCodes {
         let (code, pending) = slot.generate(&to, expires_at, now).await?;
         let pending = PendingEmailCode { stored_spelling, ..pending };
 
-        let is_sign_up_restricted = self.backend.settings.sign_up != SignUp::Open;
+        let is_sign_up_restricted = self.identity.backend.settings.sign_up != SignUp::Open;
         let must_be_known = is_for_known_addresses_only || (purpose == Purpose::SignIn && is_sign_up_restricted);
         let is_withheld = must_be_known && !is_known;
 
@@ -123,20 +111,20 @@ impl EmailCodes {
 
         let envelope =
             Envelope { to: recipient, created_at: now, ttl: now.until(expires_at), requested_by: Some(handle) };
-        let mut message = email::email_code(self.emails.sender(), envelope, form, code.expose());
+        let mut message = email::email_code(self.identity.emails.sender(), envelope, form, code.expose());
         message.session_expires_at = Some(context.session.expires_at);
         if is_withheld {
             // This address has no account and gets no email. Store the code again instead, so that the request takes
             // equally long. A faster response would reveal that there is no account.
             slot.stage(&pending, context.session.expires_at)?.commit_once().await?;
         } else {
-            self.emails.enqueue(Lane::Urgent, &message).await?;
+            self.identity.emails.enqueue(Lane::Urgent, &message).await?;
         }
         Ok(SendReceipt { to, expires_at, resend_at: now + RESEND_LIMIT.span, is_for_known_addresses_only })
     }
 
     fn is_listed_for_sign_up(&self, address: &EmailAddress) -> bool {
-        let sign_up = &self.backend.settings.sign_up;
+        let sign_up = &self.identity.backend.settings.sign_up;
         matches!(sign_up, SignUp::Listed(_)) && sign_up.allows(address)
     }
 
@@ -151,7 +139,7 @@ impl EmailCodes {
         let address = match self.pending(context, form.purpose()).await? {
             Some(pending) => pending.to,
             None if form.purpose() == Purpose::Prove => {
-                self.sessions.load_state(context).await?.address()?.ok_or(Refusal::NoPendingCode)?
+                self.identity.sessions.load_state(context).await?.address()?.ok_or(Refusal::NoPendingCode)?
             }
             None => return Err(Refusal::NoPendingCode.into()),
         };
@@ -163,7 +151,7 @@ impl EmailCodes {
     /// # Errors
     /// Fails if the record is corrupt.
     pub async fn pending(&self, context: &SessionContext, purpose: Purpose) -> Result<Option<EmailCode>> {
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         let slot = self.slot(context.session.handle, purpose);
         let Some(pending) = slot.get().await? else { return Ok(None) };
 
@@ -175,7 +163,7 @@ impl EmailCodes {
 
     /// Deletes the session's code, so that another address can be entered.
     pub async fn cancel(&self, context: &SessionContext, purpose: Purpose) -> Result<()> {
-        self.backend.remove(&tables::email_code(context.session.handle, purpose)).await?;
+        self.identity.backend.remove(&tables::email_code(context.session.handle, purpose)).await?;
         Ok(())
     }
 
@@ -199,7 +187,7 @@ impl EmailCodes {
         let is_sign_in = purpose == Purpose::SignIn;
         let on_wrong = |address: &EmailAddress| {
             if is_sign_in || context.is_signed_in() {
-                self.verifier.count_failure(context, &KIND, is_sign_in.then_some(address));
+                self.identity.verifier.count_failure(context, &KIND, is_sign_in.then_some(address));
             }
         };
         self.slot(context.session.handle, purpose).consume(code, on_wrong).await
@@ -207,15 +195,15 @@ impl EmailCodes {
 
     async fn record_verified_address(&self, context: &SessionContext, address: EmailAddress) -> Result<Passed> {
         let handle = context.session.handle;
-        let new_id = self.backend.entropy.id::<FactorId>();
+        let new_id = self.identity.backend.entropy.id::<FactorId>();
 
-        let update = self.editor.update(context, |user, effects| {
+        let update = self.identity.editor.update(context, |user, effects| {
             let before = Privileges::for_session(user, handle, effects.now);
             if user.account.is_some() && !has_address(user, &address)? {
                 return Err(Refusal::AddressOfAccount.into());
             }
 
-            let time = self.backend.time_bounds_at(effects.now);
+            let time = self.identity.backend.time_bounds_at(effects.now);
             let factor = set_address(user, &address, Some(handle), new_id, time.latest)?;
             user.record_proof(handle, Proof::new(factor, LEVEL, effects.now));
 
@@ -249,19 +237,19 @@ impl EmailCodes {
         to: &EmailAddress,
         now: Timestamp,
     ) -> Result<()> {
-        let features = self.backend.settings.features;
+        let features = self.identity.backend.settings.features;
         match form {
             CodeForm::SignIn | CodeForm::ChangeAddress => return Ok(()),
             _ if context.is_signed_in() => {}
             CodeForm::ConfirmAddress | CodeForm::StepUp => return Ok(features.walkthrough.check(false)?),
             CodeForm::ApiKeys | CodeForm::DisableApiKey => return Ok(features.mfa_api.check(false)?),
         }
-        let (user, _) = self.sessions.load_user(context, now).await?.ok_or(Refusal::NoSession)?;
+        let (user, _) = self.identity.sessions.load_user(context, now).await?.ok_or(Refusal::NoSession)?;
         if has_address(&user, to)? { Ok(()) } else { Err(Refusal::AddressOfAccount.into()) }
     }
 
     /// Returns the [`CodeSlot`] that stores the session's email code. Each purpose, such as sign-in, has its own slot.
     pub fn slot(&self, handle: SessionHandle, purpose: Purpose) -> CodeSlot<'_> {
-        CodeSlot::of_session(&self.backend, handle, purpose)
+        CodeSlot::of_session(&self.identity.backend, handle, purpose)
     }
 }

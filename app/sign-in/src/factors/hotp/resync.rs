@@ -31,7 +31,8 @@ async fn load_page(service: HotpService) -> UiResult {
         HotpStatus::Enrolled(_) => Page::SECURITY,
     };
     let flash = request.flash(PAGE).await?;
-    let next_attempt = service.verifier.next_attempt(request.context.session.user, &KIND, request.app.now()).await?;
+    let next_attempt =
+        service.identity.verifier.next_attempt(request.context.session.user, &KIND, request.app.now()).await?;
     let answer = answer_state(status.setting(), &flash, next_attempt, state.now);
     Ok(Reply::page(t!("hotp-resync"), &["countdown.js"], view! { <ResyncPage answer back /> }))
 }

@@ -46,7 +46,7 @@ impl HotpService {
     ///
     /// Fails like [`verify`](Self::verify).
     pub async fn resync(&self, context: &SessionContext, code: &Code, next: &Code) -> Result<Passed> {
-        self.verifier.verify(context.into(), &KIND, &Submission::Pair(code, next)).await
+        self.identity.verifier.verify(context.into(), &KIND, &Submission::Pair(code, next)).await
     }
 
     /// Returns the HOTP counter value that the server expects for the next code.
@@ -55,7 +55,7 @@ impl HotpService {
     ///
     /// [`Refusal::NotEnrolled`] if there is no token.
     pub async fn counter(&self, context: &SessionContext) -> Result<u64> {
-        let state = self.sessions.load_state(context).await?;
+        let state = self.identity.sessions.load_state(context).await?;
         let record = state.factor_by_kind(&KIND).ok_or(Refusal::NotEnrolled)?;
         Ok(State::read(&record.state)?.counter)
     }

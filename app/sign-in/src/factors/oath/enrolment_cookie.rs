@@ -32,7 +32,7 @@ impl<S: OathSetting> OathService<S> {
     ) -> Result<Enrolment<S>> {
         let enrolment = self.begin_named_enrolment(context, setting, account, name).await?;
         if context.is_signed_in() {
-            control.set_cookie(cookie::<S>().build(enrolment.id.to_string(), self.backend.is_https()));
+            control.set_cookie(cookie::<S>().build(enrolment.id.to_string(), self.identity.backend.is_https()));
         }
         Ok(enrolment)
     }
@@ -54,7 +54,7 @@ impl<S: OathSetting> OathService<S> {
 
     /// Returns whether this browser began `enrolment`, according to the request's enrolment cookie.
     pub(super) fn is_bound(&self, enrolment: FactorId) -> bool {
-        let https = self.backend.is_https();
+        let https = self.identity.backend.is_https();
         let id = enrolment.to_string();
         with_context(|parts: &Parts| cookie::<S>().values(&parts.headers, https).any(|value| value == id))
             .unwrap_or(false)

@@ -1,7 +1,6 @@
 //! Enrols, verifies and removes the shared secrets of TOTP and HOTP.
 
 use std::marker::PhantomData;
-use std::sync::Arc;
 
 use postern_core::assurance::{self, OwnerAction};
 use postern_core::engine::Result;
@@ -13,9 +12,9 @@ use postern_core::model::{
     Timestamp, User,
 };
 use postern_core::rules::limits;
-use postern_identity::accounts::{FactorEditor, checked_name};
-use postern_identity::sessions::{SessionService, SessionState};
-use postern_identity::{Backend, IdentityServices, Passed, Verifier};
+use postern_identity::accounts::checked_name;
+use postern_identity::sessions::SessionState;
+use postern_identity::{IdentityServices, Passed};
 
 /// TOTP or HOTP parameters, with conversion to and from the stored factor state.
 pub trait OathSetting: Copy + Default + Send + Sync + 'static {
@@ -91,23 +90,14 @@ impl<S: OathSetting> Status<S> {
 /// Enrols, verifies and removes TOTP or HOTP factors. The parameter type `S` selects which of the two.
 #[derive(Clone)]
 pub struct OathService<S> {
-    pub(super) backend: Arc<Backend>,
-    factor_editor: Arc<FactorEditor>,
-    pub(in crate::factors) sessions: Arc<SessionService>,
-    pub(in crate::factors) verifier: Arc<Verifier>,
+    pub(in crate::factors) identity: IdentityServices,
     setting: PhantomData<S>,
 }
 
 impl<S: OathSetting> OathService<S> {
     /// Creates the service from the shared identity services.
     pub fn new(identity: &IdentityServices) -> Self {
-        Self {
-            backend: identity.backend.clone(),
-            factor_editor: identity.factor_editor.clone(),
-            sessions: identity.sessions.clone(),
-            verifier: identity.verifier.clone(),
-            setting: PhantomData,
-        }
+        Self { identity: identity.clone(), setting: PhantomData }
     }
 
     /// Begins an enrolment with a random secret, replacing any pending enrolment. `account` is the label that the
@@ -141,12 +131,12 @@ impl<S: OathSetting> OathService<S> {
         let limit = if context.is_signed_in() && name.is_some() { S::MAX_FACTORS } else { 1 };
         let name = name.map_or_else(|| Ok(S::default_name()), checked_name)?;
         let account = account.map(|account| checked_label_name(RequestField::Account, account)).transpose()?;
-        let secret = setting.format().algorithm.new_secret(|bytes| self.backend.entropy.fill(bytes));
+        let secret = setting.format().algorithm.new_secret(|bytes| self.identity.backend.entropy.fill(bytes));
         let state = |user: &User| {
             let account = account.clone().map_or_else(|| self.default_label(user), Ok)?;
             Ok(setting.new_state(secret.clone(), account))
         };
-        let record = self.factor_editor.begin_enrolment(context, &S::KIND, limit, &name, state).await?;
+        let record = self.identity.factor_editor.begin_enrolment(context, &S::KIND, limit, &name, state).await?;
         self.read(&record, &context.session)
     }
 
@@ -156,7 +146,7 @@ impl<S: OathSetting> OathService<S> {
     ///
     /// Fails if the code is wrong or replayed, or the factor is missing, rate-limited or locked.
     pub async fn verify(&self, context: &SessionContext, code: &Code) -> Result<Passed> {
-        self.verifier.verify(context.into(), &S::KIND, &Submission::Code(code)).await
+        self.identity.verifier.verify(context.into(), &S::KIND, &Submission::Code(code)).await
     }
 
     /// Removes the factor that was added last, confirmed or not.
@@ -165,9 +155,9 @@ impl<S: OathSetting> OathService<S> {
     ///
     /// Fails if no factor is enrolled or the session needs a step-up.
     pub async fn remove(&self, context: &SessionContext) -> Result<()> {
-        let state = self.sessions.load_state(context).await?;
+        let state = self.identity.sessions.load_state(context).await?;
         let newest = state.factors().filter(|factor| factor.kind == S::KIND).last();
-        self.factor_editor.remove_factor(context, newest.ok_or(Refusal::NotEnrolled)?.id).await
+        self.identity.factor_editor.remove_factor(context, newest.ok_or(Refusal::NotEnrolled)?.id).await
     }
 
     /// Returns the session's pending enrolment, or else the confirmed factors.
@@ -201,11 +191,11 @@ impl<S: OathSetting> OathService<S> {
 
     fn default_label(&self, user: &User) -> Result<String> {
         let owner = email_code::address_of(user)?.map_or_else(|| "visitor".to_owned(), |address| address.to_string());
-        Ok(default_account(&owner, self.backend.entropy.as_ref()))
+        Ok(default_account(&owner, self.identity.backend.entropy.as_ref()))
     }
 
     fn read(&self, record: &FactorRecord, session: &Session) -> Result<Enrolment<S>> {
-        let (setting, provisioning) = S::read(&record.state, self.backend.name())?;
+        let (setting, provisioning) = S::read(&record.state, self.identity.backend.name())?;
         let expires_at = session.expires_at.min(record.added_at + limits::ENROLMENT_LIFETIME);
         Ok(Enrolment { id: record.id, setting, provisioning, expires_at })
     }

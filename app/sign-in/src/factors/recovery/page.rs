@@ -52,7 +52,7 @@ async fn activate_codes(service: Service<RecoveryCodeService>, set: Input) -> Ui
 /// not an error.
 pub async fn after_setup(request: &RequestContext, service: &RecoveryCodeService, factor: FactorId) -> UiResult {
     // Reload, because the state cached for this request predates the new factor.
-    let state = service.sessions.load_state(&request.context).await?;
+    let state = service.identity.sessions.load_state(&request.context).await?;
     let name = state.enrolled().find(|record| record.id == factor).map_or("", |record| &record.name);
     let flash = FlashMessage::from(Outcome::FactorAdded).with("name", name);
     metrics::best_effort("message", request.set_flash(next_page(), &flash).await);

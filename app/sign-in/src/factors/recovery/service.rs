@@ -12,10 +12,9 @@ use postern_core::model::{
 };
 use postern_core::port::{Window, WorkOrder, WorkPriority};
 use postern_core::seal::hash_secret;
-use postern_identity::accounts::{AccountEditor, AccountPolicy, AuthEvent, log, tables};
+use postern_identity::accounts::{AuthEvent, log, tables};
 use postern_identity::email::AccountChange;
-use postern_identity::sessions::SessionService;
-use postern_identity::{Backend, IdentityServices, Passed, VerificationRequest, Verifier};
+use postern_identity::{IdentityServices, Passed, VerificationRequest};
 
 /// Per-account rate limit on regenerating recovery codes, which costs ten Argon2 hashes.
 const REGENERATION_RATE_LIMIT: Window = Window::new(10, Duration::from_hours(1));
@@ -38,23 +37,13 @@ pub struct NewRecoveryCodes {
 /// Generates and verifies recovery codes.
 #[derive(Clone)]
 pub struct RecoveryCodeService {
-    backend: Arc<Backend>,
-    editor: Arc<AccountEditor>,
-    policy: Arc<AccountPolicy>,
-    pub(super) sessions: Arc<SessionService>,
-    verifier: Arc<Verifier>,
+    pub(super) identity: IdentityServices,
 }
 
 impl RecoveryCodeService {
     /// Creates the service from the shared identity services.
     pub fn new(identity: &IdentityServices) -> Self {
-        Self {
-            backend: identity.backend.clone(),
-            editor: identity.editor.clone(),
-            policy: identity.policy.clone(),
-            sessions: identity.sessions.clone(),
-            verifier: identity.verifier.clone(),
-        }
+        Self { identity: identity.clone() }
     }
 
     /// Generates new recovery codes. Existing codes stay valid until the user confirms having saved the new ones.
@@ -79,17 +68,17 @@ impl RecoveryCodeService {
     }
 
     async fn generate_set(&self, context: &SessionContext, follows_enrolment: bool) -> Result<NewRecoveryCodes> {
-        let state = self.sessions.load_state(context).await?;
+        let state = self.identity.sessions.load_state(context).await?;
         state.require_account()?;
         // Hashing the codes is expensive, so reject an unauthorised request first. The check is repeated when the codes
         // are stored.
-        self.policy.authorize(OwnerAction::Manage, context, state.user(), state.now)?;
+        self.identity.policy.authorize(OwnerAction::Manage, context, state.user(), state.now)?;
         if !state.has_second_factor() {
             return Err(Refusal::SecondFactorNeeded.into());
         }
         self.check_regeneration_rate_limit(context, state.now).await?;
 
-        let entropy = Arc::clone(&self.backend.entropy);
+        let entropy = Arc::clone(&self.identity.backend.entropy);
         let now = state.now;
         let work = move || {
             let generated = generate_code_set(|bytes| entropy.fill(bytes));
@@ -97,11 +86,11 @@ impl RecoveryCodeService {
             generated.state(hash_secret, now).map(|state| (codes, state))
         };
         let (codes, state): (Vec<_>, State) =
-            self.backend.blocking_pool.execute(work_order(context, WorkPriority::Creation), work).await??;
+            self.identity.backend.blocking_pool.execute(work_order(context, WorkPriority::Creation), work).await??;
 
-        let set_id: FactorId = self.backend.entropy.id();
-        let pending_set = self.editor.update(context, |user, effects| {
-            let level = self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
+        let set_id: FactorId = self.identity.backend.entropy.id();
+        let pending_set = self.identity.editor.update(context, |user, effects| {
+            let level = self.identity.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
             if user.suspended().any(|factor| factor.kind == KIND) {
                 return Err(Refusal::Suspended.into());
             }
@@ -144,7 +133,8 @@ impl RecoveryCodeService {
     ///
     /// [`Refusal::NotConfirmed`] if the set has expired or was shown to another session.
     pub async fn activate(&self, context: &SessionContext, set: FactorId) -> Result<()> {
-        self.editor
+        self.identity
+            .editor
             .update(context, |user, effects| {
                 let current = user.find_by_kind(&KIND).ok_or(Refusal::NotConfirmed)?;
                 let next = State::read(&current.state)?.next;
@@ -155,7 +145,7 @@ impl RecoveryCodeService {
                 // Give the new codes the factor ID of the old ones. Sessions that signed in with an old code refer to
                 // that ID, and must stay valid.
                 let renewed = record(current.id, &next.set, effects.now).with_browser(&context.browser);
-                let level = self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
+                let level = self.identity.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
                 assurance::add_factor(user, renewed, level, context.session.handle, effects.now);
                 effects.record(user, context, &KIND, &AccountChange::CodesRenewed)
             })
@@ -167,7 +157,7 @@ impl RecoveryCodeService {
 
     async fn check_regeneration_rate_limit(&self, context: &SessionContext, now: Timestamp) -> Result<()> {
         let key = tables::recovery_renewals(context.session.user);
-        let count = self.backend.count(&key, &REGENERATION_RATE_LIMIT, now).await?;
+        let count = self.identity.backend.count(&key, &REGENERATION_RATE_LIMIT, now).await?;
         count.or_refuse(|until| Refusal::TooManyChanges { until })?;
         Ok(())
     }
@@ -175,15 +165,16 @@ impl RecoveryCodeService {
     /// Verifies a recovery code and marks it as used. The attempt counts towards the rate limit.
     pub(super) async fn verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
         let outcome = self.try_verify(request, code).await;
-        self.verifier.log_verification(request.context, &KIND, outcome)
+        self.identity.verifier.log_verification(request.context, &KIND, outcome)
     }
 
     async fn try_verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         // Hashing jobs wait in a bounded queue. Join the queue before counting the attempt, so that the user loses no
         // attempt if the queue is full.
-        let permit = self.backend.blocking_pool.reserve(work_order(request.context, WorkPriority::Verification))?;
-        let verification = self.verifier.verification(request);
+        let permit =
+            self.identity.backend.blocking_pool.reserve(work_order(request.context, WorkPriority::Verification))?;
+        let verification = self.identity.verifier.verification(request);
         let attempt = engine::count_attempt(&verification, &KIND, now).await?;
 
         let hashing = async {
@@ -198,7 +189,7 @@ impl RecoveryCodeService {
         let Some(hashed) = hashed else {
             return engine::reject_not_enrolled(&verification, &KIND).await;
         };
-        self.verifier.verify_attempt(request, &KIND, &Submission::Recovery(&hashed), attempt, now).await
+        self.identity.verifier.verify_attempt(request, &KIND, &Submission::Recovery(&hashed), attempt, now).await
     }
 }
 

@@ -24,7 +24,7 @@ impl SecurityKeys {
         context: &SessionContext,
         key: FactorId,
     ) -> Result<RequestChallengeResponse> {
-        let state = self.sessions.load_state(context).await?;
+        let state = self.identity.sessions.load_state(context).await?;
         if !assurance::can_confirm_for_role(state.user(), context.session.handle, key) {
             return Err(Refusal::NotEnrolled.into());
         }
@@ -33,7 +33,8 @@ impl SecurityKeys {
         let (ceremony, options) =
             AuthenticationCeremony::begin(self.relying_party(), &signers, Requirement::Preferred)?;
         let scope = (&*context.session.handle.to_string(), CeremonyKind::RoleConfirmation(key));
-        ceremony::store(&self.backend.records, scope, &ceremony.challenge_hash(), &ceremony, state.now).await?;
+        ceremony::store(&self.identity.backend.records, scope, &ceremony.challenge_hash(), &ceremony, state.now)
+            .await?;
         Ok(options)
     }
 
@@ -50,9 +51,10 @@ impl SecurityKeys {
         response: &AuthenticationResponse,
     ) -> Result<()> {
         let outcome = self.authenticate(context.into(), CeremonyKind::RoleConfirmation(key), response).await;
-        let signer = self.verifier.log_verification(context, &KIND, outcome)?.factor;
+        let signer = self.identity.verifier.log_verification(context, &KIND, outcome)?.factor;
 
-        self.editor
+        self.identity
+            .editor
             .update(context, |user, effects| {
                 assurance::confirm_for_role(user, context.session.handle, key, signer, effects.now)?;
 

@@ -1,7 +1,5 @@
 //! Security key registration, authentication and management. Pending WebAuthn ceremonies are stored per session.
 
-use std::sync::Arc;
-
 use data_encoding::BASE64URL_NOPAD;
 use http::HeaderMap;
 use postern_core::assurance::{self, OwnerAction};
@@ -17,12 +15,10 @@ use postern_core::model::{
     FactorId, FactorRecord, KeyResponseError, Proof, Refusal, SessionContext, Timestamp, User, UserId,
 };
 use postern_core::rules::limits;
-use postern_identity::accounts::{
-    AccountEditor, AccountPolicy, AuthEvent, FactorEditor, FoundAccount, UserRepository, checked_name, log_result,
-};
+use postern_identity::accounts::{AuthEvent, FoundAccount, checked_name, log_result};
 use postern_identity::email::{AccountChange, FactorSummary};
-use postern_identity::sessions::{SessionService, SessionState, SignedIn};
-use postern_identity::{Backend, IdentityServices, Passed, VerificationRequest, Verifier};
+use postern_identity::sessions::{SessionState, SignedIn};
+use postern_identity::{IdentityServices, Passed, VerificationRequest};
 use postern_web::session::SessionControl;
 use serde::{Deserialize, Serialize};
 
@@ -68,29 +64,14 @@ pub struct PasskeyDetails {
 /// Registers and verifies security keys and passkeys.
 #[derive(Clone)]
 pub struct SecurityKeys {
-    pub(super) backend: Arc<Backend>,
-    repository: UserRepository,
-    pub(super) editor: Arc<AccountEditor>,
-    factor_editor: Arc<FactorEditor>,
-    policy: Arc<AccountPolicy>,
-    pub(super) sessions: Arc<SessionService>,
-    pub(super) verifier: Arc<Verifier>,
+    pub(super) identity: IdentityServices,
     ignores_browser_origin: bool,
 }
 
 impl SecurityKeys {
     /// Creates the service from the shared identity services.
     pub fn new(identity: &IdentityServices) -> Self {
-        Self {
-            backend: identity.backend.clone(),
-            repository: identity.repository.clone(),
-            editor: identity.editor.clone(),
-            factor_editor: identity.factor_editor.clone(),
-            policy: identity.policy.clone(),
-            sessions: identity.sessions.clone(),
-            verifier: identity.verifier.clone(),
-            ignores_browser_origin: false,
-        }
+        Self { identity: identity.clone(), ignores_browser_origin: false }
     }
 
     /// Makes this service bind passkeys to the configured origin. Without this, a demo server binds them to whichever
@@ -111,8 +92,8 @@ impl SecurityKeys {
         name: Option<&str>,
     ) -> Result<CreationChallengeResponse> {
         let name = name.map(checked_name).transpose()?;
-        let state = self.sessions.load_state(context).await?;
-        self.policy.authorize(OwnerAction::AddFactor, context, state.user(), state.now)?;
+        let state = self.identity.sessions.load_state(context).await?;
+        self.identity.policy.authorize(OwnerAction::AddFactor, context, state.user(), state.now)?;
 
         // Tell the browser about all existing passkeys, even suspended ones, so that the authenticator does not
         // overwrite one with the new passkey.
@@ -133,7 +114,7 @@ impl SecurityKeys {
         let hash = ceremony.challenge_hash();
         let registration = NamedRegistration { ceremony, name };
         let scope = (&*context.session.handle.to_string(), CeremonyKind::Registration);
-        ceremony::store(&self.backend.records, scope, &hash, &registration, state.now).await?;
+        ceremony::store(&self.identity.backend.records, scope, &hash, &registration, state.now).await?;
         Ok(options)
     }
 
@@ -166,27 +147,27 @@ impl SecurityKeys {
         // Validate the name first. If it is invalid, the challenge stays unused, and the user can retry without
         // touching the security key again.
         let name = name.map(checked_name).transpose()?;
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         let hash = response.challenge_hash().map_err(Refusal::BadRegistration)?;
         let scope = (&*context.session.handle.to_string(), CeremonyKind::Registration);
-        let stored = ceremony::take(&self.backend.records, scope, &hash, now).await?;
+        let stored = ceremony::take(&self.identity.backend.records, scope, &hash, now).await?;
         let NamedRegistration { ceremony, name: initial_name } =
             stored.ok_or(Refusal::BadRegistration(KeyResponseError::NoCeremony))?;
         let state = security_key::verify_registration(&ceremony, response)
             .map_err(|error| UseCaseError::from_key_error(error, Refusal::BadRegistration))?;
 
-        let id = self.backend.entropy.id::<FactorId>();
+        let id = self.identity.backend.entropy.id::<FactorId>();
         let name = name.or(initial_name);
 
-        let added = self.editor.update(context, |user, effects| {
-            let authorized_by = self.policy.authorize(OwnerAction::AddFactor, context, user, effects.now)?;
+        let added = self.identity.editor.update(context, |user, effects| {
+            let authorized_by = self.identity.policy.authorize(OwnerAction::AddFactor, context, user, effects.now)?;
             let name = check_new_key(user, &state, name.as_deref())?;
 
             let handle = context.session.handle;
             let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), effects.now)
                 .with_browser(&context.browser);
             let change = AccountChange::enrolment(user, &key, state.provider(), effects.now);
-            let needs_level_3 = self.policy.needs_level_3(context.session.user, user);
+            let needs_level_3 = self.identity.policy.needs_level_3(context.session.user, user);
             let level = assurance::add_key(user, key, authorized_by, needs_level_3, handle, effects.now);
             if user.account.is_some() {
                 user.record_proof(handle, Proof::new(id, level, effects.now));
@@ -204,7 +185,7 @@ impl SecurityKeys {
     /// [`Refusal::NotEnrolled`] if the user has no usable passkey, or [`Refusal::TooManyChallenges`] if the session has
     /// requested too many challenges.
     pub async fn begin_authentication(&self, context: &SessionContext) -> Result<RequestChallengeResponse> {
-        let state = self.sessions.load_state(context).await?;
+        let state = self.identity.sessions.load_state(context).await?;
         self.create_challenge(context, &security_key::usable_credentials(state.user())?).await
     }
 
@@ -213,7 +194,7 @@ impl SecurityKeys {
     /// # Errors
     /// [`Refusal::NoSignIn`] if no sign-in is pending. Otherwise fails like [`Self::begin_authentication`].
     pub async fn begin_sign_in_authentication(&self, context: &SessionContext) -> Result<RequestChallengeResponse> {
-        let (user, _) = self.sessions.account_of_pending_sign_in(context).await?;
+        let (user, _) = self.identity.sessions.account_of_pending_sign_in(context).await?;
         self.create_challenge(context, &security_key::usable_credentials(&user)?).await
     }
 
@@ -223,7 +204,7 @@ impl SecurityKeys {
     /// # Errors
     /// Fails like [`Self::begin_authentication`].
     pub async fn begin_identification(&self, context: &SessionContext) -> Result<RequestChallengeResponse> {
-        let state = self.sessions.load_state(context).await?;
+        let state = self.identity.sessions.load_state(context).await?;
         self.create_challenge(context, &all_credentials(state.user())?).await
     }
 
@@ -235,7 +216,7 @@ impl SecurityKeys {
     /// # Errors
     /// Fails like [`Self::finish_authentication`].
     pub async fn identify(&self, context: &SessionContext, response: &AuthenticationResponse) -> Result<FactorId> {
-        let state = self.sessions.load_state(context).await?;
+        let state = self.identity.sessions.load_state(context).await?;
         let suspended = decode_keys(state.suspended())?;
         let Some(key) = suspended.iter().find(|key| key.state.credential_id == response.credential_id()) else {
             return Ok(self.finish_authentication(context, response).await?.factor);
@@ -243,7 +224,7 @@ impl SecurityKeys {
 
         let hash = response.challenge_hash().map_err(Refusal::BadAssertion)?;
         let scope = (&*context.session.handle.to_string(), CeremonyKind::Authentication);
-        let ceremony = ceremony::take(&self.backend.records, scope, &hash, state.now).await?;
+        let ceremony = ceremony::take(&self.identity.backend.records, scope, &hash, state.now).await?;
         let ceremony: AuthenticationCeremony = ceremony.ok_or(Refusal::BadAssertion(KeyResponseError::NoCeremony))?;
 
         security_key::verify_assertion(&ceremony, &key.state, response)
@@ -262,7 +243,14 @@ impl SecurityKeys {
 
     async fn store_authentication(&self, context: &SessionContext, ceremony: &AuthenticationCeremony) -> Result<()> {
         let scope = (&*context.session.handle.to_string(), CeremonyKind::Authentication);
-        ceremony::store(&self.backend.records, scope, &ceremony.challenge_hash(), ceremony, self.backend.now()).await
+        ceremony::store(
+            &self.identity.backend.records,
+            scope,
+            &ceremony.challenge_hash(),
+            ceremony,
+            self.identity.backend.now(),
+        )
+        .await
     }
 
     /// Consumes the challenge and verifies the assertion (WebAuthn §7.2). Failures count towards a lockout only for
@@ -284,7 +272,7 @@ impl SecurityKeys {
         response: &AuthenticationResponse,
     ) -> Result<Passed> {
         let outcome = self.authenticate(request, CeremonyKind::Authentication, response).await;
-        self.verifier.log_verification(request.context, &KIND, outcome)
+        self.identity.verifier.log_verification(request.context, &KIND, outcome)
     }
 
     pub(super) async fn authenticate(
@@ -294,11 +282,11 @@ impl SecurityKeys {
         response: &AuthenticationResponse,
     ) -> Result<Passed> {
         let context = request.context;
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         let hash = response.challenge_hash().map_err(Refusal::BadAssertion)?;
         let scope = (&*context.session.handle.to_string(), kind);
 
-        let verification = self.verifier.verification(request);
+        let verification = self.identity.verifier.verification(request);
         // Do not limit attempts for a signed-in account: signatures cannot be guessed, and an attacker could fail on
         // purpose to lock the owner out. Only anonymous visitors have a limit.
         let loaded = if context.is_signed_in() {
@@ -309,7 +297,10 @@ impl SecurityKeys {
 
         let key_attempt = ceremony::begin_key_attempt(&verification, loaded, scope, &hash, |_| true, now).await?;
         let (assertion, _) = key_attempt.verify_assertion(response)?;
-        self.verifier.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), key_attempt.attempt, now).await
+        self.identity
+            .verifier
+            .verify_attempt(request, &KIND, &Submission::Assertion(&assertion), key_attempt.attempt, now)
+            .await
     }
 
     /// Starts a usernameless passkey sign-in (WebAuthn §7.2, step 1).
@@ -325,7 +316,7 @@ impl SecurityKeys {
     /// Starts a passkey sign-in for a browser that has no session. The challenge is kept in an encrypted cookie.
     pub(crate) fn begin_passkey_sign_in_by_cookie(&self, control: &SessionControl) -> Result<RequestChallengeResponse> {
         let (ceremony, options) = AuthenticationCeremony::begin_with_passkey(self.relying_party())?;
-        CeremonyCookie(ceremony).set(&self.backend, control)?;
+        CeremonyCookie(ceremony).set(&self.identity.backend, control)?;
         Ok(options)
     }
 
@@ -336,7 +327,7 @@ impl SecurityKeys {
         headers: &HeaderMap,
         response: &AuthenticationResponse,
     ) -> Option<CeremonyCookie> {
-        let cookie = CeremonyCookie::read(&self.backend, headers)?;
+        let cookie = CeremonyCookie::read(&self.identity.backend, headers)?;
         (cookie.0.challenge_hash() == response.challenge_hash().ok()?).then_some(cookie)
     }
 
@@ -355,8 +346,9 @@ impl SecurityKeys {
     ) -> Result<(FactorId, SignedIn)> {
         let outcome = self.verify_passkey(context, response, cookie).await;
         if matches!(outcome, Err(UseCaseError::Refused(_))) {
-            let holder = self.repository.last_holder(response.credential_id(), self.backend.now()).await?;
-            self.verifier.audit_failure(context, holder, &KIND, &outcome);
+            let holder =
+                self.identity.repository.last_holder(response.credential_id(), self.identity.backend.now()).await?;
+            self.identity.verifier.audit_failure(context, holder, &KIND, &outcome);
         }
 
         match outcome {
@@ -376,14 +368,14 @@ impl SecurityKeys {
         cookie: Option<&CeremonyCookie>,
     ) -> Result<(SessionContext, FactorId, SignedIn)> {
         let bad_assertion = Refusal::BadAssertion;
-        let now = self.backend.now();
+        let now = self.identity.backend.now();
         let hash = response.challenge_hash().map_err(bad_assertion)?;
         let (found, key) = self.find_passkey(response, now).await?;
 
         let scope = (&*context.session.handle.to_string(), CeremonyKind::Authentication);
         let ceremony = match cookie {
             Some(cookie) => Some(cookie.0.clone()),
-            None => ceremony::take(&self.backend.records, scope, &hash, now).await?,
+            None => ceremony::take(&self.identity.backend.records, scope, &hash, now).await?,
         };
         let assertion = security_key::verify_assertion(
             &ceremony.ok_or(bad_assertion(KeyResponseError::NoCeremony))?,
@@ -392,7 +384,7 @@ impl SecurityKeys {
         )
         .map_err(|error| UseCaseError::from_key_error(error, bad_assertion))?;
         if let Some(cookie) = cookie {
-            cookie.consume(&self.backend, key.record.id).await?;
+            cookie.consume(&self.identity.backend, key.record.id).await?;
         }
 
         if found.user.factor(key.record.id).is_none() {
@@ -402,12 +394,17 @@ impl SecurityKeys {
             return Err(bad_assertion(KeyResponseError::UserNotVerified).into());
         }
 
-        let (account_context, new_session) = self.sessions.prepare_passkey_session(context, &found, now).await?;
+        let (account_context, new_session) =
+            self.identity.sessions.prepare_passkey_session(context, &found, now).await?;
         let request = VerificationRequest::for_sign_in(&account_context, &new_session);
-        let loaded = engine::load_uncounted(&self.verifier.verification(request), now).await?;
-        let passed =
-            self.verifier.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;
-        let signed_in = self.sessions.complete_sign_in(context, &account_context, new_session.device, now).await;
+        let loaded = engine::load_uncounted(&self.identity.verifier.verification(request), now).await?;
+        let passed = self
+            .identity
+            .verifier
+            .verify_attempt(request, &KIND, &Submission::Assertion(&assertion), loaded, now)
+            .await?;
+        let signed_in =
+            self.identity.sessions.complete_sign_in(context, &account_context, new_session.device, now).await;
         Ok((account_context, passed.factor, signed_in))
     }
 
@@ -416,8 +413,8 @@ impl SecurityKeys {
         let bad_assertion = Refusal::BadAssertion;
         let id = response.credential_id();
         let user_handle = response.user_handle().ok_or(bad_assertion(KeyResponseError::NoUser))?;
-        let Some(found) = self.repository.find_by_credential(id, now).await? else {
-            let is_removed = self.repository.is_removed(id, now).await?;
+        let Some(found) = self.identity.repository.find_by_credential(id, now).await? else {
+            let is_removed = self.identity.repository.is_removed(id, now).await?;
             let error = if is_removed { KeyResponseError::RemovedKey } else { KeyResponseError::UnknownKey };
             return Err(bad_assertion(error).into());
         };
@@ -432,7 +429,7 @@ impl SecurityKeys {
         if !context.is_signed_in() {
             return Ok(Vec::new());
         }
-        Ok(security_key::usable_credentials(self.sessions.load_state(context).await?.user())?)
+        Ok(security_key::usable_credentials(self.identity.sessions.load_state(context).await?.user())?)
     }
 
     /// Lets a passkey unlock a vault, by storing the vault's encrypted ID with the passkey. Only that passkey can
@@ -451,7 +448,8 @@ impl SecurityKeys {
         wrapped: WrappedVaultId,
         replaces: Option<&[u8]>,
     ) -> Result<()> {
-        self.editor
+        self.identity
+            .editor
             .update(context, |user, effects| {
                 let mut keys = decode_keys(&user.factors)?.into_iter();
                 let key = keys.find(|key| user.account.is_some() && key.state.credential_id == credential_id);
@@ -463,7 +461,7 @@ impl SecurityKeys {
                     Some(stored) if replaces == Some(&stored[..]) => OwnerAction::RemoveFactor(record.id),
                     Some(_) => return Err(Refusal::AlreadyEnrolled.into()),
                 };
-                self.policy.authorize(action, context, user, effects.now)?;
+                self.identity.policy.authorize(action, context, user, effects.now)?;
 
                 let factor =
                     user.factors.iter_mut().find(|factor| factor.id == record.id).ok_or(Refusal::NotEnrolled)?;
@@ -478,14 +476,14 @@ impl SecurityKeys {
     /// # Errors
     /// Fails if the security key is unknown, the name is invalid, or a step-up is needed.
     pub async fn rename(&self, context: &SessionContext, id: FactorId, name: &str) -> Result<String> {
-        let state = self.sessions.load_state(context).await?;
+        let state = self.identity.sessions.load_state(context).await?;
         // Some factor kinds cannot be renamed. Report that first, because `ensure_key_exists` would report such a
         // factor as missing.
-        if state.factors().any(|factor| factor.id == id && !self.factor_editor.is_renamable(&factor.kind)) {
+        if state.factors().any(|factor| factor.id == id && !self.identity.factor_editor.is_renamable(&factor.kind)) {
             return Err(Refusal::FixedName.into());
         }
         ensure_key_exists(&state, id)?;
-        self.factor_editor.rename_factor(context, id, name).await
+        self.identity.factor_editor.rename_factor(context, id, name).await
     }
 
     /// Removes a security key.
@@ -493,8 +491,8 @@ impl SecurityKeys {
     /// # Errors
     /// Fails if the security key is unknown or a step-up is needed.
     pub async fn remove(&self, context: &SessionContext, id: FactorId) -> Result<()> {
-        ensure_key_exists(&self.sessions.load_state(context).await?, id)?;
-        self.factor_editor.remove_factor(context, id).await
+        ensure_key_exists(&self.identity.sessions.load_state(context).await?, id)?;
+        self.identity.factor_editor.remove_factor(context, id).await
     }
 
     /// Returns the user's security keys, oldest first.
@@ -508,7 +506,7 @@ impl SecurityKeys {
     /// Returns the WebAuthn relying party: the site that passkeys are bound to. Uses the origin that the browser
     /// requested if WebAuthn works there, and otherwise the configured origin.
     pub fn relying_party(&self) -> RelyingParty {
-        let backend = &self.backend;
+        let backend = &self.identity.backend;
         let follows_browser = backend.allows_webauthn() && !self.ignores_browser_origin;
         let origin = if follows_browser { backend.origin() } else { backend.settings.origin.clone() };
         RelyingParty::from_origin(backend.name(), &origin)
@@ -531,7 +529,7 @@ impl SecurityKeys {
 
     /// Returns the WebAuthn user handle: a stable, opaque keyed hash of the user ID.
     pub fn user_handle(&self, user: UserId) -> Vec<u8> {
-        self.backend.lookup.hash("user handle", &[user.as_bytes()]).to_vec()
+        self.identity.backend.lookup.hash("user handle", &[user.as_bytes()]).to_vec()
     }
 }
 

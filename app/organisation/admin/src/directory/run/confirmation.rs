@@ -49,12 +49,13 @@ impl DirectoryRun {
     }
 
     async fn commit_confirmation(&self, changes: usize) -> Result<()> {
-        let DirectoryService { admin, backend, audit, .. } = &self.service;
-        backend
+        let DirectoryService { admin, shared, .. } = &self.service;
+        shared
+            .backend
             .transact(async |tx| {
                 admin.authorise_again(tx).await?;
                 self.active.stage_confirmation(tx).await?;
-                audit.stage(tx, admin.event(Action::DirectoryConfirmed).detail(changes))?;
+                shared.audit.stage(tx, admin.event(Action::DirectoryConfirmed).detail(changes))?;
                 Ok(())
             })
             .await

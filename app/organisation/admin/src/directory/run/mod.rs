@@ -74,13 +74,13 @@ impl DirectoryService {
     /// change the account that is to be linked.
     pub async fn begin_run(&self, request: DirectoryRequest) -> Result<DirectoryRun> {
         self.admin.require(ManageAccounts)?;
-        self.directory.settings().ok_or(AdminRefusal::NoDirectory)?;
+        self.shared.directory.settings().ok_or(AdminRefusal::NoDirectory)?;
         if let DirectoryRequest::Link { address, .. } = &request
-            && let Some(found) = self.repository.find_by_address(address, self.backend.now()).await?
+            && let Some(found) = self.shared.repository.find_by_address(address, self.shared.backend.now()).await?
         {
             self.as_admin.check_may_link(&found.user)?;
         }
-        let active = self.directory.begin(request.kind(), self.admin.actor().name.clone()).await?;
+        let active = self.shared.directory.begin(request.kind(), self.admin.actor().name.clone()).await?;
         Ok(DirectoryRun { service: self.clone(), request, active: active.ok_or(AdminRefusal::DirectoryBusy)? })
     }
 
@@ -97,7 +97,7 @@ impl DirectoryService {
     /// # Errors
     /// As [`DirectoryRun::finish`].
     pub async fn run_if_due(&self) -> Result<Option<RunResult>, InternalError> {
-        let Some(active) = self.directory.begin(RunKind::Scheduled, None).await? else { return Ok(None) };
+        let Some(active) = self.shared.directory.begin(RunKind::Scheduled, None).await? else { return Ok(None) };
 
         // Nobody has asked for this run, so the directory is its actor too.
         let admin = self.as_directory.admin.clone();
@@ -142,7 +142,7 @@ impl DirectoryRun {
         run.read = Some(summary);
 
         let entries = Entries::new(entries);
-        let catalog = self.service.registry.refresh().await?;
+        let catalog = self.service.shared.registry.refresh().await?;
         let accounts = self.known_accounts(&catalog).await?;
         if let Err(error) = entries.check_id_attribute(&accounts) {
             run.fail(Failure::Read(error));

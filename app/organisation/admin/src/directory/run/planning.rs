@@ -15,7 +15,7 @@ impl DirectoryRun {
     /// Returns what a plan needs to know about all accounts. It comes from the list of people, so that a run without
     /// changes loads no account. Each change is checked against the account itself when it is applied.
     pub(super) async fn known_accounts(&self, catalog: &Catalog) -> Result<Vec<KnownAccount>, InternalError> {
-        self.service.people.check_complete().await?;
+        self.service.shared.people.check_complete().await?;
         let groups = catalog.groups();
 
         let mut accounts = Vec::new();
@@ -34,7 +34,7 @@ impl DirectoryRun {
                 entry: row.entry.as_ref().map(|entry| entry.with_groups(groups.names(&entry.groups))),
             });
         };
-        self.service.people.for_each(add).await?;
+        self.service.shared.people.for_each(add).await?;
         Ok(accounts)
     }
 
@@ -45,7 +45,7 @@ impl DirectoryRun {
         accounts: &'a [KnownAccount],
         groups: &Groups,
     ) -> Result<Plan<'a>, InternalError> {
-        let reserved = self.service.repository.in_use(&plan::unclaimed_addresses(entries, accounts)).await?;
+        let reserved = self.service.shared.repository.in_use(&plan::unclaimed_addresses(entries, accounts)).await?;
         let mapped_groups = self.active.settings().groups.iter().map(|mapping| &mapping.name);
         let situation = Situation {
             accounts,
@@ -54,7 +54,7 @@ impl DirectoryRun {
             // Once all accounts are unlinked, the directory may be another one.
             is_first_run: self.active.is_first || accounts.iter().all(|account| account.entry.is_none()),
             resolution: self.resolution(),
-            now: self.service.backend.time_bounds().latest,
+            now: self.service.shared.backend.time_bounds().latest,
         };
 
         let mut plan = plan::plan(entries, &situation);
@@ -64,10 +64,10 @@ impl DirectoryRun {
 
     /// Returns those of the accounts that would be disabled even without the directory's mark.
     async fn kept_disabled(&self, ids: &[UserId]) -> Result<HashSet<UserId>, InternalError> {
-        let earliest = self.service.backend.time_bounds().earliest;
+        let earliest = self.service.shared.backend.time_bounds().earliest;
         let is_kept =
             |user: &User| user.has_ended(earliest) || user.account.as_ref().is_some_and(|it| it.disabled_at.is_some());
-        let accounts = self.service.repository.load_accounts(ids).await?;
+        let accounts = self.service.shared.repository.load_accounts(ids).await?;
         Ok(accounts.iter().filter(|found| is_kept(&found.user)).map(|found| found.id).collect())
     }
 
