@@ -70,21 +70,27 @@ async fn upgrade_that_is_interrupted_again_and_again_loses_no_value_and_no_locko
     let before = samples(&*postern.process.store().await, now).await;
     assert_eq!(before.len(), 48);
 
-    // Abandons the upgrade after one step, the next one after two steps, and so on, until the store opens.
-    let mut was_half_moved = false;
-    for steps in 1.. {
+    // Abandons each upgrade as soon as it has renamed a key, until some of the samples have moved. Then abandons one after
+    // one step, the next after two steps, and so on, until the store opens. Steps alone could miss the renaming, because
+    // their number depends on how fast Redis answers.
+    let count_renamed = || nodes[0].cli(&["keys", "*~*"]).lines().count();
+    let (mut was_half_moved, mut steps) = (false, 0);
+    loop {
         let store = config.store().open().await.expect("a connection");
         match postern_backup::check(&*store.store(), &[Secret::new(MASTER)], None, now).await {
             Ok(_) => break,
             Err(error) => assert!(matches!(error, OpenError::NeedsUpgrade), "{error}"),
         }
         was_half_moved |= (1..before.len()).contains(&samples(&*store.store(), now).await.len());
+        steps += u32::from(was_half_moved);
 
+        let renamed = count_renamed();
         let mut upgrade = Box::pin(postern_cli::upgrade_store(&config, &store, now));
         let mut polls = 0;
         let result = poll_fn(|context| {
             polls += 1;
-            if polls > steps { Poll::Ready(Ok(None)) } else { upgrade.as_mut().poll(context) }
+            let is_abandoned = if was_half_moved { polls > steps } else { count_renamed() > renamed };
+            if is_abandoned { Poll::Ready(Ok(None)) } else { upgrade.as_mut().poll(context) }
         });
         result.await.expect("no step fails");
     }
