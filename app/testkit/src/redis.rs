@@ -7,8 +7,7 @@ use std::net::TcpListener;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
-use std::sync::LazyLock;
-use std::sync::atomic::{AtomicU16, Ordering};
+use std::sync::Mutex;
 
 use tempfile::TempDir;
 
@@ -154,16 +153,10 @@ impl RedisServer {
     pub fn start_program(program: &Path, file: Option<&Path>, options: &[&str]) -> Self {
         let dir = tempfile::tempdir().expect("a directory for redis-server");
         let options = options.iter().map(ToString::to_string).collect();
-        let mut server =
-            Self { program: program.to_owned(), port: 0, dir, file: file.map(Path::to_owned), options, running: None };
-        // Another process may take the free port before the server binds it.
-        for _ in 0..10 {
-            server.port = free_port();
-            if server.try_start() {
-                return server;
-            }
-        }
-        panic!("redis-server does not start with {:?}", server.options);
+        let file = file.map(Path::to_owned);
+        let mut server = Self { program: program.to_owned(), port: free_port(), dir, file, options, running: None };
+        assert!(server.try_start(), "redis-server does not start with {:?}", server.options);
+        server
     }
 
     pub fn port(&self) -> u16 {
@@ -308,13 +301,32 @@ pub fn spawn_watchdog(server: u32) -> Child {
 }
 
 /// Returns a free port below the ephemeral range, so that the operating system does not assign it to another socket.
-/// Ports are taken in turn, because one that another test has just got looks free until its server has started.
+///
+/// A port looks free until its server has started, so no port is handed out twice, not even in another test process.
 pub fn free_port() -> u16 {
-    const PORTS: Range<u16> = 10_000..32_000;
-    // Other test processes start elsewhere.
-    static TURN: LazyLock<AtomicU16> = LazyLock::new(|| fastrand::u16(PORTS).into());
+    static UNUSED: Mutex<Range<u16>> = Mutex::new(0..0);
 
-    let next = || PORTS.start + TURN.fetch_add(1, Ordering::Relaxed) % (PORTS.end - PORTS.start);
-    let is_free = |port: &u16| TcpListener::bind(("127.0.0.1", *port)).is_ok();
-    std::iter::repeat_with(next).find(is_free).expect("one is free")
+    let mut unused = UNUSED.lock().expect("no test has panicked here");
+    loop {
+        match unused.find(|port| listen(*port).is_some()) {
+            Some(port) => return port,
+            None => *unused = claim_ports(),
+        }
+    }
+}
+
+/// Claims a block of ports for this process, by listening on the first of them until the process exits.
+fn claim_ports() -> Range<u16> {
+    const BLOCK_SIZE: u16 = 100;
+
+    let mut blocks: Vec<u16> = (10_000..32_000).step_by(BLOCK_SIZE.into()).collect();
+    // The programs of a test that has just ended may still connect to the ports of its block.
+    fastrand::shuffle(&mut blocks);
+    let (first, claim) = blocks.into_iter().find_map(|first| Some((first, listen(first)?))).expect("a block is free");
+    std::mem::forget(claim);
+    first + 1..first + BLOCK_SIZE
+}
+
+fn listen(port: u16) -> Option<TcpListener> {
+    TcpListener::bind(("127.0.0.1", port)).ok()
 }
