@@ -11,7 +11,7 @@ use postern_core::rules::step_up::MAX_PROOF_AGE;
 use postern_identity::accounts::{AuthEvent, address_of, log_result};
 use postern_identity::admission::admit;
 use postern_identity::email::{AccountChange, FactorSummary};
-use postern_identity::sessions::{SessionState, SignInDevice, SignedIn, session_origin};
+use postern_identity::sessions::{CompletedSignIn, SessionState, SignInDevice, session_origin};
 
 use super::service::Accounts;
 
@@ -46,7 +46,7 @@ impl Accounts {
         shown_address: &str,
         selected: &[FactorId],
         skipped: &[FactorId],
-    ) -> Result<SignedIn> {
+    ) -> Result<CompletedSignIn> {
         let outcome = self.convert_visitor(context, shown_address, selected, skipped).await;
         log_result(context, &email_code::KIND, AuthEvent::SavedToAccount, outcome)
     }
@@ -66,7 +66,7 @@ impl Accounts {
         shown_address: &str,
         selected: &[FactorId],
         skipped: &[FactorId],
-    ) -> Result<SignedIn> {
+    ) -> Result<CompletedSignIn> {
         let now = self.identity.backend.now();
         if context.is_signed_in() {
             return Err(Refusal::AddressOfAccount.into());
@@ -105,7 +105,7 @@ impl Accounts {
             .await?;
 
         let signed_in = self.identity.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
-        Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
+        Ok(CompletedSignIn { address: Some(address), is_new: true, ..signed_in })
     }
 }
 

@@ -11,7 +11,7 @@ use postern_core::rules::Availability;
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::FactorAnswer;
 use postern_identity::i18n::Message;
-use postern_identity::sessions::SignedIn;
+use postern_identity::sessions::CompletedSignIn;
 use postern_web::session::address_cookie;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
@@ -271,7 +271,7 @@ async fn verify_passkey(keys: Service<SecurityKeys>, sign_in: Service<SignIn>, a
 
 /// Signs the session in, and redirects to the next page. A user who entered a recovery code goes to the lost-device
 /// page, because they have probably lost a factor.
-async fn complete_sign_in(request: &RequestContext, outcome: Option<Outcome>, signed_in: SignedIn) -> UiResult {
+async fn complete_sign_in(request: &RequestContext, outcome: Option<Outcome>, signed_in: CompletedSignIn) -> UiResult {
     let offers_passkey = signed_in.offers_passkey;
     request.control.sign_in(signed_in).await?;
     Ok(match (outcome, next_page()) {

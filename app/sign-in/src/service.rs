@@ -23,7 +23,7 @@ use postern_identity::admission::{accept_invitation, admit, check_invitation_lin
 use postern_identity::email::{AccountChange, FactorSummary, Recovery};
 use postern_identity::factor_method::{Choice, Delivery, FactorAnswer, FactorMethod, Recipient};
 use postern_identity::sessions::{
-    NewAccountSession, SessionState, SignInDevice, SignedIn, restored_address, session_origin,
+    CompletedSignIn, NewAccountSession, SessionState, SignInDevice, restored_address, session_origin,
 };
 use postern_identity::{ApiKeys, IdentityServices, Passed, Suspension, VerificationRequest};
 use postern_web::session::Notes;
@@ -34,7 +34,7 @@ use crate::factors::email::EmailCodes;
 #[derive(Debug)]
 pub enum SignInOutcome {
     /// The email code was enough, and the user is now signed in.
-    SignedIn(SignedIn),
+    SignedIn(CompletedSignIn),
     /// The user must still verify a second factor or complete an account recovery. The caller must save the enclosed
     /// `Session` under a new session ID.
     SecondFactorRequired(Session),
@@ -227,7 +227,7 @@ impl SignIn {
         address: EmailAddress,
         proof: MailboxProof,
         now: Timestamp,
-    ) -> Result<SignedIn> {
+    ) -> Result<CompletedSignIn> {
         let epoch = found.user.sign_in_epoch().unwrap_or_default();
         let signed_in_context = self.identity.sessions.account_context(context, found.id, now);
         let device = self.identity.sessions.new_device(found.id, &found.user, &context.browser).await?;
@@ -245,7 +245,7 @@ impl SignIn {
             .await?;
 
         let signed_in = self.identity.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
-        Ok(SignedIn { address: Some(address), is_new, ..signed_in })
+        Ok(CompletedSignIn { address: Some(address), is_new, ..signed_in })
     }
 
     /// Opens the session for a sign-in without a second factor. Returns whether this is the account's first sign-in.
@@ -324,7 +324,12 @@ impl SignIn {
     }
 
     /// Creates an account for an address whose email code was verified.
-    async fn sign_up(&self, context: &SessionContext, address: EmailAddress, now: Timestamp) -> Result<SignedIn> {
+    async fn sign_up(
+        &self,
+        context: &SessionContext,
+        address: EmailAddress,
+        now: Timestamp,
+    ) -> Result<CompletedSignIn> {
         let id: UserId = self.identity.backend.entropy.id();
         let signed_in_context = self.identity.sessions.account_context(context, id, now);
         let device = self.identity.sessions.new_device(id, &User::default(), &context.browser).await?;
@@ -362,7 +367,7 @@ impl SignIn {
             .await?;
 
         let signed_in = self.identity.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
-        Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
+        Ok(CompletedSignIn { address: Some(address), is_new: true, ..signed_in })
     }
 
     /// Returns the pending sign-in of this session, if there is one.
@@ -404,7 +409,7 @@ impl SignIn {
         context: &SessionContext,
         answer: &FactorAnswer,
         trusts_browser: bool,
-    ) -> Result<SignedIn> {
+    ) -> Result<CompletedSignIn> {
         let now = self.identity.backend.now();
         let (pending, user) = self.identity.sessions.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
 
@@ -429,7 +434,7 @@ impl SignIn {
         )
         .await?;
         let signed_in = self.identity.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
-        Ok(SignedIn { address: Some(pending.address.clone()), offers_passkey, ..signed_in })
+        Ok(CompletedSignIn { address: Some(pending.address.clone()), offers_passkey, ..signed_in })
     }
 
     /// Cancels the pending sign-in and returns the updated session for the caller to save.
@@ -566,7 +571,7 @@ impl SignIn {
     /// # Errors
     ///
     /// Fails like [`Self::read_invitation`].
-    pub async fn accept_invitation(&self, context: &SessionContext, text: &str) -> Result<SignedIn> {
+    pub async fn accept_invitation(&self, context: &SessionContext, text: &str) -> Result<CompletedSignIn> {
         let outcome = async {
             let (ticket, user) = self.load_invited(text).await?;
             let address = address_of(&user)?.ok_or(Refusal::LinkExpired)?;

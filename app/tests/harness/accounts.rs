@@ -8,7 +8,7 @@ use postern_core::factor::{hotp, recovery_codes, security_key, totp};
 use postern_core::model::{DeviceHandle, Email, FactorId, FactorKind, Refusal, Timestamp};
 use postern_identity::email::{CodeForm, ReportEffects};
 use postern_identity::factor_method::FactorAnswer;
-use postern_identity::sessions::SignedIn;
+use postern_identity::sessions::CompletedSignIn;
 use postern_sign_in::SignInOutcome;
 use postern_sign_in::factors::email::SendReceipt;
 use postern_sign_in::factors::recovery::NewRecoveryCodes;
@@ -165,7 +165,7 @@ impl Visitor {
         next
     }
 
-    pub async fn accept_invitation(&self, token: &str) -> Result<SignedIn> {
+    pub async fn accept_invitation(&self, token: &str) -> Result<CompletedSignIn> {
         self.app.portal.sign_in.accept_invitation(&self.context, token).await
     }
 
@@ -191,7 +191,7 @@ impl Visitor {
     }
 
     /// Returns a copy of this browser that uses the session and device IDs from `signed_in`.
-    pub fn with_session(&self, signed_in: SignedIn) -> Self {
+    pub fn with_session(&self, signed_in: CompletedSignIn) -> Self {
         let mut browser = self.clone();
         browser.context.session = signed_in.session;
         browser.context.browser.devices = signed_in.devices;
@@ -222,12 +222,12 @@ impl Visitor {
         pending_browser
     }
 
-    pub async fn submit_factor(&self, answer: &FactorAnswer) -> Result<SignedIn> {
+    pub async fn submit_factor(&self, answer: &FactorAnswer) -> Result<CompletedSignIn> {
         self.app.portal.sign_in.verify_second_factor(&self.context, answer, false).await
     }
 
     /// Redeems an access code, and keeps all usable factors.
-    pub async fn submit_access_code(&self, text: &str) -> Result<SignedIn> {
+    pub async fn submit_access_code(&self, text: &str) -> Result<CompletedSignIn> {
         let sign_in = &self.app.portal.sign_in;
         match sign_in.verify_access_code(&self.context, &text.parse().expect("an access code")).await? {
             Some(signed_in) => Ok(signed_in),

@@ -5,7 +5,7 @@ use postern_core::assurance::{self, FactorReview};
 use postern_core::engine::Result;
 use postern_core::factor::security_key;
 use postern_core::model::{FactorId, Refusal, Role};
-use postern_identity::sessions::SignedIn;
+use postern_identity::sessions::CompletedSignIn;
 use postern_sign_in::SignInOutcome;
 use postern_testing::Authenticator;
 
@@ -45,12 +45,12 @@ impl Visitor {
     }
 
     /// Redeems a recovery link with the emailed code, and keeps all usable factors.
-    pub async fn redeem(&self, ticket: &str) -> Result<SignedIn> {
+    pub async fn redeem(&self, ticket: &str) -> Result<CompletedSignIn> {
         self.redeem_and_disown(ticket, |_| false).await
     }
 
     /// Redeems a recovery link with the emailed code, and disowns the selected factors among those that it lists.
-    pub async fn redeem_and_disown(&self, ticket: &str, select: impl Fn(FactorId) -> bool) -> Result<SignedIn> {
+    pub async fn redeem_and_disown(&self, ticket: &str, select: impl Fn(FactorId) -> bool) -> Result<CompletedSignIn> {
         self.app.portal.sign_in.begin_recovery(&self.context, ticket).await?;
         let mut browser = self.clone();
         browser.context.session = match self.submit_sign_in_code(&self.emailed_code().await).await? {

@@ -8,7 +8,7 @@ use axum::body::{Body, to_bytes};
 use cookie::Cookie;
 use http::{HeaderMap, HeaderValue, Request, header};
 use postern_admin::status_api::HealthyProcess;
-use postern_identity::sessions::SignedIn;
+use postern_identity::sessions::CompletedSignIn;
 use postern_sign_in::factors;
 use postern_web::api::Description;
 use postern_web::session::{LazySession, SessionLoader};
@@ -103,7 +103,7 @@ impl Pages {
     /// Submits the sign-out form with the cookies of the browser's last sign-in, apart from that of its session.
     pub async fn sign_out_without_session(&self, browser: &Visitor) {
         let context = &browser.context;
-        let signed_in = SignedIn {
+        let signed_in = CompletedSignIn {
             // The browser's own may have expired, and could then not be stored.
             session: browser.app.visitor().await.context.session,
             devices: context.browser.devices.clone(),

@@ -2,7 +2,7 @@
 
 use postern_core::engine::Result;
 use postern_core::factor::security_key::AuthenticationResponse;
-use postern_identity::sessions::SignedIn;
+use postern_identity::sessions::CompletedSignIn;
 use postern_sign_in::factors::webauthn::PasskeyDetails;
 use postern_testing::{AssertionDraft, Authenticator};
 
@@ -21,7 +21,7 @@ impl Visitor {
         AuthenticationResponse::parse(&key.get(&options, ORIGIN, change).to_string()).expect("a valid response")
     }
 
-    pub async fn submit_passkey(&self, assertion: &AuthenticationResponse) -> Result<SignedIn> {
+    pub async fn submit_passkey(&self, assertion: &AuthenticationResponse) -> Result<CompletedSignIn> {
         self.app
             .portal
             .security_keys

@@ -12,7 +12,7 @@ use postern_core::engine;
 use postern_core::factor::hotp;
 use postern_core::model::{Browser, EmailAddress, FactorId, Refusal, SessionContext, User, UserId};
 use postern_identity::accounts::{self, address_of};
-use postern_identity::sessions::SignedIn;
+use postern_identity::sessions::CompletedSignIn;
 
 use super::error::{CompanyRefusal, Result};
 use super::service::SampleCompany;
@@ -58,7 +58,7 @@ impl SampleCompany {
     ///
     /// # Errors
     /// [`CompanyRefusal::EmployeeChanged`], or [`CompanyRefusal::Busy`] if another browser has used the same code.
-    pub async fn sign_in(&self, context: &SessionContext, employee: &Employee) -> Result<SignedIn> {
+    pub async fn sign_in(&self, context: &SessionContext, employee: &Employee) -> Result<CompletedSignIn> {
         let _lock = self.lock.lock().await;
         let backend = &self.backend;
         let simulation = Simulation::new(
@@ -98,7 +98,7 @@ impl SampleCompany {
         }
         let earlier = SessionContext::new(simulation.new_session(), context.network, browser.clone());
         let code = simulation.request_code(&earlier, &employee.address).await?;
-        let SignedIn { devices, accounts, .. } = simulation.sign_in_with_codes(&earlier, &code, true).await?;
+        let CompletedSignIn { devices, accounts, .. } = simulation.sign_in_with_codes(&earlier, &code, true).await?;
         Ok(Browser { devices, accounts, ..browser })
     }
 

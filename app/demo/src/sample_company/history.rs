@@ -13,7 +13,7 @@ use postern_core::model::{
 };
 use postern_identity::admission::Invitee;
 use postern_identity::hardware_tokens::TokenSeed;
-use postern_identity::sessions::SignedIn;
+use postern_identity::sessions::CompletedSignIn;
 use postern_sso::oidc::{self, Parameters};
 use postern_walkthrough::devices::demo_key::{DemoKey, KeyModel, SoftwareKey};
 
@@ -138,7 +138,7 @@ impl History {
     async fn sign_in(&mut self, address: &EmailAddress, scheduled: &ScheduledSignIn) -> Result<SessionContext> {
         let network = Network::from(IpAddr::V4(if scheduled.is_from_home { self.home } else { OFFICE }));
         let visitor = SessionContext::new(self.simulation.new_session(), network, self.browser.clone());
-        let SignedIn { session, devices, accounts, .. } = match &self.passkey {
+        let CompletedSignIn { session, devices, accounts, .. } = match &self.passkey {
             Some(passkey) => self.sign_in_with_passkey(&visitor, passkey).await?,
             None => self.sign_in_with_codes(&visitor, address, scheduled.has_typo).await?,
         };
@@ -147,7 +147,7 @@ impl History {
         Ok(SessionContext::new(session, network, self.browser.clone()))
     }
 
-    async fn sign_in_with_passkey(&self, context: &SessionContext, passkey: &SoftwareKey) -> Result<SignedIn> {
+    async fn sign_in_with_passkey(&self, context: &SessionContext, passkey: &SoftwareKey) -> Result<CompletedSignIn> {
         let keys = &self.simulation.use_cases.security_keys;
         let options = keys.begin_passkey_sign_in(context).await?;
         let answer = passkey.get(&options, &keys.relying_party().origin, 0)?;
@@ -161,7 +161,7 @@ impl History {
         context: &SessionContext,
         address: &EmailAddress,
         has_typo: bool,
-    ) -> Result<SignedIn> {
+    ) -> Result<CompletedSignIn> {
         let code = self.simulation.request_code(context, address).await?;
         if has_typo {
             let UseCases { sign_in, upkeep, .. } = &self.simulation.use_cases;

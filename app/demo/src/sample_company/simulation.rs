@@ -16,7 +16,7 @@ use postern_identity::applications::Monitor;
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::FactorAnswer;
 use postern_identity::hardware_tokens::HardwareTokens;
-use postern_identity::sessions::SignedIn;
+use postern_identity::sessions::CompletedSignIn;
 use postern_identity::{AccountDeletion, Backend, IdentityServices, Settings};
 use postern_mfa_api::MfaApi;
 use postern_sign_in::factors::email::EmailCodes;
@@ -145,7 +145,7 @@ impl Simulation {
         context: &SessionContext,
         email_code: &Code,
         trusts_browser: bool,
-    ) -> Result<SignedIn> {
+    ) -> Result<CompletedSignIn> {
         let UseCases { sign_in, identity, .. } = &self.use_cases;
         let session = match sign_in.verify_email_code(context, email_code).await? {
             SignInOutcome::SignedIn(signed_in) => return Ok(signed_in),

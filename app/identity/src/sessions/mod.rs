@@ -26,5 +26,5 @@ pub use application_access::ApplicationAccess;
 pub use devices::SignInDevice;
 pub use repository::StoreSessionRecords;
 pub use service::SessionService;
-pub use sign_in::{NewAccountSession, RECOVER, SignedIn, restored_address, session_origin};
+pub use sign_in::{CompletedSignIn, NewAccountSession, RECOVER, restored_address, session_origin};
 pub use state::SessionState;

@@ -58,9 +58,9 @@ impl NewAccountSession {
     }
 }
 
-/// A completed sign-in.
+/// The session and the cookies that a browser gets when it has signed in.
 #[derive(Clone, Debug)]
-pub struct SignedIn {
+pub struct CompletedSignIn {
     /// The browser's new session, to be stored under a new id.
     pub session: Session,
     /// IDs for the device cookie, with this account's ID first.
@@ -236,7 +236,7 @@ impl SessionService {
         signed_in_context: &SessionContext,
         device: SignInDevice,
         now: Timestamp,
-    ) -> SignedIn {
+    ) -> CompletedSignIn {
         if context.session.user != signed_in_context.session.user && !context.is_signed_in() {
             // Most anonymous users have no record, in which case there is nothing else to purge.
             let visitor = context.session.user;
@@ -257,7 +257,7 @@ impl SessionService {
         let earlier = metrics::best_effort("earlier sign-ins", trimmed);
         let earlier = earlier.unwrap_or_else(|| signed_in_context.browser.accounts.clone());
 
-        SignedIn {
+        CompletedSignIn {
             session: signed_in_context.session.clone(),
             devices,
             accounts: std::iter::once(current).chain(earlier.into_iter().filter(|other| *other != current)).collect(),

@@ -17,7 +17,7 @@ use postern_identity::IdentityServices;
 use postern_identity::accounts::{AuthEvent, UserEdit, address_factor, checked_display_name, log_result, user_names};
 use postern_identity::audit::{Action, Actor};
 use postern_identity::email::AccountChange;
-use postern_identity::sessions::{NewAccountSession, SignInDevice, SignedIn, session_origin};
+use postern_identity::sessions::{CompletedSignIn, NewAccountSession, SignInDevice, session_origin};
 use postern_sign_in::factors::recovery::RecoveryCodeService;
 use postern_sign_in::factors::webauthn::{SecurityKeys, default_name};
 use postern_web::session::Notes;
@@ -186,14 +186,18 @@ impl Setup {
     ///
     /// [`Refusal::LinkExpired`]. Also fails if another account has taken the address or the user name meanwhile, or has
     /// the passkey.
-    pub async fn create_administrator(&self, context: &SessionContext, new: NewAdministrator) -> Result<SignedIn> {
+    pub async fn create_administrator(
+        &self,
+        context: &SessionContext,
+        new: NewAdministrator,
+    ) -> Result<CompletedSignIn> {
         let now = self.identity.backend.now();
         let signed_in_context = self.identity.sessions.account_context(context, new.id, now);
         let device = self.identity.sessions.new_device(new.id, &User::default(), &context.browser).await?;
         let outcome = self.commit(&signed_in_context, device, &new).await;
         log_result(&signed_in_context, &security_key::KIND, AuthEvent::Enrolled, outcome)?;
         let signed_in = self.identity.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
-        Ok(SignedIn { is_new: true, ..signed_in })
+        Ok(CompletedSignIn { is_new: true, ..signed_in })
     }
 
     /// Stores the account. `context` is that of the administrator's new session.

@@ -13,7 +13,7 @@ use postern_core::rules::SESSION_LIFETIME;
 use postern_identity::accounts::records::RecoveryTicket;
 use postern_identity::accounts::{AuthEvent, FoundAccount, address_of, log_result, tables};
 use postern_identity::email::CodeForm;
-use postern_identity::sessions::{RECOVER, SignedIn};
+use postern_identity::sessions::{CompletedSignIn, RECOVER};
 
 use super::{MailboxProof, SignIn, is_valid_link};
 use crate::factors::email::SendReceipt;
@@ -104,7 +104,7 @@ impl SignIn {
     /// # Errors
     ///
     /// [`Refusal::NoSignIn`] if no recovery is pending, or the recovery link is no longer valid.
-    pub async fn finish_recovery(&self, context: &SessionContext, review: FactorReview) -> Result<SignedIn> {
+    pub async fn finish_recovery(&self, context: &SessionContext, review: FactorReview) -> Result<CompletedSignIn> {
         let now = self.identity.backend.now();
         let (pending, user) =
             self.identity.sessions.pending_sign_in_or_recovery(context, now).await?.ok_or(Refusal::NoSignIn)?;
@@ -163,12 +163,16 @@ impl SignIn {
     ///
     /// [`Refusal::NoSignIn`] if no sign-in is pending, [`Refusal::Throttled`] after too many attempts, and
     /// [`Refusal::Wrong`] if the code is wrong or no longer valid.
-    pub async fn verify_access_code(&self, context: &SessionContext, code: &AccessCode) -> Result<Option<SignedIn>> {
+    pub async fn verify_access_code(
+        &self,
+        context: &SessionContext,
+        code: &AccessCode,
+    ) -> Result<Option<CompletedSignIn>> {
         let outcome = self.redeem_access_code(context, code).await;
         log_result(context, &AccessCode::KIND, AuthEvent::Verified, outcome)
     }
 
-    async fn redeem_access_code(&self, context: &SessionContext, code: &AccessCode) -> Result<Option<SignedIn>> {
+    async fn redeem_access_code(&self, context: &SessionContext, code: &AccessCode) -> Result<Option<CompletedSignIn>> {
         let now = self.identity.backend.now();
         let (pending, user) =
             self.identity.sessions.pending_sign_in_or_recovery(context, now).await?.ok_or(Refusal::NoSignIn)?;

@@ -5,7 +5,7 @@ use postern_core::factor::{email_code, hotp as token, totp as app};
 use postern_core::model::{FactorId, Refusal, RequestField};
 use postern_core::rules::SignUp;
 use postern_identity::Settings;
-use postern_identity::sessions::SignedIn;
+use postern_identity::sessions::CompletedSignIn;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, email_account, totp};
 use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, concurrently};
@@ -19,7 +19,7 @@ async fn enrolled_visitor(app: &TestApp) -> (Visitor, Phone, FactorId) {
     (visitor, phone, id)
 }
 
-async fn create_account(visitor: &Visitor, selected: &[FactorId]) -> Result<SignedIn> {
+async fn create_account(visitor: &Visitor, selected: &[FactorId]) -> Result<CompletedSignIn> {
     visitor.app.portal.accounts.create_from_session(&visitor.context, ADA, selected, &[]).await
 }
 

@@ -4,7 +4,7 @@ use postern_admin::NewAdminToken;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{self, recovery_codes};
 use postern_core::model::Permission;
-use postern_identity::sessions::SignedIn;
+use postern_identity::sessions::CompletedSignIn;
 use postern_sign_in::SignInOutcome;
 use postern_sso::gate::AppPasswordRequest;
 use postern_testing::Authenticator;
@@ -48,7 +48,7 @@ impl Model {
         Some(())
     }
 
-    async fn pass_second_factor(&mut self, browser: &Visitor, trust: bool, at: usize) -> Option<SignedIn> {
+    async fn pass_second_factor(&mut self, browser: &Visitor, trust: bool, at: usize) -> Option<CompletedSignIn> {
         let answer = self.answer(at, browser).await?;
         let signed_in = accepted(self.app.portal.sign_in.verify_second_factor(&browser.context, &answer, trust).await)?;
         self.record_proof(signed_in.session.handle, at);

@@ -7,7 +7,7 @@ use postern_core::factor::security_key;
 use postern_core::model::{DeviceHandle, EmailAddress, FactorId, Language, SessionHandle, Timestamp};
 use postern_identity::admission::Invitee;
 use postern_identity::factor_method::FactorAnswer;
-use postern_identity::sessions::SignedIn;
+use postern_identity::sessions::CompletedSignIn;
 use postern_sso::oidc::TokenResponse;
 use postern_testing::Authenticator;
 use proptest::sample::Index;
@@ -289,7 +289,7 @@ impl Model {
         }
     }
 
-    pub fn open_session(&mut self, actor: Actor, browser: &Visitor, signed_in: SignedIn) {
+    pub fn open_session(&mut self, actor: Actor, browser: &Visitor, signed_in: CompletedSignIn) {
         assert!(actor == Actor::Owner || self.threat.can_sign_in(), "G1: a mailbox reader signed in");
         assert!(!signed_in.is_new, "G1, G2: an address of the account was used for a new one");
         let is_same_browser = !browser.context.browser.accounts.is_empty();

@@ -1,7 +1,7 @@
 //! Recovery links and their access codes. The attacker gets each of them once it should be void.
 
 use postern_core::model::{Refusal, Timestamp};
-use postern_identity::sessions::SignedIn;
+use postern_identity::sessions::CompletedSignIn;
 use postern_sign_in::SignInOutcome;
 use proptest::sample::Index;
 
@@ -111,7 +111,7 @@ impl Model {
     }
 
     /// Records what a recovery ends, and lets the owner add a factor.
-    pub async fn finish_recovery(&mut self, browser: &Visitor, signed_in: SignedIn, index: Index) -> Option<()> {
+    pub async fn finish_recovery(&mut self, browser: &Visitor, signed_in: CompletedSignIn, index: Index) -> Option<()> {
         self.recovery_links.void_all();
         self.set_status(Status::Removed, |it| it.status == Status::Suspended);
         self.revoke_access();

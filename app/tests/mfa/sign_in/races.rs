@@ -3,7 +3,7 @@
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::totp::KIND;
 use postern_core::model::Refusal;
-use postern_identity::sessions::SignedIn;
+use postern_identity::sessions::CompletedSignIn;
 use postern_sign_in::SignInOutcome;
 
 use crate::harness::accounts::{BOB, MINUTE, email_account, recovery, totp, with_recovery_codes, with_totp};
@@ -12,7 +12,7 @@ use crate::harness::{ADA, ResultExt, TestApp, Visitor, after, code, concurrently
 const CONCURRENT_REQUESTS: usize = 50;
 
 /// Counts the successes and asserts that there was no internal error.
-fn count_accepted(results: &[Result<SignedIn>]) -> usize {
+fn count_accepted(results: &[Result<CompletedSignIn>]) -> usize {
     assert!(
         !results.iter().any(|answer| matches!(answer, Err(UseCaseError::InternalError(_)))),
         "internal error in {results:?}"
@@ -32,7 +32,7 @@ async fn pending_sign_ins(app: &TestApp, browsers: usize) -> Vec<Visitor> {
 }
 
 /// Submits one code concurrently from 50 tabs of ten browsers, across two instances.
-async fn race(app: &TestApp, input: &str, is_recovery_code: bool) -> Vec<Result<SignedIn>> {
+async fn race(app: &TestApp, input: &str, is_recovery_code: bool) -> Vec<Result<CompletedSignIn>> {
     let browsers = pending_sign_ins(app, 10).await;
     let instances = [app.clone(), app.second_instance().await];
     concurrently((0..CONCURRENT_REQUESTS).map(|task_index| {
@@ -50,7 +50,8 @@ async fn concurrent_sign_ins_with_the_same_totp_code_create_only_one_session() {
     let results = race(&app, &phone.code(app.now()), false).await;
     assert_eq!(count_accepted(&results), 1);
     assert_eq!(ada.sessions().await, 2);
-    let replayed = |answer: &&Result<SignedIn>| matches!(answer, Err(UseCaseError::Refused(Refusal::Replayed { .. })));
+    let replayed =
+        |answer: &&Result<CompletedSignIn>| matches!(answer, Err(UseCaseError::Refused(Refusal::Replayed { .. })));
     assert!(results.iter().filter(replayed).count() >= 4, "the race was not run: {results:?}");
 }
 

@@ -16,7 +16,7 @@ use postern_core::port::{Durability, Expect, StoreError, WriteOutcome};
 use postern_core::rules::SESSION_LIFETIME;
 use postern_identity::Backend;
 use postern_identity::audit::AuditedApplication;
-use postern_identity::sessions::{SessionService, SessionState, SignedIn};
+use postern_identity::sessions::{CompletedSignIn, SessionService, SessionState};
 use serde_json::Value;
 use tower_sessions::session::{Error, Id, Record};
 use tower_sessions::{Expiry, Session as TowerSession};
@@ -322,8 +322,8 @@ impl SessionControl {
     /// # Errors
     ///
     /// Fails if the session cannot be serialised.
-    pub async fn sign_in(&self, signed_in: SignedIn) -> Result<(), InternalError> {
-        let SignedIn { session, devices, accounts, address, .. } = signed_in;
+    pub async fn sign_in(&self, signed_in: CompletedSignIn) -> Result<(), InternalError> {
+        let CompletedSignIn { session, devices, accounts, address, .. } = signed_in;
         let SessionLoader { backend, accounts_cookie, .. } = &*self.0.sessions;
         let https = backend.is_https();
         let address = address.map(|address| address_cookie::build(&backend.records, &address, https)).transpose()?;

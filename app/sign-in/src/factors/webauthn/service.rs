@@ -17,7 +17,7 @@ use postern_core::model::{
 use postern_core::rules::limits;
 use postern_identity::accounts::{AuthEvent, FoundAccount, checked_name, log_result};
 use postern_identity::email::{AccountChange, FactorSummary};
-use postern_identity::sessions::{SessionState, SignedIn};
+use postern_identity::sessions::{CompletedSignIn, SessionState};
 use postern_identity::{IdentityServices, Passed, VerificationRequest};
 use postern_web::session::SessionControl;
 use serde::{Deserialize, Serialize};
@@ -343,7 +343,7 @@ impl SecurityKeys {
         context: &SessionContext,
         response: &AuthenticationResponse,
         cookie: Option<&CeremonyCookie>,
-    ) -> Result<(FactorId, SignedIn)> {
+    ) -> Result<(FactorId, CompletedSignIn)> {
         let outcome = self.verify_passkey(context, response, cookie).await;
         if matches!(outcome, Err(UseCaseError::Refused(_))) {
             let holder =
@@ -366,7 +366,7 @@ impl SecurityKeys {
         context: &SessionContext,
         response: &AuthenticationResponse,
         cookie: Option<&CeremonyCookie>,
-    ) -> Result<(SessionContext, FactorId, SignedIn)> {
+    ) -> Result<(SessionContext, FactorId, CompletedSignIn)> {
         let bad_assertion = Refusal::BadAssertion;
         let now = self.identity.backend.now();
         let hash = response.challenge_hash().map_err(bad_assertion)?;
