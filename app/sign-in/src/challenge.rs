@@ -42,8 +42,8 @@ pub struct Challenge<'a> {
 
 impl<'a> Challenge<'a> {
     /// Collects the data for the form that asks the user to verify one of the factors in `choices`.
-    pub fn new(request: &'a RequestContext, flow: Flow, choices: &'a [Choice], flash: &'a FlashMessage) -> Self {
-        let site = &request.app;
+    pub fn new(request: &'a Visitor, flow: Flow, choices: &'a [Choice], flash: &'a FlashMessage) -> Self {
+        let site = &request.site;
         Self {
             flow,
             choices,

@@ -59,7 +59,7 @@ async fn load_page(sign_in: SignIn) -> UiResult {
     load_first_step(&request, &sign_in, flash).await
 }
 
-async fn load_first_step(request: &RequestContext, sign_in: &SignIn, flash: FlashMessage) -> UiResult {
+async fn load_first_step(request: &Visitor, sign_in: &SignIn, flash: FlashMessage) -> UiResult {
     // Only error messages need the countdown script. Leave it out otherwise, so that the page loads faster.
     let scripts = if flash.refusal().is_some() { SCRIPTS } else { &["security-key.js"] };
     let is_blank = flash.echoed(field!(SendCode.address)).is_none() && flash.refusal().is_none();
@@ -76,33 +76,29 @@ async fn load_first_step(request: &RequestContext, sign_in: &SignIn, flash: Flas
         can_sign_up: sign_in.is_sign_up_open(),
         has_factors: has_unsaved_factors(request, sign_in).await?,
     };
-    Ok(Reply::page(t!("sign-in-title"), scripts, step.view(&request.app.origin(), request.app.now())))
+    Ok(Reply::page(t!("sign-in-title"), scripts, step.view(&request.site.origin(), request.site.now())))
 }
 
 /// Returns whether signing in would discard second factors that the visitor has enrolled in the walkthrough.
-async fn has_unsaved_factors(request: &RequestContext, sign_in: &SignIn) -> UiResult<bool> {
+async fn has_unsaved_factors(request: &Visitor, sign_in: &SignIn) -> UiResult<bool> {
     // If the next page is `ADD_FACTOR`, the visitor already knows that they must add their factors again after signing
     // in, and needs no warning.
     Ok(sign_in.is_sign_up_open()
-        && request.app.features().walkthrough == Availability::Everyone
+        && request.site.features().walkthrough == Availability::Everyone
         && next_page() != Page::ADD_FACTOR
         && !request.control.is_new()
         && request.state().await?.enrolled().any(is_second_factor))
 }
 
 /// Renders the current step of a sign-in in progress. Returns `None` if the user must enter an email address first.
-async fn load_later_step(
-    request: &RequestContext,
-    sign_in: &SignIn,
-    flash: &FlashMessage,
-) -> UiResult<Option<AnyView>> {
+async fn load_later_step(request: &Visitor, sign_in: &SignIn, flash: &FlashMessage) -> UiResult<Option<AnyView>> {
     if let Some(pending) = sign_in.pending(&request.context).await? {
         // The email code has already been accepted. Any message about it comes from a stale tab, so ignore it.
         let is_outdated = flash.is_from(VerifyCode::PATH) || flash.is_from(ResendCode::PATH);
         let flash = if is_outdated { &FlashMessage::default() } else { flash };
 
         if let Some(review) = &pending.review {
-            return Ok(Some(review_step(review, flash, request.app.now())));
+            return Ok(Some(review_step(review, flash, request.site.now())));
         }
 
         let mut challenge = Challenge::new(request, FLOW, &pending.choices, flash);
@@ -118,7 +114,7 @@ async fn load_later_step(
     let Some(code) = code else { return Ok(None) };
 
     let save = has_unsaved_factors(request, sign_in).await?.then(save_first);
-    Ok(Some((save, code_step(SentCodeView::new(&code, flash, request.app.now()))).into_any()))
+    Ok(Some((save, code_step(SentCodeView::new(&code, flash, request.site.now()))).into_any()))
 }
 
 /// Returns the `login_hint` email address, if an OpenID Connect client has redirected the browser here.
@@ -128,9 +124,9 @@ fn login_hint() -> Option<String> {
 
 /// Returns the email address that this browser last signed in with, to prefill the form. Returns `None` if the account
 /// has since forgotten this browser, for example through "End other sessions".
-async fn remembered_address(request: &RequestContext, sign_in: &SignIn) -> Result<Option<String>, InternalError> {
-    let records = request.app.records();
-    let https = request.app.is_https();
+async fn remembered_address(request: &Visitor, sign_in: &SignIn) -> Result<Option<String>, InternalError> {
+    let records = request.site.records();
+    let https = request.site.is_https();
     let address = with_context(|parts: &Parts| address_cookie::read(records, &parts.headers, https)).flatten();
     let Some(address) = address else { return Ok(None) };
     // If the remembered account's record is corrupt, prefill nothing. An error would stop this browser from signing in
@@ -185,7 +181,7 @@ async fn resend_code(sign_in: Service<SignIn>) -> UiResult {
 ///
 /// If the session is about to expire, restarts it so that the user has time to enter the code.
 async fn request_code(
-    request: &RequestContext,
+    request: &Visitor,
     sign_in: &SignIn,
     context: &SessionContext,
     address: Option<&str>,
@@ -271,7 +267,7 @@ async fn verify_passkey(keys: Service<SecurityKeys>, sign_in: Service<SignIn>, a
 
 /// Signs the session in, and redirects to the next page. A user who entered a recovery code goes to the lost-device
 /// page, because they have probably lost a factor.
-async fn complete_sign_in(request: &RequestContext, outcome: Option<Outcome>, signed_in: CompletedSignIn) -> UiResult {
+async fn complete_sign_in(request: &Visitor, outcome: Option<Outcome>, signed_in: CompletedSignIn) -> UiResult {
     let offers_passkey = signed_in.offers_passkey;
     request.control.sign_in(signed_in).await?;
     Ok(match (outcome, next_page()) {

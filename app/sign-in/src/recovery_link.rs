@@ -28,7 +28,7 @@ async fn load_page(sign_in: SignIn) -> UiResult {
             Err(error) => return Err(error.into()),
         },
         None if flash.refusal() == Some(&Refusal::LinkExpired) => view! { <InvalidLink /> }.into_any(),
-        None => address_step(&flash, request.app.now()),
+        None => address_step(&flash, request.site.now()),
     };
     Ok(Reply::page(t!("recovery-title"), &[], view! { <CardPage>{content}</CardPage> }))
 }

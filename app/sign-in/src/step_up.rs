@@ -85,7 +85,7 @@ async fn cancel() -> UiResult {
 
 /// Renders the form that asks the user to verify a factor of one of `kinds`. An empty `kinds` allows any factor.
 async fn load_challenge(
-    request: &RequestContext,
+    request: &Visitor,
     sign_in: &SignIn,
     state: &SessionState,
     kinds: &[FactorKind],
@@ -146,11 +146,7 @@ pub async fn answer_step_up(sign_in: &SignIn, kind: &FactorKind, answer: UiResul
 ///
 /// The user must know what they authorised. So if the step-up page did not display the action, they must submit its
 /// form again.
-async fn resume(
-    request: &RequestContext,
-    sessions: &SessionService,
-    verified: FactorId,
-) -> Result<Reply, InternalError> {
+async fn resume(request: &Visitor, sessions: &SessionService, verified: FactorId) -> Result<Reply, InternalError> {
     let Some(pending) = PendingStepUp::load(request).await? else { return Ok(continue_without_form()) };
 
     // If the verified passkey lacks the rights for the action, ask for another passkey. This is not a security check:

@@ -37,7 +37,7 @@ impl WalkthroughHooks for Hooks {
         authenticator::with_entry(reply, context, factor).await
     }
 
-    async fn after_code(&self, request: &RequestContext, kind: &FactorKind, code: &str) {
+    async fn after_code(&self, request: &Visitor, kind: &FactorKind, code: &str) {
         remember_answer(request, kind, code).await;
     }
 }

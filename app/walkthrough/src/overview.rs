@@ -45,7 +45,7 @@ async fn load_walkthrough(title: String) -> UiResult {
 async fn start_over() -> UiResult {
     let request = request()?;
     request.control.restart(&request.context).await?;
-    Ok(Reply::redirect(request.app.walkthrough()))
+    Ok(Reply::redirect(request.site.walkthrough()))
 }
 
 /// The page that lists the walkthrough's steps. `can_save` is whether the visitor can keep the session as an account.

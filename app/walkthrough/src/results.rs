@@ -27,7 +27,7 @@ struct Row {
     target: Option<Target>,
 }
 
-fn load_rows(attacks: &AttackServices, request: &RequestContext, state: &SessionState, log: &AttackLog) -> Vec<Row> {
+fn load_rows(attacks: &AttackServices, request: &Visitor, state: &SessionState, log: &AttackLog) -> Vec<Row> {
     let mut rows = Vec::new();
     for step in Step::all() {
         let target = Target::from_log(attacks, request, state, &step.kind, log);
@@ -39,7 +39,7 @@ fn load_rows(attacks: &AttackServices, request: &RequestContext, state: &Session
 async fn load_page(attacks: AttackServices, store: StoreKind) -> UiResult {
     let request = request()?;
     if request.context.is_signed_in() {
-        return Ok(Reply::redirect(request.app.walkthrough()));
+        return Ok(Reply::redirect(request.site.walkthrough()));
     }
 
     let state = request.state().await?;

@@ -32,7 +32,7 @@ impl SessionCard {
     pub async fn load(
         codes: &EmailCodes,
         store: StoreKind,
-        request: &RequestContext,
+        request: &Visitor,
         state: &SessionState,
         log: &AttackLog,
     ) -> UiResult<Self> {

@@ -116,7 +116,7 @@ async fn load_page(accounts: Accounts, page: Page) -> UiResult {
     };
 
     let title = card.title();
-    let view = card.view(&catalog, &request.app.origin(), state.now);
+    let view = card.view(&catalog, &request.site.origin(), state.now);
     Ok(Reply::page(title, &["countdown.js", "security-key.js"], view))
 }
 

@@ -46,8 +46,8 @@ async fn load_page(inventory: HardwareTokens) -> UiResult {
 }
 
 /// Returns a token's state in the inventory, but only in a demo, where the token may be simulated.
-async fn load_in_demo(request: &RequestContext, tokens: &HardwareTokens, serial: &str) -> UiResult<Option<TokenState>> {
-    if !request.app.demo {
+async fn load_in_demo(request: &Visitor, tokens: &HardwareTokens, serial: &str) -> UiResult<Option<TokenState>> {
+    if !request.site.demo {
         return Ok(None);
     }
     Ok(tokens.load(serial).await?.map(|record| record.state))

@@ -51,7 +51,7 @@ async fn load_page(accounts: Accounts) -> UiResult {
 
     let flash = request.flash(PAGE).await?;
     let codes_left = state.recovery_codes_left()?.unwrap_or(0);
-    let back = ReturnAddress::new(&request.app, Destination::PageWithQuery(PAGE, id_query(&application.id)))?;
+    let back = ReturnAddress::new(&request.site, Destination::PageWithQuery(PAGE, id_query(&application.id)))?;
     let title = t!("connect-heading", name = &application.name);
 
     let connect = Connect {
@@ -70,7 +70,7 @@ async fn find_application(accounts: &Accounts, state: &SessionState, id: &str) -
 }
 
 /// Redirects to a step-up that accepts only an email code, and then returns here.
-async fn ask_for_email_code(request: &RequestContext, application: &ApplicationVerdict) -> UiResult {
+async fn ask_for_email_code(request: &Visitor, application: &ApplicationVerdict) -> UiResult {
     let summary = ActionSummary::new(t!("connect-mailbox", "action"));
     let form = RefusedForm {
         query: id_query(&application.id),

@@ -79,7 +79,7 @@ async fn load_page() -> UiResult {
     };
 
     let title = card.heading().title;
-    Ok(Reply::page(title, &["countdown.js", "security-key.js"], card.view(request.app.origin(), state.now)))
+    Ok(Reply::page(title, &["countdown.js", "security-key.js"], card.view(request.site.origin(), state.now)))
 }
 
 #[server(prefix = "/forms", endpoint = "account/role-key/verify", protocol = HtmlForm)]

@@ -41,7 +41,7 @@ pub(crate) struct Home {
 async fn load_page(accounts: Accounts) -> UiResult {
     let request = request()?;
     let state = request.account_state().await?;
-    let site = &request.app;
+    let site = &request.site;
     let flash = request.flash(PAGE).await?;
     let codes_left = state.recovery_codes_left()?.unwrap_or(0);
 

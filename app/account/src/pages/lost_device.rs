@@ -63,7 +63,7 @@ async fn load_page(accounts: Accounts, gate: Gate) -> UiResult {
     let next = ReturnAddress::current().map(|it| it.destination.last().clone()).filter(|next| next.page() != PAGE);
     let after_step = match &next {
         Some(next) => {
-            ReturnAddress::new(&request.app, next.clone())?.set_current();
+            ReturnAddress::new(&request.site, next.clone())?.set_current();
             Destination::Via(PAGE, Box::new(next.clone()))
         }
         None => Destination::Page(PAGE),
@@ -84,10 +84,10 @@ async fn load_page(accounts: Accounts, gate: Gate) -> UiResult {
             && accounts.identity.policy.new_key_needs_approval(state.session.user, state.user(), state.now),
         devices,
         app_passwords: list_app_passwords(&gate, &account.app_passwords),
-        support: request.app.support.clone(),
+        support: request.site.support.clone(),
         flash: request.flash(PAGE).await?,
         next: next.as_ref().map_or(Page::SECURITY, Destination::page),
-        return_address: Some(ReturnAddress::new(&request.app, after_step)?),
+        return_address: Some(ReturnAddress::new(&request.site, after_step)?),
     };
 
     let page = view! { <LostDevicePage lost now=state.now /> };

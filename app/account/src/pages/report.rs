@@ -83,7 +83,7 @@ async fn render(reports: &Reports, ticket: String, stage: Stage) -> UiResult {
         }
     };
 
-    let page = view! { <ReportPage stage ticket restore support=request.app.support.clone() /> };
+    let page = view! { <ReportPage stage ticket restore support=request.site.support.clone() /> };
     Ok(Reply::page(t!("report-heading"), &[], page))
 }
 

@@ -75,7 +75,7 @@ pub(super) struct SaveSession {
 
 async fn load_page(accounts: Accounts, sign_in: SignIn, notes: Notes) -> UiResult {
     let request = request()?;
-    let site = &request.app;
+    let site = &request.site;
     if request.context.is_signed_in() || site.features().walkthrough != Availability::Everyone {
         return Ok(Reply::redirect(Page::ACCOUNT));
     }
@@ -139,11 +139,11 @@ async fn factor_step(sign_in: &SignIn, state: &SessionState, page: &SaveSession)
     Ok(Step::Proof(Box::new(factor.clone()), choice.ok_or(Refusal::NotEnrolled)?))
 }
 
-async fn load_skipped(notes: &Notes, request: &RequestContext) -> UiResult<Vec<FactorId>> {
+async fn load_skipped(notes: &Notes, request: &Visitor) -> UiResult<Vec<FactorId>> {
     Ok(notes.get(&request.context, PAGE).await?.unwrap_or_default())
 }
 
-async fn save_skipped(notes: &Notes, request: &RequestContext, skipped: &[FactorId]) -> UiResult<()> {
+async fn save_skipped(notes: &Notes, request: &Visitor, skipped: &[FactorId]) -> UiResult<()> {
     let state = request.state().await?;
     let enrolled: Vec<_> = state.enrolled().map(|factor| factor.id).filter(|id| skipped.contains(id)).collect();
     Ok(notes.put_with_ttl(&request.context, PAGE, &enrolled, SESSION_LIFETIME).await?)

@@ -78,7 +78,7 @@ async fn load_page(mfa_api: MfaApi, codes: EmailCodes) -> UiResult {
     } else {
         match state.address()? {
             Some(address) => {
-                let href = ReturnAddress::new(&request.app, Destination::Page(PAGE))?.append_to(Page::SIGN_IN.path());
+                let href = ReturnAddress::new(&request.site, Destination::Page(PAGE))?.append_to(Page::SIGN_IN.path());
                 Stage::SignIn { address, href }
             }
             None => Stage::EnterAddress(AddressForm::default()),

@@ -7,7 +7,7 @@ use postern_core::engine::{InternalError, KIB, Result, Transaction};
 use postern_core::metrics;
 use postern_core::model::{FactorKind, Secret};
 use postern_identity::sessions::tables;
-use postern_web::ui::prelude::RequestContext;
+use postern_web::ui::prelude::Visitor;
 use serde::{Deserialize, Serialize};
 
 use super::outcome::{Attack, AttackOutcome};
@@ -27,9 +27,9 @@ struct FactorLog {
 
 impl AttackLog {
     /// Loads the attack log of the current session.
-    pub async fn load(request: &RequestContext) -> Result<Self, InternalError> {
+    pub async fn load(request: &Visitor) -> Result<Self, InternalError> {
         let key = tables::attack_log::<Self>(request.context.session.handle);
-        let stored = request.app.records().load(&key, request.app.now()).await?;
+        let stored = request.site.records().load(&key, request.site.now()).await?;
         Ok(stored.map(|(log, _)| log).unwrap_or_default())
     }
 
@@ -49,7 +49,7 @@ impl AttackLog {
 
 /// Stores the code or passkey assertion that a visitor has just verified, so that the simulated attack can replay it. A
 /// store error is only logged, because the verification has already succeeded.
-pub async fn remember_answer(request: &RequestContext, kind: &FactorKind, answer: &str) {
+pub async fn remember_answer(request: &Visitor, kind: &FactorKind, answer: &str) {
     if request.context.is_signed_in() {
         return;
     }
@@ -59,7 +59,7 @@ pub async fn remember_answer(request: &RequestContext, kind: &FactorKind, answer
 }
 
 pub async fn record_outcome(
-    request: &RequestContext,
+    request: &Visitor,
     kind: &FactorKind,
     attack: Attack,
     outcome: AttackOutcome,
@@ -69,14 +69,14 @@ pub async fn record_outcome(
 
 /// Applies `change` to the attack log of one sign-in method. The write is not flushed to disk, so a crash may lose it.
 async fn update(
-    request: &RequestContext,
+    request: &Visitor,
     kind: &FactorKind,
     change: impl Fn(&mut FactorLog) + Sync,
 ) -> Result<(), InternalError> {
     let session = &request.context.session;
     let key = tables::attack_log::<AttackLog>(session.handle);
 
-    Transaction::new(request.app.records(), request.app.now())
+    Transaction::new(request.site.records(), request.site.now())
         .run(async |tx| {
             let mut log = tx.get(&key).await?.unwrap_or_default();
             change(log.0.entry(kind.clone()).or_default());

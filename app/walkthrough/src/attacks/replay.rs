@@ -15,7 +15,7 @@ use super::outcome::AttackOutcome;
 
 pub async fn email(
     email_codes: &EmailCodes,
-    request: &RequestContext,
+    request: &Visitor,
     factor: &FactorRecord,
     copy: &str,
     used_at: Timestamp,
@@ -31,11 +31,11 @@ pub async fn email(
     }
 }
 
-pub async fn passkey(request: &RequestContext, factor: &FactorRecord, copy: &str) -> Result<AttackOutcome> {
+pub async fn passkey(request: &Visitor, factor: &FactorRecord, copy: &str) -> Result<AttackOutcome> {
     let response = AuthenticationResponse::parse(copy).map_err(Refusal::BadAssertion)?;
     let hash = response.challenge_hash().map_err(Refusal::BadAssertion)?;
     let scope = (&*request.context.session.handle.to_string(), CeremonyKind::Authentication);
-    let Some(ceremony) = ceremony::take(request.app.records(), scope, &hash, request.app.now()).await? else {
+    let Some(ceremony) = ceremony::take(request.site.records(), scope, &hash, request.site.now()).await? else {
         return Ok(AttackOutcome::AlreadyUsed);
     };
 

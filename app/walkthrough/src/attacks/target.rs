@@ -62,7 +62,7 @@ impl Target {
     /// method.
     pub async fn load(
         attacks: &AttackServices,
-        request: &RequestContext,
+        request: &Visitor,
         state: &SessionState,
         kind: &FactorKind,
     ) -> Result<Option<Self>> {
@@ -75,7 +75,7 @@ impl Target {
     /// Builds the attack target like [`Self::load`], but from an [`AttackLog`] that is already loaded.
     pub fn from_log(
         attacks: &AttackServices,
-        request: &RequestContext,
+        request: &Visitor,
         state: &SessionState,
         kind: &FactorKind,
         log: &AttackLog,
@@ -89,7 +89,7 @@ impl Target {
         let stand_in = StandIn { secret, at: used_at };
 
         let origin =
-            if *kind == security_key::KIND { attacks.keys.relying_party().origin } else { request.app.origin() };
+            if *kind == security_key::KIND { attacks.keys.relying_party().origin } else { request.site.origin() };
         let is_demo_key = security_key::is_demo_key(factor);
         Some(Self {
             kind: kind.clone(),
@@ -123,7 +123,7 @@ impl Target {
     pub async fn run(
         &self,
         email_codes: &EmailCodes,
-        request: &RequestContext,
+        request: &Visitor,
         state: &SessionState,
         attack: Attack,
     ) -> Result<()> {

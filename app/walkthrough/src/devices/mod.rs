@@ -63,7 +63,7 @@ impl DemoDevices {
 
 /// Loads the emails, codes and passkey for the device panels into the Leptos context. Does nothing without a session.
 async fn load_panels(outbox: DemoOutbox, authenticator: DemoAuthenticator) -> UiResult<()> {
-    let Ok(RequestContext { context, .. }) = request() else { return Ok(()) };
+    let Ok(Visitor { context, .. }) = request() else { return Ok(()) };
 
     let emails = outbox.emails(context.session.handle).await?;
     provide_context(DemoEmails(emails.into()));

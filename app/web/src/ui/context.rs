@@ -36,9 +36,9 @@ pub fn query(name: &str) -> Option<String> {
 
 /// A request with a live session.
 #[derive(Clone)]
-pub struct RequestContext {
+pub struct Visitor {
     /// What all pages of the portal share.
-    pub app: Site,
+    pub site: Site,
     /// Who is asking, as use cases need it.
     pub context: SessionContext,
     /// Signs in, replaces or ends the session, and sets cookies.
@@ -47,9 +47,9 @@ pub struct RequestContext {
     loaded: Option<Arc<SessionState>>,
 }
 
-impl RequestContext {
-    pub(super) fn new(app: Site, ActiveSession { context, control, state }: ActiveSession) -> Self {
-        Self { app, context, control, loaded: state }
+impl Visitor {
+    pub(super) fn new(site: Site, ActiveSession { context, control, state }: ActiveSession) -> Self {
+        Self { site, context, control, loaded: state }
     }
 
     /// Returns the session and user state. If signed in, this is the snapshot from the start of the request.
@@ -59,7 +59,7 @@ impl RequestContext {
     pub async fn state(&self) -> Result<Arc<SessionState>> {
         match &self.loaded {
             Some(state) => Ok(Arc::clone(state)),
-            None => Ok(Arc::new(self.app.sessions.load_state(&self.context).await?)),
+            None => Ok(Arc::new(self.site.sessions.load_state(&self.context).await?)),
         }
     }
 
@@ -77,7 +77,7 @@ impl RequestContext {
     pub fn switch_language(&self, language: Language) {
         i18n::set_language(language);
         if language != self.context.browser.language {
-            self.control.set_cookie(browser::language_cookie(language, self.app.is_https()));
+            self.control.set_cookie(browser::language_cookie(language, self.site.is_https()));
         }
     }
 
@@ -108,7 +108,7 @@ impl RequestContext {
         let mut message = message.clone();
         let nonce = self.issue_nonce(NonceCookie::FLASH);
         message.nonce = is_private.then_some(nonce);
-        self.app.notes.put_deferred(&self.context, FLASH_KEY, &(page, message), FLASH_TTL).await
+        self.site.notes.put_deferred(&self.context, FLASH_KEY, &(page, message), FLASH_TTL).await
     }
 
     /// Returns the flash message for a page, which is empty if there is none. Removes it if it reports a success.
@@ -118,8 +118,8 @@ impl RequestContext {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn flash(&self, page: Page) -> Result<FlashMessage, InternalError> {
-        let Some(nonce) = NonceCookie::FLASH.read(self.app.is_https()) else { return Ok(FlashMessage::default()) };
-        let found: Option<(Page, FlashMessage)> = match self.app.notes.get(&self.context, FLASH_KEY).await {
+        let Some(nonce) = NonceCookie::FLASH.read(self.site.is_https()) else { return Ok(FlashMessage::default()) };
+        let found: Option<(Page, FlashMessage)> = match self.site.notes.get(&self.context, FLASH_KEY).await {
             Err(error) if error.is_corruption() => {
                 tracing::debug!(%error, "ignored an unreadable flash message");
                 None
@@ -133,9 +133,9 @@ impl RequestContext {
 
         if message.is_success() {
             let removed = if let Some(values) = message.form_values() {
-                self.app.notes.put_deferred(&self.context, FLASH_KEY, &(page, values), FLASH_TTL).await
+                self.site.notes.put_deferred(&self.context, FLASH_KEY, &(page, values), FLASH_TTL).await
             } else {
-                NonceCookie::FLASH.remove(&self.control, self.app.is_https());
+                NonceCookie::FLASH.remove(&self.control, self.site.is_https());
                 self.clear_flash().await
             };
             // Pages can still be read while the store refuses writes.
@@ -146,18 +146,18 @@ impl RequestContext {
 
     /// Returns a random value that only this browser gets.
     pub(super) fn issue_nonce(&self, cookie: NonceCookie) -> String {
-        let nonce = self.app.backend.entropy.token();
-        cookie.set(&self.control, nonce.clone(), self.app.is_https());
+        let nonce = self.site.backend.entropy.token();
+        cookie.set(&self.control, nonce.clone(), self.site.is_https());
         nonce
     }
 
     /// Clears the flash message, if this browser may have one. Its cookie stays, because the response to a form can be
     /// replayed after a newer message.
     pub async fn clear_flash(&self) -> Result<(), InternalError> {
-        if NonceCookie::FLASH.read(self.app.is_https()).is_none() {
+        if NonceCookie::FLASH.read(self.site.is_https()).is_none() {
             return Ok(());
         }
-        self.app.notes.delete_deferred(&self.context, FLASH_KEY).await
+        self.site.notes.delete_deferred(&self.context, FLASH_KEY).await
     }
 
     /// Returns whether the browser is signed in anywhere apart from its current session.
@@ -165,7 +165,7 @@ impl RequestContext {
     /// # Errors
     /// Fails if the current user's record is unreadable.
     pub async fn has_earlier_sign_ins(&self) -> Result<bool, InternalError> {
-        Ok(!self.app.sessions.earlier_sign_ins(&self.context).await?.is_empty())
+        Ok(!self.site.sessions.earlier_sign_ins(&self.context).await?.is_empty())
     }
 
     /// Ends this session and returns the context for a new anonymous session.
@@ -173,7 +173,7 @@ impl RequestContext {
     /// # Errors
     /// Fails if the session has already ended, or the network is over its limit on new sessions.
     pub async fn start_over(&self) -> Result<Self> {
-        self.app.sessions.end(&self.context).await?;
+        self.site.sessions.end(&self.context).await?;
         self.replace_with_visitor_session().await
     }
 
@@ -182,7 +182,7 @@ impl RequestContext {
     /// # Errors
     /// Fails if the session has already ended.
     pub async fn sign_out(&self) -> Result<()> {
-        self.app.sessions.end(&self.context).await?;
+        self.site.sessions.end(&self.context).await?;
         self.control.clear_browser_storage();
         provide_context(Self { context: self.control.begin_or_transient().await?, loaded: None, ..self.clone() });
         Ok(())
@@ -194,7 +194,7 @@ impl RequestContext {
     /// Fails if the session has already ended, or the network is over its limit on new sessions.
     pub async fn switch_account(&self) -> Result<()> {
         if self.context.is_signed_in() {
-            self.app.sessions.switch_account(&self.context).await?;
+            self.site.sessions.switch_account(&self.context).await?;
             self.replace_with_visitor_session().await?;
         } else {
             // An account whose session has expired may have left its vault in the browser.
@@ -246,7 +246,7 @@ pub async fn resume_sign_in() -> Result<()> {
 
     let parts = request_parts();
     if let Some(session) = ActiveSession::signed_in(&parts).await? {
-        provide_context(RequestContext::new(site(), session));
+        provide_context(Visitor::new(site(), session));
     }
     Ok(())
 }
@@ -256,6 +256,6 @@ pub async fn resume_sign_in() -> Result<()> {
 /// # Errors
 ///
 /// [`InternalError::MissingSession`] if the route has no session.
-pub fn request() -> Result<RequestContext, InternalError> {
+pub fn request() -> Result<Visitor, InternalError> {
     use_context().ok_or(InternalError::MissingSession)
 }

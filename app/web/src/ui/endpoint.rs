@@ -24,7 +24,7 @@ use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
 
 use super::browser_nonce::NonceCookie;
-use super::context::{RequestContext, provide_request, request};
+use super::context::{Visitor, provide_request, request};
 use super::destination::Destination;
 use super::document::to_html;
 use super::error_page::{ErrorPage, error_reply};
@@ -140,7 +140,7 @@ impl<H> Endpoint<H> {
     fn provide_context(&self, site: &Site, session: Option<ActiveSession>) {
         provide_request(site);
         if let Some(session) = session {
-            provide_context(RequestContext::new(site.clone(), session));
+            provide_context(Visitor::new(site.clone(), session));
         }
         for provide in &self.providers {
             provide();
@@ -300,18 +300,18 @@ impl Endpoint<FormHandler> {
 
         let FormHandler { run, page, echoed, .. } = &self.handler;
         let Some(page) = *page else { return run(body).await };
-        let context: RequestContext = request()?;
+        let context: Visitor = request()?;
 
         let shown = shown_nonce();
         if self.handler.summarize.is_some() && shown.is_some() {
             let Some(saved) = PendingStepUp::take(&context, &self.path).await? else {
-                return Ok(ErrorPage::AlreadySubmitted.reply(StatusCode::CONFLICT, &context.app, &self.path));
+                return Ok(ErrorPage::AlreadySubmitted.reply(StatusCode::CONFLICT, &context.site, &self.path));
             };
             body = saved;
             provide_context(FormBody(body.clone()));
         } else if let Some(nonce) = shown {
             // After a wrong code, the step-up page must show the same action, whatever other tabs have submitted.
-            NonceCookie::STEP_UP.set(&context.control, nonce, context.app.is_https());
+            NonceCookie::STEP_UP.set(&context.control, nonce, context.site.is_https());
         }
 
         match run(body.clone()).await {

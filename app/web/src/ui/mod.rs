@@ -50,7 +50,7 @@ mod submission;
 mod tables;
 
 pub use components::TOKEN_FIELD;
-pub use context::{RequestContext, query, request, request_parts, resume_sign_in, session_control};
+pub use context::{Visitor, query, request, request_parts, resume_sign_in, session_control};
 pub use destination::{ApplicationRequest, Destination, PendingAuthorization, PendingId};
 pub use document::{OrganisationName, render_document, tools};
 pub use endpoint::KeepOpener;
@@ -79,7 +79,7 @@ pub mod prelude {
     pub use leptos::server_fn::ServerFn;
 
     pub use super::components::*;
-    pub use super::context::{RequestContext, query, request};
+    pub use super::context::{Visitor, query, request};
     pub use super::factor::{FactorLabel, catalog};
     pub use super::flash::{FlashMessage, Outcome};
     pub use super::path::Page;

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::browser_nonce::{NonceCookie, is_nonce};
 use super::components::{STEP_UP_FIELD, ShownStepUp};
-use super::context::RequestContext;
+use super::context::Visitor;
 use super::flash::{FlashContent, FlashMessage, FormRefusal};
 use super::form::FormBody;
 use super::path::{Page, parameter};
@@ -29,7 +29,7 @@ const MAX_FORMS: u32 = 32;
 /// # Errors
 /// Fails if the form or the message is too large to store.
 pub async fn handle_refusal(
-    request: &RequestContext,
+    request: &Visitor,
     form: RefusedForm,
     refusal: FormRefusal,
 ) -> Result<Reply, InternalError> {
@@ -79,13 +79,9 @@ pub struct PendingStepUp {
 
 impl PendingStepUp {
     /// Saves a form for this browser, in place of its earlier one.
-    async fn begin(
-        request: &RequestContext,
-        form: RefusedForm,
-        accepted_kinds: Vec<FactorKind>,
-    ) -> Result<(), InternalError> {
+    async fn begin(request: &Visitor, form: RefusedForm, accepted_kinds: Vec<FactorKind>) -> Result<(), InternalError> {
         let nonce = request.issue_nonce(NonceCookie::STEP_UP);
-        let has_room = request.app.notes.reserve(&request.context, NOTE, MAX_FORMS).await?;
+        let has_room = request.site.notes.reserve(&request.context, NOTE, MAX_FORMS).await?;
         let note = if has_room { own_note(&nonce) } else { NOTE.to_owned() };
         Self { form, accepted_kinds, verified_with: None, nonce, note }.save(request).await
     }
@@ -95,12 +91,12 @@ impl PendingStepUp {
     ///
     /// # Errors
     /// Fails if the stored form is unreadable.
-    pub async fn load(request: &RequestContext) -> Result<Option<Self>, InternalError> {
-        let nonce = shown_nonce().or_else(|| NonceCookie::STEP_UP.read(request.app.is_https()));
+    pub async fn load(request: &Visitor) -> Result<Option<Self>, InternalError> {
+        let nonce = shown_nonce().or_else(|| NonceCookie::STEP_UP.read(request.site.is_https()));
         let Some(nonce) = nonce else { return Ok(None) };
 
         for note in [own_note(&nonce), NOTE.to_owned()] {
-            let found: Option<Self> = request.app.notes.get(&request.context, note).await?;
+            let found: Option<Self> = request.site.notes.get(&request.context, note).await?;
             if let Some(pending) = found.filter(|pending| pending.nonce == nonce) {
                 return Ok(Some(pending));
             }
@@ -116,8 +112,8 @@ impl PendingStepUp {
 
     /// Keeps the expired form's nonce in this page's forms, so that the step-up still reports the expiry after a wrong
     /// code.
-    pub fn mark_as_expired(request: &RequestContext) {
-        if let Some(nonce) = NonceCookie::STEP_UP.read(request.app.is_https()) {
+    pub fn mark_as_expired(request: &Visitor) {
+        if let Some(nonce) = NonceCookie::STEP_UP.read(request.site.is_https()) {
             provide_context(ShownStepUp(nonce));
         }
     }
@@ -137,7 +133,7 @@ impl PendingStepUp {
     ///
     /// # Errors
     /// Fails if the form exceeds its size limit.
-    pub async fn resume(mut self, request: &RequestContext, verified: FactorId) -> Result<Reply, InternalError> {
+    pub async fn resume(mut self, request: &Visitor, verified: FactorId) -> Result<Reply, InternalError> {
         self.verified_with = Some(verified);
         self.save(request).await?;
         Ok(Reply::redirect_to(&with_return_address(&self.form.path)).status(StatusCode::TEMPORARY_REDIRECT))
@@ -145,11 +141,11 @@ impl PendingStepUp {
 
     /// Returns the body of the form at `path` that this request [resumes](Self::resume), and provides its
     /// [`StepUpFactor`]. Only one request gets them, also among concurrent ones.
-    pub(super) async fn take(request: &RequestContext, path: &str) -> Result<Option<Bytes>, InternalError> {
+    pub(super) async fn take(request: &Visitor, path: &str) -> Result<Option<Bytes>, InternalError> {
         let pending = Self::load(request).await?.filter(|pending| pending.form.path == path);
         let Some(pending @ Self { verified_with: Some(factor), .. }) = pending else { return Ok(None) };
 
-        let is_first = request.app.notes.reserve(&request.context, &own_note(&pending.nonce), 1).await?;
+        let is_first = request.site.notes.reserve(&request.context, &own_note(&pending.nonce), 1).await?;
         if !is_first {
             return Ok(None);
         }
@@ -159,17 +155,17 @@ impl PendingStepUp {
         Ok(Some(pending.form.echoed_body().into()))
     }
 
-    async fn save(&self, request: &RequestContext) -> Result<(), InternalError> {
-        request.app.notes.put(&request.context, &self.note, self).await
+    async fn save(&self, request: &Visitor) -> Result<(), InternalError> {
+        request.site.notes.put(&request.context, &self.note, self).await
     }
 
     /// Removes the waiting form from the session, and its cookie, so that a later step-up does not report it as expired.
-    pub async fn delete(&self, request: &RequestContext) -> Result<(), InternalError> {
-        let https = request.app.is_https();
+    pub async fn delete(&self, request: &Visitor) -> Result<(), InternalError> {
+        let https = request.site.is_https();
         if NonceCookie::STEP_UP.read(https).is_some_and(|nonce| nonce == self.nonce) {
             NonceCookie::STEP_UP.remove(&request.control, https);
         }
-        request.app.notes.delete(&request.context, &self.note).await
+        request.site.notes.delete(&request.context, &self.note).await
     }
 }
 

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use super::components::{ButtonForm, ButtonLink, Card, CardPage, Heading};
-use super::context::RequestContext;
+use super::context::Visitor;
 use super::flash::Outcome;
 use super::path::{Page, SIGN_OUT};
 use super::reply::Reply;
@@ -40,7 +40,7 @@ pub fn SignOutPage(
 }
 
 /// Leads to a page that confirms a sign-out. The sign-in page needs a session, which the network may have been denied.
-pub fn after_sign_out(request: &RequestContext) -> Reply {
+pub fn after_sign_out(request: &Visitor) -> Reply {
     if request.control.context().is_some() {
         Reply::done(Outcome::SignedOut, Page::SIGN_IN)
     } else {

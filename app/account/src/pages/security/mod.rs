@@ -147,8 +147,8 @@ async fn load_page(gate: Gate, accounts: Accounts) -> UiResult {
 
     let security = Security {
         address: state.account_address()?.to_string(),
-        origin: request.app.origin(),
-        support: request.app.support.clone(),
+        origin: request.site.origin(),
+        support: request.site.support.clone(),
         signed_in_with: SignInMethod::of(&state),
         level: state.level.number(),
         flash,

@@ -19,7 +19,7 @@ async fn load_page(company: SampleCompany) -> UiResult {
     let request = request()?;
     let flash = request.flash(PAGE).await?;
     let note = match flash.refusal_as() {
-        Some(refusal) => Some(refusal_note(&refusal, request.app.now())),
+        Some(refusal) => Some(refusal_note(&refusal, request.site.now())),
         None => flash.get::<WasReset>().map(|_| NoteView::done(message!("sample-company-was-reset"))),
     };
     let created_at = company.load().await?.map(|company| company.created_at);

@@ -72,7 +72,7 @@ pub async fn sign_in_as_employee(
     Ok(with_browser_id(Reply::redirect(Page::ACCOUNT), browser))
 }
 
-async fn loss(request: &RequestContext) -> UiResult<Option<Loss>> {
+async fn loss(request: &Visitor) -> UiResult<Option<Loss>> {
     let state = request.state().await?;
     if request.context.is_signed_in() {
         return Ok(Some(Loss::Session(state.account_address()?.to_string())));

@@ -14,7 +14,7 @@ use crate::service::Setup;
 
 /// Creates and shows the codes of the account that `request` has just signed in to. If that fails, the account stays,
 /// and the next page says where to get codes.
-pub async fn show(process: &Arc<dyn Process>, request: &RequestContext, setup: &Setup) -> Reply {
+pub async fn show(process: &Arc<dyn Process>, request: &Visitor, setup: &Setup) -> Reply {
     match codes_page(process, request, setup).await {
         Ok(page) => return page,
         Err(UiError::Internal(error)) => _ = metrics::best_effort("recovery codes", Err::<(), _>(error)),
@@ -23,7 +23,7 @@ pub async fn show(process: &Arc<dyn Process>, request: &RequestContext, setup: &
     Reply::redirect(paths::SETUP)
 }
 
-async fn codes_page(process: &Arc<dyn Process>, request: &RequestContext, setup: &Setup) -> UiResult {
+async fn codes_page(process: &Arc<dyn Process>, request: &Visitor, setup: &Setup) -> UiResult {
     let context = request.control.context().ok_or(InternalError::MissingSession)?;
     let address = setup.identity.sessions.load_state(&context).await?.account_address()?.to_string();
     let server = ServerState::load(process, setup).await?;

@@ -169,12 +169,7 @@ async fn count_return(gate: &Gate, context: &SessionContext, url: &Target) -> Ui
 }
 
 /// Redirects to step-up authentication, or to the page that adds the missing factor.
-async fn step_up(
-    request: &RequestContext,
-    state: &SessionState,
-    refusal: GateRefusal,
-    page: &RefusalPage<'_>,
-) -> UiResult {
+async fn step_up(request: &Visitor, state: &SessionState, refusal: GateRefusal, page: &RefusalPage<'_>) -> UiResult {
     let host = page.host;
     let required_level = required_level(refusal);
     let with = match refusal {
@@ -220,7 +215,7 @@ pub struct RefusalPage<'a> {
 
 impl RefusalPage<'_> {
     /// Leads a signed-in user to what the session lacks, or says that the account has no access.
-    pub async fn resolve(&self, request: &RequestContext, state: &SessionState, refusal: GateRefusal) -> UiResult {
+    pub async fn resolve(&self, request: &Visitor, state: &SessionState, refusal: GateRefusal) -> UiResult {
         if refusal.is_resolvable() { step_up(request, state, refusal, self).await } else { Ok(self.not_allowed()) }
     }
 

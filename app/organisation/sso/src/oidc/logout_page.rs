@@ -95,7 +95,7 @@ fn leave_by_redirect(_application: &str, location: String) -> Reply {
 
 /// Signs the browser out, and ends what is left of the request's sign-in. `leave` leads to the application of that name.
 async fn sign_out(
-    request: &RequestContext,
+    request: &Visitor,
     provider: &Provider,
     logout: Option<LogoutRequest>,
     leave: fn(&str, String) -> Reply,
@@ -168,7 +168,7 @@ impl Provider {
     async fn is_from_browser(
         &self,
         hint: &IdTokenHint,
-        request: &RequestContext,
+        request: &Visitor,
         state: &SessionState,
     ) -> Result<bool, InternalError> {
         if hint.sub == state.session.user && Grant::session_of(&hint.sid, state.user()) == Some(state.session.handle) {

@@ -111,10 +111,10 @@ async fn handle(
     let request = request()?;
     let (application, callback) = match provider.find_callback(parameters, request.context.network).await {
         Ok(found) => found,
-        Err(error) => return Ok(error_page(&request.app, &error.into_refusal()?)),
+        Err(error) => return Ok(error_page(&request.site, &error.into_refusal()?)),
     };
 
-    let now = request.app.now();
+    let now = request.site.now();
     let requested_at = resumed.as_ref().map_or(now, |pending| pending.requested_at);
     let is_account_selected = resumed.as_ref().is_some_and(|pending| pending.is_account_selected);
     let pending_id = resumed.map(|pending| pending.id);
@@ -122,12 +122,12 @@ async fn handle(
         && request.context.is_signed_in()
         && provider.is_completed(&request.context, &application, id).await?
     {
-        return Ok(completed_page(&request.app, &application));
+        return Ok(completed_page(&request.site, &application));
     }
 
     // The application then sends a new request. A native application has no page to go to, and gets its response.
     if let Some(url) = application.start_url().filter(|_| now >= requested_at + REQUEST_LIFETIME) {
-        return Ok(return_notice(&application.name, request.app.relocate(url)).reply(&request.app));
+        return Ok(return_notice(&application.name, request.site.relocate(url)).reply(&request.site));
     }
 
     let flow = Flow { request: &request, provider, application: &application, callback, requested_at, pending_id };
@@ -150,7 +150,7 @@ async fn handle(
 
 /// An authorization request with a registered redirect URI.
 struct Flow<'a> {
-    request: &'a RequestContext,
+    request: &'a Visitor,
     provider: &'a Provider,
     application: &'a OpenIdApplication,
     callback: Callback,
@@ -219,7 +219,7 @@ impl Flow<'_> {
             requested_at: self.requested_at,
             is_account_selected,
         };
-        let address = ReturnAddress::new(&self.request.app, Destination::Authorization(pending))?;
+        let address = ReturnAddress::new(&self.request.site, Destination::Authorization(pending))?;
         address.clone().set_current();
         Ok(address)
     }
@@ -245,7 +245,7 @@ impl Flow<'_> {
         if authorization.is_silent {
             return self.respond(Err(TemporarilyUnavailable.because("the account has sent too many requests")));
         }
-        let site = &self.request.app;
+        let site = &self.request.site;
         let wait_secs = site.now().secs_until(until);
         let text = t!("oidc-too-many", duration = time::duration(wait_secs));
         let target = path::target(&request_parts().uri).to_owned();
@@ -255,7 +255,7 @@ impl Flow<'_> {
 
     /// Leads to the sign-in, a step-up or an enrolment, or says that the account has no access.
     async fn interact(&self, parameters: &Parameters, refusal: GateRefusal) -> UiResult {
-        let site = &self.request.app;
+        let site = &self.request.site;
         // Either the account has been selected, or the sign-in will select it.
         let address = self.set_return_address(parameters, true)?;
         if let GateRefusal::SignIn(_) = refusal {
@@ -277,7 +277,7 @@ impl Flow<'_> {
         fields.extend(state.as_deref().map(|state| ("state", state)));
         fields.push(("iss", self.provider.issuer()));
 
-        let site = &self.request.app;
+        let site = &self.request.site;
         let name = &self.application.name;
         let redirect_uri = site.relocate(redirect_uri.clone());
 

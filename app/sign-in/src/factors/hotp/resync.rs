@@ -32,7 +32,7 @@ async fn load_page(service: HotpService) -> UiResult {
     };
     let flash = request.flash(PAGE).await?;
     let next_attempt =
-        service.identity.verifier.next_attempt(request.context.session.user, &KIND, request.app.now()).await?;
+        service.identity.verifier.next_attempt(request.context.session.user, &KIND, request.site.now()).await?;
     let answer = answer_state(status.setting(), &flash, next_attempt, state.now);
     Ok(Reply::page(t!("hotp-resync"), &["countdown.js"], view! { <ResyncPage answer back /> }))
 }

@@ -80,7 +80,7 @@ async fn load_page<S: OathSetting>(service: OathService<S>) -> UiResult {
     let wording = CodeWording::for_enrolment(S::default());
     let page = if let Status::Pending(enrolment) = service.browser_status(&state)? {
         let next_attempt =
-            service.identity.verifier.next_attempt(request.context.session.user, &S::KIND, request.app.now()).await?;
+            service.identity.verifier.next_attempt(request.context.session.user, &S::KIND, request.site.now()).await?;
         let mut answer = AnswerState::new(flash.refusal(), next_attempt, state.now, &wording);
         match flash.outcome() {
             Some(Outcome::OtherAppVerified) => answer.note = Some(NoteView::refused(message!("totp-other-app"))),

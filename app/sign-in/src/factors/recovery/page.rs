@@ -50,7 +50,7 @@ async fn activate_codes(service: Service<RecoveryCodeService>, set: Input) -> Ui
 /// # Errors
 /// Fails if the session's state cannot be loaded or its recovery codes are unreadable. A failure to create new codes is
 /// not an error.
-pub async fn after_setup(request: &RequestContext, service: &RecoveryCodeService, factor: FactorId) -> UiResult {
+pub async fn after_setup(request: &Visitor, service: &RecoveryCodeService, factor: FactorId) -> UiResult {
     // Reload, because the state cached for this request predates the new factor.
     let state = service.identity.sessions.load_state(&request.context).await?;
     let name = state.enrolled().find(|record| record.id == factor).map_or("", |record| &record.name);
@@ -75,7 +75,7 @@ pub async fn after_setup(request: &RequestContext, service: &RecoveryCodeService
 }
 
 async fn show_new_codes(
-    request: &RequestContext,
+    request: &Visitor,
     service: &RecoveryCodeService,
     added: Option<String>,
     next: &str,

@@ -22,7 +22,7 @@ pub fn routes() -> Routes {
 async fn load_page(authenticator: DemoAuthenticator) -> UiResult {
     let request = request()?;
     let codes = authenticator.codes(&request.context, browser_id()).await?;
-    let page = view! { <AuthenticatorPage issuer=request.app.name() codes /> };
+    let page = view! { <AuthenticatorPage issuer=request.site.name() codes /> };
     Ok(Reply::page(t!("demo-authenticator-title"), &["countdown.js"], page))
 }
 

@@ -23,10 +23,10 @@ async fn load_page(outbox: DemoOutbox, notes: Notes) -> UiResult {
         emails.sort_by_key(|email| Reverse(email.created_at));
     }
     for email in &mut emails {
-        email.text = request.app.relocate(email.text.expose().clone()).into();
+        email.text = request.site.relocate(email.text.expose().clone()).into();
     }
 
-    let page = view! { <OutboxPage emails is_administrator base_url=format!("{}/", request.app.origin()) /> };
+    let page = view! { <OutboxPage emails is_administrator base_url=format!("{}/", request.site.origin()) /> };
     Ok(Reply::page(t!("demo-outbox-title"), &[], page))
 }
 

@@ -53,7 +53,7 @@ pub async fn start_demo(codes: Service<EmailCodes>) -> UiResult {
 }
 
 /// Returns a made-up email address. Each visitor gets their own, because two accounts cannot share an address.
-fn invented_address(request: &RequestContext) -> String {
+fn invented_address(request: &Visitor) -> String {
     format!("visitor-{}@example.org", HEXLOWER.encode(&request.context.session.user.as_bytes()[..3]))
 }
 
@@ -67,7 +67,7 @@ async fn load_page(attacks: AttackServices, codes: EmailCodes) -> UiResult {
     let next = NextStep::after(&state, PAGE);
     let done = flash.outcome();
     let now = state.now;
-    let demo_address = request.app.demo.then(|| invented_address(&request));
+    let demo_address = request.site.demo.then(|| invented_address(&request));
     let content = view! { <EmailCodePage pending verified flash next now demo_address /> };
     Ok(Reply::page(t!("step-email"), SCRIPTS, with_rail(&state, PAGE, done, content.into_any())?))
 }
@@ -81,7 +81,7 @@ pub struct Verified {
 
 async fn load_verified(
     attacks: &AttackServices,
-    request: &RequestContext,
+    request: &Visitor,
     state: &SessionState,
 ) -> UiResult<Option<Verified>> {
     let was_used = state.factor_by_kind(&KIND).is_some_and(|factor| factor.last_used_at.is_some());

@@ -61,16 +61,16 @@ async fn load_page(attacks: AttackServices, service: SecurityKeys, verifier: Arc
     let approval_codes = keys.iter().filter(|_| is_account).filter_map(approval_code).collect();
     let list = KeyList { keys, max_keys: limits::max_keys(is_account), flash, approval_codes };
 
-    let origin = request.app.origin();
+    let origin = request.site.origin();
     let content = if is_account {
-        let overview = request.app.walkthrough();
+        let overview = request.site.walkthrough();
         view! { <AccountKeysPage list note next origin overview /><Passkeys details /> }.into_any()
     } else {
         let target = Target::load(&attacks, &request, &state, &KIND).await?;
         let answer = target.as_ref().and_then(|target| target.used_answer.as_deref());
         let explanation = list.last_used().and_then(|key| Explanation::new(answer?, key));
-        let offers_demo_key = request.app.demo;
-        let allows_webauthn = request.app.allows_webauthn();
+        let offers_demo_key = request.site.demo;
+        let allows_webauthn = request.site.allows_webauthn();
         PasskeyStep { list, note, next, origin, offers_demo_key, allows_webauthn, explanation, target }.render()
     };
     Ok(Reply::page(t!("step-passkey"), SCRIPTS, with_rail(&state, PAGE, done, content)?))

@@ -13,7 +13,7 @@ use postern_core::rules::Features;
 
 use self::shell::Shell;
 use super::components::{ChosenFrame, Link, PageFrame, ShowsRefusal};
-use super::context::{RequestContext, provide_request};
+use super::context::{Visitor, provide_request};
 use super::path::{self, Page};
 use super::return_address::{FRAGMENT_SCRIPT, ReturnAddress};
 use super::site::{Assets, Script, Site, site};
@@ -211,8 +211,8 @@ pub(super) fn current_document(title: &str, scripts: &[&str], view: AnyView) -> 
 fn document(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyView) -> AnyView {
     let leads_to_gate = ReturnAddress::current().is_some_and(|it| it.destination.last().page() == Page::GATE);
     let fragment_script = leads_to_gate.then_some(FRAGMENT_SCRIPT);
-    let person = with_context(RequestContext::person).flatten();
-    let has_role = with_context(RequestContext::has_role).unwrap_or_default();
+    let person = with_context(Visitor::person).flatten();
+    let has_role = with_context(Visitor::has_role).unwrap_or_default();
 
     let document = Document {
         portal: use_context().map_or(site.name(), |OrganisationName(name)| name),
@@ -223,7 +223,7 @@ fn document(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyVie
         tools: tools(site.features(), site.walkthrough(), person.is_some()),
         lists_tools_in_header: site.walkthrough_is_home,
         console: (has_role || site.demo).then_some(Page::ADMIN),
-        has_session: with_context(|_: &RequestContext| ()).is_some(),
+        has_session: with_context(|_: &Visitor| ()).is_some(),
         person,
         here,
         title,
