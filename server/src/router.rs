@@ -3,16 +3,19 @@
 use std::sync::Arc;
 
 use axum::extract::State;
+use axum::middleware::{from_fn_with_state, map_request};
 use axum::response::Redirect;
 use axum::routing::get;
 use axum::{Json, Router};
+use postern_account::AccountPages;
 use postern_admin::status_api::{Operators, Process};
 use postern_app::Services;
 use postern_config::{Config, FrontPage};
 use postern_core::rules::Availability;
-use postern_demo::sample_company;
+use postern_demo::sample_company::{self, CompanyPages};
 use postern_edge::network::Proxies;
 use postern_edge::{Edge, health, proxy_report, trailing_slash};
+use postern_mfa_api::MfaApi;
 use postern_quorum::{Quorum, Streams};
 use postern_sso::gate::api::ForwardAuth;
 use postern_sso::{gate, oidc};
@@ -23,7 +26,7 @@ use postern_web::reference;
 use postern_web::session::SessionLoader;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::path::Page;
-use postern_web::ui::{Routes, Site, SiteData, application_icons};
+use postern_web::ui::{Site, SiteData, application_icons, page_context};
 use serde_json::json;
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
@@ -47,53 +50,65 @@ pub struct RouterConfig<'a> {
     pub requests_per_network: usize,
 }
 
-/// Returns the routes of all features that are not turned off.
-fn features(dependencies: &RouterConfig<'_>) -> Routes {
-    let RouterConfig { config, services, factors, .. } = dependencies;
+/// Returns the pages and forms of all features that are not turned off.
+fn pages(dependencies: &RouterConfig<'_>, site: &Site) -> Router {
+    let RouterConfig { config, services, factors, process, vaults, .. } = dependencies;
     let features = config.settings.features;
-    let mfa_api = services.mfa_api.clone().with_gateway_key(config.gateway_key.clone());
-    let quorum = Quorum::new(services.backend.clone(), services.audit.clone());
-    let quorum = quorum.with_max_shares(config.quorum_max_shares);
     let store = if config.redis_url.is_some() { StoreKind::Redis } else { StoreKind::Embedded };
-    let walkthrough =
-        postern_walkthrough::Options { is_home: walkthrough_is_home(config), store, totp_skew: config.totp_skew };
+    let account = AccountPages {
+        accounts: services.accounts.clone(),
+        reports: services.reports.clone(),
+        sign_in: services.sign_in.clone(),
+        gate: services.gate.clone(),
+        radius: services.radius.clone(),
+    };
 
-    let unless_off = |availability, routes| if availability == Availability::Off { Routes::new() } else { routes };
-    let routes = Routes::from_iter([
-        factors.routes(&services.identity),
-        postern_sign_in::routes(services.sign_in.clone(), services.security_keys.clone(), factors),
-        postern_account::routes(
-            &services.accounts,
-            services.reports.clone(),
-            services.notes.clone(),
-            services.gate.clone(),
-            services.radius.clone(),
-        ),
-        postern_account::save_session_routes(
-            services.accounts.clone(),
-            services.sign_in.clone(),
-            services.notes.clone(),
-            factors,
-        ),
-        postern_account::invitation_routes(services.accounts.clone(), services.sign_in.clone()),
-        postern_account::hardware_token_routes(services.hardware_tokens.clone(), services.recovery_codes.clone()),
-        application_icons::routes(),
-        gate::routes(services.gate.clone()),
-        oidc::routes(services.oidc.clone()),
-        postern_admin::routes(&services.admin, Arc::clone(&dependencies.process)),
-        postern_console::routes(&services.admin, Arc::clone(&dependencies.process)),
-        postern_setup::routes(services.setup.clone(), Arc::clone(&dependencies.process)),
-        unless_off(features.mfa_api, postern_mfa_api::routes(mfa_api, services.email_codes.clone())),
-        unless_off(
-            features.vault,
-            postern_vault::routes(dependencies.vaults.clone(), postern_assets::text("vault-worker.js")),
-        ),
-        unless_off(features.quorum, postern_quorum::routes(quorum, dependencies.streams.clone())),
-        postern_walkthrough::routes(&services.identity, walkthrough),
-    ]);
+    let pages = Router::new()
+        .merge(factors.pages(&services.identity))
+        .merge(postern_sign_in::pages(services.sign_in.clone(), factors))
+        .merge(postern_account::pages(account, factors))
+        .merge(gate::pages(services.gate.clone()))
+        .merge(oidc::pages(services.oidc.clone()))
+        .merge(postern_console::pages(&services.admin, Arc::clone(process)))
+        .merge(postern_setup::pages(services.setup.clone(), Arc::clone(process)))
+        .merge(unless_off(features.mfa_api, postern_mfa_api::pages(mfa_api(config, services))))
+        .merge(unless_off(features.vault, postern_vault::pages(vaults.clone())))
+        .merge(unless_off(features.quorum, postern_quorum::pages(quorum(config, services))))
+        .merge(postern_walkthrough::pages(&services.identity, walkthrough_is_home(config), store));
+    let steps = postern_walkthrough::steps(&services.identity, config.totp_skew);
 
-    let routes = if services.backend.settings.is_demo { with_demo(routes, services) } else { routes };
-    routes.provide_context(factors.clone()).provide_context(postern_walkthrough::HOOKS)
+    let pages = if site.demo { with_demo(pages, steps, services) } else { pages.merge(steps) };
+    pages
+        .route_layer(map_request(postern_walkthrough::provide_hooks))
+        .route_layer(from_fn_with_state(site.clone(), page_context))
+}
+
+/// Returns the JSON routes of all features that are not turned off.
+fn api(dependencies: &RouterConfig<'_>) -> ApiRouter<Site> {
+    let RouterConfig { config, services, factors, process, streams, .. } = dependencies;
+    let features = config.settings.features;
+
+    factors
+        .api(&services.identity)
+        .merge(postern_sign_in::api_routes(services.security_keys.clone()))
+        .merge(postern_account::api_routes(&services.accounts))
+        .merge(application_icons::routes())
+        .merge(oidc::api_routes(services.oidc.clone()))
+        .merge(postern_admin::routes(&services.admin, Arc::clone(process)))
+        .merge(unless_off(features.mfa_api, postern_mfa_api::api_routes(mfa_api(config, services))))
+        .merge(unless_off(features.quorum, postern_quorum::api_routes(quorum(config, services), streams.clone())))
+}
+
+fn unless_off<R: Default>(availability: Availability, routes: R) -> R {
+    if availability == Availability::Off { R::default() } else { routes }
+}
+
+fn mfa_api(config: &Config, services: &Services) -> MfaApi {
+    services.mfa_api.clone().with_gateway_key(config.gateway_key.clone())
+}
+
+fn quorum(config: &Config, services: &Services) -> Quorum {
+    Quorum::new(services.backend.clone(), services.audit.clone()).with_max_shares(config.quorum_max_shares)
 }
 
 fn walkthrough_is_home(config: &Config) -> bool {
@@ -102,46 +117,54 @@ fn walkthrough_is_home(config: &Config) -> bool {
 }
 
 /// Adds the sample company and the simulated devices.
-fn with_demo(routes: Routes, services: &Services) -> Routes {
-    let Services { sample_company, identity, oidc, notes, demo, sign_in, .. } = services;
-    let company =
-        sample_company::routes(sample_company.clone(), identity.sessions.clone(), oidc.clone(), notes.clone());
-    let routes = sample_company::adapt_features(routes, sample_company.clone());
-    demo.attach(Routes::from_iter([routes, company]), identity, sign_in.clone(), notes.clone())
+fn with_demo(pages: Router, steps: Router, services: &Services) -> Router {
+    let Services { sample_company, identity, oidc, demo, sign_in, .. } = services;
+    let company = CompanyPages {
+        company: sample_company.clone(),
+        sessions: identity.sessions.clone(),
+        provider: oidc.clone(),
+        authenticator: demo.authenticator.clone(),
+    };
+    demo.attach(sample_company::attach(company, pages, steps), identity, sign_in.clone())
 }
 
 /// Returns all routes behind the edge service.
 pub fn router(dependencies: RouterConfig<'_>) -> Router {
-    let routes = features(&dependencies);
-    let RouterConfig { config, services, sessions, vaults, health, operators, requests_per_network, .. } = dependencies;
+    let RouterConfig { config, services, .. } = dependencies;
     let (asset_routes, assets) = postern_assets::routes(&config.branding);
 
-    let features = config.settings.features;
-    let mail = Arc::clone(&health.mail);
+    let mail = Arc::clone(&dependencies.health.mail);
     let site = SiteData::new(
         Arc::clone(&services.backend),
         services.identity.sessions.clone(),
         services.applications.clone(),
+        dependencies.factors.clone(),
         assets,
         walkthrough_is_home(config),
         move || mail.is_up(),
     );
 
+    let pages = pages(&dependencies, &site);
+    let api = api(&dependencies);
+    let RouterConfig { sessions, vaults, health, operators, requests_per_network, .. } = dependencies;
+
     let gate = services.gate.clone();
     let proxies = Proxies::new(&config.trusted_proxies);
     let forward_auth = Arc::new(ForwardAuth { gate, site: site.clone(), proxies: Box::new(proxies.clone()) });
-    let vault_api = (features.vault != Availability::Off).then(|| postern_vault::api::routes().with_state(vaults));
-    let routes: ApiRouter<Site> = vault_api
-        .unwrap_or_default()
+    let vault = config.settings.features.vault;
+    let routes: ApiRouter<Site> = unless_off(vault, postern_vault::api::routes().with_state(vaults.clone()))
         .merge(gate::api::routes().with_state(forward_auth))
-        .merge(routes.into_router(features))
+        .merge(api)
         .merge(operators.map(postern_admin::status_api::routes).unwrap_or_default())
         .merge(health::routes(health));
-    let large_body_paths = routes.large_body_paths().to_vec();
+    let mut large_body_paths = routes.large_body_paths().to_vec();
+    large_body_paths.extend(postern_console::UPLOAD_PATHS.map(String::from));
 
     let mut openapi = Description::new(config.public_origin.as_str());
     let routes = openapi
         .register(routes)
+        .merge(pages.with_state(()))
+        .merge(unless_off(vault, postern_vault::offline_routes(vaults, postern_assets::text("vault-worker.js"))))
         .merge(asset_routes)
         .merge(well_known())
         .route("/robots.txt", get(async || ROBOTS))

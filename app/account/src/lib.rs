@@ -22,48 +22,76 @@ mod reports;
 mod service;
 mod suggestion;
 
+use axum::Router;
+use axum::extract::FromRef;
+use postern_sign_in::SignIn;
 use postern_sso::gate::Gate;
 use postern_sso::radius::Radius;
-use postern_web::session::Notes;
-use postern_web::ui::Routes;
+use postern_web::api::ApiRouter;
+use postern_web::ui::Site;
+use postern_web::ui::factor::FactorCatalog;
 
 pub use export::Export;
 pub use from_session::ClaimableFactor;
-pub use pages::confirm_token::routes as hardware_token_routes;
 pub use pages::home::HomeGuide;
-pub use pages::invitation::routes as invitation_routes;
 #[cfg(debug_assertions)]
 pub use pages::samples::samples;
-pub use pages::save_session::routes as save_session_routes;
 pub use reports::{ReportLinkDetails, Reports, RestoreRequirement};
 pub use service::Accounts;
 pub use suggestion::Suggestion;
 
 translations!();
 
-/// Returns the account pages and `/api/v1/session`. The security page asks `gate` whether to offer app passwords.
-pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, radius: Radius) -> Routes {
-    let pages = Routes::from_iter([
-        pages::security::routes(),
-        pages::activity::routes(),
-        pages::profile::routes(),
-        pages::release_address::routes(),
-        pages::lost_device::routes(),
-        pages::rename_factor::routes(),
-        pages::console_passkey::routes(),
-        pages::remove_factor::routes(),
-        pages::end_sessions::routes(),
-        pages::change_address::routes(),
-        pages::delete::routes(),
-        pages::language::routes(),
-        pages::home::routes(),
-        pages::add_factor::routes(),
-        pages::connect::routes(radius),
-        pages::report::routes(reports, notes),
-    ]);
-    pages
-        .provide(accounts.clone())
-        .provide(accounts.security_keys.clone())
-        .provide(gate)
-        .api(api::routes().with_state(accounts.identity.sessions.clone()))
+/// The services that the account pages use.
+#[derive(Clone)]
+pub struct AccountPages {
+    pub accounts: Accounts,
+    pub reports: Reports,
+    pub sign_in: SignIn,
+    /// Says which hosts take app passwords.
+    pub gate: Gate,
+    /// Unlocks an application that has seen too many wrong codes.
+    pub radius: Radius,
+}
+
+impl FromRef<AccountPages> for Accounts {
+    fn from_ref(pages: &AccountPages) -> Self {
+        pages.accounts.clone()
+    }
+}
+
+impl FromRef<AccountPages> for Reports {
+    fn from_ref(pages: &AccountPages) -> Self {
+        pages.reports.clone()
+    }
+}
+
+/// Returns the pages and forms of an account, and those that create one or report a change to it.
+pub fn pages(services: AccountPages, factors: &FactorCatalog) -> Router {
+    Router::new()
+        .merge(pages::home::routes())
+        .merge(pages::security::routes())
+        .merge(pages::activity::routes())
+        .merge(pages::profile::routes())
+        .merge(pages::release_address::routes())
+        .merge(pages::lost_device::routes())
+        .merge(pages::add_factor::routes())
+        .merge(pages::confirm_token::routes())
+        .merge(pages::rename_factor::routes())
+        .merge(pages::console_passkey::routes())
+        .merge(pages::remove_factor::routes())
+        .merge(pages::end_sessions::routes())
+        .merge(pages::change_address::routes())
+        .merge(pages::delete::routes())
+        .merge(pages::language::routes())
+        .merge(pages::connect::routes())
+        .merge(pages::report::routes())
+        .merge(pages::invitation::routes())
+        .merge(pages::save_session::routes(&services, factors))
+        .with_state(services)
+}
+
+/// Returns the routes of `/api/v1/session`.
+pub fn api_routes(accounts: &Accounts) -> ApiRouter<Site> {
+    api::routes().with_state(accounts.identity.sessions.clone())
 }

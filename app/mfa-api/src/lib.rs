@@ -63,14 +63,18 @@ pub use service::{ApiCredentials, ApiKeySummary, MfaApi, OwnedApiKey};
 pub use tables::OutboxEntry;
 pub use transfer::Rotation;
 
-use postern_sign_in::factors::email::EmailCodes;
-use postern_web::ui::Routes;
+use axum::Router;
+use postern_web::api::ApiRouter;
+use postern_web::ui::Site;
 
 translations!();
 
-/// Returns the API key pages under `/clients` and the JSON routes under `/api/v1/mfa`. The pages use `email_codes` to
-/// verify the address of an owner who has no account.
-pub fn routes(mfa_api: MfaApi, email_codes: EmailCodes) -> Routes {
-    let pages = pages::routes().provide(mfa_api.clone()).provide(email_codes);
-    pages.api(api::routes().with_state(mfa_api))
+/// Returns the pages under `/clients`, on which people manage their API keys.
+pub fn pages(mfa_api: MfaApi) -> Router {
+    pages::routes(&mfa_api.identity).with_state(mfa_api)
+}
+
+/// Returns the JSON routes under `/api/v1/mfa`.
+pub fn api_routes(mfa_api: MfaApi) -> ApiRouter<Site> {
+    api::routes().with_state(mfa_api)
 }

@@ -58,11 +58,18 @@ pub use service::{
 pub use share::Share;
 pub use shared_secret::SharedSecret;
 
-use postern_web::ui::Routes;
+use axum::Router;
+use postern_web::api::ApiRouter;
+use postern_web::ui::Site;
 
 translations!();
 
-/// Returns the routes below `/quorum` and `/api/v1/quorum`.
-pub fn routes(quorum: Quorum, streams: Streams) -> Routes {
-    pages::routes(quorum.clone(), streams).api(api::routes(quorum.max_shares()).with_state(quorum))
+/// Returns the pages and forms below `/quorum`.
+pub fn pages(quorum: Quorum) -> Router {
+    pages::routes().with_state(quorum)
+}
+
+/// Returns the routes below `/api/v1/quorum`, and the stream of events that a request's page listens to.
+pub fn api_routes(quorum: Quorum, streams: Streams) -> ApiRouter<Site> {
+    api::routes(quorum.max_shares()).with_state(quorum.clone()).merge(pages::events::routes(quorum, streams))
 }

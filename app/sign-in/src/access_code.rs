@@ -9,9 +9,9 @@ use postern_web::ui::prelude::*;
 use super::challenge::Challenge;
 use super::service::{PendingSignInState, SignIn};
 
-pub fn routes() -> Routes {
+pub fn routes() -> Router<SignIn> {
     // `echo` keeps a rejected access code in the input field, so that the user can look for the typo.
-    Routes::new().form(Page::SIGN_IN, Guard::START, form!(VerifyAccessCode, echo = [access_code]))
+    Router::new().merge(form::<VerifyAccessCode>(Page::SIGN_IN).session(StartSession::Always))
 }
 
 /// Returns whether the sign-in page should ask for an access code: a temporary code that an admin issues in place of a
@@ -26,15 +26,17 @@ pub fn is_selected(pending: &PendingSignInState, challenge: &Challenge<'_>) -> b
     is_wanted || pending.needs_recovery || (pending.has_access_code && pending.choices.is_empty())
 }
 
-#[server(prefix = "/forms", endpoint = "sign-in/access-code", protocol = HtmlForm)]
-async fn verify_access_code(sign_in: Service<SignIn>, access_code: Input) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "sign-in/access-code", protocol = HtmlForm<SignIn>)]
+async fn verify_access_code(access_code: Text) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let sign_in = VerifyAccessCode::state();
+
     let code = AccessCode::from_pasted(access_code.required()?)?;
 
-    let Some(signed_in) = sign_in.verify_access_code(&request.context, &code).await? else {
+    let Some(signed_in) = sign_in.verify_access_code(&visitor.context, &code).await? else {
         return Ok(Reply::redirect(Page::SIGN_IN));
     };
-    request.control.sign_in(signed_in).await?;
+    visitor.control.sign_in(signed_in).await?;
     Ok(Reply::redirect(next_page()))
 }
 

@@ -1,10 +1,11 @@
 //! `/api/v1/passkeys`: passkey-only sign-in.
 
+use axum::routing::post;
 use http::request::Parts;
 use postern_core::factor::security_key::AuthenticationResponse;
+use postern_web::api::ApiRouter;
 use postern_web::api::prelude::*;
 use postern_web::session::StartSession;
-use postern_web::ui::Routes;
 
 use super::problems::{self, PasskeySignIn, VisitorOnly};
 use crate::factors::webauthn::SecurityKeys;
@@ -18,11 +19,11 @@ pub const IDENTIFICATION_OPTIONS: &str = "/forms/account/key-options";
 /// The endpoint that returns WebAuthn request options for the second step of sign-in.
 pub const KEY_OPTIONS: &str = "/forms/sign-in/key-options";
 
-pub fn routes(keys: SecurityKeys) -> Routes {
-    Routes::new()
-        .api(routes!(begin, finish).problems(problems::ALL).with_state(keys.clone()))
-        .route(IDENTIFICATION_OPTIONS, axum::routing::post(identification_options).with_state(keys.clone()))
-        .route(KEY_OPTIONS, axum::routing::post(key_options).with_state(keys))
+pub fn routes() -> ApiRouter<SecurityKeys> {
+    routes!(begin, finish)
+        .problems(problems::ALL)
+        .route(IDENTIFICATION_OPTIONS, post(identification_options))
+        .route(KEY_OPTIONS, post(key_options))
 }
 
 /// Returns the WebAuthn request options for verifying a passkey as the second step of sign-in.

@@ -42,8 +42,8 @@ pub struct Challenge<'a> {
 
 impl<'a> Challenge<'a> {
     /// Collects the data for the form that asks the user to verify one of the factors in `choices`.
-    pub fn new(request: &'a Visitor, flow: Flow, choices: &'a [Choice], flash: &'a FlashMessage) -> Self {
-        let site = &request.site;
+    pub fn new(visitor: &'a Visitor, flow: Flow, choices: &'a [Choice], flash: &'a FlashMessage) -> Self {
+        let site = &visitor.site;
         Self {
             flow,
             choices,
@@ -228,9 +228,9 @@ impl<'a> Challenge<'a> {
 ///
 /// This is a form rather than a link, because the form also tells the server which action to resume after the step-up.
 /// That action can differ between browser tabs.
-#[server(prefix = "/forms", endpoint = "step-up/switch", protocol = HtmlForm)]
-#[allow(clippy::unused_async, reason = "a server function")]
-pub async fn switch_factor(kind: Input) -> UiResult {
+#[server(prefix = "/forms", endpoint = "step-up/switch", protocol = HtmlForm<SignIn>)]
+pub async fn switch_factor(kind: Text) -> UiResult {
+    let _: SignedIn = extract().await?;
     let kind = catalog().iter().map(Factor::kind).find(|known| known.as_str() == kind.text());
     let query = kind.map(|kind| format!("{FACTOR_PARAM}={kind}")).unwrap_or_default();
     Ok(Reply::redirect(Page::STEP_UP).with_query(&query))
@@ -241,32 +241,46 @@ fn unsupported(contact: &str) -> AnyView {
     view! { <Note note=NoteView::refused(message) /> }.into_any()
 }
 
-/// Registers the form handler `F` once per factor kind, skipping kinds that are weaker than `min_level`. If the server
-/// sends a kind's codes, as for email, also adds a route for requesting a code.
-pub fn verification_routes<F: postern_web::ui::ServerForm>(
-    factors: &FactorCatalog,
-    min_level: FactorLevel,
-    guard: Guard,
-    page: Page,
-) -> Routes {
-    let routes = factors.iter().filter(|factor| factor.level() >= min_level).map(|factor| {
-        let mut routes = Routes::new().form(page, guard, form!(F).at(factor.kind()));
-        if factor.sender().is_some() {
-            let scope = action::<F>(factor.kind());
-            routes =
-                routes.form(page, guard, form!(SendChallenge).at(scope.trim_start_matches("/forms/"))).provide(page);
-        }
-        routes.provide(factor.kind())
-    });
-    routes.collect()
+/// The state of a form that verifies one kind of factor. The same server function is mounted once for each kind.
+#[derive(Clone)]
+pub struct ChallengeTarget {
+    /// The service that verifies the answer.
+    pub sign_in: SignIn,
+    /// The kind of factor that the form asks for.
+    pub kind: FactorKind,
+    /// The page that shows the form.
+    pub page: Page,
 }
 
-#[server(prefix = "/forms", endpoint = "{challenge}/send", protocol = HtmlForm)]
-async fn send_challenge(sign_in: Service<SignIn>, page: Service<Page>, kind: Service<FactorKind>) -> UiResult {
-    let reply = match sign_in.send_challenge(&request()?.context, &kind).await {
-        Ok(true) => Reply::done(Outcome::CodeResent, *page),
-        Ok(false) => Reply::redirect(*page),
-        Err(UseCaseError::Refused(refusal)) => Reply::flash(refusal, *page),
+/// Mounts the form `F` once per factor kind, skipping kinds that are weaker than `min_level`. If the server sends a kind's
+/// codes, as for email, also adds a form for requesting a code.
+pub fn verification_routes<F: ServerForm<State = ChallengeTarget>>(
+    sign_in: &SignIn,
+    factors: &FactorCatalog,
+    min_level: FactorLevel,
+    start: StartSession,
+    page: Page,
+) -> Router<SignIn> {
+    let routes = factors.iter().filter(|factor| factor.level() >= min_level).map(|factor| {
+        let mut forms = Router::new().merge(form::<F>(page).session(start).at(factor.kind()));
+        if factor.sender().is_some() {
+            let scope = action::<F>(factor.kind());
+            forms = forms.merge(form::<SendChallenge>(page).session(start).at(scope.trim_start_matches("/forms/")));
+        }
+        forms.with_state(ChallengeTarget { sign_in: sign_in.clone(), kind: factor.kind(), page })
+    });
+    routes.fold(Router::new(), Router::merge::<Router<SignIn>>)
+}
+
+#[server(prefix = "/forms", endpoint = "{challenge}/send", protocol = HtmlForm<ChallengeTarget>)]
+async fn send_challenge() -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let ChallengeTarget { sign_in, page, kind } = SendChallenge::state();
+
+    let reply = match sign_in.send_challenge(&visitor.context, &kind).await {
+        Ok(true) => Reply::done(Outcome::CodeResent, page),
+        Ok(false) => Reply::redirect(page),
+        Err(UseCaseError::Refused(refusal)) => Reply::flash(refusal, page),
         Err(error) => return Err(error.into()),
     };
     Ok(reply.with(FACTOR_PARAM, kind.as_str()))
@@ -277,7 +291,7 @@ async fn send_challenge(sign_in: Service<SignIn>, page: Service<Page>, kind: Ser
 ///
 /// # Errors
 /// [`Refusal::Missing`] if `code` and `answer` are both empty.
-pub fn read_challenge_response(kind: &FactorKind, code: &Input, answer: &Input) -> Result<FactorAnswer, Refusal> {
+pub fn read_challenge_response(kind: &FactorKind, code: &Text, answer: &Text) -> Result<FactorAnswer, Refusal> {
     let text = answer.or(code).optional().ok_or(Refusal::Missing)?;
     Ok(FactorAnswer::new(kind.clone(), text))
 }

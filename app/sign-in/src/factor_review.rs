@@ -8,19 +8,20 @@ use postern_web::ui::prelude::*;
 
 use super::service::{FactorsToReview, SignIn};
 
-pub fn routes() -> Routes {
-    Routes::new().form(Page::SIGN_IN, Guard::START, form!(ReviewFactors))
+pub fn routes() -> Router<SignIn> {
+    Router::new().merge(form::<ReviewFactors>(Page::SIGN_IN).session(StartSession::Always))
 }
 
-#[server(prefix = "/forms", endpoint = "sign-in/review", protocol = HtmlForm)]
+#[server(prefix = "/forms", endpoint = "sign-in/review", protocol = HtmlForm<SignIn>)]
 async fn review_factors(
-    sign_in: Service<SignIn>,
     #[server(default)] lost: Vec<String>,
     #[server(default)] disown: Vec<String>,
-    all_mine: Input,
-    as_of: Input,
+    all_mine: Text,
+    as_of: Text,
 ) -> UiResult {
-    let request = request()?;
+    let visitor: Visitor = extract().await?;
+    let sign_in = ReviewFactors::state();
+
     // The owner must either mark some factors or confirm that all are theirs. Forcing a choice makes them less likely to
     // overlook a factor that an intruder added.
     if (lost.is_empty() && disown.is_empty()) != all_mine.is_checked() {
@@ -35,8 +36,8 @@ async fn review_factors(
         intruder_since: disowned.iter().map(|(_, added_at)| *added_at).min(),
     };
 
-    let signed_in = sign_in.finish_recovery(&request.context, review).await?;
-    request.control.sign_in(signed_in).await?;
+    let signed_in = sign_in.finish_recovery(&visitor.context, review).await?;
+    visitor.control.sign_in(signed_in).await?;
     Ok(Reply::redirect(next_page()))
 }
 

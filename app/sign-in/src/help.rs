@@ -3,10 +3,11 @@
 use postern_identity::i18n::Message;
 use postern_web::ui::prelude::*;
 
+use crate::SignIn;
 use crate::paths;
 
-pub fn routes() -> Routes {
-    Routes::new().page(PageRoute::from(paths::HELP).sign_in_step(), Guard::ANONYMOUS, load_page)
+pub fn routes() -> Router<SignIn> {
+    Router::new().route(paths::HELP.path(), get(load_page).layer(map_response(keep_opener)))
 }
 
 async fn load_page() -> UiResult {

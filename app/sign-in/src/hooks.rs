@@ -30,7 +30,7 @@ pub trait WalkthroughHooks: Sync {
     async fn after_enrolment(&self, reply: Reply, context: &SessionContext, factor: FactorId) -> Reply;
 
     /// Called after an enrolment or verification form has accepted and consumed `code`. Not called during sign-in.
-    async fn after_code(&self, request: &Visitor, kind: &FactorKind, code: &str);
+    async fn after_code(&self, visitor: &Visitor, kind: &FactorKind, code: &str);
 }
 
 /// The panel that offers the demo's simulated passkey during sign-in or step-up.

@@ -44,13 +44,15 @@ mod service;
 mod session;
 mod step_up;
 
-use postern_web::ui::Routes;
+use axum::Router;
+use postern_web::api::ApiRouter;
+use postern_web::ui::Site;
 use postern_web::ui::factor::FactorCatalog;
 
 use crate::factors::webauthn::SecurityKeys;
 
 pub use api::IDENTIFICATION_OPTIONS;
-pub use challenge::read_challenge_response;
+pub use challenge::{ChallengeTarget, read_challenge_response};
 pub use page::answer_sign_in;
 #[cfg(debug_assertions)]
 pub use samples::samples;
@@ -59,17 +61,21 @@ pub use step_up::{STEP_UP_OPTIONS, answer_step_up};
 
 translations!();
 
-/// Returns the routes for sign-in, step-up, account recovery and sign-out, with a verification form for each factor
-/// kind in `factors`.
-pub fn routes(sign_in: SignIn, keys: SecurityKeys, factors: &FactorCatalog) -> Routes {
-    let pages = Routes::from_iter([
-        page::routes(factors),
-        access_code::routes(),
-        factor_review::routes(),
-        step_up::routes(factors),
-        recovery_link::routes(),
-        session::routes(),
-        help::routes(),
-    ]);
-    pages.provide(sign_in).provide(keys.clone()).merge(api::routes(keys))
+/// Returns the pages for sign-in, step-up, account recovery and sign-out, with a verification form for each factor kind
+/// in `factors`.
+pub fn pages(sign_in: SignIn, factors: &FactorCatalog) -> Router {
+    Router::new()
+        .merge(page::routes(&sign_in, factors))
+        .merge(access_code::routes())
+        .merge(factor_review::routes())
+        .merge(step_up::routes(&sign_in, factors))
+        .merge(recovery_link::routes())
+        .merge(session::routes())
+        .merge(help::routes())
+        .with_state(sign_in)
+}
+
+/// Returns the JSON routes for signing in with a passkey.
+pub fn api_routes(keys: SecurityKeys) -> ApiRouter<Site> {
+    api::routes().with_state(keys)
 }

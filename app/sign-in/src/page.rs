@@ -6,7 +6,7 @@ use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::factor::{is_second_factor, recovery_codes};
-use postern_core::model::{FactorKind, FactorLevel, KeyResponseError, Refusal, SessionContext, Timestamp};
+use postern_core::model::{FactorLevel, KeyResponseError, Refusal, SessionContext, Timestamp};
 use postern_core::rules::Availability;
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::FactorAnswer;
@@ -21,6 +21,7 @@ use super::api::KEY_OPTIONS;
 use super::challenge::{Challenge, Flow, SCRIPTS, read_challenge_response, verification_routes};
 use super::service::{FactorsToReview, SignIn, SignInOutcome};
 use super::{access_code, factor_review};
+use crate::challenge::ChallengeTarget;
 use crate::factors::email::SendReceipt;
 use crate::factors::email::cards::{AddressForm, CodeEntryCard, SentCodeView};
 use crate::factors::webauthn::{SecurityKeys, passkey_form};
@@ -33,37 +34,36 @@ pub(super) const REMOVED_PASSKEY: &str = "removed-passkey";
 
 pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: KEY_OPTIONS };
 
-pub fn routes(factors: &FactorCatalog) -> Routes {
-    verification_routes::<VerifyFactor>(factors, FactorLevel::Code, Guard::START, PAGE)
-        .page(PageRoute::from(PAGE).sign_in_step(), Guard::START_OR_TRANSIENT, load_page)
-        .form(PAGE, Guard::START, form!(SendCode, echo = [address]))
-        .form(PAGE, Guard::START, form!(VerifyCode))
-        .form(PAGE, Guard::START, form!(ResendCode))
-        .form(PAGE, Guard::START, form!(Cancel))
-        .form(PAGE, Guard::START_OR_TRANSIENT, form!(VerifyPasskey))
+pub fn routes(sign_in: &SignIn, factors: &FactorCatalog) -> Router<SignIn> {
+    verification_routes::<VerifyFactor>(sign_in, factors, FactorLevel::Code, StartSession::Always, PAGE)
+        .route(PAGE.path(), get(load_page).layer((map_response(keep_opener), Extension(StartSession::OrTransient))))
+        .merge(form::<SendCode>(PAGE).session(StartSession::Always))
+        .merge(form::<VerifyCode>(PAGE).session(StartSession::Always))
+        .merge(form::<ResendCode>(PAGE).session(StartSession::Always))
+        .merge(form::<Cancel>(PAGE).session(StartSession::Always))
+        .merge(form::<VerifyPasskey>(PAGE).session(StartSession::OrTransient))
 }
 
-async fn load_page(sign_in: SignIn) -> UiResult {
-    let request = request()?;
-    if request.context.is_signed_in() {
+async fn load_page(visitor: Visitor, State(sign_in): State<SignIn>) -> UiResult {
+    if visitor.context.is_signed_in() {
         return Ok(Reply::redirect(next_page()));
     }
 
-    let flash = request.flash(PAGE).await?;
-    if !request.control.is_new()
-        && let Some(step) = load_later_step(&request, &sign_in, &flash).await?
+    let flash = visitor.flash(PAGE).await?;
+    if !visitor.control.is_new()
+        && let Some(step) = load_later_step(&visitor, &sign_in, &flash).await?
     {
         let application = return_application();
         return Ok(Reply::page(t!("sign-in-title"), SCRIPTS, view! { <SignInPage application step /> }));
     }
-    load_first_step(&request, &sign_in, flash).await
+    load_first_step(&visitor, &sign_in, flash).await
 }
 
-async fn load_first_step(request: &Visitor, sign_in: &SignIn, flash: FlashMessage) -> UiResult {
+async fn load_first_step(visitor: &Visitor, sign_in: &SignIn, flash: FlashMessage) -> UiResult {
     // Only error messages need the countdown script. Leave it out otherwise, so that the page loads faster.
     let scripts = if flash.refusal().is_some() { SCRIPTS } else { &["security-key.js"] };
     let is_blank = flash.echoed(field!(SendCode.address)).is_none() && flash.refusal().is_none();
-    let has_expired = is_blank && request.context.session.pending.is_some();
+    let has_expired = is_blank && visitor.context.session.pending.is_some();
     let flash = if has_expired { Refusal::NoSignIn.into() } else { flash };
 
     let step = FirstStep {
@@ -72,36 +72,36 @@ async fn load_first_step(request: &Visitor, sign_in: &SignIn, flash: FlashMessag
             None => flash,
         },
         application: return_application(),
-        remembered: remembered_address(request, sign_in).await?,
+        remembered: remembered_address(visitor, sign_in).await?,
         can_sign_up: sign_in.is_sign_up_open(),
-        has_factors: has_unsaved_factors(request, sign_in).await?,
+        has_factors: has_unsaved_factors(visitor, sign_in).await?,
     };
-    Ok(Reply::page(t!("sign-in-title"), scripts, step.view(&request.site.origin(), request.site.now())))
+    Ok(Reply::page(t!("sign-in-title"), scripts, step.view(&visitor.site.origin(), visitor.site.now())))
 }
 
 /// Returns whether signing in would discard second factors that the visitor has enrolled in the walkthrough.
-async fn has_unsaved_factors(request: &Visitor, sign_in: &SignIn) -> UiResult<bool> {
+async fn has_unsaved_factors(visitor: &Visitor, sign_in: &SignIn) -> UiResult<bool> {
     // If the next page is `ADD_FACTOR`, the visitor already knows that they must add their factors again after signing
     // in, and needs no warning.
     Ok(sign_in.is_sign_up_open()
-        && request.site.features().walkthrough == Availability::Everyone
+        && visitor.site.features().walkthrough == Availability::Everyone
         && next_page() != Page::ADD_FACTOR
-        && !request.control.is_new()
-        && request.state().await?.enrolled().any(is_second_factor))
+        && !visitor.control.is_new()
+        && visitor.state().await?.enrolled().any(is_second_factor))
 }
 
 /// Renders the current step of a sign-in in progress. Returns `None` if the user must enter an email address first.
-async fn load_later_step(request: &Visitor, sign_in: &SignIn, flash: &FlashMessage) -> UiResult<Option<AnyView>> {
-    if let Some(pending) = sign_in.pending(&request.context).await? {
+async fn load_later_step(visitor: &Visitor, sign_in: &SignIn, flash: &FlashMessage) -> UiResult<Option<AnyView>> {
+    if let Some(pending) = sign_in.pending(&visitor.context).await? {
         // The email code has already been accepted. Any message about it comes from a stale tab, so ignore it.
         let is_outdated = flash.is_from(VerifyCode::PATH) || flash.is_from(ResendCode::PATH);
         let flash = if is_outdated { &FlashMessage::default() } else { flash };
 
         if let Some(review) = &pending.review {
-            return Ok(Some(review_step(review, flash, request.site.now())));
+            return Ok(Some(review_step(review, flash, visitor.site.now())));
         }
 
-        let mut challenge = Challenge::new(request, FLOW, &pending.choices, flash);
+        let mut challenge = Challenge::new(visitor, FLOW, &pending.choices, flash);
         if access_code::is_selected(&pending, &challenge) {
             return Ok(Some(access_code_step(&pending.address.to_string(), pending.needs_recovery, &challenge)));
         }
@@ -110,11 +110,11 @@ async fn load_later_step(request: &Visitor, sign_in: &SignIn, flash: &FlashMessa
         return Ok(Some(second_factor_step(&pending.address.to_string(), &challenge)));
     }
     let address = flash.echoed(field!(SendCode.address));
-    let code = sign_in.email_codes.pending(&request.context, Purpose::SignIn).await?.filter(|_| address.is_none());
+    let code = sign_in.email_codes.pending(&visitor.context, Purpose::SignIn).await?.filter(|_| address.is_none());
     let Some(code) = code else { return Ok(None) };
 
-    let save = has_unsaved_factors(request, sign_in).await?.then(save_first);
-    Ok(Some((save, code_step(SentCodeView::new(&code, flash, request.site.now()))).into_any()))
+    let save = has_unsaved_factors(visitor, sign_in).await?.then(save_first);
+    Ok(Some((save, code_step(SentCodeView::new(&code, flash, visitor.site.now()))).into_any()))
 }
 
 /// Returns the `login_hint` email address, if an OpenID Connect client has redirected the browser here.
@@ -124,34 +124,36 @@ fn login_hint() -> Option<String> {
 
 /// Returns the email address that this browser last signed in with, to prefill the form. Returns `None` if the account
 /// has since forgotten this browser, for example through "End other sessions".
-async fn remembered_address(request: &Visitor, sign_in: &SignIn) -> Result<Option<String>, InternalError> {
-    let records = request.site.records();
-    let https = request.site.is_https();
+async fn remembered_address(visitor: &Visitor, sign_in: &SignIn) -> Result<Option<String>, InternalError> {
+    let records = visitor.site.records();
+    let https = visitor.site.is_https();
     let address = with_context(|parts: &Parts| address_cookie::read(records, &parts.headers, https)).flatten();
     let Some(address) = address else { return Ok(None) };
     // If the remembered account's record is corrupt, prefill nothing. An error would stop this browser from signing in
     // to any account.
-    let is_known = sign_in.knows_browser(&request.context, &address).await;
+    let is_known = sign_in.knows_browser(&visitor.context, &address).await;
     InternalError::skip_unreadable(is_known.map(|is_known| is_known.then(|| address.to_string())))
 }
 
 /// Emails a sign-in code to `address`, cancelling any pending sign-in. Sends nothing if the user has already signed in
 /// from another tab.
-#[server(prefix = "/forms", endpoint = "sign-in/send", protocol = HtmlForm)]
-async fn send_code(sign_in: Service<SignIn>, address: Input) -> UiResult {
-    let request = request()?;
-    if request.context.is_signed_in() {
+#[server(prefix = "/forms", endpoint = "sign-in/send", protocol = HtmlForm<SignIn>)]
+async fn send_code(address: Text) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let sign_in = SendCode::state();
+
+    if visitor.context.is_signed_in() {
         return Ok(already_signed_in());
     }
 
     let address = address.required()?;
-    let mut context = request.context.clone();
+    let mut context = visitor.context.clone();
     if context.session.pending.is_some() {
         context.session = sign_in.cancel(&context).await?;
-        request.control.update(&context.session).await?;
+        visitor.control.update(&context.session).await?;
     }
 
-    let receipt = request_code(&request, &sign_in, &context, Some(address)).await?;
+    let receipt = request_code(&visitor, &sign_in, &context, Some(address)).await?;
     Ok(code_requested(&receipt))
 }
 
@@ -167,10 +169,12 @@ pub fn code_requested(receipt: &SendReceipt) -> Reply {
     }
 }
 
-#[server(prefix = "/forms", endpoint = "sign-in/resend", protocol = HtmlForm)]
-async fn resend_code(sign_in: Service<SignIn>) -> UiResult {
-    let request = request()?;
-    let receipt = request_code(&request, &sign_in, &request.context, None).await?;
+#[server(prefix = "/forms", endpoint = "sign-in/resend", protocol = HtmlForm<SignIn>)]
+async fn resend_code() -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let sign_in = ResendCode::state();
+
+    let receipt = request_code(&visitor, &sign_in, &visitor.context, None).await?;
     Ok(Reply::done(
         if receipt.is_for_known_addresses_only { Outcome::CodeSentIfKnown } else { Outcome::CodeResent },
         PAGE,
@@ -181,7 +185,7 @@ async fn resend_code(sign_in: Service<SignIn>) -> UiResult {
 ///
 /// If the session is about to expire, restarts it so that the user has time to enter the code.
 async fn request_code(
-    request: &Visitor,
+    visitor: &Visitor,
     sign_in: &SignIn,
     context: &SessionContext,
     address: Option<&str>,
@@ -191,42 +195,41 @@ async fn request_code(
         Some(address) => sign_in.email_codes.send(&context, CodeForm::SignIn, address).await?,
         None => sign_in.email_codes.resend(&context, CodeForm::SignIn).await?,
     };
-    request.control.update(&context.session).await?;
+    visitor.control.update(&context.session).await?;
     Ok(receipt)
 }
 
 /// Cancels the sign-in, forgets the remembered email address and returns to the first step.
-#[server(prefix = "/forms", endpoint = "sign-in/another", protocol = HtmlForm)]
-async fn cancel(sign_in: Service<SignIn>) -> UiResult {
-    let request = request()?;
-    request.control.update(&sign_in.cancel(&request.context).await?).await?;
+#[server(prefix = "/forms", endpoint = "sign-in/another", protocol = HtmlForm<SignIn>)]
+async fn cancel() -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let sign_in = Cancel::state();
+    visitor.control.update(&sign_in.cancel(&visitor.context).await?).await?;
     Ok(Reply::redirect(PAGE).forget_address())
 }
 
-#[server(prefix = "/forms", endpoint = "sign-in/check", protocol = HtmlForm)]
-async fn verify_code(sign_in: Service<SignIn>, code: Input) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "sign-in/check", protocol = HtmlForm<SignIn>)]
+async fn verify_code(code: SecretText) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let sign_in = VerifyCode::state();
+
     let code = code.code()?;
-    match sign_in.verify_email_code(&request.context, &code).await? {
+    match sign_in.verify_email_code(&visitor.context, &code).await? {
         SignInOutcome::SecondFactorRequired(session) => {
-            request.control.update(&session).await?;
+            visitor.control.update(&session).await?;
             Ok(Reply::redirect(PAGE))
         }
         SignInOutcome::SignedIn(signed_in) => {
-            complete_sign_in(&request, signed_in.is_new.then_some(Outcome::AccountCreated), signed_in).await
+            complete_sign_in(&visitor, signed_in.is_new.then_some(Outcome::AccountCreated), signed_in).await
         }
     }
 }
 
-#[server(prefix = "/forms", endpoint = "sign-in/{kind}", protocol = HtmlForm)]
-async fn verify_factor(
-    kind: Service<FactorKind>,
-    sign_in: Service<SignIn>,
-    code: Input,
-    answer: Input,
-    trust: Input,
-) -> UiResult {
-    answer_sign_in(&sign_in, &read_challenge_response(&kind, &code, &answer)?, trust.is_checked()).await
+#[server(prefix = "/forms", endpoint = "sign-in/{kind}", protocol = HtmlForm<ChallengeTarget>)]
+async fn verify_factor(code: SecretText, answer: SecretText, trust: Text) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let ChallengeTarget { kind, sign_in, .. } = VerifyFactor::state();
+    answer_sign_in(&visitor, &sign_in, &read_challenge_response(&kind, &code, &answer)?, trust.is_checked()).await
 }
 
 /// Completes the pending sign-in with the second factor in `answer`, and returns the redirect to the next page. For use
@@ -234,29 +237,36 @@ async fn verify_factor(
 ///
 /// # Errors
 /// Fails like [`SignIn::verify_second_factor`].
-pub async fn answer_sign_in(sign_in: &SignIn, answer: &FactorAnswer, trusts_browser: bool) -> UiResult {
-    let request = request()?;
-    let signed_in = sign_in.verify_second_factor(&request.context, answer, trusts_browser).await?;
-    complete_sign_in(&request, (answer.kind == recovery_codes::KIND).then_some(Outcome::RecoveryUsed), signed_in).await
+pub async fn answer_sign_in(
+    visitor: &Visitor,
+    sign_in: &SignIn,
+    answer: &FactorAnswer,
+    trusts_browser: bool,
+) -> UiResult {
+    let signed_in = sign_in.verify_second_factor(&visitor.context, answer, trusts_browser).await?;
+    complete_sign_in(visitor, (answer.kind == recovery_codes::KIND).then_some(Outcome::RecoveryUsed), signed_in).await
 }
 
-#[server(prefix = "/forms", endpoint = "sign-in/passkey", protocol = HtmlForm)]
-async fn verify_passkey(keys: Service<SecurityKeys>, sign_in: Service<SignIn>, answer: Input) -> UiResult {
-    let request = request()?;
-    if request.context.is_signed_in() {
+#[server(prefix = "/forms", endpoint = "sign-in/passkey", protocol = HtmlForm<SignIn>)]
+async fn verify_passkey(answer: SecretText) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let sign_in = VerifyPasskey::state();
+    let keys = SecurityKeys::new(&sign_in.identity);
+
+    if visitor.context.is_signed_in() {
         return Ok(already_signed_in());
     }
     let answer = AuthenticationResponse::parse(answer.text()).map_err(Refusal::BadAssertion)?;
     let cookie = with_context(|parts: &Parts| keys.ceremony_cookie(&parts.headers, &answer)).flatten();
 
-    match keys.sign_in_with_passkey(&request.context, &answer, cookie.as_ref()).await {
-        Ok((_, signed_in)) => complete_sign_in(&request, None, signed_in).await,
+    match keys.sign_in_with_passkey(&visitor.context, &answer, cookie.as_ref()).await {
+        Ok((_, signed_in)) => complete_sign_in(&visitor, None, signed_in).await,
         // Errors are normally saved in the session and shown after a redirect. This browser has no stored session, so
         // render the error directly.
         Err(UseCaseError::Refused(refusal))
-            if request.control.is_transient() && !matches!(refusal, Refusal::TooManySessions { .. }) =>
+            if visitor.control.is_transient() && !matches!(refusal, Refusal::TooManySessions { .. }) =>
         {
-            load_first_step(&request, &sign_in, refusal.into()).await
+            load_first_step(&visitor, &sign_in, refusal.into()).await
         }
         Err(UseCaseError::Refused(refusal @ Refusal::BadAssertion(KeyResponseError::RemovedKey))) => {
             Ok(Reply::flash(refusal, PAGE).with(REMOVED_PASSKEY, BASE64URL_NOPAD.encode(answer.credential_id())))
@@ -267,9 +277,9 @@ async fn verify_passkey(keys: Service<SecurityKeys>, sign_in: Service<SignIn>, a
 
 /// Signs the session in, and redirects to the next page. A user who entered a recovery code goes to the lost-device
 /// page, because they have probably lost a factor.
-async fn complete_sign_in(request: &Visitor, outcome: Option<Outcome>, signed_in: CompletedSignIn) -> UiResult {
+async fn complete_sign_in(visitor: &Visitor, outcome: Option<Outcome>, signed_in: CompletedSignIn) -> UiResult {
     let offers_passkey = signed_in.offers_passkey;
-    request.control.sign_in(signed_in).await?;
+    visitor.control.sign_in(signed_in).await?;
     Ok(match (outcome, next_page()) {
         _ if offers_passkey => Reply::redirect(Page::PASSKEY_OFFER),
         (Some(outcome @ Outcome::RecoveryUsed), _) => Reply::done(outcome, Page::LOST_DEVICE),

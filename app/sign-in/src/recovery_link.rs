@@ -9,17 +9,15 @@ use super::service::SignIn;
 use crate::factors::email::cards::AddressForm;
 use crate::paths;
 
-pub fn routes() -> Routes {
-    Routes::new().page(paths::RECOVER, Guard::START, load_page).form(paths::RECOVER, Guard::START, form!(Recover)).form(
-        paths::RECOVER,
-        Guard::START,
-        form!(RecoverByCode, echo = [address]),
-    )
+pub fn routes() -> Router<SignIn> {
+    Router::new()
+        .route(paths::RECOVER.path(), get(load_page))
+        .merge(form::<Recover>(paths::RECOVER).session(StartSession::Always))
+        .merge(form::<RecoverByCode>(paths::RECOVER).session(StartSession::Always))
 }
 
-async fn load_page(sign_in: SignIn) -> UiResult {
-    let request = request()?;
-    let flash = request.flash(paths::RECOVER).await?;
+async fn load_page(visitor: Visitor, State(sign_in): State<SignIn>) -> UiResult {
+    let flash = visitor.flash(paths::RECOVER).await?;
 
     let content = match query("ticket") {
         Some(ticket) => match sign_in.read_recovery_link(&ticket).await {
@@ -28,19 +26,21 @@ async fn load_page(sign_in: SignIn) -> UiResult {
             Err(error) => return Err(error.into()),
         },
         None if flash.refusal() == Some(&Refusal::LinkExpired) => view! { <InvalidLink /> }.into_any(),
-        None => address_step(&flash, request.site.now()),
+        None => address_step(&flash, visitor.site.now()),
     };
     Ok(Reply::page(t!("recovery-title"), &[], view! { <CardPage>{content}</CardPage> }))
 }
 
 /// Starts account recovery from a recovery link. Opens a new session, emails a sign-in code and redirects
 /// to the sign-in page.
-#[server(prefix = "/forms", endpoint = "recover", protocol = HtmlForm)]
-async fn recover(sign_in: Service<SignIn>, ticket: Input) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "recover", protocol = HtmlForm<SignIn>)]
+async fn recover(ticket: SecretText) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let sign_in = Recover::state();
+
     sign_in.read_recovery_link(ticket.text()).await?;
-    let request = request.start_over().await?;
-    match sign_in.begin_recovery(&request.context, ticket.text()).await {
+    let visitor = visitor.start_over().await?;
+    match sign_in.begin_recovery(&visitor.context, ticket.text()).await {
         Ok(_) => Ok(Reply::redirect(Page::SIGN_IN)),
         Err(UseCaseError::Refused(refusal)) => Ok(Reply::flash(refusal, Page::SIGN_IN)),
         Err(error) => Err(error.into()),
@@ -48,13 +48,15 @@ async fn recover(sign_in: Service<SignIn>, ticket: Input) -> UiResult {
 }
 
 /// Starts account recovery for a user who has a temporary access code. Emails a sign-in code to `address` first.
-#[server(prefix = "/forms", endpoint = "recover/address", protocol = HtmlForm)]
-async fn recover_by_code(sign_in: Service<SignIn>, address: Input) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "recover/address", protocol = HtmlForm<SignIn>)]
+async fn recover_by_code(address: Text) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let sign_in = RecoverByCode::state();
+
     let address = address.required()?.parse::<EmailAddress>().map_err(Refusal::NotAnAddress)?;
 
-    let request = request.start_over().await?;
-    let receipt = sign_in.begin_recovery_by_code(&request.context, &address).await?;
+    let visitor = visitor.start_over().await?;
+    let receipt = sign_in.begin_recovery_by_code(&visitor.context, &address).await?;
     Ok(code_requested(&receipt))
 }
 

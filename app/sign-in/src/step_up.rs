@@ -19,6 +19,7 @@ use super::challenge::{
 };
 use super::insufficient_proof::InsufficientProof;
 use super::service::SignIn;
+use crate::challenge::ChallengeTarget;
 
 const PAGE: Page = Page::STEP_UP;
 
@@ -27,23 +28,21 @@ pub const STEP_UP_OPTIONS: &str = "/api/v1/security-keys/authentication";
 
 pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: STEP_UP_OPTIONS };
 
-pub fn routes(factors: &FactorCatalog) -> Routes {
-    let forms = verification_routes::<VerifyFactor>(factors, FactorLevel::Mail, Guard::SESSION, PAGE);
-    forms
-        .page(PageRoute::from(PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE, load_page)
-        .form(PAGE, Guard::SESSION, form!(SwitchFactor))
-        .form(PAGE, Guard::SESSION, form!(Cancel))
+pub fn routes(sign_in: &SignIn, factors: &FactorCatalog) -> Router<SignIn> {
+    verification_routes::<VerifyFactor>(sign_in, factors, FactorLevel::Mail, StartSession::Never, PAGE)
+        .route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
+        .merge(form::<SwitchFactor>(PAGE))
+        .merge(form::<Cancel>(PAGE))
 }
 
-async fn load_page(sign_in: SignIn) -> UiResult {
-    let request = request()?;
-    let pending = PendingStepUp::load(&request).await?;
-    let state = request.account_state().await?;
+async fn load_page(me: SignedIn, State(sign_in): State<SignIn>) -> UiResult {
+    let pending = PendingStepUp::load(&me).await?;
+    let state = &me.state;
 
-    let reason = pending.as_ref().and_then(|pending| InsufficientProof::find(&state, pending));
+    let reason = pending.as_ref().and_then(|pending| InsufficientProof::find(state, pending));
     match &pending {
         Some(pending) => pending.mark_as_shown(),
-        None => PendingStepUp::mark_as_expired(&request),
+        None => PendingStepUp::mark_as_expired(&me),
     }
     let (form, kinds) = pending.map(|pending| (Some(pending.form), pending.accepted_kinds)).unwrap_or_default();
     // The user is signing in to an application, but another tab may have completed or replaced the pending step-up. In
@@ -54,8 +53,8 @@ async fn load_page(sign_in: SignIn) -> UiResult {
         return Ok(Reply::redirect(page));
     }
 
-    let flash = request.flash(PAGE).await?;
-    let challenge = load_challenge(&request, &sign_in, &state, &kinds, &flash).await?;
+    let flash = me.flash(PAGE).await?;
+    let challenge = load_challenge(&me, &sign_in, state, &kinds, &flash).await?;
     let step = challenge_step(form.as_ref(), reason.filter(|_| flash.refusal().is_none()), challenge);
     let switchable_account = match pending_authorization() {
         Some(pending) if pending.accepts_any_account() => Some(state.account_address()?.to_string()),
@@ -66,12 +65,12 @@ async fn load_page(sign_in: SignIn) -> UiResult {
 
 /// Cancels the step-up and redirects back. Discards the form submission that was waiting for the step-up, so that it
 /// cannot run later.
-#[server(prefix = "/forms", endpoint = "step-up/cancel", protocol = HtmlForm)]
+#[server(prefix = "/forms", endpoint = "step-up/cancel", protocol = HtmlForm<SignIn>)]
 async fn cancel() -> UiResult {
-    let request = request()?;
-    let pending = PendingStepUp::load(&request).await?;
+    let me: SignedIn = extract().await?;
+    let pending = PendingStepUp::load(&me).await?;
     if let Some(pending) = &pending {
-        pending.delete(&request).await?;
+        pending.delete(&me).await?;
     }
 
     let origin = ReturnAddress::current().map(|address| address.page());
@@ -85,22 +84,24 @@ async fn cancel() -> UiResult {
 
 /// Renders the form that asks the user to verify a factor of one of `kinds`. An empty `kinds` allows any factor.
 async fn load_challenge(
-    request: &Visitor,
+    visitor: &Visitor,
     sign_in: &SignIn,
     state: &SessionState,
     kinds: &[FactorKind],
     flash: &FlashMessage,
 ) -> UiResult<AnyView> {
-    let mut choices = sign_in.step_up_choices(&request.context, state, kinds == [email_code::KIND]).await?;
+    let mut choices = sign_in.step_up_choices(&visitor.context, state, kinds == [email_code::KIND]).await?;
     choices.retain(|choice| kinds.is_empty() || kinds.contains(&choice.kind));
 
-    Ok(Challenge::new(request, FLOW, &choices, flash).view())
+    Ok(Challenge::new(visitor, FLOW, &choices, flash).view())
 }
 
-#[server(prefix = "/forms", endpoint = "step-up/{kind}", protocol = HtmlForm)]
-async fn verify_factor(kind: Service<FactorKind>, sign_in: Service<SignIn>, code: Input, answer: Input) -> UiResult {
+#[server(prefix = "/forms", endpoint = "step-up/{kind}", protocol = HtmlForm<ChallengeTarget>)]
+async fn verify_factor(code: SecretText, answer: SecretText) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let ChallengeTarget { kind, sign_in, .. } = VerifyFactor::state();
     let answer = read_challenge_response(&kind, &code, &answer).map_err(UiError::from);
-    answer_step_up(&sign_in, &kind, answer).await
+    answer_step_up(&me, &sign_in, &kind, answer).await
 }
 
 /// Verifies the code or passkey response in `answer`, then resumes the action that required the step-up.
@@ -111,10 +112,14 @@ async fn verify_factor(kind: Service<FactorKind>, sign_in: Service<SignIn>, code
 /// # Errors
 ///
 /// Fails on an internal error.
-pub async fn answer_step_up(sign_in: &SignIn, kind: &FactorKind, answer: UiResult<FactorAnswer>) -> UiResult {
-    let request = request()?;
+pub async fn answer_step_up(
+    me: &SignedIn,
+    sign_in: &SignIn,
+    kind: &FactorKind,
+    answer: UiResult<FactorAnswer>,
+) -> UiResult {
     let result = match answer {
-        Ok(answer) => sign_in.step_up(&request.context, &answer).await.map_err(UiError::from),
+        Ok(answer) => sign_in.step_up(&me.account, &answer).await.map_err(UiError::from),
         Err(error) => Err(error),
     };
 
@@ -122,15 +127,14 @@ pub async fn answer_step_up(sign_in: &SignIn, kind: &FactorKind, answer: UiResul
         Ok(passed) => {
             // The step-up has issued a new session cookie, which an error response would not deliver. So if the
             // interrupted action cannot be resumed, only log the error.
-            let reply =
-                metrics::best_effort("intent", resume(&request, &sign_in.identity.sessions, passed.factor).await);
+            let reply = metrics::best_effort("intent", resume(me, &sign_in.identity.sessions, passed.factor).await);
             Ok(reply.unwrap_or_else(continue_without_form))
         }
         Err(UiError::Refused(FormRefusal::Shared(refusal))) => {
             // If no email code is pending, another tab may have completed the step-up. A user who was signing in to an
             // application restarts that sign-in, and returns here only if a step-up is still needed.
             if matches!(refusal, Refusal::NoPendingCode)
-                && let Some(pending) = PendingStepUp::load(&request).await?
+                && let Some(pending) = PendingStepUp::load(me).await?
                 && pending.form.page.opens_application()
                 && let Some(application) = return_application()
             {
@@ -146,22 +150,22 @@ pub async fn answer_step_up(sign_in: &SignIn, kind: &FactorKind, answer: UiResul
 ///
 /// The user must know what they authorised. So if the step-up page did not display the action, they must submit its
 /// form again.
-async fn resume(request: &Visitor, sessions: &SessionService, verified: FactorId) -> Result<Reply, InternalError> {
-    let Some(pending) = PendingStepUp::load(request).await? else { return Ok(continue_without_form()) };
+async fn resume(visitor: &Visitor, sessions: &SessionService, verified: FactorId) -> Result<Reply, InternalError> {
+    let Some(pending) = PendingStepUp::load(visitor).await? else { return Ok(continue_without_form()) };
 
     // If the verified passkey lacks the rights for the action, ask for another passkey. This is not a security check:
     // the action checks its own authorisation.
     if pending.accepted_kinds == [security_key::KIND]
-        && let Ok(state) = sessions.load_state(&request.context).await
+        && let Ok(state) = sessions.load_state(&visitor.context).await
         && InsufficientProof::is_wrong_key(&state, &pending)
     {
         return Ok(Reply::redirect(PAGE));
     }
     if pending.was_shown() {
-        return pending.resume(request, verified).await;
+        return pending.resume(visitor, verified).await;
     }
 
-    metrics::best_effort("intent", pending.delete(request).await);
+    metrics::best_effort("intent", pending.delete(visitor).await);
     let outcome = if pending.form.is_page() { Outcome::SteppedUp } else { Outcome::SubmitAgain };
     let RefusedForm { path, page, query, echoed, .. } = pending.form;
     if page.opens_application() {

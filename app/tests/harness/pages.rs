@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use axum::Router;
 use axum::body::{Body, to_bytes};
+use axum::middleware::from_fn_with_state;
 use cookie::Cookie;
 use http::{HeaderMap, HeaderValue, Request, header};
 use postern_admin::status_api::HealthyProcess;
@@ -12,7 +13,7 @@ use postern_identity::sessions::CompletedSignIn;
 use postern_sign_in::factors;
 use postern_web::api::Description;
 use postern_web::session::{LazySession, SessionLoader};
-use postern_web::ui::{Assets, SiteData};
+use postern_web::ui::{Assets, SiteData, page_context};
 use scraper::{Html, Selector};
 use tower::ServiceExt as _;
 use url::form_urlencoded::Serializer;
@@ -71,23 +72,22 @@ pub struct Pages {
 
 impl Pages {
     pub fn new(app: &TestApp) -> Self {
-        // Only the first call in a process has an effect; later ones return an error.
-        let _ = any_spawner::Executor::init_tokio();
         let portal = &app.portal;
         let catalog = factors::built_in(1);
-        let routes = postern_sign_in::routes(portal.sign_in.clone(), portal.security_keys.clone(), &catalog)
-            .merge(postern_console::routes(&portal.admin, Arc::new(HealthyProcess)))
-            .provide_context(catalog);
         let site = SiteData::new(
             Arc::clone(&portal.backend),
             portal.identity.sessions.clone(),
             portal.applications.clone(),
+            catalog.clone(),
             Assets::default(),
             false,
             || true,
         );
+        let router = postern_sign_in::pages(portal.sign_in.clone(), &catalog)
+            .merge(postern_console::pages(&portal.admin, Arc::new(HealthyProcess)))
+            .route_layer(from_fn_with_state(site, page_context));
         Self {
-            router: Description::new(ORIGIN).register(routes.into_router(site.features())).with_state(site),
+            router,
             sessions: Arc::new(SessionLoader::new(portal.backend.clone(), portal.identity.sessions.clone())),
         }
     }

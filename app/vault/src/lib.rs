@@ -34,11 +34,15 @@ mod repository;
 mod service;
 mod tables;
 
+use axum::Router;
+use axum::routing::get;
 use postern_web::ui::path::Page;
-use postern_web::ui::{Guard, PageRoute, Routes};
+use tower_http::CompressionLevel;
+use tower_http::compression::CompressionLayer;
 
 pub use entry::{EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, Replacement, UserHash};
 pub use error::{Result, UseCaseError, VaultRefusal};
+pub use offline::routes as offline_routes;
 #[cfg(debug_assertions)]
 pub use page::samples::samples;
 pub use repository::VaultRepository;
@@ -46,13 +50,10 @@ pub use service::{AddOutcome, Vaults, sweep_vaults};
 
 translations!();
 
-/// Returns the routes of the vault page and its offline support. `worker_script` is the content of
-/// `public/vault-worker.js`. The server mounts the JSON API, [`api::routes`], separately.
-pub fn routes(vaults: Vaults, worker_script: &'static str) -> Routes {
-    // The page needs no sign-in, because existing vaults work without an account. The API checks who may create a
-    // vault.
-    let page = Routes::new()
-        .page(PageRoute::from(Page::VAULT).compressed(), Guard::START, page::load_page)
-        .provide(vaults.clone());
-    offline::routes(vaults, worker_script).merge(page)
+/// Returns the vault's page. It needs no sign-in, because existing vaults work without an account. The JSON API,
+/// [`api::routes`], checks who may create a vault.
+pub fn pages(vaults: Vaults) -> Router {
+    // The page must contain no secret, not even a submission token, because its compressed length would reveal it (BREACH).
+    let compression = CompressionLayer::new().quality(CompressionLevel::Fastest);
+    Router::new().route(Page::VAULT.path(), get(page::load_page).layer(compression)).with_state(vaults)
 }

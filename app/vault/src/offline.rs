@@ -4,13 +4,14 @@
 use std::collections::BTreeSet;
 
 use axum::Json;
+use axum::Router;
 use axum::extract::State;
 use axum::response::{Html, IntoResponse};
 use axum::routing::get;
 use data_encoding::HEXLOWER;
 use http::header::CONTENT_TYPE;
 use postern_web::ui::path::{Page, VAULT_MANIFEST, VAULT_OFFLINE, VAULT_WORKER};
-use postern_web::ui::{Routes, Script, Site};
+use postern_web::ui::{Script, Site};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
@@ -25,13 +26,14 @@ const MODULE_DIRS: [&str; 3] = ["vault/", "qr/", "search/"];
 /// The URL must begin with `/vault`, because the service worker handles only those URLs offline.
 const AGE_WORKER: &str = "/vault/age-worker.js";
 
-pub(super) fn routes(vaults: Vaults, script: &'static str) -> Routes {
+/// Returns the routes with which the vault works offline. `script` is the content of `public/vault-worker.js`.
+pub fn routes(vaults: Vaults, script: &'static str) -> Router<Site> {
     let page = {
         let vaults = vaults.clone();
         async move |State(site): State<Site>| Html(render_offline(&site, &vaults))
     };
     let worker = async move |State(site): State<Site>| worker(&site, &vaults, script);
-    Routes::new()
+    Router::new()
         .route(VAULT_OFFLINE, get(page))
         .route(VAULT_WORKER, get(worker))
         .route(VAULT_MANIFEST, get(manifest))

@@ -2,6 +2,7 @@
 //! forms, and store a visitor's accepted codes for the simulated replay attack.
 
 use async_trait::async_trait;
+use axum::extract::Request;
 use postern_core::model::{FactorId, FactorKind, SessionContext, Timestamp};
 use postern_identity::hardware_tokens::TokenState;
 use postern_sign_in::hooks::{DemoKeyPanel, WalkthroughHooks};
@@ -10,8 +11,11 @@ use postern_web::ui::prelude::*;
 use crate::attacks::remember_answer;
 use crate::devices::{authenticator, demo_key, mailbox, token};
 
-/// The callbacks that add walkthrough features to the sign-in pages. The router must put them in the Leptos context.
-pub const HOOKS: &dyn WalkthroughHooks = &Hooks;
+/// Middleware for `map_request` that adds the walkthrough's callbacks to the Leptos context of the sign-in pages.
+pub async fn provide_hooks(request: Request) -> Request {
+    provide_context::<&dyn WalkthroughHooks>(&Hooks);
+    request
+}
 
 struct Hooks;
 
@@ -37,7 +41,7 @@ impl WalkthroughHooks for Hooks {
         authenticator::with_entry(reply, context, factor).await
     }
 
-    async fn after_code(&self, request: &Visitor, kind: &FactorKind, code: &str) {
-        remember_answer(request, kind, code).await;
+    async fn after_code(&self, visitor: &Visitor, kind: &FactorKind, code: &str) {
+        remember_answer(visitor, kind, code).await;
     }
 }

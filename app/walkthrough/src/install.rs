@@ -1,13 +1,14 @@
 //! `/install` (demo only): lists the commands to build and install Postern and to create the first administrator.
 
+use postern_identity::IdentityServices;
 use postern_identity::i18n::SLOT;
 use postern_web::ui::prelude::*;
 
-pub fn routes() -> Routes {
-    Routes::new().page(Page::INSTALL, Guard::START, load_page)
+pub fn routes() -> Router<IdentityServices> {
+    Router::new().route(Page::INSTALL.path(), get(load_page))
 }
 
-async fn load_page() -> UiResult {
+async fn load_page(_: Visitor) -> UiResult {
     Ok(Reply::page(t!("install-title"), &[], view! { <InstallPage /> }))
 }
 

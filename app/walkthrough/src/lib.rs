@@ -43,41 +43,30 @@ mod session_card;
 mod steps;
 mod values;
 
+use axum::Router;
 use postern_core::rules::Availability;
 use postern_identity::IdentityServices;
-use postern_web::ui::Routes;
 
 pub use company::{CompanyViews, IsEmployee};
-pub use hooks::HOOKS;
+pub use hooks::provide_hooks;
 pub use overview::primary_action;
 pub use session_card::StoreKind;
+pub use steps::pages as steps;
 
 translations!();
 
-/// The server settings that the walkthrough depends on.
-#[derive(Clone, Copy, Debug)]
-pub struct Options {
-    /// Whether the front page is the walkthrough.
-    pub is_home: bool,
-    /// The kind of store that holds sessions. The results page shows it to the visitor.
-    pub store: StoreKind,
-    /// How many TOTP time steps are accepted before and after the current one.
-    pub totp_skew: u8,
-}
-
-/// Returns the routes of the front page and the walkthrough. The pages of the individual methods stay available to
-/// signed-in users even if the walkthrough is turned off.
-pub fn routes(identity: &IdentityServices, options: Options) -> Routes {
+/// Returns the front page, and the walkthrough's overview and results. `is_home` says whether the front page is the
+/// walkthrough, and the results tell the visitor in which `store` their session is kept.
+pub fn pages(identity: &IdentityServices, is_home: bool, store: StoreKind) -> Router {
     let settings = &identity.backend.settings;
-    let mut routes = overview::front_routes(options.is_home).merge(steps::routes(identity, options.totp_skew));
+    let mut router = overview::front_routes(is_home);
     if settings.features.walkthrough != Availability::Off {
-        routes = routes.merge(overview::routes()).merge(results::routes());
+        router = router.merge(overview::routes()).merge(results::routes(store));
     }
     if settings.is_demo {
-        routes = routes.merge(install::routes());
+        router = router.merge(install::routes());
     }
-
-    routes.provide(attacks::AttackServices::new(identity)).provide(options.store)
+    router.with_state(identity.clone())
 }
 
 /// Adds each state of the walkthrough's pages to `samples`, with fixture data for snapshot tests.

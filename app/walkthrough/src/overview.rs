@@ -1,7 +1,9 @@
 //! `/try`: the overview of the walkthrough's steps. The front page `/` either shows this overview or redirects to
 //! sign-in.
 
+use postern_identity::IdentityServices;
 use postern_identity::i18n::SLOT;
+use postern_web::ui::Learner;
 use postern_web::ui::prelude::*;
 
 use crate::company::{CompanyViews, IsEmployee};
@@ -10,24 +12,26 @@ use crate::steps::StartDemo;
 
 const SCRIPTS: &[&str] = &["countdown.js"];
 
-pub fn front_routes(walkthrough_is_home: bool) -> Routes {
-    let routes = Routes::new().form(Page::OVERVIEW, Guard::SESSION, form!(StartOver));
+pub fn front_routes(walkthrough_is_home: bool) -> Router<IdentityServices> {
+    let routes = Router::new().merge(form::<StartOver>(Page::OVERVIEW));
     if walkthrough_is_home {
-        routes.page(Page::OVERVIEW, Guard::START, || load_walkthrough(t!("home-title")))
+        routes.route(
+            Page::OVERVIEW.path(),
+            get(async |visitor: Visitor| load_walkthrough(&visitor, t!("home-title")).await),
+        )
     } else {
         // Redirect everyone to the sign-in page. That page forwards users who are already signed in.
-        routes.page(Page::OVERVIEW, Guard::ANONYMOUS, || async { Ok(Reply::redirect(Page::SIGN_IN)) })
+        routes.route(Page::OVERVIEW.path(), get(async || Reply::redirect(Page::SIGN_IN)))
     }
 }
 
-pub fn routes() -> Routes {
-    let guard = Guard::START.restrict(|features| features.walkthrough, Page::WALKTHROUGH);
-    Routes::new().page(Page::WALKTHROUGH, guard, || load_walkthrough(t!("walkthrough-title")))
+pub fn routes() -> Router<IdentityServices> {
+    let page = async |Learner(visitor)| load_walkthrough(&visitor, t!("walkthrough-title")).await;
+    Router::new().route(Page::WALKTHROUGH.path(), get(page))
 }
 
-async fn load_walkthrough(title: String) -> UiResult {
-    let request = request()?;
-    let state = request.state().await?;
+async fn load_walkthrough(visitor: &Visitor, title: String) -> UiResult {
+    let state = visitor.state().await?;
     let company = use_context::<CompanyViews>();
     if let Some(company) = company
         && use_context::<IsEmployee>().is_some()
@@ -41,11 +45,11 @@ async fn load_walkthrough(title: String) -> UiResult {
     Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage steps session can_save company /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "session/start-over", protocol = HtmlForm)]
+#[server(prefix = "/forms", endpoint = "session/start-over", protocol = HtmlForm<IdentityServices>)]
 async fn start_over() -> UiResult {
-    let request = request()?;
-    request.control.restart(&request.context).await?;
-    Ok(Reply::redirect(request.site.walkthrough()))
+    let visitor: Visitor = extract().await?;
+    visitor.control.restart(&visitor.context).await?;
+    Ok(Reply::redirect(visitor.site.walkthrough()))
 }
 
 /// The page that lists the walkthrough's steps. `can_save` is whether the visitor can keep the session as an account.

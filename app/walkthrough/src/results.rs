@@ -1,7 +1,9 @@
 //! `/try/results`: the walkthrough's last page, which shows the attack results for each method.
 
+use postern_identity::IdentityServices;
 use postern_identity::i18n::Message;
 use postern_identity::sessions::SessionState;
+use postern_web::ui::Learner;
 use postern_web::ui::prelude::*;
 
 use crate::attacks::{Attack, AttackLog, AttackOutcome, AttackServices, AttackState, FAKE_SITE, Target, copied_answer};
@@ -12,13 +14,12 @@ use crate::progress::{Door, Step, StepState};
 use crate::session_card::{SessionCard, StoreKind};
 use crate::values::monospace;
 
-pub fn routes() -> Routes {
-    let restrict = |guard: Guard| guard.restrict(|features| features.walkthrough, Page::WALKTHROUGH);
-    Routes::new()
-        // If the session has expired, its results are gone. This guard then shows an error, rather than starting a new,
+pub fn routes(store: StoreKind) -> Router<IdentityServices> {
+    Router::new()
+        // If the session has expired, its results are gone. The page then shows an error, rather than starting a new,
         // empty session.
-        .page(RESULTS, restrict(Guard::START_WITHOUT_COOKIE), load_page)
-        .form(RESULTS, restrict(Guard::SESSION), form!(RunAttacks))
+        .route(RESULTS.path(), get(load_page).layer((Extension(StartSession::WithoutCookie), Extension(store))))
+        .merge(form::<RunAttacks>(RESULTS))
 }
 
 /// One method's row in the results table. `target` is `None` if the visitor skipped the method.
@@ -27,42 +28,49 @@ struct Row {
     target: Option<Target>,
 }
 
-fn load_rows(attacks: &AttackServices, request: &Visitor, state: &SessionState, log: &AttackLog) -> Vec<Row> {
+fn load_rows(attacks: &AttackServices, visitor: &Visitor, state: &SessionState, log: &AttackLog) -> Vec<Row> {
     let mut rows = Vec::new();
     for step in Step::all() {
-        let target = Target::from_log(attacks, request, state, &step.kind, log);
+        let target = Target::from_log(attacks, visitor, state, &step.kind, log);
         rows.push(Row { step, target });
     }
     rows
 }
 
-async fn load_page(attacks: AttackServices, store: StoreKind) -> UiResult {
-    let request = request()?;
-    if request.context.is_signed_in() {
-        return Ok(Reply::redirect(request.site.walkthrough()));
+async fn load_page(
+    Learner(visitor): Learner,
+    State(identity): State<IdentityServices>,
+    Extension(store): Extension<StoreKind>,
+) -> UiResult {
+    let attacks = AttackServices::new(&identity);
+    if visitor.context.is_signed_in() {
+        return Ok(Reply::redirect(visitor.site.walkthrough()));
     }
 
-    let state = request.state().await?;
-    let flash = request.flash(RESULTS).await?;
+    let state = visitor.state().await?;
+    let flash = visitor.flash(RESULTS).await?;
     let note = flash.note(state.now, &DefaultWording);
-    let log = AttackLog::load(&request).await?;
-    let rows = load_rows(&attacks, &request, &state, &log);
-    let session = SessionCard::load(&attacks.email_codes, store, &request, &state, &log).await?;
+    let log = AttackLog::load(&visitor).await?;
+    let rows = load_rows(&attacks, &visitor, &state, &log);
+    let session = SessionCard::load(&attacks.email_codes, store, &visitor, &state, &log).await?;
 
     Ok(Reply::page(t!("results-title"), &["countdown.js"], page_view(rows, note, session, use_context())))
 }
 
 /// Runs each attack that has no result yet.
-#[server(prefix = "/forms", endpoint = "try/attacks", protocol = HtmlForm)]
-async fn run_attacks(attacks: Service<AttackServices>) -> UiResult {
-    let request = request()?;
-    let state = request.state().await?;
+#[server(prefix = "/forms", endpoint = "try/attacks", protocol = HtmlForm<IdentityServices>)]
+async fn run_attacks() -> UiResult {
+    let Learner(visitor) = extract().await?;
+    let identity = RunAttacks::state();
+    let attacks = AttackServices::new(&identity);
 
-    let log = AttackLog::load(&request).await?;
-    for row in load_rows(&attacks, &request, &state, &log) {
+    let state = visitor.state().await?;
+
+    let log = AttackLog::load(&visitor).await?;
+    for row in load_rows(&attacks, &visitor, &state, &log) {
         let Some(target) = row.target else { continue };
         for attack in Attack::ALL {
-            target.run(&attacks.email_codes, &request, &state, attack).await?;
+            target.run(&attacks.email_codes, &visitor, &state, attack).await?;
         }
     }
     Ok(Reply::redirect(RESULTS))

@@ -32,12 +32,12 @@ impl SessionCard {
     pub async fn load(
         codes: &EmailCodes,
         store: StoreKind,
-        request: &Visitor,
+        visitor: &Visitor,
         state: &SessionState,
         log: &AttackLog,
     ) -> UiResult<Self> {
         let can_save = state.address()?.is_some();
-        let has_address = can_save || codes.pending(&request.context, Purpose::Prove).await?.is_some();
+        let has_address = can_save || codes.pending(&visitor.context, Purpose::Prove).await?.is_some();
 
         let contents = contents(state, log, has_address);
         Ok(Self { session: SessionSummary::new(state)?, store, contents, can_save })

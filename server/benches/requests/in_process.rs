@@ -22,8 +22,6 @@ pub struct InProcessPortal {
 
 impl InProcessPortal {
     pub async fn start(Setup { process, mail, .. }: &Setup, now: Timestamp) -> Self {
-        // Fails only if it has been called before.
-        let _ = any_spawner::Executor::init_tokio();
         // Advancing the clock ends the lease of an email that is being delivered, which is then sent again.
         mail.set_behavior(SmtpBehavior::DiscardsDuplicates);
 

@@ -325,7 +325,6 @@ fn run(portal: &dyn Portal, Invocation { command, mut sources }: Invocation) -> 
             }
 
             postern_platform::prepare_tls();
-            any_spawner::Executor::init_tokio()?;
             tokio::runtime::Runtime::new()?.block_on(run_with_config(portal, command, &config, sources, logger))?;
         }
     }

@@ -12,7 +12,7 @@ use axum::response::Response;
 use axum::routing::Route;
 use futures::FutureExt as _;
 use http::request::Parts;
-use http::{HeaderValue, Method, StatusCode, Uri, header};
+use http::{HeaderValue, Method, Uri, header};
 use metrics::{counter, histogram};
 use postern_config::{Config, ConnectionLimits, PublicOrigin};
 use postern_core::model::Network;
@@ -24,7 +24,7 @@ use postern_platform::telemetry::metrics::{REQUEST_DURATION, REQUESTS};
 use postern_platform::telemetry::request_id::{self, RequestId};
 use postern_store::Reads;
 use postern_web::api::set_retry_after;
-use postern_web::session::{LazySession, ReportsChange, SessionLoader, site_data};
+use postern_web::session::{LazySession, SessionLoader, site_data};
 use postern_web::ui::Site;
 use tower::layer::layer_fn;
 use tower::{ServiceExt as _, service_fn};
@@ -37,7 +37,7 @@ use super::errors::{self, ErrorFormat};
 use super::guard::Guard;
 use super::network::Proxies;
 use super::run_to_completion::RunToCompletion;
-use super::{headers, language};
+use super::{headers, language, replication};
 use crate::health;
 
 pub struct Edge {
@@ -192,8 +192,7 @@ impl Edge {
         response
     }
 
-    /// Holds back an answer that reports a change until what it rests on is stored safely. The handler may have
-    /// written nothing, because it found the change already made, the object already deleted, or the session ended.
+    /// Holds back an answer that [reports a change](replication) until what it rests on is stored safely.
     async fn confirm(
         &self,
         summary: &Summary,
@@ -206,9 +205,7 @@ impl Edge {
 
         let (result, reads) = Reads::track(dispatch).await;
         let response = result?;
-        let reports_change = !summary.method.is_safe() || response.extensions().get::<ReportsChange>().is_some();
-        let has_failed = response.status().is_server_error() || response.status() == StatusCode::TOO_MANY_REQUESTS;
-        if !reports_change || has_failed {
+        if !replication::reports_change(&summary.method, summary.route(), &response) {
             return Ok(response);
         }
 

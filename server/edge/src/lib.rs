@@ -10,7 +10,7 @@
 //! | `guard` | Checks the target length, `Host` and the origin (CSRF) |
 //! | `body` | Buffers the request body within limits |
 //! | | The handler runs. If it has loaded the session, that is saved or rotated |
-//! | | A request for a change waits until the replicas of Redis have what it has read |
+//! | `replication` | A request for a change waits until the replicas of Redis have what it has read |
 //! | `errors` | Renders errors as pages or problem documents; the access log follows |
 //! | `headers` | Sets the security headers; the metrics follow |
 //! | `body` | Drains what was not read of the request body |
@@ -32,6 +32,7 @@ mod host;
 mod language;
 pub mod network;
 pub mod proxy_report;
+mod replication;
 mod run_to_completion;
 pub mod trailing_slash;
 

@@ -146,8 +146,6 @@ impl TestApp {
         limits: Option<ConnectionLimits>,
         extra_factors: Vec<Arc<dyn FactorModule>>,
     ) -> Self {
-        // Only the first call in a process has an effect; later ones return an error.
-        let _ = any_spawner::Executor::init_tokio();
         let mail = SmtpServer::start().await;
         // A test may advance the clock after an email has arrived and before the worker has removed its job. That ends
         // the lease, and the job is delivered again. Two jobs never have the same Message-ID.

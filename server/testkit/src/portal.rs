@@ -51,7 +51,6 @@ impl TestPortal {
     }
 
     async fn assemble(store: Arc<dyn Store>, settings: Settings, blocking_pool: Arc<dyn BlockingPool>) -> Self {
-        let _ = any_spawner::Executor::init_tokio();
         let config = Config::load(&ConfigSources::default()).unwrap_or_else(|errors| panic!("{errors}"));
         let clock = Arc::new(ManualClock::default());
         let adapters = Adapters {

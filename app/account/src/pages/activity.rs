@@ -6,18 +6,19 @@ use postern_web::ui::activity::{describe_activity, is_suspicious};
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
 
+use crate::AccountPages;
 use crate::service::Accounts;
 
 /// Limits of the list. The export contains all events.
 const MAX_EVENTS: usize = 20;
 const MAX_EVENTS_PER_KIND: usize = 5;
 
-pub fn routes() -> Routes {
-    Routes::new().page(Page::ACTIVITY, Guard::START_WITHOUT_COOKIE.require_enrolment(), load_page)
+pub fn routes() -> Router<AccountPages> {
+    Router::new().route(Page::ACTIVITY.path(), get(load_page))
 }
 
-async fn load_page(accounts: Accounts) -> UiResult {
-    let state = request()?.account_state().await?;
+async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> UiResult {
+    let state = &me.state;
     let events = accounts.identity.activity.list(state.session.user, state.now).await?;
     let events = summarize(&events, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().cloned().collect();
     let page = view! { <ActivityPage events catalog=catalog() now=state.now /> };

@@ -15,27 +15,24 @@ use postern_web::ui::path::{RETURN_PARAMETER, SIGN_OUT};
 use postern_web::ui::prelude::*;
 use postern_web::ui::{return_application, sign_in_first};
 
+use crate::AccountPages;
 use crate::pages::confirm_token::confirmation_url;
 use crate::service::Accounts;
 
 const PAGES: [Page; 5] =
     [Page::ADD_FACTOR, Page::ADD_DEVICE, Page::ADD_PASSKEY, Page::PASSKEY_OFFER, Page::UPCOMING_LEVEL];
 
-pub fn routes() -> Routes {
-    let routes = PAGES.map(|page| {
-        Routes::new()
-            .page(PageRoute::from(page).sign_in_step(), Guard::START_WITHOUT_COOKIE, load_page)
-            .form(
-                page,
-                Guard::SESSION,
-                form!(CreatePasskey)
-                    .at(form_scope(page))
-                    .followed_by(Page::ACCOUNT)
-                    .summary(async |_: CreatePasskey| Ok(ActionSummary::add_factor())),
-            )
-            .provide(page)
-    });
-    Routes::from_iter(routes)
+pub fn routes() -> Router<AccountPages> {
+    PAGES.into_iter().fold(Router::new(), |router, page| {
+        let create_passkey = form::<CreatePasskey>(page)
+            .at(form_scope(page))
+            .followed_by(Page::ACCOUNT)
+            .summary(async |_: SignedIn, _| Ok(ActionSummary::add_factor()));
+
+        router
+            .route(page.path(), get(load_page).layer((map_response(keep_opener), Extension(page))))
+            .merge(create_passkey)
+    })
 }
 
 /// Each page has its own form, so that an error leads back to it.
@@ -77,15 +74,18 @@ pub(super) struct AddFactorCard {
     pub flash: FlashMessage,
 }
 
-async fn load_page(accounts: Accounts, page: Page) -> UiResult {
-    let request = request()?;
-    let state = request.state().await?;
-    // The link in a reminder leads here.
-    if state.account().is_none() && query(RETURN_PARAMETER).is_none() {
-        return Ok(sign_in_first(&site(), page, ""));
-    }
-    state.require_account()?;
-    let Some((reason, minimum)) = find_reason(&accounts, &state, page).await? else {
+async fn load_page(
+    me: UiResult<SignedIn>,
+    State(accounts): State<Accounts>,
+    Extension(page): Extension<Page>,
+) -> UiResult {
+    let me = match me {
+        // The link in a reminder leads here, so the sign-in has to come back to this page.
+        Err(UiError::Refused(_)) if query(RETURN_PARAMETER).is_none() => return Ok(sign_in_first(&site(), page, "")),
+        me => me?,
+    };
+    let state = &me.state;
+    let Some((reason, minimum)) = find_reason(&accounts, state, page).await? else {
         return Ok(Reply::redirect(next_page()));
     };
 
@@ -112,11 +112,11 @@ async fn load_page(accounts: Accounts, page: Page) -> UiResult {
         has_second_factor: state.has_second_factor(),
         has_recovery_codes: state.recovery_codes_left()?.is_some(),
         approver: needs_approval.then(contact),
-        flash: request.flash(page).await?,
+        flash: me.flash(page).await?,
     };
 
     let title = card.title();
-    let view = card.view(&catalog, &request.site.origin(), state.now);
+    let view = card.view(&catalog, &me.site.origin(), state.now);
     Ok(Reply::page(title, &["countdown.js", "security-key.js"], view))
 }
 
@@ -154,15 +154,17 @@ async fn find_reason(accounts: &Accounts, state: &SessionState, page: Page) -> U
     Ok(Some((reason, minimum)))
 }
 
-#[server(prefix = "/forms", endpoint = "{page}", protocol = HtmlForm)]
-async fn create_passkey(accounts: Service<Accounts>, answer: Input) -> UiResult {
-    let request = request()?;
-    let state = request.account_state().await?;
+#[server(prefix = "/forms", endpoint = "{page}", protocol = HtmlForm<Accounts>)]
+async fn create_passkey(answer: SecretText) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = CreatePasskey::state();
+
+    let state = &me.state;
     // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
-    accounts.identity.policy.authorize(OwnerAction::AddFactor, &request.context, state.user(), state.now)?;
+    accounts.identity.policy.authorize(OwnerAction::AddFactor, &me.account, state.user(), state.now)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
-    let key = accounts.security_keys.finish_registration(&request.context, &answer, None).await?;
-    after_setup(&request, &accounts.recovery_codes, key.id).await
+    let key = accounts.security_keys.finish_registration(&me.account, &answer, None).await?;
+    after_setup(&me, &accounts.recovery_codes, key.id).await
 }
 
 impl AddFactorCard {

@@ -9,59 +9,67 @@ use postern_sign_in::factors::email::cards::{AddressCard, AddressForm, CodeEntry
 use postern_web::ui::prelude::*;
 
 use super::flash::{AccountOutcome, redirect_if_factor_missing};
+use crate::AccountPages;
 use crate::service::Accounts;
 
 const PAGE: Page = Page::CHANGE_ADDRESS;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .page(PAGE, Guard::START_WITHOUT_COOKIE, load_page)
-        .form(PAGE, Guard::SESSION, form!(SendCode, echo = [address]).summary(summarize_send_code))
-        .form(PAGE, Guard::SESSION, form!(VerifyCode).summary(summarize_verify_code))
-        .form(PAGE, Guard::SESSION, form!(ResendCode))
-        .form(PAGE, Guard::SESSION, form!(CancelCode))
+pub fn routes() -> Router<AccountPages> {
+    Router::new()
+        .route(PAGE.path(), get(load_page))
+        .merge(form::<SendCode>(PAGE).summary(summarize_send_code))
+        .merge(form::<VerifyCode>(PAGE).summary(summarize_verify_code))
+        .merge(form::<ResendCode>(PAGE))
+        .merge(form::<CancelCode>(PAGE))
 }
 
-async fn load_page(accounts: Accounts) -> UiResult {
-    let request = request()?;
-    let state = request.state().await?;
+async fn load_page(me: SignedIn, State(accounts): State<Accounts>) -> UiResult {
+    let state = &me.state;
     let current = state.account_address()?.to_string();
-    let flash = request.flash(PAGE).await?;
-    let pending = accounts.email_codes.pending(&request.context, Purpose::ChangeAddress).await?;
+    let flash = me.flash(PAGE).await?;
+    let pending = accounts.email_codes.pending(&me.account, Purpose::ChangeAddress).await?;
     let page = view! { <ChangeAddressPage current pending flash now=state.now /> };
     Ok(Reply::page(t!("account-change-address"), &["countdown.js"], page))
 }
 
-#[server(prefix = "/forms", endpoint = "account/address/send", protocol = HtmlForm)]
-pub async fn send_code(accounts: Service<Accounts>, address: Input) -> UiResult {
-    let sent = accounts.begin_address_change(&request()?.context, address.required()?).await;
+#[server(prefix = "/forms", endpoint = "account/address/send", protocol = HtmlForm<Accounts>)]
+pub async fn send_code(address: Text) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = SendCode::state();
+    let sent = accounts.begin_address_change(&me.account, address.required()?).await;
     sent.map(|_| Reply::redirect(PAGE)).or_else(redirect_if_factor_missing)
 }
 
-async fn summarize_send_code(form: SendCode) -> UiResult<ActionSummary> {
+async fn summarize_send_code(_: SignedIn, form: SendCode) -> UiResult<ActionSummary> {
     let label = t!("step-up-action-send-code", address = form.address.text());
     Ok(ActionSummary::new(label))
 }
 
-#[server(prefix = "/forms", endpoint = "account/address/check", protocol = HtmlForm)]
-async fn verify_code(accounts: Service<Accounts>, code: Input) -> UiResult {
-    let changed = accounts.finish_address_change(&request()?.context, &code.code()?).await;
+#[server(prefix = "/forms", endpoint = "account/address/check", protocol = HtmlForm<Accounts>)]
+async fn verify_code(code: SecretText) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = VerifyCode::state();
+    let changed = accounts.finish_address_change(&me.account, &code.code()?).await;
     changed.map(|new| AccountOutcome::AddressChanged(new.to_string()).redirect()).or_else(redirect_if_factor_missing)
 }
 
-async fn summarize_verify_code(_: VerifyCode) -> UiResult<ActionSummary> {
+async fn summarize_verify_code(_: SignedIn, _: VerifyCode) -> UiResult<ActionSummary> {
     Ok(ActionSummary::new(t!("account-change-address")))
 }
 
-#[server(prefix = "/forms", endpoint = "account/address/resend", protocol = HtmlForm)]
-async fn resend_code(accounts: Service<Accounts>) -> UiResult {
-    accounts.email_codes.resend(&request()?.context, CodeForm::ChangeAddress).await?;
+#[server(prefix = "/forms", endpoint = "account/address/resend", protocol = HtmlForm<Accounts>)]
+async fn resend_code() -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = ResendCode::state();
+    accounts.email_codes.resend(&me.account, CodeForm::ChangeAddress).await?;
     Ok(Reply::done(Outcome::CodeResent, PAGE))
 }
 
-#[server(prefix = "/forms", endpoint = "account/address/another", protocol = HtmlForm)]
-async fn cancel_code(accounts: Service<Accounts>) -> UiResult {
-    accounts.email_codes.cancel(&request()?.context, Purpose::ChangeAddress).await?;
+#[server(prefix = "/forms", endpoint = "account/address/another", protocol = HtmlForm<Accounts>)]
+async fn cancel_code() -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = CancelCode::state();
+    accounts.email_codes.cancel(&me.account, Purpose::ChangeAddress).await?;
     Ok(Reply::redirect(PAGE))
 }
 

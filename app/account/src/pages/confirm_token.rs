@@ -4,22 +4,22 @@ use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::model::{Hint, Refusal, Timestamp};
 use postern_identity::hardware_tokens::{HardwareTokens, TokenState};
 use postern_identity::i18n::Message;
-use postern_sign_in::factors::recovery::{RecoveryCodeService, after_setup};
+use postern_sign_in::factors::recovery::after_setup;
 use postern_sign_in::hooks::hooks;
 use postern_web::ui::path::id_query;
 use postern_web::ui::prelude::*;
 
+use crate::AccountPages;
+use crate::Accounts;
 use crate::paths;
 
 const PAGE: Page = paths::CONFIRM_TOKEN;
 
 /// Returns the page on which people confirm their hardware tokens.
-pub fn routes(tokens: HardwareTokens, recovery_codes: RecoveryCodeService) -> Routes {
-    Routes::new()
-        .page(PageRoute::from(PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE, load_page)
-        .form(PAGE, Guard::SESSION, form!(Confirm, echo = [serial]).summary(summarize))
-        .provide(tokens)
-        .provide(recovery_codes)
+pub fn routes() -> Router<AccountPages> {
+    Router::new()
+        .route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
+        .merge(form::<Confirm>(PAGE).summary(summarize))
 }
 
 /// Returns the URL of the page that confirms the token with this serial number.
@@ -27,17 +27,17 @@ pub fn confirmation_url(serial: &str) -> String {
     PAGE.with_query(&id_query(serial))
 }
 
-async fn load_page(inventory: HardwareTokens) -> UiResult {
-    let request = request()?;
-    let state = request.account_state().await?;
-    let flash = request.flash(PAGE).await?;
+async fn load_page(me: SignedIn, State(accounts): State<Accounts>) -> UiResult {
+    let inventory = HardwareTokens::new(&accounts.identity);
+    let state = &me.state;
+    let flash = me.flash(PAGE).await?;
     let wanted = query("id").or_else(|| flash.echoed(field!(Confirm.serial)).map(str::to_owned));
     let tokens = HardwareTokens::unconfirmed(state.user());
     let Some(token) = tokens.min_by_key(|token| Some(&token.serial) != wanted.as_ref()) else {
         return Ok(Reply::redirect(next_page()));
     };
 
-    let demo_codes = match load_in_demo(&request, &inventory, &token.serial).await? {
+    let demo_codes = match load_in_demo(&me, &inventory, &token.serial).await? {
         Some(stored) => simulated_codes(&stored.merge(&token.last_state).map_err(InternalError::from)?),
         None => None,
     };
@@ -46,8 +46,8 @@ async fn load_page(inventory: HardwareTokens) -> UiResult {
 }
 
 /// Returns a token's state in the inventory, but only in a demo, where the token may be simulated.
-async fn load_in_demo(request: &Visitor, tokens: &HardwareTokens, serial: &str) -> UiResult<Option<TokenState>> {
-    if !request.site.demo {
+async fn load_in_demo(visitor: &Visitor, tokens: &HardwareTokens, serial: &str) -> UiResult<Option<TokenState>> {
+    if !visitor.site.demo {
         return Ok(None);
     }
     Ok(tokens.load(serial).await?.map(|record| record.state))
@@ -57,23 +57,19 @@ fn simulated_codes(token: &TokenState) -> Option<[String; 2]> {
     hooks()?.token_codes(token)
 }
 
-#[server(prefix = "/forms", endpoint = "account/hardware-token", protocol = HtmlForm)]
-async fn confirm(
-    tokens: Service<HardwareTokens>,
-    recovery_codes: Service<RecoveryCodeService>,
-    serial: Input,
-    code: Input,
-    next_code: Input,
-) -> UiResult {
-    let request = request()?;
-    let is_simulated =
-        load_in_demo(&request, &tokens, serial.text()).await?.as_ref().and_then(simulated_codes).is_some();
+#[server(prefix = "/forms", endpoint = "account/hardware-token", protocol = HtmlForm<Accounts>)]
+async fn confirm(serial: Text, code: SecretText, next_code: SecretText) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = Confirm::state();
+    let tokens = HardwareTokens::new(&accounts.identity);
 
-    match tokens.confirm(&request.context, serial.text(), &code.code()?, &next_code.code()?).await {
+    let is_simulated = load_in_demo(&me, &tokens, serial.text()).await?.as_ref().and_then(simulated_codes).is_some();
+
+    match tokens.confirm(&me.account, serial.text(), &code.code()?, &next_code.code()?).await {
         Ok(factor) => {
-            let reply = after_setup(&request, &recovery_codes, factor).await?;
+            let reply = after_setup(&me, &accounts.recovery_codes, factor).await?;
             let Some(hooks) = hooks().filter(|_| is_simulated) else { return Ok(reply) };
-            Ok(hooks.after_enrolment(reply, &request.context, factor).await)
+            Ok(hooks.after_enrolment(reply, &me.account, factor).await)
         }
         // The token was taken back, so its page is gone.
         Err(UseCaseError::Refused(refusal @ Refusal::NotEnrolled)) => Ok(Reply::flash(refusal, Page::ADD_FACTOR)),
@@ -81,7 +77,7 @@ async fn confirm(
     }
 }
 
-async fn summarize(form: Confirm) -> UiResult<ActionSummary> {
+async fn summarize(_: SignedIn, form: Confirm) -> UiResult<ActionSummary> {
     Ok(ActionSummary::new(t!("hardware-token-set-up", serial = form.serial.text())))
 }
 

@@ -5,22 +5,19 @@ use postern_core::model::Refusal;
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
 use postern_identity::i18n::Message;
 use postern_identity::sessions::SessionState;
-use postern_sso::radius::Radius;
 use postern_web::ui::path::id_query;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
 
 use super::flash::{AccountOutcome, flash_note};
+use crate::AccountPages;
 use crate::paths;
 use crate::service::Accounts;
 
 const PAGE: Page = paths::CONNECT;
 
-pub fn routes(radius: Radius) -> Routes {
-    Routes::new()
-        .page(PAGE, Guard::START_WITHOUT_COOKIE.require_enrolment(), load_page)
-        .form(PAGE, Guard::SESSION, form!(UnlockApplication, echo = [id]).summary(summarize))
-        .provide(radius)
+pub fn routes() -> Router<AccountPages> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<UnlockApplication>(PAGE).summary(summarize))
 }
 
 /// Returns the URL of the page for the application with this id.
@@ -37,21 +34,20 @@ pub(crate) struct Connect {
     pub add_app_url: String,
 }
 
-async fn load_page(accounts: Accounts) -> UiResult {
-    let request = request()?;
-    let state = request.state().await?;
-    let user_name = accounts.radius_name(&state).await?;
+async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> UiResult {
+    let state = &me.state;
+    let user_name = accounts.radius_name(state).await?;
 
-    let Some(application) = find_application(&accounts, &state, &query("id").unwrap_or_default()).await? else {
+    let Some(application) = find_application(&accounts, state, &query("id").unwrap_or_default()).await? else {
         return Ok(Reply::redirect(Page::ACCOUNT));
     };
     if application.access == AccessVerdict::MailboxNotVerified && query("with").is_some() {
-        return ask_for_email_code(&request, &application).await;
+        return ask_for_email_code(&me, &application).await;
     }
 
-    let flash = request.flash(PAGE).await?;
+    let flash = me.flash(PAGE).await?;
     let codes_left = state.recovery_codes_left()?.unwrap_or(0);
-    let back = ReturnAddress::new(&request.site, Destination::PageWithQuery(PAGE, id_query(&application.id)))?;
+    let back = ReturnAddress::new(&me.site, Destination::PageWithQuery(PAGE, id_query(&application.id)))?;
     let title = t!("connect-heading", name = &application.name);
 
     let connect = Connect {
@@ -70,7 +66,7 @@ async fn find_application(accounts: &Accounts, state: &SessionState, id: &str) -
 }
 
 /// Redirects to a step-up that accepts only an email code, and then returns here.
-async fn ask_for_email_code(request: &Visitor, application: &ApplicationVerdict) -> UiResult {
+async fn ask_for_email_code(visitor: &Visitor, application: &ApplicationVerdict) -> UiResult {
     let summary = ActionSummary::new(t!("connect-mailbox", "action"));
     let form = RefusedForm {
         query: id_query(&application.id),
@@ -78,22 +74,24 @@ async fn ask_for_email_code(request: &Visitor, application: &ApplicationVerdict)
         ..RefusedForm::for_page(PAGE, Vec::new())
     };
     let step_up = Refusal::StepUp { with: vec![email_code::KIND] };
-    Ok(handle_refusal(request, form, step_up.into()).await?)
+    Ok(handle_refusal(visitor, form, step_up.into()).await?)
 }
 
-#[server(prefix = "/forms", endpoint = "account/unlock-application", protocol = HtmlForm)]
-#[allow(unused_variables, reason = "the summary needs `accounts`")]
-async fn unlock_application(radius: Service<Radius>, accounts: Service<Accounts>, id: Input) -> UiResult {
-    let reply = match radius.unlock(&request()?.context, id.text()).await? {
+#[server(prefix = "/forms", endpoint = "account/unlock-application", protocol = HtmlForm<AccountPages>)]
+async fn unlock_application(id: Text) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let AccountPages { radius, .. } = UnlockApplication::state();
+
+    let reply = match radius.unlock(&me.account, id.text()).await? {
         Some(name) => AccountOutcome::ApplicationUnlocked(name).redirect(),
         None => Reply::redirect(PAGE),
     };
     Ok(reply.for_id(id.text()))
 }
 
-async fn summarize(form: UnlockApplication) -> UiResult<ActionSummary> {
-    let state = request()?.state().await?;
-    let application = find_application(&form.accounts, &state, form.id.text()).await?;
+async fn summarize(me: SignedIn, form: UnlockApplication) -> UiResult<ActionSummary> {
+    let state = &me.state;
+    let application = find_application(&UnlockApplication::state().accounts, state, form.id.text()).await?;
     let name = application.map(|application| application.name).unwrap_or_default();
     let summary = ActionSummary::new(t!("connect-locked", "action"));
     Ok(summary.detail(t!("connect-application"), name))

@@ -5,16 +5,19 @@ use postern_core::factor::security_key::{self, AuthenticationResponse};
 use postern_core::model::{FactorId, FactorRecord, KeyResponseError, Refusal, Timestamp};
 use postern_identity::i18n::Message;
 use postern_identity::sessions::SessionState;
-use postern_sign_in::factors::webauthn::{CeremonyForm, NoScriptNote, ScriptNotes, SecurityKeys};
+use postern_sign_in::factors::webauthn::{CeremonyForm, NoScriptNote, ScriptNotes};
 use postern_web::ui::prelude::*;
+
+use crate::AccountPages;
+use crate::Accounts;
 
 const PAGE: Page = Page::CONSOLE_PASSKEY;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .page(PageRoute::from(PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE, load_page)
-        .form(PAGE, Guard::SESSION, form!(VerifyKey, echo = [id]))
-        .form(PAGE, Guard::SESSION, form!(ConfirmKey, echo = [id]))
+pub fn routes() -> Router<AccountPages> {
+    Router::new()
+        .route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
+        .merge(form::<VerifyKey>(PAGE))
+        .merge(form::<ConfirmKey>(PAGE))
 }
 
 /// What has to happen next for the key.
@@ -57,9 +60,8 @@ pub(super) struct ConsolePasskeyCard {
     pub refusal: Option<Refusal>,
 }
 
-async fn load_page() -> UiResult {
-    let request = request()?;
-    let state = request.account_state().await?;
+async fn load_page(me: SignedIn) -> UiResult {
+    let state = &me.state;
     let Some(id) = query("id") else { return Ok(Reply::redirect(Page::SECURITY)) };
     let Some(key) = state.enrolled().find(|it| it.kind == security_key::KIND && it.id.to_string() == id) else {
         return Ok(Reply::flash(Refusal::NotEnrolled, Page::SECURITY));
@@ -69,9 +71,9 @@ async fn load_page() -> UiResult {
         return Ok(Reply::redirect(Page::ADMIN));
     }
 
-    let flash = request.flash(PAGE).await?;
+    let flash = me.flash(PAGE).await?;
     let card = ConsolePasskeyCard {
-        step: Step::of(&state, key.id),
+        step: Step::of(state, key.id),
         key: key.clone(),
         approval_code: state.approval_code(key),
         console_passkeys: assurance::console_passkeys(state.user()).map(|key| key.name.clone()).collect(),
@@ -79,32 +81,34 @@ async fn load_page() -> UiResult {
     };
 
     let title = card.heading().title;
-    Ok(Reply::page(title, &["countdown.js", "security-key.js"], card.view(request.site.origin(), state.now)))
+    Ok(Reply::page(title, &["countdown.js", "security-key.js"], card.view(me.site.origin(), state.now)))
 }
 
-#[server(prefix = "/forms", endpoint = "account/role-key/verify", protocol = HtmlForm)]
-async fn verify_key(keys: Service<SecurityKeys>, id: Input, answer: Input) -> UiResult {
-    let request = request()?;
-    request.account_state().await?;
+#[server(prefix = "/forms", endpoint = "account/role-key/verify", protocol = HtmlForm<Accounts>)]
+async fn verify_key(id: Text, answer: SecretText) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = VerifyKey::state();
+
     let (key, response) = parse(&id, &answer)?;
 
-    if keys.finish_authentication(&request.context, &response).await?.factor != key {
+    if accounts.security_keys.finish_authentication(&me.account, &response).await?.factor != key {
         return Err(Refusal::BadAssertion(KeyResponseError::UnknownKey).into());
     }
     Ok(Reply::redirect(PAGE).for_id(id.text()))
 }
 
-#[server(prefix = "/forms", endpoint = "account/role-key/confirm", protocol = HtmlForm)]
-async fn confirm_key(keys: Service<SecurityKeys>, id: Input, answer: Input) -> UiResult {
-    let request = request()?;
-    request.account_state().await?;
+#[server(prefix = "/forms", endpoint = "account/role-key/confirm", protocol = HtmlForm<Accounts>)]
+async fn confirm_key(id: Text, answer: SecretText) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = ConfirmKey::state();
+
     let (key, response) = parse(&id, &answer)?;
 
-    keys.finish_role_confirmation(&request.context, key, &response).await?;
+    accounts.security_keys.finish_role_confirmation(&me.account, key, &response).await?;
     Ok(Reply::redirect(PAGE).for_id(id.text()))
 }
 
-fn parse(id: &Input, answer: &Input) -> Result<(FactorId, AuthenticationResponse), Refusal> {
+fn parse(id: &Text, answer: &Text) -> Result<(FactorId, AuthenticationResponse), Refusal> {
     let key = id.text().parse().map_err(|_| Refusal::NotEnrolled)?;
     let response = AuthenticationResponse::parse(answer.text()).map_err(Refusal::BadAssertion)?;
     Ok((key, response))

@@ -7,40 +7,38 @@ use postern_web::ui::prelude::*;
 use super::flash::redirect_if_factor_missing;
 use super::method::{vault_warning, warning_notes};
 use super::profile::ExportData;
+use crate::AccountPages;
 use crate::paths;
 use crate::service::Accounts;
 
 const PAGE: Page = paths::DELETE_ACCOUNT;
 
-pub fn routes() -> Routes {
-    Routes::new().page(PAGE, Guard::START_WITHOUT_COOKIE, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(Delete, echo = [address, release]).summary(summarize),
-    )
+pub fn routes() -> Router<AccountPages> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Delete>(PAGE).summary(summarize))
 }
 
-async fn load_page() -> UiResult {
-    let request = request()?;
-    let state = request.state().await?;
+async fn load_page(me: SignedIn) -> UiResult {
+    let state = &me.state;
     let address = state.account_address()?.to_string();
-    let flash = request.flash(PAGE).await?;
+    let flash = me.flash(PAGE).await?;
     let warnings: Vec<_> = state.enrolled().chain(state.suspended()).filter_map(vault_warning).collect();
     let page = view! { <DeletePage address is_reserved=state.has_second_factor() warnings flash now=state.now /> };
     Ok(Reply::page(t!("account-delete"), &[], page))
 }
 
-#[server(prefix = "/forms", endpoint = "account/delete", protocol = HtmlForm)]
-async fn delete(accounts: Service<Accounts>, address: Input, release: Input) -> UiResult {
-    let request = request()?;
-    if let Err(error) = accounts.delete(&request.context, address.required()?, release.is_checked()).await {
+#[server(prefix = "/forms", endpoint = "account/delete", protocol = HtmlForm<Accounts>)]
+async fn delete(address: Text, release: Text) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = Delete::state();
+
+    if let Err(error) = accounts.delete(&me.account, address.required()?, release.is_checked()).await {
         return redirect_if_factor_missing(error);
     }
-    request.replace_with_visitor_session().await?;
+    me.replace_with_visitor_session().await?;
     Ok(Reply::done(Outcome::AccountDeleted, Page::SIGN_IN).forget_address())
 }
 
-async fn summarize(form: Delete) -> UiResult<ActionSummary> {
+async fn summarize(_: SignedIn, form: Delete) -> UiResult<ActionSummary> {
     let release = if form.release.is_checked() { t!("step-up-yes") } else { String::new() };
     let summary = ActionSummary::new(t!("step-up-action-delete-account"));
     Ok(summary

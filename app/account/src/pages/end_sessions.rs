@@ -4,32 +4,33 @@ use postern_core::assurance;
 use postern_web::ui::prelude::*;
 
 use super::flash::AccountOutcome;
+use crate::AccountPages;
 use crate::paths;
 use crate::service::Accounts;
 
-pub fn routes() -> Routes {
-    Routes::new().page(paths::END_SESSIONS, Guard::START_WITHOUT_COOKIE, load_page).form(
-        Page::SECURITY,
-        Guard::SESSION,
-        form!(EndOthers).summary(summarize),
-    )
+pub fn routes() -> Router<AccountPages> {
+    Router::new()
+        .route(paths::END_SESSIONS.path(), get(load_page))
+        .merge(form::<EndOthers>(Page::SECURITY).summary(summarize))
 }
 
-async fn load_page(accounts: Accounts) -> UiResult {
-    let state = request()?.account_state().await?;
-    let others = accounts.devices(&state).await?.len().saturating_sub(1);
+async fn load_page(me: SignedIn, State(accounts): State<Accounts>) -> UiResult {
+    let state = &me.state;
+    let others = accounts.devices(state).await?.len().saturating_sub(1);
     let has_admin_tokens = assurance::valid_admin_tokens(state.user(), state.now).next().is_some();
     Ok(Reply::page(t!("account-end-others"), &[], view! { <EndSessionsPage others has_admin_tokens /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "account/end-others", protocol = HtmlForm)]
-async fn end_others(accounts: Service<Accounts>) -> UiResult {
-    accounts.end_other_sessions(&request()?.context).await?;
+#[server(prefix = "/forms", endpoint = "account/end-others", protocol = HtmlForm<Accounts>)]
+async fn end_others() -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = EndOthers::state();
+    accounts.end_other_sessions(&me.account).await?;
     Ok(AccountOutcome::OtherSessionsEnded.redirect())
 }
 
-async fn summarize(_: EndOthers) -> UiResult<ActionSummary> {
-    let state = request()?.state().await?;
+async fn summarize(me: SignedIn, _: EndOthers) -> UiResult<ActionSummary> {
+    let state = &me.state;
     let tokens: Vec<_> = assurance::valid_admin_tokens(state.user(), state.now).map(|it| it.name.as_str()).collect();
     let summary = ActionSummary::new(t!("step-up-action-end-other-sessions"));
     Ok(summary.detail(t!("step-up-revoked-tokens"), tokens.join(", ")))

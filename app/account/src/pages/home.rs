@@ -10,15 +10,16 @@ use postern_web::ui::tools;
 use super::add_factor::{token_link, upcoming_level_text};
 use super::connect;
 use super::flash::flash_note;
+use crate::AccountPages;
 use crate::service::Accounts;
 use crate::suggestion::Suggestion;
 
 const PAGE: Page = Page::ACCOUNT;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .page(PageRoute::from(PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE.require_enrolment(), load_page)
-        .form(PAGE, Guard::SESSION, form!(DismissSuggestion))
+pub fn routes() -> Router<AccountPages> {
+    Router::new()
+        .route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
+        .merge(form::<DismissSuggestion>(PAGE))
 }
 
 /// Context that renders advice in place of the suggestion, for the employee of the demo's sample company.
@@ -38,34 +39,35 @@ pub(crate) struct Home {
     pub passkeys: Option<PasskeyDetails>,
 }
 
-async fn load_page(accounts: Accounts) -> UiResult {
-    let request = request()?;
-    let state = request.account_state().await?;
-    let site = &request.site;
-    let flash = request.flash(PAGE).await?;
+async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> UiResult {
+    let state = &me.state;
+    let site = &me.site;
+    let flash = me.flash(PAGE).await?;
     let codes_left = state.recovery_codes_left()?.unwrap_or(0);
 
-    let mut applications = accounts.applications(&state).await?;
+    let mut applications = accounts.applications(state).await?;
     for application in &mut applications {
         application.url = application.url.take().map(|url| site.relocate(url));
     }
 
     let home = Home {
         note: flash_note(&flash, codes_left, state.now),
-        suggestion: accounts.suggestion(&state, &applications).await?,
+        suggestion: accounts.suggestion(state, &applications).await?,
         applications,
         has_waiting_key: state.user().has_waiting_key(),
         tools: tools(site.features(), site.walkthrough(), true),
         support: site.support.clone(),
-        passkeys: accounts.security_keys.passkey_details(&state)?,
+        passkeys: accounts.security_keys.passkey_details(state)?,
     };
     let scripts = ["countdown.js", PASSKEYS_SCRIPT];
     Ok(Reply::page(t!("applications-heading"), &scripts, view! { <HomePage home /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "account/dismiss-suggestion", protocol = HtmlForm)]
-async fn dismiss_suggestion(accounts: Service<Accounts>) -> UiResult {
-    accounts.dismiss_passkey_suggestion(&request()?.context).await?;
+#[server(prefix = "/forms", endpoint = "account/dismiss-suggestion", protocol = HtmlForm<Accounts>)]
+async fn dismiss_suggestion() -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = DismissSuggestion::state();
+    accounts.dismiss_passkey_suggestion(&me.account).await?;
     Ok(Reply::redirect(PAGE))
 }
 

@@ -4,11 +4,11 @@
 use postern_core::engine::UseCaseError;
 use postern_core::model::Refusal;
 use postern_identity::i18n::{self, time};
-use postern_sign_in::{InvitationOffer, SignIn};
+use postern_sign_in::InvitationOffer;
 use postern_web::ui::prelude::*;
 
+use crate::AccountPages;
 use crate::paths;
-use crate::service::Accounts;
 
 const PAGE: Page = paths::INVITATION;
 
@@ -16,27 +16,22 @@ const PAGE: Page = paths::INVITATION;
 const MAX_APPLICATIONS: usize = 8;
 
 /// Returns the page that accepts an invitation.
-pub fn routes(accounts: Accounts, sign_in: SignIn) -> Routes {
-    Routes::new()
-        .page(PAGE, Guard::START, load_page)
-        .form(PAGE, Guard::START, form!(AcceptInvitation))
-        .provide(accounts)
-        .provide(sign_in)
+pub fn routes() -> Router<AccountPages> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<AcceptInvitation>(PAGE).session(StartSession::Always))
 }
 
-async fn load_page(sign_in: SignIn, accounts: Accounts) -> UiResult {
-    let request = request()?;
+async fn load_page(visitor: Visitor, State(AccountPages { sign_in, accounts, .. }): State<AccountPages>) -> UiResult {
     let Some(ticket) = query("ticket") else {
-        let flash = request.flash(PAGE).await?;
+        let flash = visitor.flash(PAGE).await?;
         return Ok(void_link(flash.refusal().unwrap_or(&Refusal::LinkExpired)));
     };
     // People return to this email to find the portal.
-    if sign_in.is_own_invitation(&request.context, &ticket) {
+    if sign_in.is_own_invitation(&visitor.context, &ticket) {
         return Ok(Reply::redirect(Page::ACCOUNT));
     }
 
     if let Some(invited_in) = sign_in.invitation_language(&ticket).await? {
-        request.switch_language(request.context.browser.language_of_invitee(invited_in));
+        visitor.switch_language(visitor.context.browser.language_of_invitee(invited_in));
     }
 
     let offer = match sign_in.read_invitation(&ticket).await {
@@ -45,7 +40,7 @@ async fn load_page(sign_in: SignIn, accounts: Accounts) -> UiResult {
     };
     let applications = accounts.applications_of(offer.id, &offer.user, accounts.identity.backend.now()).await?;
     let applications: Vec<String> = applications.into_iter().map(|application| application.name).collect();
-    let signed_in_as = if request.context.is_signed_in() { request.state().await?.address()? } else { None };
+    let signed_in_as = if visitor.context.is_signed_in() { visitor.state().await?.address()? } else { None };
     let signed_in_as = signed_in_as.map(|address| address.to_string());
     let page = view! { <InvitationPage offer applications signed_in_as ticket portal=site().name() /> };
     Ok(Reply::page(t!("invitation-title"), &[], page))
@@ -60,19 +55,21 @@ fn void_link(refusal: &Refusal) -> Reply {
     Reply::page(t!("invitation-title"), &[], page)
 }
 
-#[server(prefix = "/forms", endpoint = "invitation", protocol = HtmlForm)]
-async fn accept_invitation(sign_in: Service<SignIn>, ticket: Input) -> UiResult {
-    let mut request = request()?;
-    if sign_in.is_own_invitation(&request.context, ticket.text()) {
+#[server(prefix = "/forms", endpoint = "invitation", protocol = HtmlForm<AccountPages>)]
+async fn accept_invitation(ticket: SecretText) -> UiResult {
+    let mut visitor: Visitor = extract().await?;
+    let AccountPages { sign_in, .. } = AcceptInvitation::state();
+
+    if sign_in.is_own_invitation(&visitor.context, ticket.text()) {
         return Ok(Reply::redirect(Page::ACCOUNT));
     }
-    if request.context.is_signed_in() {
+    if visitor.context.is_signed_in() {
         // A void link must not sign anybody out.
         sign_in.read_invitation(ticket.text()).await?;
-        request = request.start_over().await?;
+        visitor = visitor.start_over().await?;
     }
-    let signed_in = sign_in.accept_invitation(&request.context, ticket.text()).await?;
-    request.control.sign_in(signed_in).await?;
+    let signed_in = sign_in.accept_invitation(&visitor.context, ticket.text()).await?;
+    visitor.control.sign_in(signed_in).await?;
     Ok(Reply::redirect(Page::ADD_FACTOR))
 }
 

@@ -8,7 +8,6 @@ use postern_core::assurance::OwnerAction;
 use postern_core::factor::{hotp, recovery_codes, security_key};
 use postern_core::model::{FactorKind, FactorLevel, Refusal, Timestamp};
 use postern_identity::i18n::support_contact;
-use postern_sso::gate::Gate;
 use postern_sso::oidc::Device;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
@@ -16,12 +15,12 @@ use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
 use super::flash::flash_note;
 use super::method::{Authenticator, Method};
 use super::security::devices::{ListedAppPassword, app_password_row, device_row, list_app_passwords};
-use crate::service::Accounts;
+use crate::AccountPages;
 
 const PAGE: Page = Page::LOST_DEVICE;
 
-pub fn routes() -> Routes {
-    Routes::new().page(PageRoute::from(PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE.require_enrolment(), load_page)
+pub fn routes() -> Router<AccountPages> {
+    Router::new().route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
 }
 
 /// The view model of the page.
@@ -45,49 +44,47 @@ pub struct LostDevice {
     pub return_address: Option<ReturnAddress>,
 }
 
-async fn load_page(accounts: Accounts, gate: Gate) -> UiResult {
-    let request = request()?;
-    let state = request.state().await?;
+async fn load_page(
+    Enrolled(me): Enrolled,
+    State(AccountPages { accounts, gate, .. }): State<AccountPages>,
+) -> UiResult {
+    let state = &me.state;
     let account = state.require_account()?;
     let kinds = assurance::kinds_with_level(state.user(), FactorLevel::Code);
     if let Some(kind) = query("with").and_then(|chosen| kinds.into_iter().find(|kind| kind.as_str() == chosen)) {
         let form = RefusedForm::for_page(PAGE, Vec::new());
         let step_up = Refusal::StepUp { with: vec![kind] };
-        return Ok(handle_refusal(&request, form, step_up.into()).await?);
+        return Ok(handle_refusal(&me, form, step_up.into()).await?);
     }
 
-    let mut devices = accounts.devices(&state).await?;
+    let mut devices = accounts.devices(state).await?;
     devices.retain(|device| Some(device.handle) != state.device());
     let has_fresh_key = assurance::fresh_level(state.user(), state.session.handle, state.now) == Some(FactorLevel::Key);
 
     let next = ReturnAddress::current().map(|it| it.destination.last().clone()).filter(|next| next.page() != PAGE);
     let after_step = match &next {
         Some(next) => {
-            ReturnAddress::new(&request.site, next.clone())?.set_current();
+            ReturnAddress::new(&me.site, next.clone())?.set_current();
             Destination::Via(PAGE, Box::new(next.clone()))
         }
         None => Destination::Page(PAGE),
     };
 
     let lost = LostDevice {
-        methods: Method::usable(&state, &catalog()),
+        methods: Method::usable(state, &catalog()),
         codes_left: state.recovery_codes_left()?.unwrap_or(0),
         // Without a second factor, a step-up asks for an email code, which cannot be lost.
         is_confirmed: !state.has_second_factor()
-            || accounts
-                .identity
-                .policy
-                .authorize(OwnerAction::Manage, &request.context, state.user(), state.now)
-                .is_ok(),
+            || accounts.identity.policy.authorize(OwnerAction::Manage, &me.account, state.user(), state.now).is_ok(),
         has_fresh_key,
         new_key_needs_approval: !has_fresh_key
             && accounts.identity.policy.new_key_needs_approval(state.session.user, state.user(), state.now),
         devices,
         app_passwords: list_app_passwords(&gate, &account.app_passwords),
-        support: request.site.support.clone(),
-        flash: request.flash(PAGE).await?,
+        support: me.site.support.clone(),
+        flash: me.flash(PAGE).await?,
         next: next.as_ref().map_or(Page::SECURITY, Destination::page),
-        return_address: Some(ReturnAddress::new(&request.site, after_step)?),
+        return_address: Some(ReturnAddress::new(&me.site, after_step)?),
     };
 
     let page = view! { <LostDevicePage lost now=state.now /> };

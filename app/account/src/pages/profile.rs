@@ -8,17 +8,18 @@ use postern_web::ui::prelude::*;
 use super::change_address::SendCode;
 use super::flash::{AccountOutcome, flash_note};
 use super::items::embed_date;
+use crate::AccountPages;
 use crate::paths;
 use crate::service::Accounts;
 
 const PAGE: Page = Page::PROFILE;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .page(PAGE, Guard::START_WITHOUT_COOKIE.require_enrolment(), load_page)
-        .form(PAGE, Guard::SESSION, form!(SetName, echo = [display_name]).summary(summarize_set_name))
+pub fn routes() -> Router<AccountPages> {
+    Router::new()
+        .route(PAGE.path(), get(load_page))
+        .merge(form::<SetName>(PAGE).summary(summarize_set_name))
         // It has no summary: a download that followed a step-up would leave the browser on that page.
-        .form(PAGE, Guard::SESSION, form!(ExportData))
+        .merge(form::<ExportData>(PAGE))
 }
 
 /// The view model of the page.
@@ -40,9 +41,8 @@ pub struct FromDirectory {
     pub proposed_address: Option<String>,
 }
 
-async fn load_page(accounts: Accounts) -> UiResult {
-    let request = request()?;
-    let state = request.state().await?;
+async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> UiResult {
+    let state = &me.state;
     let account = state.require_account()?;
 
     let may = |action| !accounts.identity.policy.is_reserved_for_admins(action, state.user());
@@ -55,29 +55,33 @@ async fn load_page(accounts: Accounts) -> UiResult {
         may_delete: may(OwnerAction::Delete),
         directory: account.source_entry().map(|_| FromDirectory {
             sets_name: account.has_name_from_directory(),
-            proposed_address: accounts.proposed_address(&state).map(ToString::to_string),
+            proposed_address: accounts.proposed_address(state).map(ToString::to_string),
         }),
-        flash: request.flash(PAGE).await?,
+        flash: me.flash(PAGE).await?,
     };
 
     let page = view! { <ProfilePage profile now=state.now /> };
     Ok(Reply::page(t!("profile-title"), &["countdown.js"], page))
 }
 
-#[server(prefix = "/forms", endpoint = "account/name", protocol = HtmlForm)]
-async fn set_name(accounts: Service<Accounts>, display_name: Input) -> UiResult {
-    accounts.set_display_name(&request()?.context, display_name.text()).await?;
+#[server(prefix = "/forms", endpoint = "account/name", protocol = HtmlForm<Accounts>)]
+async fn set_name(display_name: Text) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = SetName::state();
+    accounts.set_display_name(&me.account, display_name.text()).await?;
     Ok(AccountOutcome::NameChanged.redirect())
 }
 
-async fn summarize_set_name(form: SetName) -> UiResult<ActionSummary> {
+async fn summarize_set_name(_: SignedIn, form: SetName) -> UiResult<ActionSummary> {
     let summary = ActionSummary::new(t!("account-update-name"));
     Ok(summary.detail(t!("account-your-name"), form.display_name.text()))
 }
 
-#[server(prefix = "/forms", endpoint = "account/export", protocol = HtmlForm)]
-pub async fn export_data(accounts: Service<Accounts>) -> UiResult {
-    Ok(Reply::file("postern-account.json", &accounts.export(&request()?.context).await?))
+#[server(prefix = "/forms", endpoint = "account/export", protocol = HtmlForm<Accounts>)]
+pub async fn export_data() -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = ExportData::state();
+    Ok(Reply::file("postern-account.json", &accounts.export(&me.account).await?))
 }
 
 #[component]

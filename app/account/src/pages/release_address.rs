@@ -4,35 +4,35 @@ use postern_core::model::Timestamp;
 use postern_web::ui::prelude::*;
 
 use super::flash::AccountOutcome;
+use crate::AccountPages;
 use crate::paths;
 use crate::service::Accounts;
 
 const PAGE: Page = paths::RELEASE_ADDRESS;
 
-pub fn routes() -> Routes {
-    Routes::new().page(PAGE, Guard::START_WITHOUT_COOKIE.require_enrolment(), load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(ReleaseAddress, echo = [address]).summary(summarize_release_address),
-    )
+pub fn routes() -> Router<AccountPages> {
+    Router::new()
+        .route(PAGE.path(), get(load_page))
+        .merge(form::<ReleaseAddress>(PAGE).summary(summarize_release_address))
 }
 
-async fn load_page() -> UiResult {
-    let request = request()?;
-    let state = request.account_state().await?;
-    let flash = request.flash(PAGE).await?;
+async fn load_page(Enrolled(me): Enrolled) -> UiResult {
+    let state = &me.state;
+    let flash = me.flash(PAGE).await?;
 
     let page = view! { <ReleaseAddressPage flash now=state.now /> };
     Ok(Reply::page(t!("recovery-release-former"), &["countdown.js"], page))
 }
 
-#[server(prefix = "/forms", endpoint = "account/release-address", protocol = HtmlForm)]
-async fn release_address(accounts: Service<Accounts>, address: Input) -> UiResult {
-    accounts.release_former_address(&request()?.context, address.required()?).await?;
+#[server(prefix = "/forms", endpoint = "account/release-address", protocol = HtmlForm<Accounts>)]
+async fn release_address(address: Text) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = ReleaseAddress::state();
+    accounts.release_former_address(&me.account, address.required()?).await?;
     Ok(AccountOutcome::AddressReleased.redirect())
 }
 
-async fn summarize_release_address(form: ReleaseAddress) -> UiResult<ActionSummary> {
+async fn summarize_release_address(_: SignedIn, form: ReleaseAddress) -> UiResult<ActionSummary> {
     let summary = ActionSummary::new(t!("step-up-action-release-address"));
     Ok(summary.detail(t!("recovery-former-address"), form.address.text()))
 }

@@ -9,29 +9,25 @@ use postern_web::ui::prelude::*;
 
 use super::flash::{AccountOutcome, redirect_if_factor_missing, starting_page};
 use super::method::{history, vault_warning, warning_notes};
+use crate::AccountPages;
 use crate::service::Accounts;
 
 const PAGE: Page = Page::REMOVE_FACTOR;
 
-pub fn routes() -> Routes {
+pub fn routes() -> Router<AccountPages> {
     // Errors are shown on the security page, because the factor may no longer exist.
-    Routes::new().page(PAGE, Guard::START_WITHOUT_COOKIE, load_page).form(
-        Page::SECURITY,
-        Guard::SESSION,
-        form!(RemoveFactor, echo = [factor]).summary(summarize),
-    )
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<RemoveFactor>(Page::SECURITY).summary(summarize))
 }
 
-async fn load_page() -> UiResult {
-    let request = request()?;
-    let state = request.account_state().await?;
+async fn load_page(me: SignedIn) -> UiResult {
+    let state = &me.state;
 
     // The factor ID comes from the query string (links) or from a flash message (form redirects).
-    let flash = request.flash(PAGE).await?;
+    let flash = me.flash(PAGE).await?;
     let Some(id) = query("factor").as_deref().or(flash.echoed("factor")).and_then(|id| id.parse().ok()) else {
         return Ok(Reply::redirect(starting_page()));
     };
-    let Some(record) = find_removable(&state, id) else {
+    let Some(record) = find_removable(state, id) else {
         return Ok(Reply::flash(Refusal::NotEnrolled, starting_page()));
     };
 
@@ -52,17 +48,19 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("remove-factor-title"), &[], page))
 }
 
-#[server(prefix = "/forms", endpoint = "account/remove", protocol = HtmlForm)]
-async fn remove_factor(accounts: Service<Accounts>, factor: Input) -> UiResult {
-    let request = request()?;
-    let state = request.account_state().await?;
-    let record = factor.text().parse().ok().and_then(|id| find_removable(&state, id)).ok_or(Refusal::NotEnrolled)?;
-    let removed = accounts.identity.factor_editor.remove_factor(&request.context, record.id).await;
+#[server(prefix = "/forms", endpoint = "account/remove", protocol = HtmlForm<Accounts>)]
+async fn remove_factor(factor: Text) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = RemoveFactor::state();
+
+    let state = &me.state;
+    let record = factor.text().parse().ok().and_then(|id| find_removable(state, id)).ok_or(Refusal::NotEnrolled)?;
+    let removed = accounts.identity.factor_editor.remove_factor(&me.account, record.id).await;
     removed.map(|()| AccountOutcome::FactorRemoved(record.name.clone()).redirect()).or_else(redirect_if_factor_missing)
 }
 
-async fn summarize(form: RemoveFactor) -> UiResult<ActionSummary> {
-    let name = request()?.state().await?.factor_name(form.factor.text())?;
+async fn summarize(me: SignedIn, form: RemoveFactor) -> UiResult<ActionSummary> {
+    let name = me.state.factor_name(form.factor.text())?;
     let label = t!("step-up-action-remove-factor", name = name);
     Ok(ActionSummary::new(label).destructive())
 }

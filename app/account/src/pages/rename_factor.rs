@@ -5,25 +5,21 @@ use postern_core::model::{FactorId, Refusal, Timestamp};
 use postern_web::ui::prelude::*;
 
 use super::flash::AccountOutcome;
+use crate::AccountPages;
 use crate::paths;
 use crate::service::Accounts;
 
 const PAGE: Page = paths::RENAME_FACTOR;
 
-pub fn routes() -> Routes {
-    Routes::new().page(PAGE, Guard::START_WITHOUT_COOKIE, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(Rename, echo = [factor, name]).summary(summarize_rename),
-    )
+pub fn routes() -> Router<AccountPages> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Rename>(PAGE).summary(summarize_rename))
 }
 
-async fn load_page() -> UiResult {
-    let request = request()?;
-    let state = request.account_state().await?;
+async fn load_page(me: SignedIn) -> UiResult {
+    let state = &me.state;
     // A link names the factor in the query, and a rejected form in the flash message.
     let linked = query("factor");
-    let flash = request.flash(PAGE).await?;
+    let flash = me.flash(PAGE).await?;
     let flash = if linked.is_some() { FlashMessage::default() } else { flash };
     let Some(id) = linked.as_deref().or(flash.echoed(field!(Rename.factor))) else {
         return Ok(Reply::redirect(Page::SECURITY));
@@ -35,16 +31,17 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("security-rename"), &[], page))
 }
 
-#[server(prefix = "/forms", endpoint = "account/rename", protocol = HtmlForm)]
-async fn rename(accounts: Service<Accounts>, factor: Input, name: Input) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "account/rename", protocol = HtmlForm<Accounts>)]
+async fn rename(factor: Text, name: Text) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = Rename::state();
     let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
-    accounts.identity.factor_editor.rename_factor(&request.context, id, name.text()).await?;
+    accounts.identity.factor_editor.rename_factor(&me.account, id, name.text()).await?;
     Ok(AccountOutcome::FactorRenamed.redirect())
 }
 
-async fn summarize_rename(form: Rename) -> UiResult<ActionSummary> {
-    let old_name = request()?.state().await?.factor_name(form.factor.text())?;
+async fn summarize_rename(me: SignedIn, form: Rename) -> UiResult<ActionSummary> {
+    let old_name = me.state.factor_name(form.factor.text())?;
     Ok(ActionSummary::rename_factor(&old_name, form.name.text()))
 }
 

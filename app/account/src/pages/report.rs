@@ -6,11 +6,11 @@ use postern_core::model::typed_text::defang;
 use postern_core::model::{ChangeNumber, Refusal, SessionContext};
 use postern_identity::email::{EarlierFactor, FactorSummary, ReportEffects};
 use postern_identity::i18n::{Message, time};
-use postern_web::session::Notes;
 use postern_web::ui::activity::describe_event;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, ReturnAddress, Site};
 
+use crate::AccountPages;
 use crate::paths;
 use crate::reports::{ReportLinkDetails, Reports, RestoreRequirement};
 
@@ -22,13 +22,11 @@ const RESULT_SESSION_KEY: &str = "/not-me/report";
 /// The value of the parameter `start` with which the owner disowns no earlier method.
 const ALL_MINE: &str = "none";
 
-pub fn routes(reports: Reports, notes: Notes) -> Routes {
-    Routes::new()
-        .page(PAGE, Guard::START_OR_TRANSIENT, load_page)
-        .form(PAGE, Guard::START, form!(RestoreAddress))
-        .form(PAGE, Guard::START_OR_TRANSIENT, form!(Report))
-        .provide(reports)
-        .provide(notes)
+pub fn routes() -> Router<AccountPages> {
+    Router::new()
+        .route(PAGE.path(), get(load_page).layer(Extension(StartSession::OrTransient)))
+        .merge(form::<RestoreAddress>(PAGE).session(StartSession::Always))
+        .merge(form::<Report>(PAGE).session(StartSession::OrTransient))
 }
 
 pub enum Stage {
@@ -40,23 +38,22 @@ pub enum Stage {
     Expired,
 }
 
-async fn load_page(reports: Reports, notes: Notes) -> UiResult {
-    let request = request()?;
+async fn load_page(visitor: Visitor, State(reports): State<Reports>) -> UiResult {
     let stage_for_error =
         |refusal: &Refusal| if *refusal == Refusal::LinkUsed { Stage::AlreadyReported } else { Stage::Expired };
     let (ticket, stage) = if let Some(ticket) = query("ticket") {
-        match load_stage(&reports, &request.context, &ticket).await {
+        match load_stage(&reports, &visitor.context, &ticket).await {
             Err(UseCaseError::Refused(refusal)) => (ticket, stage_for_error(&refusal)),
             stage => (ticket, stage?),
         }
-    } else if let Some(refusal) = request.flash(PAGE).await?.refusal() {
+    } else if let Some(refusal) = visitor.flash(PAGE).await?.refusal() {
         (String::new(), stage_for_error(refusal))
     } else {
-        let result = notes.get(&request.context, RESULT_SESSION_KEY).await?;
+        let result = visitor.site.notes.get(&visitor.context, RESULT_SESSION_KEY).await?;
         result.map_or((String::new(), Stage::Expired), |(ticket, effects)| (ticket, Stage::Done(effects)))
     };
 
-    render(&reports, ticket, stage).await
+    render(&visitor, &reports, ticket, stage).await
 }
 
 async fn load_stage(reports: &Reports, context: &SessionContext, ticket: &str) -> Result<Stage> {
@@ -72,51 +69,54 @@ async fn load_stage(reports: &Reports, context: &SessionContext, ticket: &str) -
     Ok(Stage::Confirm(reports.preview(context, ticket, start).await?, start))
 }
 
-async fn render(reports: &Reports, ticket: String, stage: Stage) -> UiResult {
-    let request = request()?;
+async fn render(visitor: &Visitor, reports: &Reports, ticket: String, stage: Stage) -> UiResult {
     let restore = if ticket.is_empty() || matches!(stage, Stage::Expired) {
         None
     } else {
-        match reports.address_restore_requirement(&request.context, &ticket).await {
+        match reports.address_restore_requirement(&visitor.context, &ticket).await {
             Err(UseCaseError::Refused(_)) => None,
             requirement => requirement?,
         }
     };
 
-    let page = view! { <ReportPage stage ticket restore support=request.site.support.clone() /> };
+    let page = view! { <ReportPage stage ticket restore support=visitor.site.support.clone() /> };
     Ok(Reply::page(t!("report-heading"), &[], page))
 }
 
-#[server(prefix = "/forms", endpoint = "not-me", protocol = HtmlForm)]
-async fn report(reports: Service<Reports>, notes: Service<Notes>, ticket: Input, start: Input) -> UiResult {
-    let mut request = request()?;
+#[server(prefix = "/forms", endpoint = "not-me", protocol = HtmlForm<Reports>)]
+async fn report(ticket: SecretText, start: Text) -> UiResult {
+    let mut visitor: Visitor = extract().await?;
+    let reports = Report::state();
+
     let start = start.optional().map(str::parse).transpose().map_err(|_| UiError::BadRequest)?;
-    let effects = reports.report(&request.context, ticket.text(), start).await?;
+    let effects = reports.report(&visitor.context, ticket.text(), start).await?;
 
     // The session may be transient, or the report may have revoked it.
-    if request.control.context().is_none() || reports.identity.sessions.load_state(&request.context).await.is_err() {
-        request = match request.replace_with_visitor_session().await {
+    if visitor.control.context().is_none() || reports.identity.sessions.load_state(&visitor.context).await.is_err() {
+        visitor = match visitor.replace_with_visitor_session().await {
             // Without a session, the result would not survive a redirect.
             Err(UseCaseError::Refused(_)) => {
-                return render(&reports, ticket.text().to_owned(), Stage::Done(effects)).await;
+                return render(&visitor, &reports, ticket.text().to_owned(), Stage::Done(effects)).await;
             }
             replaced => replaced?,
         };
     }
 
     let result = (ticket.text(), effects);
-    metrics::best_effort("report", notes.put(&request.context, RESULT_SESSION_KEY, &result).await);
+    metrics::best_effort("report", visitor.site.notes.put(&visitor.context, RESULT_SESSION_KEY, &result).await);
     Ok(Reply::redirect(PAGE))
 }
 
 /// Restores the previous email address, or redirects to sign-in if a factor must be verified first.
-#[server(prefix = "/forms", endpoint = "not-me/restore", protocol = HtmlForm)]
-async fn restore_address(reports: Service<Reports>, ticket: Input) -> UiResult {
-    let request = request()?;
-    reports.address_restore_requirement(&request.context, ticket.text()).await?.ok_or(Refusal::LinkExpired)?;
-    let request = request.start_over().await?;
-    match reports.begin_address_restore(&request.context, ticket.text()).await? {
-        Some(session) => request.control.update(&session).await?,
+#[server(prefix = "/forms", endpoint = "not-me/restore", protocol = HtmlForm<Reports>)]
+async fn restore_address(ticket: SecretText) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let reports = RestoreAddress::state();
+
+    reports.address_restore_requirement(&visitor.context, ticket.text()).await?.ok_or(Refusal::LinkExpired)?;
+    let visitor = visitor.start_over().await?;
+    match reports.begin_address_restore(&visitor.context, ticket.text()).await? {
+        Some(session) => visitor.control.update(&session).await?,
         None => return Ok(Reply::done(Outcome::AddressRestored, Page::SIGN_IN)),
     }
     Ok(Reply::redirect(Page::SIGN_IN))

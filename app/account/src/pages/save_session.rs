@@ -6,20 +6,22 @@
 use postern_core::engine::UseCaseError;
 use postern_core::factor::email_code::{self, Purpose};
 use postern_core::factor::security_key;
-use postern_core::model::{FactorId, FactorKind, Refusal, Timestamp};
+use postern_core::model::{FactorId, Refusal, Timestamp};
 use postern_core::rules::{Availability, SESSION_LIFETIME};
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::Choice;
 use postern_identity::i18n::Message;
 use postern_identity::sessions::SessionState;
+use postern_sign_in::ChallengeTarget;
+use postern_sign_in::factors::email::FormTarget;
 use postern_sign_in::factors::email::cards::{AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView};
 use postern_sign_in::factors::email::{self, EmailCode, ResendCode, SendCode, UseAnotherAddress, VerifyCode};
 use postern_sign_in::{STEP_UP_OPTIONS, SignIn, read_challenge_response};
-use postern_web::session::Notes;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog};
 use postern_web::ui::prelude::*;
 use postern_web::ui::refusals::sign_up_closed;
 
+use crate::AccountPages;
 use crate::from_session::ClaimableFactor;
 use crate::service::Accounts;
 
@@ -27,21 +29,18 @@ const PAGE: Page = Page::SAVE_SESSION;
 const SCOPE: &str = "account/keep";
 
 /// Returns the page that saves a visitor's factors to a new account.
-pub fn routes(accounts: Accounts, sign_in: SignIn, notes: Notes, factors: &FactorCatalog) -> Routes {
-    let kinds = factors.by_recommendation().filter(|factor| factor.page().is_some());
-    let proofs =
-        kinds.map(|it| Routes::new().form(PAGE, Guard::SESSION, form!(ConfirmFactor).at(it.kind())).provide(it.kind()));
+pub fn routes(services: &AccountPages, factors: &FactorCatalog) -> Router<AccountPages> {
+    let mut router = Router::new()
+        .route(PAGE.path(), get(load_page).layer(Extension(StartSession::WithoutCookie)))
+        .merge(form::<CreateAccount>(PAGE))
+        .merge(form::<SkipFactor>(PAGE))
+        .merge(email::forms(SCOPE, FormTarget::new(&services.accounts.identity, PAGE, CodeForm::ConfirmAddress)));
 
-    Routes::new()
-        .page(PAGE, Guard::START_WITHOUT_COOKIE, load_page)
-        .form(PAGE, Guard::SESSION, form!(CreateAccount))
-        .form(PAGE, Guard::SESSION, form!(SkipFactor))
-        .merge(proofs.collect())
-        .merge(email::forms(SCOPE, PAGE, Guard::SESSION, CodeForm::ConfirmAddress))
-        .provide(accounts.email_codes.clone())
-        .provide(accounts)
-        .provide(sign_in)
-        .provide(notes)
+    for factor in factors.by_recommendation().filter(|factor| factor.page().is_some()) {
+        let target = ChallengeTarget { sign_in: services.sign_in.clone(), kind: factor.kind(), page: PAGE };
+        router = router.merge(Router::new().merge(form::<ConfirmFactor>(PAGE).at(factor.kind())).with_state(target));
+    }
+    router
 }
 
 /// What the page asks for.
@@ -73,22 +72,21 @@ pub(super) struct SaveSession {
     pub now: Timestamp,
 }
 
-async fn load_page(accounts: Accounts, sign_in: SignIn, notes: Notes) -> UiResult {
-    let request = request()?;
-    let site = &request.site;
-    if request.context.is_signed_in() || site.features().walkthrough != Availability::Everyone {
+async fn load_page(visitor: Visitor, State(AccountPages { accounts, sign_in, .. }): State<AccountPages>) -> UiResult {
+    let site = &visitor.site;
+    if visitor.context.is_signed_in() || site.features().walkthrough != Availability::Everyone {
         return Ok(Reply::redirect(Page::ACCOUNT));
     }
 
-    let state = request.state().await?;
+    let state = visitor.state().await?;
     let mut factors = ClaimableFactor::list(&state);
     let email = factors.extract_if(.., |factor| factor.record.kind == email_code::KIND).next();
     let page = SaveSession {
         address: state.address()?.map(|address| address.to_string()),
         factors,
-        skipped: load_skipped(&notes, &request).await?,
+        skipped: load_skipped(&visitor).await?,
         has_demo_key: state.enrolled().any(security_key::is_demo_key),
-        flash: request.flash(PAGE).await?,
+        flash: visitor.flash(PAGE).await?,
         catalog: catalog(),
         origin: site.origin(),
         support: site.support.clone(),
@@ -97,26 +95,28 @@ async fn load_page(accounts: Accounts, sign_in: SignIn, notes: Notes) -> UiResul
         now: state.now,
     };
 
-    let step = match address_step(&accounts, &state, &page.flash, email.is_some_and(|email| email.is_fresh)).await? {
+    let step = match address_step(&visitor, &accounts, &state, &page.flash, email.is_some_and(|email| email.is_fresh))
+        .await?
+    {
         Some(step) => step,
-        None => factor_step(&sign_in, &state, &page).await?,
+        None => factor_step(&visitor, &sign_in, &state, &page).await?,
     };
     Ok(Reply::page(t!("save-account-heading"), &["countdown.js", "security-key.js"], page.view(step)))
 }
 
 /// Returns `None` once the address is ready for an account. One that is taken or may not sign up is refused before any proof.
 async fn address_step(
+    visitor: &Visitor,
     accounts: &Accounts,
     state: &SessionState,
     flash: &FlashMessage,
     is_fresh: bool,
 ) -> UiResult<Option<Step>> {
-    let request = request()?;
     if flash.outcome() == Some(Outcome::AnotherAddress) || flash.echoed(field!(SendCode.address)).is_some() {
         return Ok(Some(Step::Address));
     }
 
-    let pending = accounts.email_codes.pending(&request.context, Purpose::Prove).await?;
+    let pending = accounts.email_codes.pending(&visitor.context, Purpose::Prove).await?;
     // A code that waits for another address is about to replace this one.
     let address = state.address()?.filter(|address| pending.as_ref().is_none_or(|code| code.to == *address));
     let proof = pending.map_or(Step::Address, Step::EmailCode);
@@ -130,59 +130,60 @@ async fn address_step(
     }
 }
 
-async fn factor_step(sign_in: &SignIn, state: &SessionState, page: &SaveSession) -> UiResult<Step> {
-    let request = request()?;
+async fn factor_step(visitor: &Visitor, sign_in: &SignIn, state: &SessionState, page: &SaveSession) -> UiResult<Step> {
     let Some(factor) = page.unproved().next() else { return Ok(Step::Selection) };
 
     let kind = factor.record.kind.clone();
-    let choice = sign_in.choice(&request.context, state.session.user, state.user(), kind, state.now).await?;
+    let choice = sign_in.choice(&visitor.context, state.session.user, state.user(), kind, state.now).await?;
     Ok(Step::Proof(Box::new(factor.clone()), choice.ok_or(Refusal::NotEnrolled)?))
 }
 
-async fn load_skipped(notes: &Notes, request: &Visitor) -> UiResult<Vec<FactorId>> {
-    Ok(notes.get(&request.context, PAGE).await?.unwrap_or_default())
+async fn load_skipped(visitor: &Visitor) -> UiResult<Vec<FactorId>> {
+    Ok(visitor.site.notes.get(&visitor.context, PAGE).await?.unwrap_or_default())
 }
 
-async fn save_skipped(notes: &Notes, request: &Visitor, skipped: &[FactorId]) -> UiResult<()> {
-    let state = request.state().await?;
+async fn save_skipped(visitor: &Visitor, skipped: &[FactorId]) -> UiResult<()> {
+    let state = visitor.state().await?;
     let enrolled: Vec<_> = state.enrolled().map(|factor| factor.id).filter(|id| skipped.contains(id)).collect();
-    Ok(notes.put_with_ttl(&request.context, PAGE, &enrolled, SESSION_LIFETIME).await?)
+    Ok(visitor.site.notes.put_with_ttl(&visitor.context, PAGE, &enrolled, SESSION_LIFETIME).await?)
 }
 
-#[server(prefix = "/forms", endpoint = "account/keep/{kind}", protocol = HtmlForm)]
-async fn confirm_factor(sign_in: Service<SignIn>, kind: Service<FactorKind>, code: Input, answer: Input) -> UiResult {
-    sign_in.step_up(&request()?.context, &read_challenge_response(&kind, &code, &answer)?).await?;
+#[server(prefix = "/forms", endpoint = "account/keep/{kind}", protocol = HtmlForm<ChallengeTarget>)]
+async fn confirm_factor(code: SecretText, answer: SecretText) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let ChallengeTarget { sign_in, kind, .. } = ConfirmFactor::state();
+    sign_in.step_up(&visitor.context, &read_challenge_response(&kind, &code, &answer)?).await?;
     Ok(Reply::redirect(PAGE))
 }
 
-#[server(prefix = "/forms", endpoint = "account/keep/skip", protocol = HtmlForm)]
-async fn skip_factor(notes: Service<Notes>, factor: Input) -> UiResult {
-    let request = request()?;
-    let mut skipped = load_skipped(&notes, &request).await?;
+#[server(prefix = "/forms", endpoint = "account/keep/skip", protocol = HtmlForm<Accounts>)]
+async fn skip_factor(factor: Text) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let mut skipped = load_skipped(&visitor).await?;
     skipped.extend(factor.text().parse::<FactorId>());
-    save_skipped(&notes, &request, &skipped).await?;
+    save_skipped(&visitor, &skipped).await?;
     Ok(Reply::redirect(PAGE))
 }
 
 /// `shown` names every checkbox, because a browser sends only the ticked ones.
-#[server(prefix = "/forms", endpoint = "account/keep", protocol = HtmlForm)]
+#[server(prefix = "/forms", endpoint = "account/keep", protocol = HtmlForm<Accounts>)]
 async fn create_account(
-    notes: Service<Notes>,
-    accounts: Service<Accounts>,
-    shown_address: Input,
+    shown_address: Text,
     #[server(default)] keep: Vec<String>,
     #[server(default)] shown: Vec<String>,
 ) -> UiResult {
-    let request = request()?;
+    let visitor: Visitor = extract().await?;
+    let accounts = CreateAccount::state();
+
     let selected = parse_ids(&keep)?;
     let mut skipped = parse_ids(&shown)?;
     skipped.retain(|id| !selected.contains(id));
 
-    let created = accounts.create_from_session(&request.context, shown_address.text(), &selected, &skipped).await;
+    let created = accounts.create_from_session(&visitor.context, shown_address.text(), &selected, &skipped).await;
     if matches!(created, Err(UseCaseError::Refused(Refusal::NotConfirmed | Refusal::BadSetting(_)))) {
-        save_skipped(&notes, &request, &skipped).await?;
+        save_skipped(&visitor, &skipped).await?;
     }
-    request.control.sign_in(created?).await?;
+    visitor.control.sign_in(created?).await?;
     Ok(Reply::done(Outcome::AccountCreated, Page::SECURITY))
 }
 

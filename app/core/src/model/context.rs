@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::fmt;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
+use std::ops::Deref;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 
@@ -99,9 +100,30 @@ impl SessionContext {
         self.session.kind == SessionKind::Account
     }
 
+    /// Returns the proof that the session belongs to an account. There is no other way to get one.
+    ///
+    /// # Errors
+    /// Fails with [`Refusal::NoSession`] if nobody is signed in.
+    pub fn require_account(&self) -> Result<AccountContext, Refusal> {
+        if self.is_signed_in() { Ok(AccountContext(self.clone())) } else { Err(Refusal::NoSession) }
+    }
+
     /// Returns the session's generation, which a verification during this request may have advanced.
     pub fn generation(&self) -> u32 {
         self.session.generation.max(self.rotation.generation())
+    }
+}
+
+/// A [`SessionContext`] that belongs to an account. A use case that serves only accounts takes this type, so a page that
+/// admits visitors cannot call it by mistake. The use case still checks that the session has not ended meanwhile.
+#[derive(Clone, Debug)]
+pub struct AccountContext(SessionContext);
+
+impl Deref for AccountContext {
+    type Target = SessionContext;
+
+    fn deref(&self) -> &SessionContext {
+        &self.0
     }
 }
 

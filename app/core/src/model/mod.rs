@@ -54,7 +54,8 @@ pub use argon2_params::Argon2Params;
 pub use changes::{ChangeHistory, ChangeNumber, Issuer, ReportScope};
 pub use code::Code;
 pub use context::{
-    Browser, BrowserName, IdRotation, Network, PendingSignIn, Session, SessionContext, SessionKind, parse_hop,
+    AccountContext, Browser, BrowserName, IdRotation, Network, PendingSignIn, Session, SessionContext, SessionKind,
+    parse_hop,
 };
 pub use directory::{DirectoryLink, EntryStatus, SourceEntry, normalized_login_name};
 pub use email::{Email, EmailKind, ServiceRequest};

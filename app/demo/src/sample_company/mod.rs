@@ -39,6 +39,6 @@ pub use employee::Employee;
 pub use error::{CompanyRefusal, Result, UseCaseError};
 #[cfg(debug_assertions)]
 pub use pages::samples::samples;
-pub use pages::{COMPANY_VIEWS, adapt_features, routes};
+pub use pages::{COMPANY_VIEWS, CompanyPages, attach};
 pub use service::SampleCompany;
 pub use simulation::UseCases;

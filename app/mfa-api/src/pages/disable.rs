@@ -5,8 +5,10 @@ use std::sync::Arc;
 use postern_core::engine::none_if_refused;
 use postern_core::factor::email_code::Purpose;
 use postern_core::model::{ApiKeyId, ApiKeyRecord, Timestamp};
+use postern_identity::IdentityServices;
 use postern_identity::email::CodeForm;
 use postern_identity::i18n::SLOT;
+use postern_sign_in::factors::email::FormTarget;
 use postern_sign_in::factors::email::cards::{CodeEntryCard, SentCodeView};
 use postern_sign_in::factors::email::{self, EmailCodes, code_forms};
 use postern_web::session::Notes;
@@ -28,14 +30,14 @@ const SELECTED_API_KEY: &str = "/clients/disable/which";
 /// Path prefix, under `/forms`, for this page's email verification forms.
 const FORM_SCOPE: &str = "clients/disable";
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .page(PAGE, Guard::START, load_page)
-        .merge(code_forms(FORM_SCOPE, PAGE, Guard::SESSION, CodeForm::DisableApiKey))
-        .form(PAGE, Guard::SESSION, form!(Disable, echo = [client]).summary(summarize_disable))
-        .form(PAGE, Guard::SESSION, form!(SendCode, echo = [client]))
-        .page(paths::DISABLE_BY_SECRET, Guard::START, load_disable_by_secret_page)
-        .form(paths::DISABLE_BY_SECRET, Guard::SESSION, form!(DisableBySecret, echo = [key]))
+pub fn routes(identity: &IdentityServices) -> Router<MfaApi> {
+    Router::new()
+        .route(PAGE.path(), get(load_page))
+        .merge(code_forms(FORM_SCOPE, FormTarget::new(identity, PAGE, CodeForm::DisableApiKey)))
+        .merge(form::<Disable>(PAGE).summary(summarize_disable))
+        .merge(form::<SendCode>(PAGE))
+        .route(paths::DISABLE_BY_SECRET.path(), get(load_disable_by_secret_page))
+        .merge(form::<DisableBySecret>(paths::DISABLE_BY_SECRET))
 }
 
 pub enum Step {
@@ -49,11 +51,11 @@ fn notes(mfa_api: &MfaApi) -> Notes {
     Notes::new(Arc::clone(&mfa_api.identity.backend))
 }
 
-async fn load_page(mfa_api: MfaApi, codes: EmailCodes) -> UiResult {
-    let request = request()?;
-    let context = &request.context;
-    let state = request.state().await?;
-    let flash = request.flash(PAGE).await?;
+async fn load_page(visitor: Visitor, State(mfa_api): State<MfaApi>) -> UiResult {
+    let codes = EmailCodes::new(&mfa_api.identity);
+    let context = &visitor.context;
+    let state = visitor.state().await?;
+    let flash = visitor.flash(PAGE).await?;
 
     let selected: Option<ApiKeyId> = notes(&mfa_api).get(context, SELECTED_API_KEY).await?;
     let id = query("client").or_else(|| flash.echoed(field!(Disable.client)).map(str::to_owned));
@@ -79,28 +81,33 @@ async fn load_page(mfa_api: MfaApi, codes: EmailCodes) -> UiResult {
     Ok(Reply::page(t!("api-keys-disable-title"), SCRIPTS, view! { <DisablePage api_key step flash now=state.now /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/disable", protocol = HtmlForm)]
-async fn disable(mfa_api: Service<MfaApi>, client: Input) -> UiResult {
-    let request = request()?;
-    match mfa_api.disable_owned(&request.context, client.text()).await {
+#[server(prefix = "/forms", endpoint = "clients/disable", protocol = HtmlForm<MfaApi>)]
+async fn disable(client: Text) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let mfa_api = Disable::state();
+
+    match mfa_api.disable_owned(&visitor.context, client.text()).await {
         Err(UseCaseError::Refused(MfaApiRefusal::UnknownApiKey)) => return Ok(KeyOutcome::NotFound.reply()),
         disabled => disabled?,
     }
-    notes(&mfa_api).delete(&request.context, SELECTED_API_KEY).await?;
+    notes(&mfa_api).delete(&visitor.context, SELECTED_API_KEY).await?;
     Ok(KeyOutcome::Disabled.reply())
 }
 
-async fn summarize_disable(form: Disable) -> UiResult<ActionSummary> {
-    Ok(summarize(&form.mfa_api, t!("step-up-action-disable-key"), &form.client).await?.destructive())
+async fn summarize_disable(visitor: Visitor, form: Disable) -> UiResult<ActionSummary> {
+    Ok(summarize(&visitor, &Disable::state(), t!("step-up-action-disable-key"), &form.client).await?.destructive())
 }
 
-#[server(prefix = "/forms", endpoint = "clients/disable/send", protocol = HtmlForm)]
-async fn send_code(mfa_api: Service<MfaApi>, codes: Service<EmailCodes>, client: Input) -> UiResult {
-    let request = request()?;
-    let owner = current_owner(&mfa_api).await?;
+#[server(prefix = "/forms", endpoint = "clients/disable/send", protocol = HtmlForm<MfaApi>)]
+async fn send_code(client: Text) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let mfa_api = SendCode::state();
+    let codes = EmailCodes::new(&mfa_api.identity);
+
+    let owner = current_owner(&visitor, &mfa_api).await?;
     let id: ApiKeyId = client.text().parse().map_err(|_| MfaApiRefusal::UnknownApiKey)?;
-    notes(&mfa_api).put(&request.context, SELECTED_API_KEY, &id).await?;
-    codes.send(&request.context, CodeForm::DisableApiKey, &owner.to_string()).await?;
+    notes(&mfa_api).put(&visitor.context, SELECTED_API_KEY, &id).await?;
+    codes.send(&visitor.context, CodeForm::DisableApiKey, &owner.to_string()).await?;
     Ok(Reply::redirect(PAGE))
 }
 
@@ -167,14 +174,16 @@ fn Consequences() -> impl IntoView {
     }
 }
 
-async fn load_disable_by_secret_page() -> UiResult {
-    let flash = request()?.flash(paths::DISABLE_BY_SECRET).await?;
+async fn load_disable_by_secret_page(visitor: Visitor) -> UiResult {
+    let flash = visitor.flash(paths::DISABLE_BY_SECRET).await?;
     Ok(Reply::page(t!("api-keys-by-secret-title"), SCRIPTS, view! { <DisableBySecretPage flash now=site().now() /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/disable-by-secret", protocol = HtmlForm)]
-async fn disable_by_secret(mfa_api: Service<MfaApi>, key: Input, secret: Input) -> UiResult {
-    mfa_api.disable_by_secret(request()?.context.network, key.required()?, secret.required()?).await?;
+#[server(prefix = "/forms", endpoint = "clients/disable-by-secret", protocol = HtmlForm<MfaApi>)]
+async fn disable_by_secret(key: Text, secret: SecretText) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let mfa_api = DisableBySecret::state();
+    mfa_api.disable_by_secret(visitor.context.network, key.required()?, secret.required()?).await?;
     Ok(KeyOutcome::Disabled.reply())
 }
 

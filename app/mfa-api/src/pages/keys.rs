@@ -3,17 +3,20 @@
 use postern_core::engine::none_if_refused;
 use postern_core::factor::email_code::{self, Purpose};
 use postern_core::model::{EmailAddress, Refusal, Timestamp, UserId};
+use postern_identity::IdentityServices;
 use postern_identity::email::CodeForm;
 use postern_identity::i18n::Message;
+use postern_sign_in::factors::email::FormTarget;
 use postern_sign_in::factors::email::cards::{AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView};
 use postern_sign_in::factors::email::{self, EmailCodes};
+use postern_web::ui::ApiKeyOwner;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
 
 use super::row::KeyRow;
 use super::secret::{Activate, Create};
 use super::shared::{
-    CredentialFields, KeyOutcome, SCRIPTS, current_owner, has_invalid_fields, own_keys, reference_link, refusal_note,
+    CredentialFields, KeyOutcome, SCRIPTS, current_owner, has_invalid_fields, reference_link, refusal_note,
 };
 use crate::paths;
 use crate::service::{MfaApi, OwnedApiKey};
@@ -23,11 +26,11 @@ const PAGE: Page = Page::API_KEYS;
 /// Path prefix, under `/forms`, for this page's email verification forms.
 const FORM_SCOPE: &str = "clients";
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .page(PAGE, own_keys(Guard::START.require_enrolment()), load_page)
-        .merge(email::forms(FORM_SCOPE, PAGE, own_keys(Guard::SESSION), CodeForm::ApiKeys))
-        .form(PAGE, own_keys(Guard::SESSION), form!(RequestKey))
+pub fn routes(identity: &IdentityServices) -> Router<MfaApi> {
+    Router::new()
+        .route(PAGE.path(), get(load_page))
+        .merge(email::forms(FORM_SCOPE, FormTarget::new(identity, PAGE, CodeForm::ApiKeys)))
+        .merge(form::<RequestKey>(PAGE))
 }
 
 pub enum Stage {
@@ -49,16 +52,17 @@ pub struct KeyList {
     pub needs_gateway: bool,
 }
 
-async fn load_page(mfa_api: MfaApi, codes: EmailCodes) -> UiResult {
-    let request = request()?;
-    let state = request.state().await?;
+async fn load_page(ApiKeyOwner(visitor): ApiKeyOwner, State(mfa_api): State<MfaApi>) -> UiResult {
+    visitor.require_enrolment()?;
+    let codes = EmailCodes::new(&mfa_api.identity);
+    let state = visitor.state().await?;
     if state.account().is_some() && !state.user().has_proved_address() {
         let form = RefusedForm::for_page(PAGE, Vec::new());
         let step_up = Refusal::StepUp { with: vec![email_code::KIND] };
-        return Ok(handle_refusal(&request, form, step_up.into()).await?);
+        return Ok(handle_refusal(&visitor, form, step_up.into()).await?);
     }
 
-    let flash = request.flash(PAGE).await?;
+    let flash = visitor.flash(PAGE).await?;
     let owner = none_if_refused(mfa_api.owner(&state).await)?;
     let now = state.now;
     let is_account = state.account().is_some();
@@ -67,7 +71,7 @@ async fn load_page(mfa_api: MfaApi, codes: EmailCodes) -> UiResult {
     let stage = if !is_account && changes_address {
         Stage::EnterAddress(AddressForm::new(&flash, now, &AddressWording))
     } else if !is_account
-        && let Some(code) = codes.pending(&request.context, Purpose::Prove).await?
+        && let Some(code) = codes.pending(&visitor.context, Purpose::Prove).await?
         && owner.as_ref() != Some(&code.to)
     {
         Stage::EnterCode(SentCodeView::new(&code, &flash, now))
@@ -78,7 +82,7 @@ async fn load_page(mfa_api: MfaApi, codes: EmailCodes) -> UiResult {
     } else {
         match state.address()? {
             Some(address) => {
-                let href = ReturnAddress::new(&request.site, Destination::Page(PAGE))?.append_to(Page::SIGN_IN.path());
+                let href = ReturnAddress::new(&visitor.site, Destination::Page(PAGE))?.append_to(Page::SIGN_IN.path());
                 Stage::SignIn { address, href }
             }
             None => Stage::EnterAddress(AddressForm::default()),
@@ -88,12 +92,14 @@ async fn load_page(mfa_api: MfaApi, codes: EmailCodes) -> UiResult {
     Ok(Reply::page(t!("api-keys-title"), SCRIPTS, view! { <KeysPage stage flash now /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/ask", protocol = HtmlForm)]
-async fn request_key(mfa_api: Service<MfaApi>) -> UiResult {
-    let request = request()?;
-    let owner = current_owner(&mfa_api).await?;
+#[server(prefix = "/forms", endpoint = "clients/ask", protocol = HtmlForm<MfaApi>)]
+async fn request_key() -> UiResult {
+    let ApiKeyOwner(visitor) = extract().await?;
+    let mfa_api = RequestKey::state();
+
+    let owner = current_owner(&visitor, &mfa_api).await?;
     mfa_api.check_gateway_key("")?;
-    mfa_api.request_key(request.context.network, &owner.to_string(), Some(&request.context.session)).await?;
+    mfa_api.request_key(visitor.context.network, &owner.to_string(), Some(&visitor.context.session)).await?;
     Ok(KeyOutcome::Sent.reply().with("to", owner.masked()))
 }
 

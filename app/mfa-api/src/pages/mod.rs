@@ -9,8 +9,16 @@ pub mod samples;
 mod secret;
 mod shared;
 
-use postern_web::ui::Routes;
+use axum::Router;
+use postern_identity::IdentityServices;
 
-pub fn routes() -> Routes {
-    Routes::from_iter([keys::routes(), secret::routes(), row::routes(), disable::routes(), rotate::routes()])
+use crate::MfaApi;
+
+pub fn routes(identity: &IdentityServices) -> Router<MfaApi> {
+    Router::new()
+        .merge(keys::routes(identity))
+        .merge(secret::routes())
+        .merge(row::routes())
+        .merge(disable::routes(identity))
+        .merge(rotate::routes())
 }

@@ -12,22 +12,17 @@ use crate::transfer::Rotation;
 
 const PAGE: Page = paths::ROTATE_API_KEY;
 
-pub fn routes() -> Routes {
-    Routes::new().page(PAGE, Guard::START, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(Rotate, echo = [old_key, new_key]),
-    )
+pub fn routes() -> Router<MfaApi> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Rotate>(PAGE))
 }
 
-async fn load_page(mfa_api: MfaApi) -> UiResult {
-    let request = request()?;
-    let mut flash = request.flash(PAGE).await?;
+async fn load_page(visitor: Visitor, State(mfa_api): State<MfaApi>) -> UiResult {
+    let mut flash = visitor.flash(PAGE).await?;
 
     // Prefill the field for the old API key. The `client` parameter is the key's internal ID, because API keys must not
     // appear in URLs.
     if let Some(id) = query("client") {
-        let state = request.state().await?;
+        let state = visitor.state().await?;
         let found = async { mfa_api.ownership.find_owned(&mfa_api.owner(&state).await?, &id).await };
         if let Some(api_key) = none_if_refused(found.await)? {
             flash = FlashMessage::default().with(field!(Rotate.old_key), api_key.key.to_string());
@@ -37,18 +32,14 @@ async fn load_page(mfa_api: MfaApi) -> UiResult {
     Ok(Reply::page(t!("api-keys-rotate-title"), SCRIPTS, view! { <RotatePage flash now=site().now() /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/rotate", protocol = HtmlForm)]
-async fn rotate(
-    mfa_api: Service<MfaApi>,
-    old_key: Input,
-    old_secret: Input,
-    new_key: Input,
-    new_secret: Input,
-) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "clients/rotate", protocol = HtmlForm<MfaApi>)]
+async fn rotate(old_key: Text, old_secret: SecretText, new_key: Text, new_secret: SecretText) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let mfa_api = Rotate::state();
+
     let old = ApiCredentials { key: old_key.required()?, secret: old_secret.required()? };
     let new = ApiCredentials { key: new_key.required()?, secret: new_secret.required()? };
-    let rotation = mfa_api.rotate(Initiator::Session(&request.context), old, new).await?;
+    let rotation = mfa_api.rotate(Initiator::Session(&visitor.context), old, new).await?;
     Ok(Reply::page(t!("api-keys-rotated-title"), SCRIPTS, view! { <RotatedPage rotation /> }))
 }
 

@@ -2,11 +2,12 @@
 
 use postern_core::model::{ApiKeyRecord, ApiKeyState, SuspensionCause, Timestamp, Usage, UserId};
 use postern_identity::i18n::{SLOT, number};
+use postern_web::ui::ApiKeyOwner;
 use postern_web::ui::Site;
 use postern_web::ui::prelude::*;
 
 use super::secret::Activate;
-use super::shared::{KeyOutcome, abbreviate, current_owner, key_name, own_keys, summarize};
+use super::shared::{KeyOutcome, abbreviate, current_owner, key_name, summarize};
 use crate::error::{MfaApiRefusal, UseCaseError};
 use crate::paths;
 use crate::rotation::is_inherited;
@@ -14,34 +15,36 @@ use crate::service::{MfaApi, OwnedApiKey};
 
 const PAGE: Page = Page::API_KEYS;
 
-pub fn routes() -> Routes {
-    Routes::new().form(PAGE, own_keys(Guard::SESSION), form!(SetStatus)).form(
-        PAGE,
-        own_keys(Guard::SESSION),
-        form!(Keep, echo = [client]).summary(summarize_keep),
-    )
+pub fn routes() -> Router<MfaApi> {
+    Router::new().merge(form::<SetStatus>(PAGE)).merge(form::<Keep>(PAGE).summary(summarize_keep))
 }
 
 /// Sets the HTTP status that the API returns for rate-limited or malformed one-time codes.
-#[server(prefix = "/forms", endpoint = "clients/options", protocol = HtmlForm)]
-async fn set_status(mfa_api: Service<MfaApi>, client: Input, status: Input) -> UiResult {
-    let owner = current_owner(&mfa_api).await?;
+#[server(prefix = "/forms", endpoint = "clients/options", protocol = HtmlForm<MfaApi>)]
+async fn set_status(client: Text, status: Text) -> UiResult {
+    let ApiKeyOwner(visitor) = extract().await?;
+    let mfa_api = SetStatus::state();
+
+    let owner = current_owner(&visitor, &mfa_api).await?;
     let api_key = mfa_api.ownership.find_owned(&owner, client.text()).await?;
     mfa_api.change_options(&api_key.key, |options| options.refuses_with_401 = status.text() == "401").await?;
     Ok(Reply::redirect(PAGE))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/keep", protocol = HtmlForm)]
-async fn keep(mfa_api: Service<MfaApi>, client: Input) -> UiResult {
-    match mfa_api.keep_owned(&request()?.context, client.text()).await {
+#[server(prefix = "/forms", endpoint = "clients/keep", protocol = HtmlForm<MfaApi>)]
+async fn keep(client: Text) -> UiResult {
+    let ApiKeyOwner(visitor) = extract().await?;
+    let mfa_api = Keep::state();
+
+    match mfa_api.keep_owned(&visitor.context, client.text()).await {
         Err(UseCaseError::Refused(MfaApiRefusal::UnknownApiKey)) => return Ok(KeyOutcome::NotFound.reply()),
         kept => kept?,
     }
     Ok(KeyOutcome::Kept.reply())
 }
 
-async fn summarize_keep(form: Keep) -> UiResult<ActionSummary> {
-    summarize(&form.mfa_api, t!("step-up-action-keep-api-key"), &form.client).await
+async fn summarize_keep(visitor: Visitor, form: Keep) -> UiResult<ActionSummary> {
+    summarize(&visitor, &Keep::state(), t!("step-up-action-keep-api-key"), &form.client).await
 }
 
 /// Renders an API key as a list row, which starts expanded if the key has a warning. `account` is the signed-in viewer.

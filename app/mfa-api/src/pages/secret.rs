@@ -2,44 +2,51 @@
 
 use postern_core::model::{ApiKey, Timestamp};
 use postern_web::reference::FirstCalls;
+use postern_web::ui::ApiKeyOwner;
 use postern_web::ui::prelude::*;
 
-use super::shared::{KeyOutcome, abbreviate, current_owner, own_keys, reference_link};
+use super::shared::{KeyOutcome, abbreviate, current_owner, reference_link};
 use crate::error::MfaApiRefusal;
 use crate::issuing::ShownSecret;
 use crate::service::MfaApi;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .form(Page::API_KEYS, own_keys(Guard::SESSION), form!(Create, echo = [name]).summary(summarize_create))
-        .form(Page::API_KEYS, own_keys(Guard::SESSION), form!(Activate, echo = [key]).summary(summarize_activate))
-        .form(Page::API_KEYS, own_keys(Guard::SESSION), form!(ConfirmSaved))
+pub fn routes() -> Router<MfaApi> {
+    Router::new()
+        .merge(form::<Create>(Page::API_KEYS).summary(summarize_create))
+        .merge(form::<Activate>(Page::API_KEYS).summary(summarize_activate))
+        .merge(form::<ConfirmSaved>(Page::API_KEYS))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/create", protocol = HtmlForm)]
-pub async fn create(mfa_api: Service<MfaApi>, name: Input) -> UiResult {
-    Ok(secret_reply(mfa_api.create_owned(&request()?.context, name.text()).await?))
+#[server(prefix = "/forms", endpoint = "clients/create", protocol = HtmlForm<MfaApi>)]
+pub async fn create(name: Text) -> UiResult {
+    let ApiKeyOwner(visitor) = extract().await?;
+    let mfa_api = Create::state();
+    Ok(secret_reply(mfa_api.create_owned(&visitor.context, name.text()).await?))
 }
 
-async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
+async fn summarize_create(_: Visitor, form: Create) -> UiResult<ActionSummary> {
     let summary = ActionSummary::new(t!("step-up-action-create-api-key"));
     Ok(summary.detail(t!("api-keys-name"), form.name.text()))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/activate", protocol = HtmlForm)]
-pub async fn activate(mfa_api: Service<MfaApi>, key: Input) -> UiResult {
-    Ok(secret_reply(mfa_api.show_owned_secret(&request()?.context, key.required()?).await?))
+#[server(prefix = "/forms", endpoint = "clients/activate", protocol = HtmlForm<MfaApi>)]
+pub async fn activate(key: Text) -> UiResult {
+    let ApiKeyOwner(visitor) = extract().await?;
+    let mfa_api = Activate::state();
+    Ok(secret_reply(mfa_api.show_owned_secret(&visitor.context, key.required()?).await?))
 }
 
-async fn summarize_activate(form: Activate) -> UiResult<ActionSummary> {
+async fn summarize_activate(_: Visitor, form: Activate) -> UiResult<ActionSummary> {
     let key: ApiKey = form.key.text().parse().map_err(|_| MfaApiRefusal::UnknownApiKey)?;
     let summary = ActionSummary::new(t!("api-keys-new-secret"));
     Ok(summary.detail(t!("api-keys-key"), abbreviate(&key)))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/saved", protocol = HtmlForm)]
-async fn confirm_saved(mfa_api: Service<MfaApi>, key: Input, fingerprint: Input) -> UiResult {
-    let owner = current_owner(&mfa_api).await?;
+#[server(prefix = "/forms", endpoint = "clients/saved", protocol = HtmlForm<MfaApi>)]
+async fn confirm_saved(key: Text, fingerprint: SecretText) -> UiResult {
+    let ApiKeyOwner(visitor) = extract().await?;
+    let mfa_api = ConfirmSaved::state();
+    let owner = current_owner(&visitor, &mfa_api).await?;
     mfa_api.confirm_saved(&owner, key.required()?, fingerprint.required()?).await?;
     Ok(KeyOutcome::SecretSaved.reply())
 }

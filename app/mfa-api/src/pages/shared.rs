@@ -27,14 +27,9 @@ impl KeyOutcome {
     }
 }
 
-/// Extends `guard` to enforce the `features.mfa_api` setting, which can limit API key management to signed-in accounts.
-pub fn own_keys(guard: Guard) -> Guard {
-    guard.restrict(|features| features.mfa_api, Page::API_KEYS)
-}
-
 /// Returns the session's verified email address, which determines the API keys that the user can manage.
-pub async fn current_owner(mfa_api: &MfaApi) -> UiResult<EmailAddress> {
-    let state = request()?.state().await?;
+pub async fn current_owner(visitor: &Visitor, mfa_api: &MfaApi) -> UiResult<EmailAddress> {
+    let state = visitor.state().await?;
     Ok(mfa_api.owner(&state).await?)
 }
 
@@ -124,8 +119,8 @@ pub fn key_name(api_key: &ApiKeyRecord) -> String {
 
 /// Describes an action on the API key `id`, for the page that asks the user to authenticate again. Includes the key's
 /// first characters, because two keys can have the same name.
-pub async fn summarize(mfa_api: &MfaApi, action: String, id: &Input) -> UiResult<ActionSummary> {
-    let owner = current_owner(mfa_api).await?;
+pub async fn summarize(visitor: &Visitor, mfa_api: &MfaApi, action: String, id: &Text) -> UiResult<ActionSummary> {
+    let owner = current_owner(visitor, mfa_api).await?;
     let api_key = mfa_api.ownership.find_owned(&owner, id.text()).await?;
 
     let name = api_key.name.as_deref().unwrap_or_default();

@@ -121,13 +121,13 @@ pub use targets::{AccountRef, has_console_passkey};
 pub use views::{NamedPerson, PAGE_SIZE};
 
 use postern_web::api::ApiRouter;
-use postern_web::ui::Routes;
+use postern_web::ui::Site;
 
 translations!();
 
 /// Returns the routes of the API that take an admin token.
-pub fn routes(admin: &Administration, process: Arc<dyn status_api::Process>) -> Routes {
-    Routes::new().api(api_routes(process).with_state(Authorizer::new(admin)))
+pub fn routes(admin: &Administration, process: Arc<dyn status_api::Process>) -> ApiRouter<Site> {
+    api_routes(process).with_state(Authorizer::new(admin))
 }
 
 fn api_routes(process: Arc<dyn status_api::Process>) -> ApiRouter<Authorizer> {

@@ -19,50 +19,42 @@ const REVOKE: Page = paths::REVOKE_ADMIN_TOKEN;
 const LIFETIMES: [u16; 4] = [7, 30, 90, 365];
 const DEFAULT_LIFETIME: u16 = 30;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(LIST, load_list)
-        .console_page(NEW, load_new)
-        .console_page(REVOKE, load_revoke)
-        .form(NEW, Guard::SESSION, form!(Create, echo = [name, scope, days]).summary(summarize_create))
-        .form(LIST, Guard::SESSION, form!(Revoke, echo = [token]).summary(summarize_revoke))
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .route(LIST.path(), get(load_list))
+        .route(NEW.path(), get(load_new))
+        .route(REVOKE.path(), get(load_revoke))
+        .merge(form::<Create>(NEW).summary(summarize_create))
+        .merge(form::<Revoke>(LIST).summary(summarize_revoke))
 }
 
-async fn load_list(admin: Administration, frame: Frame) -> Result<Reply> {
-    let tokens = if admin.caller().actor().id.is_some() { Some(own_tokens().await?) } else { None };
+async fn load_list(admin: Administration, frame: Frame, me: Option<SignedIn>) -> UiResult {
+    let tokens = me.filter(|_| admin.caller().actor().id.is_some()).map(|me| me.state.user().admin_tokens().to_vec());
     Ok(page_reply(t!("console-admin-tokens"), list_view(frame, tokens)))
 }
 
-async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_new(admin: Administration, frame: Frame) -> UiResult {
     admin.admin_tokens().owner()?;
     Ok(page_reply(t!("console-create-admin-token"), new_view(frame)))
 }
 
-async fn load_revoke(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_revoke(admin: Administration, frame: Frame) -> UiResult {
     admin.admin_tokens().owner()?;
-    let token = own_token(&requested_id()).await?;
+    let token = own_token(&extract().await?, &requested_id())?;
     Ok(page_reply(t!("console-revoke-admin-token"), revoke_view(frame, &token)))
 }
 
-/// Returns the tokens of the account that is signed in, including expired ones.
-async fn own_tokens() -> Result<Vec<AdminToken>> {
-    let state = request()?.state().await?;
-    Ok(state.user().admin_tokens().to_vec())
+/// Returns a token of the account that is signed in, even if it has expired.
+fn own_token(me: &SignedIn, id: &str) -> Result<AdminToken> {
+    let token = me.state.user().admin_tokens().iter().find(|token| token.id.to_string() == id);
+    Ok(token.cloned().ok_or(AdminRefusal::NoAdminToken)?)
 }
 
-async fn own_token(id: &str) -> Result<AdminToken> {
-    let token = own_tokens().await?.into_iter().find(|token| token.id.to_string() == id);
-    Ok(token.ok_or(AdminRefusal::NoAdminToken)?)
-}
+#[server(prefix = "/forms", endpoint = "admin/api-tokens/create", protocol = HtmlForm<Console>)]
+async fn create(name: Text, #[server(default)] scope: Vec<String>, days: Text) -> UiResult {
+    let console = Create::state();
+    let admin: Administration = extract_with_state(&console).await?;
 
-#[server(prefix = "/forms", endpoint = "admin/api-tokens/create", protocol = HtmlForm)]
-async fn create(
-    console: Service<Console>,
-    name: Input,
-    #[server(default)] scope: Vec<String>,
-    days: Input,
-) -> UiResult {
-    let admin = console.authorize().await?;
     let find = |name: &String| Permission::VARIANTS.iter().copied().find(|permission| permission.scope() == name);
     let scopes: Vec<_> = scope.iter().map(find).collect::<Option<_>>().ok_or(AdminRefusal::Invalid(Field::Scope))?;
     let new = NewAdminToken { name: name.text(), scopes: &scopes, days: parse(days.text(), Field::Days)? };
@@ -73,7 +65,7 @@ async fn create(
     Ok(page_reply(t!("console-admin-token-created"), page))
 }
 
-async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
+async fn summarize_create(_: SignedIn, form: Create) -> UiResult<ActionSummary> {
     let days: u64 = parse(form.days.text(), Field::Days)?;
     Ok(ActionSummary::new(t!("console-create-admin-token"))
         .detail(t!("console-name"), form.name.text())
@@ -81,17 +73,17 @@ async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
         .detail(t!("console-admin-token-lifetime"), t!("console-admin-token-days", count = days)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/api-tokens/revoke", protocol = HtmlForm)]
-async fn revoke(console: Service<Console>, token: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/api-tokens/revoke", protocol = HtmlForm<Console>)]
+async fn revoke(token: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&Revoke::state()).await?;
     admin.admin_tokens().owner()?;
-    let token = own_token(token.text()).await?;
+    let token = own_token(&extract().await?, token.text())?;
     admin.admin_tokens().revoke(token.id).await?;
     Ok(done(LIST, t!("console-revoke-admin-token", "done", name = token.name)))
 }
 
-async fn summarize_revoke(form: Revoke) -> UiResult<ActionSummary> {
-    let token = own_token(form.token.text()).await?;
+async fn summarize_revoke(me: SignedIn, form: Revoke) -> UiResult<ActionSummary> {
+    let token = own_token(&me, form.token.text())?;
     Ok(ActionSummary::new(t!("console-revoke-admin-token")).detail(t!("console-admin-token"), token.name).destructive())
 }
 

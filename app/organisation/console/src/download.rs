@@ -1,34 +1,18 @@
-//! Streams files, which a page loader cannot.
+//! Streams files to an admin.
 
 use axum::response::{IntoResponse, Redirect, Response};
-use http::request::Parts;
-use postern_admin::{AdminError, Administration, Authorizer, Result};
-use postern_web::session::{ActiveSession, NoSession, StartSession};
-use postern_web::ui::{Site, error_reply};
+use postern_admin::Result;
 
-use super::authorize_session;
+use crate::prelude::*;
 
-/// Responds to an admin with `file`. If that is refused, redirects to the URL `page`, which says why.
-pub async fn download<F: Future<Output = Result<Response>>>(
-    authorizer: &Authorizer,
-    site: &Site,
-    request: &Parts,
+/// Responds with `file`. If the caller is no admin or the file is refused, redirects to the URL `page`, which says why.
+pub async fn download(
+    admin: UiResult<Administration>,
     page: &str,
-    file: impl FnOnce(Administration) -> F,
-) -> Response {
-    let path = request.uri.path();
-    let session = match ActiveSession::extract(request, StartSession::Never).await {
-        Ok(session) => session,
-        Err(NoSession::Missing | NoSession::SignedOut) => return Redirect::to(page).into_response(),
-        Err(NoSession::Failed(error)) => return error_reply(&error, site, path).into_response(),
-    };
-    let response = match authorize_session(authorizer, &session.context, session.state.as_deref()).await {
-        Ok(admin) => file(admin.for_request(request)).await,
-        Err(error) => Err(error),
-    };
-    match response {
-        Ok(response) => response,
-        Err(AdminError::Refused(_)) => Redirect::to(page).into_response(),
-        Err(AdminError::InternalError(error)) => error_reply(&error.into(), site, path).into_response(),
+    file: impl AsyncFnOnce(Administration) -> Result<Response>,
+) -> UiResult<Response> {
+    match async { Ok(file(admin?).await?) }.await {
+        Err(UiError::Internal(error)) => Err(error.into()),
+        response => Ok(response.unwrap_or_else(|_| Redirect::to(page).into_response())),
     }
 }

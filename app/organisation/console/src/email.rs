@@ -8,40 +8,44 @@ use super::components::{Form, Section, Status, time_or_never};
 use crate::describe_chosen_account;
 use crate::prelude::*;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .form(paths::SETTINGS, Guard::SESSION, form!(TestAddress, echo = [address]).summary(summarize_test_address))
-        .form(paths::PERSON, Guard::SESSION, form!(TestPerson, echo = [id]).summary(summarize_test_person))
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .merge(form::<TestAddress>(paths::SETTINGS).summary(summarize_test_address))
+        .merge(form::<TestPerson>(paths::PERSON).summary(summarize_test_person))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/settings/test-email", protocol = HtmlForm)]
-async fn test_address(console: Service<Console>, address: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/settings/test-email", protocol = HtmlForm<Console>)]
+async fn test_address(address: Text) -> UiResult {
+    let console = TestAddress::state();
+    let admin: Administration = extract_with_state(&console).await?;
     admin.caller().require(Permission::SupportAccounts)?;
     send_test(&console, &admin, &parse(address.text(), Field::Address)?, paths::SETTINGS).await
 }
 
-async fn summarize_test_address(form: TestAddress) -> UiResult<ActionSummary> {
+async fn summarize_test_address(_: SignedIn, form: TestAddress) -> UiResult<ActionSummary> {
     let to: EmailAddress = parse(form.address.text(), Field::Address)?;
     Ok(ActionSummary::new(t!("console-test-email-send")).detail(t!("console-email-address"), to.to_punycode()))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/people/test-email", protocol = HtmlForm)]
-async fn test_person(console: Service<Console>, id: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/people/test-email", protocol = HtmlForm<Console>)]
+async fn test_person(id: Text) -> UiResult {
+    let console = TestPerson::state();
+    let admin: Administration = extract_with_state(&console).await?;
+
     admin.caller().require(Permission::SupportAccounts)?;
     let account = admin.inspection().account(&id.text()).await?;
     let reply = send_test(&console, &admin, &parse(&account.address.address, Field::Address)?, paths::PERSON).await?;
     Ok(reply.for_id(&account.id))
 }
 
-async fn summarize_test_person(form: TestPerson) -> UiResult<ActionSummary> {
-    let account = describe_chosen_account(&form.console, &form.id).await?;
+async fn summarize_test_person(admin: Administration, form: TestPerson) -> UiResult<ActionSummary> {
+    let account = describe_chosen_account(&admin, &form.id).await?;
     Ok(ActionSummary::new(t!("console-test-email-send")).detail(t!("console-email-address"), account))
 }
 
 async fn send_test(console: &Console, admin: &Administration, to: &EmailAddress, page: Page) -> UiResult {
-    admin.email().send_test(console.process.mailer(), to, Some(&request()?.context.session)).await?;
+    let visitor: Visitor = extract().await?;
+    admin.email().send_test(console.process.mailer(), to, Some(&visitor.context.session)).await?;
     let address = to.to_string();
     let text =
         if site().demo { t!("console-test-email-in-outbox") } else { t!("console-test-email-sent", address = address) };

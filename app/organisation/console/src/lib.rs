@@ -42,47 +42,54 @@ mod settings;
 
 use std::sync::Arc;
 
-use futures::FutureExt as _;
-use futures::future::BoxFuture;
-use http::StatusCode;
+use axum::extract::FromRequestParts;
+use http::Uri;
 use http::request::Parts;
 use postern_admin::status_api::Process;
 use postern_admin::{AccountView, AdminError, AdminRefusal, Administration, Authorizer, Result, Totals};
 use postern_core::model::{Permission, Refusal, Role, SessionContext, Timestamp};
 use postern_core::rules::Availability;
 use postern_identity::sessions::SessionState;
-use postern_web::ui::path::OPEN_DEMO_CONSOLE;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{FormBody, RefusedForm, StepUpFactor, handle_refusal, sign_in_first};
+use postern_web::ui::{FormBody, StepUpFactor};
 use strum::VariantArray as _;
+
+use crate::no_access::explain_refusal;
 
 #[cfg(debug_assertions)]
 pub use samples::samples;
 
 translations!();
 
+/// The forms that take a file, for which the server has to read large bodies.
+pub const UPLOAD_PATHS: [&str; 4] = [
+    people::import::Preview::PATH,
+    people::import::Import::PATH,
+    hardware_tokens::add::Import::PATH,
+    applications::icon::UploadIcon::PATH,
+];
+
 /// Returns the pages and forms below `/admin`.
-pub fn routes(admin: &Administration, process: Arc<dyn Process>) -> Routes {
-    let authorizer = Authorizer::new(admin);
-    let routes = Routes::from_iter([
-        overview::routes(),
-        people::routes(&authorizer),
-        person::routes(),
-        groups::routes(),
-        directory::routes(),
-        hardware_tokens::routes(),
-        applications::routes(&authorizer),
-        audit::routes(&authorizer),
-        email::routes(),
-        settings::routes(),
-        api_keys::routes(),
-        admin_tokens::routes(),
-        guides::routes(),
-    ]);
-    routes.provide(Console { authorizer, process })
+pub fn pages(admin: &Administration, process: Arc<dyn Process>) -> Router {
+    Router::new()
+        .merge(overview::routes())
+        .merge(people::routes())
+        .merge(person::routes())
+        .merge(groups::routes())
+        .merge(directory::routes())
+        .merge(hardware_tokens::routes())
+        .merge(applications::routes())
+        .merge(audit::routes())
+        .merge(email::routes())
+        .merge(settings::routes())
+        .merge(api_keys::routes())
+        .merge(admin_tokens::routes())
+        .merge(guides::routes())
+        .route_layer(map_response(explain_refusal))
+        .with_state(Console { authorizer: Authorizer::new(admin), process })
 }
 
-/// The service of the console's pages and forms.
+/// The state of the console's router. A page or form reaches the use cases only by extracting an [`Administration`].
 #[derive(Clone)]
 pub(crate) struct Console {
     authorizer: Authorizer,
@@ -108,15 +115,11 @@ pub(crate) struct Frame {
 
 impl Frame {
     /// Returns the frame of a page, without a flash message.
-    async fn load(console: &Console, admin: &Administration, page: Page) -> Result<Self> {
-        let request = request()?;
+    async fn load(console: &Console, admin: &Administration, page: Page) -> UiResult<Self> {
         let permissions =
             Permission::VARIANTS.iter().copied().filter(|permission| admin.caller().has(*permission)).collect();
-        let role = if request.context.is_signed_in() {
-            request.state().await?.user().role().map(|grant| grant.role)
-        } else {
-            None
-        };
+        let me: Option<SignedIn> = extract().await?;
+        let role = me.and_then(|me| me.state.user().role().map(|grant| grant.role));
         let totals = admin.overview().totals().await?;
         let has_directory = admin.directory().settings().is_some();
         let has_mfa_api = site().features().mfa_api != Availability::Off;
@@ -196,17 +199,17 @@ async fn authorize_session(
     Ok(by_role?)
 }
 
-impl Console {
-    /// Returns the use cases with the permissions of the current request.
-    async fn authorize(&self) -> Result<Administration> {
-        let request = request()?;
-        let state = if request.context.is_signed_in() { Some(request.state().await?) } else { None };
-        let mut admin = authorize_session(&self.authorizer, &request.context, state.as_deref()).await?;
+/// Admits an administrator, the help desk or an auditor. The use cases check the permission for each action.
+impl FromRequestParts<Console> for Administration {
+    type Rejection = UiError;
 
-        let Some(parts) = with_context(Parts::clone) else { return Ok(admin) };
-        admin = admin.for_request(&parts);
+    async fn from_request_parts(parts: &mut Parts, console: &Console) -> UiResult<Self> {
+        let visitor = Visitor::from_request_parts(parts, console).await?;
+        let state = if visitor.context.is_signed_in() { Some(visitor.state().await?) } else { None };
+        let mut admin = authorize_session(&console.authorizer, &visitor.context, state.as_deref()).await?;
+        admin = admin.for_request(parts);
 
-        if let Some(FormBody(body)) = with_context(FormBody::clone) {
+        if let Some(FormBody(body)) = use_context() {
             admin = admin.with_parameters(url::form_urlencoded::parse(&body));
         }
         if let Some(StepUpFactor(factor)) = use_context() {
@@ -216,69 +219,27 @@ impl Console {
     }
 }
 
-pub(crate) trait ConsoleRoutes {
-    /// Adds a page for admins. [`load`] runs its loader.
-    fn console_page<F>(self, page: Page, loader: fn(Administration, Frame) -> F) -> Self
-    where
-        F: Future<Output = Result<Reply>> + Send + 'static;
-}
+/// Admits the same people as [`Administration`].
+impl FromRequestParts<Console> for Frame {
+    type Rejection = UiError;
 
-impl ConsoleRoutes for Routes {
-    fn console_page<F>(self, page: Page, loader: fn(Administration, Frame) -> F) -> Self
-    where
-        F: Future<Output = Result<Reply>> + Send + 'static,
-    {
-        self.page(page, Guard::START, move |console: Console| load(console, page, loader))
-    }
-}
+    async fn from_request_parts(parts: &mut Parts, console: &Console) -> UiResult<Self> {
+        let admin = Administration::from_request_parts(parts, console).await?;
+        let visitor = Visitor::from_request_parts(parts, console).await?;
 
-/// Loads a page for an admin. Anybody else is asked to sign in or to verify a key, or is told what is missing.
-///
-/// A page with a form calls `Admin::require` first, so that a step-up comes before the form is filled in, and
-/// returns to the same URL.
-fn load<'a, F: Future<Output = Result<Reply>> + Send + 'a>(
-    console: Console,
-    page: Page,
-    load: impl FnOnce(Administration, Frame) -> F + Send + 'a,
-) -> BoxFuture<'a, UiResult> {
-    load_with(console, page, Box::new(|admin, frame| load(admin, frame).boxed())).boxed()
-}
-
-/// The part of a page that differs. It is boxed, so that the binary has the rest once rather than for each page.
-type Loader<'a> = Box<dyn FnOnce(Administration, Frame) -> BoxFuture<'a, Result<Reply>> + Send + 'a>;
-
-async fn load_with(console: Console, page: Page, load: Loader<'_>) -> UiResult {
-    let request = request()?;
-    let site = site();
-    let reply = async {
-        let admin = console.authorize().await?;
-        let flash = request.flash(page).await?;
+        let page = requested_page(&parts.uri);
+        let flash = visitor.flash(page).await?;
         let flash = if is_about_another_object(&flash) { FlashMessage::default() } else { flash };
-        let frame = Frame { flash, ..Frame::load(&console, &admin, page).await? };
-        match load(admin, frame.clone()).await {
-            Err(AdminError::Refused(refusal)) if !refusal.is_step_up() => Ok(no_access::refusal_reply(frame, &refusal)),
-            reply => reply,
-        }
-    };
+        let frame = Self { flash, ..Self::load(console, &admin, page).await? };
 
-    match reply.await {
-        Ok(reply) => Ok(reply),
-        Err(AdminError::InternalError(error)) => Err(error.into()),
-        Err(AdminError::Refused(refusal)) if refusal.is_step_up() => {
-            let form = RefusedForm { query: query_string(), ..RefusedForm::for_page(page, Vec::new()) };
-            Ok(handle_refusal(&request, form, refusal.into()).await?)
-        }
-        Err(AdminError::Refused(AdminRefusal::Shared(Refusal::NoSession))) if !site.demo => {
-            Ok(sign_in_first(&site, page, &query_string()))
-        }
-        Err(AdminError::Refused(_)) => {
-            let state = request.state().await?;
-            let is_demo_visitor = site.demo && !request.context.is_signed_in();
-            let status = if is_demo_visitor { StatusCode::OK } else { StatusCode::FORBIDDEN };
-            let view = no_access::no_access_view(&state, site.demo.then_some(OPEN_DEMO_CONSOLE));
-            Ok(Reply::page(t!("admin-title"), &[], view).status(status))
-        }
+        // If the page is refused after all, the explanation is shown in the same frame.
+        provide_context(frame.clone());
+        Ok(frame)
     }
+}
+
+fn requested_page(uri: &Uri) -> Page {
+    Page::find(uri.path()).unwrap_or(Page::ADMIN)
 }
 
 /// A refused form stays with its page for a while, but concerns one person, group or application.
@@ -310,7 +271,7 @@ fn describe_account(account: &AccountView) -> String {
 }
 
 /// Like [`describe_account`], for the account that a field of a form names.
-async fn describe_chosen_account(console: &Console, field: &Input) -> UiResult<String> {
-    let account = console.authorize().await?.inspection().account(&field.text()).await?;
+async fn describe_chosen_account(admin: &Administration, field: &Text) -> UiResult<String> {
+    let account = admin.inspection().account(&field.text()).await?;
     Ok(describe_account(&account))
 }

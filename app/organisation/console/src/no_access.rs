@@ -1,15 +1,51 @@
 //! The pages that stand in for one that cannot be shown.
 
+use axum::response::{IntoResponse as _, Response};
+use http::{StatusCode, Uri};
 use postern_admin::{AdminRefusal, has_console_passkey};
+use postern_core::model::Refusal;
 use postern_identity::i18n::Message;
 use postern_identity::sessions::SessionState;
 use postern_web::api::ToProblem as _;
+use postern_web::ui::flash::FormRefusal;
+use postern_web::ui::path::OPEN_DEMO_CONSOLE;
+use postern_web::ui::{RefusedForm, handle_refusal, sign_in_first};
 
-use super::Frame;
+use super::requested_page;
 use crate::prelude::*;
 
+/// Middleware that replaces a refused page. Somebody who is no admin is asked to sign in or to verify a passkey, or is
+/// told what they lack. Forms never reach it, because their route leads back to their page.
+///
+/// A page with a form calls `Admin::require` first, so that a step-up comes before the form is filled in, and returns to
+/// the same URL.
+pub async fn explain_refusal(uri: Uri, response: Response) -> UiResult<Response> {
+    let refusal = response.extensions().get().and_then(FormRefusal::decode::<AdminRefusal>);
+    let Some(refusal) = refusal else { return Ok(response) };
+
+    let visitor: Visitor = extract().await?;
+    let site = &visitor.site;
+    let page = requested_page(&uri);
+    let query = uri.query().unwrap_or_default();
+
+    let reply = if refusal.is_step_up() {
+        let form = RefusedForm { query: query.to_owned(), ..RefusedForm::for_page(page, Vec::new()) };
+        handle_refusal(&visitor, form, refusal.into()).await?
+    } else if let Some(frame) = use_context() {
+        refusal_reply(frame, &refusal)
+    } else if refusal == Refusal::NoSession.into() && !site.demo {
+        sign_in_first(site, page, query)
+    } else {
+        let is_demo_visitor = site.demo && !visitor.context.is_signed_in();
+        let status = if is_demo_visitor { StatusCode::OK } else { StatusCode::FORBIDDEN };
+        let view = no_access_view(&*visitor.state().await?, site.demo.then_some(OPEN_DEMO_CONSOLE));
+        Reply::page(t!("admin-title"), &[], view).status(status)
+    };
+    Ok(reply.into_response())
+}
+
 /// Tells an admin why a page was refused, with the status that the admin API gives for the same reason.
-pub fn refusal_reply(frame: Frame, refusal: &AdminRefusal) -> Reply {
+fn refusal_reply(frame: Frame, refusal: &AdminRefusal) -> Reply {
     let message = match refusal {
         AdminRefusal::Forbidden => message!("admin-no-access", contact = contact()),
         _ => Message::new(t!("console-cannot-show"), refusal.message()),
@@ -28,7 +64,7 @@ pub fn refused_view(frame: Frame, Message { title, text }: Message) -> AnyView {
 }
 
 /// Tells somebody who is no admin what they lack. In the demo, they can submit the form at `demo_form` instead.
-pub fn no_access_view(state: &SessionState, demo_form: Option<&'static str>) -> AnyView {
+fn no_access_view(state: &SessionState, demo_form: Option<&'static str>) -> AnyView {
     if state.user().role().is_some() && !has_console_passkey(state.user()) {
         let keys = state.enrolled().filter_map(|key| Some((key.name.clone(), state.approval_code(key)?)));
         return key_needed_view(keys.collect(), demo_form);

@@ -4,4 +4,4 @@ pub(crate) use postern_admin::{Administration, Result};
 pub(crate) use postern_web::ui::prelude::*;
 
 pub(crate) use crate::components::{ConsolePage, page_reply};
-pub(crate) use crate::{Console, ConsoleRoutes, Frame, done, paths, requested_id};
+pub(crate) use crate::{Console, Frame, done, paths, requested_id};

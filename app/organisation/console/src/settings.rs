@@ -5,7 +5,6 @@ use postern_admin::MailStatus;
 use postern_core::model::{Permission, Timestamp};
 use postern_core::port::{MailServer, StoreStatus};
 use postern_core::rules::{AllowListEntry, Availability, SignUp};
-use postern_identity::accounts::address_of;
 use postern_identity::i18n::{self, time};
 use postern_identity::settings::Settings;
 
@@ -17,15 +16,14 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::SETTINGS;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page)
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    let request = request()?;
+async fn load_page(admin: Administration, frame: Frame, me: Option<SignedIn>) -> UiResult {
     let process = &frame.process;
     let health = Health::load(&admin, process.as_ref()).await?;
-    let own_address = if request.context.is_signed_in() { address_of(request.state().await?.user())? } else { None };
+    let own_address = me.map(|me| me.state.address()).transpose()?.flatten();
     let own_address = own_address.map(|address| address.to_string()).unwrap_or_default();
     let has_backups = process.backup_status().await.is_some();
     let store = process.store_status().await;

@@ -26,7 +26,7 @@ pub mod paths;
 mod service;
 
 pub use link::IssuedSetupLink;
-pub use pages::routes;
+pub use pages::pages;
 #[cfg(debug_assertions)]
 pub use pages::samples::samples;
 pub use service::{AdministratorDetails, NewAdministrator, Setup};

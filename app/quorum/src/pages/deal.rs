@@ -3,13 +3,12 @@
 
 use http::StatusCode;
 use postern_core::model::Secret;
+use postern_web::ui::QuorumCreator;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::components::{QR_SCRIPT, QrButtons, SiteInfo, script_path};
-use super::form::{
-    Field, FormError, client_network, creator_guard, current_requester, parse_lines, parse_names, parse_number,
-};
+use super::form::{Field, FormError, client_network, current_requester, parse_lines, parse_names, parse_number};
 use super::shares::{self, ShareCards, SharesView};
 use crate::deal::{Deal, display_purpose};
 use crate::error::QuorumRefusal;
@@ -17,25 +16,24 @@ use crate::paths;
 use crate::service::Quorum;
 use crate::shared_secret::{SecretError, SharedSecret};
 
-pub fn routes() -> Routes {
-    let guard = creator_guard(paths::SPLIT);
-    Routes::new().page(paths::SPLIT, guard, load_page).form(None, guard, form!(SplitSecret))
+pub fn routes() -> Router<Quorum> {
+    Router::new().route(paths::SPLIT.path(), get(load_page)).merge(sessionless_form::<SplitSecret>())
 }
 
-async fn load_page(quorum: Quorum) -> UiResult {
+async fn load_page(_: QuorumCreator, State(quorum): State<Quorum>) -> UiResult {
     Ok(reply(&quorum, DealForm::initial(), None, None))
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct DealForm {
-    pub key: Input,
+    pub key: SecretText,
     /// A label for the secret, such as "Domain registrar". The label appears in each share and in the audit log.
-    pub purpose: Input,
-    pub size: Input,
-    pub threshold: Input,
-    pub names: Input,
+    pub purpose: Text,
+    pub size: Text,
+    pub threshold: Text,
+    pub names: Text,
     /// The custodians' public keys for the `age` encryption tool, or their SSH public keys, one per line.
-    pub ages: Input,
+    pub ages: Text,
     /// Set if the user asked to preview a TOTP code instead of splitting the secret.
     pub check: Option<String>,
 }
@@ -49,8 +47,11 @@ impl DealForm {
 /// The current TOTP code and the seconds until it expires.
 type Preview = (Secret<String>, u64);
 
-#[server(prefix = "/quorum", endpoint = "split", protocol = HtmlForm)]
-async fn split_secret(quorum: Service<Quorum>, #[server(flatten)] form: DealForm) -> UiResult {
+#[server(prefix = "/quorum", endpoint = "split", protocol = HtmlForm<Quorum>)]
+async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
+    let QuorumCreator = extract().await?;
+    let quorum = SplitSecret::state();
+
     let network = client_network().await?;
 
     if form.check.is_some() {
@@ -184,7 +185,7 @@ pub fn DealPage(
 }
 
 #[component]
-fn NumberFields(size: Input, threshold: Input, max_size: u8, refused: bool) -> impl IntoView {
+fn NumberFields(size: Text, threshold: Text, max_size: u8, refused: bool) -> impl IntoView {
     view! {
         <div class="numbers">
             <TextField

@@ -1,6 +1,7 @@
 //! `/quorum/drills/{id}`: custodians prove that they still have their shares. The share is never submitted:
 //! `public/quorum/drill.js` reads it locally and sends only a signature.
 
+use axum::extract::Path;
 use http::StatusCode;
 use postern_core::engine::{self, none_if_refused};
 use postern_core::model::{DrillId, Refusal, Timestamp};
@@ -19,12 +20,12 @@ use crate::share::ShareError;
 
 const SCRIPTS: &[&str] = &["copy.js", "countdown.js", "quorum/drill.js", QR_SCRIPT];
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .page(PageRoute::from(RestartDrill::PATH).reporting_change(), Guard::ANONYMOUS, load_page)
-        .form(None, Guard::ANONYMOUS, form!(CreateDrill))
-        .form(None, Guard::ANONYMOUS, form!(RestartDrill))
-        .form(None, Guard::ANONYMOUS, form!(AnswerDrill))
+pub fn routes() -> Router<Quorum> {
+    Router::new()
+        .route(RestartDrill::PATH, get(load_page))
+        .merge(sessionless_form::<CreateDrill>().below_page())
+        .merge(sessionless_form::<RestartDrill>())
+        .merge(sessionless_form::<AnswerDrill>().below_page())
 }
 
 #[derive(Serialize, Deserialize)]
@@ -36,13 +37,14 @@ fn path(id: DrillId) -> String {
     action::<RestartDrill>(id)
 }
 
-async fn load_page(quorum: Quorum) -> UiResult {
-    let Some(id) = path_id().await? else { return Ok(Missing::UnknownDrill.reply()) };
+async fn load_page(State(quorum): State<Quorum>, Path(id): Path<String>) -> UiResult {
+    let Ok(id) = id.parse() else { return Ok(Missing::UnknownDrill.reply()) };
     Ok(reply(&quorum, id, None).await?.clear_public_flash(&path(id)))
 }
 
-#[server(prefix = "/quorum", endpoint = "drills", protocol = HtmlForm)]
-pub async fn create_drill(quorum: Service<Quorum>, prefix: Input, threshold: Input, custodians: Input) -> UiResult {
+#[server(prefix = "/quorum", endpoint = "drills", protocol = HtmlForm<Quorum>)]
+pub async fn create_drill(prefix: Text, threshold: Text, custodians: Text) -> UiResult {
+    let quorum = CreateDrill::state();
     let network = client_network().await?;
     // The configuration may allow only signed-in users to create a drill. Anonymous custodians also see the form, so
     // check here, where the response can explain the refusal.
@@ -67,8 +69,9 @@ fn refused(note: NoteView, status: StatusCode) -> Reply {
     Reply::page(t!("quorum-drill-title"), &["countdown.js"], view! { <DrillRefusedPage note /> }).status(status)
 }
 
-#[server(prefix = "/quorum", endpoint = "drills/{id}", protocol = HtmlForm)]
-async fn restart_drill(quorum: Service<Quorum>) -> UiResult {
+#[server(prefix = "/quorum", endpoint = "drills/{id}", protocol = HtmlForm<Quorum>)]
+async fn restart_drill() -> UiResult {
+    let quorum = RestartDrill::state();
     let network = client_network().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownDrill.reply()) };
     match quorum.restart_drill(&id, network).await {
@@ -77,8 +80,9 @@ async fn restart_drill(quorum: Service<Quorum>) -> UiResult {
     }
 }
 
-#[server(prefix = "/quorum", endpoint = "drills/{id}/answers", protocol = HtmlForm)]
-async fn answer_drill(quorum: Service<Quorum>, public_key: Input, signature: Input) -> UiResult {
+#[server(prefix = "/quorum", endpoint = "drills/{id}/answers", protocol = HtmlForm<Quorum>)]
+async fn answer_drill(public_key: Text, signature: SecretText) -> UiResult {
+    let quorum = AnswerDrill::state();
     let network = client_network().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownDrill.reply()) };
     match quorum.answer_drill(&id, network, public_key.text(), signature.text()).await {

@@ -14,7 +14,8 @@ use http::{StatusCode, header};
 use leptos::view;
 use postern_core::model::{Network, QuorumId};
 use postern_core::rules::quota::{Permit, Quota};
-use postern_web::ui::{Routes, Site, error_reply, render_document};
+use postern_web::api::ApiRouter;
+use postern_web::ui::{Site, error_reply, render_document};
 use tokio_util::sync::CancellationToken;
 
 use super::components::{Missing, MissingPage};
@@ -47,8 +48,8 @@ impl Streams {
     }
 }
 
-pub(super) fn routes(quorum: Quorum, streams: Streams) -> Routes {
-    Routes::new().route("/quorum/{id}/events", get(subscribe).layer(Extension((quorum, streams))))
+pub fn routes(quorum: Quorum, streams: Streams) -> ApiRouter<Site> {
+    ApiRouter::new().route("/quorum/{id}/events", get(subscribe).layer(Extension((quorum, streams))))
 }
 
 async fn subscribe(

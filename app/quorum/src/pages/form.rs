@@ -17,12 +17,6 @@ use crate::requester::Requester;
 use crate::share::ShareError;
 use crate::shared_secret::SecretError;
 
-/// Returns the route guard for pages that create shares or sessions. The guard requires an account if the setting
-/// `features.quorum` says so.
-pub fn creator_guard(page: Page) -> Guard {
-    Guard::ANONYMOUS.restrict(|features| features.quorum, page)
-}
-
 pub async fn client_network() -> UiResult<Network> {
     Ok(extract::<Extension<Network>>().await?.0)
 }
@@ -40,16 +34,16 @@ pub async fn path_id<T: FromStr>() -> UiResult<Option<T>> {
 }
 
 /// Parses a number. Invalid input yields 0, which later fails validation.
-pub fn parse_number(input: &Input) -> u64 {
+pub fn parse_number(input: &Text) -> u64 {
     input.text().trim().parse().unwrap_or_default()
 }
 
-pub fn parse_lines(input: &Input) -> Vec<String> {
+pub fn parse_lines(input: &Text) -> Vec<String> {
     input.text().trim_end().lines().map(|line| line.trim().to_owned()).collect()
 }
 
 /// Parses one custodian name per line. Returns `None` if any name is invalid.
-pub fn parse_names(input: &Input) -> Option<Vec<String>> {
+pub fn parse_names(input: &Text) -> Option<Vec<String>> {
     parse_lines(input).iter().map(|name| parse_label(name, MAX_NAME_CHARS)).collect()
 }
 

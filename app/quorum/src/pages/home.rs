@@ -2,33 +2,35 @@
 
 use http::StatusCode;
 use postern_core::model::QuorumId;
+use postern_web::ui::QuorumCreator;
 use postern_web::ui::prelude::*;
 use url::Url;
 
-use super::form::{Field, FormError, client_network, creator_guard, current_requester};
+use super::form::{Field, FormError, client_network, current_requester};
 use super::own_requests::{self, OwnRequests};
 use super::session::redirect_to_new_session;
 use super::trial::Trial;
 use crate::paths;
 use crate::service::{Progress, Quorum};
 
-pub fn routes() -> Routes {
-    let guard = creator_guard(Page::QUORUM);
-    Routes::new().page(Page::QUORUM, guard, load_page).form(None, guard, form!(OpenRequest)).form(
-        None,
-        guard,
-        form!(TrySample),
-    )
+pub fn routes() -> Router<Quorum> {
+    Router::new()
+        .route(Page::QUORUM.path(), get(load_page))
+        .merge(sessionless_form::<OpenRequest>())
+        .merge(sessionless_form::<TrySample>().below_page())
 }
 
-async fn load_page(quorum: Quorum) -> UiResult {
+async fn load_page(_: QuorumCreator, State(quorum): State<Quorum>) -> UiResult {
     reply(&quorum, None).await
 }
 
 /// Redirects to the quorum session whose link the user has pasted. The form uses POST to keep the input out of URLs,
 /// because the user may paste a share by mistake.
-#[server(prefix = "", endpoint = "quorum", protocol = HtmlForm)]
-async fn open_request(quorum: Service<Quorum>, link: Input) -> UiResult {
+#[server(prefix = "", endpoint = "quorum", protocol = HtmlForm<Quorum>)]
+async fn open_request(link: Text) -> UiResult {
+    let QuorumCreator = extract().await?;
+    let quorum = OpenRequest::state();
+
     match parse_link(link.text(), &site().origin()) {
         Some(id) => Ok(Reply::redirect_to(&paths::session(id))),
         None => reply(&quorum, Some(FormError::invalid_link())).await,
@@ -41,8 +43,11 @@ fn parse_link(link: &str, origin: &str) -> Option<QuorumId> {
     url.path().strip_prefix(Page::QUORUM.path())?.strip_prefix('/')?.parse().ok()
 }
 
-#[server(prefix = "/quorum", endpoint = "sample", protocol = HtmlForm)]
-async fn try_sample(quorum: Service<Quorum>) -> UiResult {
+#[server(prefix = "/quorum", endpoint = "sample", protocol = HtmlForm<Quorum>)]
+async fn try_sample() -> UiResult {
+    let QuorumCreator = extract().await?;
+    let quorum = TrySample::state();
+
     let network = client_network().await?;
     let requester = current_requester().await?;
 

@@ -20,12 +20,25 @@ mod session;
 mod shares;
 mod trial;
 
-use postern_web::ui::{Routes, resume_sign_in};
+use axum::Router;
+use axum::extract::Request;
+use axum::middleware::map_request;
+use postern_web::ui::SignedIn;
 
 use super::service::Quorum;
 
-pub(super) fn routes(quorum: Quorum, streams: events::Streams) -> Routes {
-    let pages = Routes::from_iter([home::routes(), request::routes(), deal::routes(), drill::routes()])
-        .before_pages_and_forms(|| async { Ok(resume_sign_in().await?) });
-    Routes::from_iter([pages, session::routes()]).provide(quorum.clone()).merge(events::routes(quorum, streams))
+pub(super) fn routes() -> Router<Quorum> {
+    Router::new()
+        .merge(home::routes())
+        .merge(request::routes())
+        .merge(deal::routes())
+        .merge(drill::routes())
+        .route_layer(map_request(show_who_is_signed_in))
+        // The page of a request decides this itself.
+        .merge(session::routes())
+}
+
+/// Extracting the caller gives these pages the header and the language of an account, although they need no session.
+async fn show_who_is_signed_in(_: Option<SignedIn>, request: Request) -> Request {
+    request
 }

@@ -3,13 +3,12 @@
 use http::StatusCode;
 use postern_core::model::EmailAddress;
 use postern_identity::i18n::SLOT;
+use postern_web::ui::QuorumCreator;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::components::{HomeLink, QR_SCRIPT, QrButtons, RequestedBy};
-use super::form::{
-    Field, FormError, client_network, creator_guard, current_requester, parse_lines, parse_names, parse_number,
-};
+use super::form::{Field, FormError, client_network, current_requester, parse_lines, parse_names, parse_number};
 use super::session::redirect_to_new_session;
 use crate::paths;
 use crate::requester::Requester;
@@ -17,33 +16,33 @@ use crate::service::{Quorum, QuorumSessionRequest, RedealRequest};
 
 const SCRIPTS: &[&str] = &["countdown.js", QR_SCRIPT];
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .page(paths::QUORUM_REQUEST, creator_guard(paths::QUORUM_REQUEST), load_code_request)
-        .form(None, creator_guard(paths::QUORUM_REQUEST), form!(RequestCodes))
-        .page(paths::REDEAL, creator_guard(paths::REDEAL), load_redeal)
-        .form(None, creator_guard(paths::REDEAL), form!(RequestRedeal))
+pub fn routes() -> Router<Quorum> {
+    Router::new()
+        .route(paths::QUORUM_REQUEST.path(), get(load_code_request))
+        .merge(sessionless_form::<RequestCodes>())
+        .route(paths::REDEAL.path(), get(load_redeal))
+        .merge(sessionless_form::<RequestRedeal>())
 }
 
-async fn load_code_request() -> UiResult {
+async fn load_code_request(_: QuorumCreator) -> UiResult {
     Ok(code_request_reply(RequestForm::initial("3600"), current_requester().await?, None))
 }
 
-async fn load_redeal() -> UiResult {
+async fn load_redeal(_: QuorumCreator) -> UiResult {
     Ok(redeal_reply(RequestForm::initial("86400"), current_requester().await?, None))
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct RequestForm {
-    pub share: Input,
+    pub share: SecretText,
     /// The reason for the request, shown to the other custodians.
-    pub why: Input,
+    pub why: Text,
     /// The duration of the session, in seconds.
-    pub lifetime: Input,
+    pub lifetime: Text,
     // The remaining fields are used only when requesting new shares. `ages` holds the new custodians' public keys.
-    pub names: Input,
-    pub ages: Input,
-    pub threshold: Input,
+    pub names: Text,
+    pub ages: Text,
+    pub threshold: Text,
 }
 
 impl RequestForm {
@@ -63,8 +62,11 @@ impl RequestForm {
     }
 }
 
-#[server(prefix = "/quorum", endpoint = "ask", protocol = HtmlForm)]
-async fn request_codes(quorum: Service<Quorum>, #[server(flatten)] form: RequestForm) -> UiResult {
+#[server(prefix = "/quorum", endpoint = "ask", protocol = HtmlForm<Quorum>)]
+async fn request_codes(#[server(flatten)] form: RequestForm) -> UiResult {
+    let QuorumCreator = extract().await?;
+    let quorum = RequestCodes::state();
+
     let network = client_network().await?;
     let requester = current_requester().await?;
     Ok(match quorum.begin_session(network, form.session(requester.as_ref())).await {
@@ -73,8 +75,11 @@ async fn request_codes(quorum: Service<Quorum>, #[server(flatten)] form: Request
     })
 }
 
-#[server(prefix = "/quorum", endpoint = "redeal", protocol = HtmlForm)]
-async fn request_redeal(quorum: Service<Quorum>, #[server(flatten)] form: RequestForm) -> UiResult {
+#[server(prefix = "/quorum", endpoint = "redeal", protocol = HtmlForm<Quorum>)]
+async fn request_redeal(#[server(flatten)] form: RequestForm) -> UiResult {
+    let QuorumCreator = extract().await?;
+    let quorum = RequestRedeal::state();
+
     let network = client_network().await?;
     let requester = current_requester().await?;
     let threshold = parse_number(&form.threshold);
@@ -188,7 +193,7 @@ fn NewKeySteps(open: bool) -> impl IntoView {
 }
 
 #[component]
-fn ShareField(share: Input, invalid: Option<Field>) -> impl IntoView {
+fn ShareField(share: SecretText, invalid: Option<Field>) -> impl IntoView {
     view! {
         <TextArea
             label=t!("quorum-your-share")
@@ -204,7 +209,7 @@ fn ShareField(share: Input, invalid: Option<Field>) -> impl IntoView {
 }
 
 #[component]
-fn SessionFields(reason: Input, duration: Input, invalid: Option<Field>) -> impl IntoView {
+fn SessionFields(reason: Text, duration: Text, invalid: Option<Field>) -> impl IntoView {
     let durations = [
         ("600", t!("quorum-duration-10-minutes")),
         ("3600", t!("quorum-duration-1-hour")),

@@ -104,7 +104,7 @@ fn requests(samples: &mut Samples) {
         ("quorum-redeal-retired", Some(error(QuorumRefusal::Retired))),
         ("quorum-redeal-bad-key", Some(error(QuorumRefusal::InvalidRecipient(2)))),
     ] {
-        let [names, ages, threshold] = ["Dora", AGE_RECIPIENT, "2"].map(Input::from);
+        let [names, ages, threshold] = ["Dora", AGE_RECIPIENT, "2"].map(Text::from);
         let form = RequestForm { names, ages, threshold, ..RequestForm::initial("86400") };
         samples.add(name, paths::REDEAL, || view! { <RedealPage form address=None error /> });
     }

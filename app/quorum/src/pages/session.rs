@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
+use axum::extract::Path;
 use postern_core::engine::none_if_refused;
 use postern_core::model::{QuorumId, Secret, Timestamp};
 use postern_identity::i18n::{CountdownMessage, Message, SLOT, time};
 use postern_web::ui::page_cookie::{page_cookie, public_flash};
 use postern_web::ui::prelude::*;
-use postern_web::ui::resume_sign_in;
 use serde::{Deserialize, Serialize};
 
 use super::components::{InviteLink, Missing, QR_SCRIPT, QrButtons, RequestedBy, SiteInfo, custodian_name, group_name};
@@ -25,12 +25,12 @@ use crate::service::{Code, NEW_SHARES_RETENTION, NewQuorumSession, Progress, Quo
 /// The cookie with the session's private key, which only the requester's browser has.
 const PRIVATE_KEY_COOKIE: &str = "postern-quorum";
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .page(PageRoute::from("/quorum/{id}").reporting_change(), Guard::ANONYMOUS, load_page)
-        .form(None, Guard::ANONYMOUS, form!(SubmitShare))
-        .form(None, Guard::ANONYMOUS, form!(ReplaceShares))
-        .form(None, Guard::ANONYMOUS, form!(EndSession))
+pub fn routes() -> Router<Quorum> {
+    Router::new()
+        .route("/quorum/{id}", get(load_page))
+        .merge(sessionless_form::<SubmitShare>().below_page())
+        .merge(sessionless_form::<ReplaceShares>().below_page())
+        .merge(sessionless_form::<EndSession>().below_page())
 }
 
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
@@ -43,7 +43,7 @@ enum SessionOutcome {
 /// The current user's role in the quorum session, which determines the available actions.
 pub enum Viewer {
     /// A custodian who can approve the request. Holds the text that prefills the share field.
-    Custodian(Input),
+    Custodian(SecretText),
     RequesterWaiting,
     RequesterWithCode(Code),
     RequesterReadyToRedeal,
@@ -60,12 +60,12 @@ pub fn redirect_to_new_session(session: &NewQuorumSession) -> Reply {
     own_requests::remember(session.id, reply)
 }
 
-async fn load_page(quorum: Quorum) -> UiResult {
-    let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
+async fn load_page(State(quorum): State<Quorum>, Path(id): Path<String>) -> UiResult {
+    let Ok(id) = id.parse() else { return Ok(Missing::UnknownSession.reply()) };
     let (viewer, error) = identify_viewer(&quorum, id).await?;
     // The page with the code reloads itself, which must not keep an idle person signed in.
     if !matches!(viewer, Viewer::RequesterWithCode(_)) {
-        resume_sign_in().await?;
+        let _: Option<SignedIn> = extract().await?;
     }
 
     let outcome = public_flash();
@@ -99,7 +99,7 @@ async fn load_page(quorum: Quorum) -> UiResult {
 /// Returns the user's role in the session, and any error to display. A user whose cookie holds the session's private
 /// key is the requester. For the requester, this also tries to reconstruct the secret.
 async fn identify_viewer(quorum: &Quorum, id: QuorumId) -> UiResult<(Viewer, Option<NoteView>)> {
-    let Some(key) = private_key() else { return Ok((Viewer::Custodian(Input::default()), None)) };
+    let Some(key) = private_key() else { return Ok((Viewer::Custodian(SecretText::default()), None)) };
     let network = client_network().await?;
 
     let mut viewer = quorum.code(&id, network, key.expose()).await.map(Viewer::RequesterWithCode);
@@ -119,12 +119,13 @@ async fn identify_viewer(quorum: &Quorum, id: QuorumId) -> UiResult<(Viewer, Opt
         QuorumRefusal::Incomplete { .. } => (Viewer::RequesterWaiting, None),
         _ if is_redeal => (Viewer::RequesterWaiting, None),
         // The cookie has the wrong private key, or the session has ended. Treat the user as an ordinary custodian.
-        _ => (Viewer::Custodian(Input::default()), None),
+        _ => (Viewer::Custodian(SecretText::default()), None),
     })
 }
 
-#[server(prefix = "/quorum", endpoint = "{id}/shares", protocol = HtmlForm)]
-async fn submit_share(quorum: Service<Quorum>, share: Input) -> UiResult {
+#[server(prefix = "/quorum", endpoint = "{id}/shares", protocol = HtmlForm<Quorum>)]
+async fn submit_share(share: SecretText) -> UiResult {
+    let quorum = SubmitShare::state();
     let network = client_network().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
     let text = share.text();
@@ -134,15 +135,16 @@ async fn submit_share(quorum: Service<Quorum>, share: Input) -> UiResult {
         Ok(ShareStatus::Waiting) => return Ok(Reply::public_flash(SessionOutcome::ShareWaiting, &path(id))),
         Err(error) => FormError::from_use_case(error)?,
     };
-    resume_sign_in().await?;
+    let _: Option<SignedIn> = extract().await?;
     Ok(match quorum.progress(&id).await {
         Ok(progress) => reply(id, progress, Viewer::Custodian(share), Some(error.note)).status(error.status),
         Err(error) => Missing::session(&error.into_refusal()?).reply(),
     })
 }
 
-#[server(prefix = "/quorum", endpoint = "{id}/redeal", protocol = HtmlForm)]
-async fn replace_shares(quorum: Service<Quorum>) -> UiResult {
+#[server(prefix = "/quorum", endpoint = "{id}/redeal", protocol = HtmlForm<Quorum>)]
+async fn replace_shares() -> UiResult {
+    let quorum = ReplaceShares::state();
     let network = client_network().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
     // Redirect even if the request is refused, because the session page shows either the new shares or the error.
@@ -150,8 +152,9 @@ async fn replace_shares(quorum: Service<Quorum>) -> UiResult {
     Ok(Reply::redirect_to(&path(id)))
 }
 
-#[server(prefix = "/quorum", endpoint = "{id}/end", protocol = HtmlForm)]
-async fn end_session(quorum: Service<Quorum>) -> UiResult {
+#[server(prefix = "/quorum", endpoint = "{id}/end", protocol = HtmlForm<Quorum>)]
+async fn end_session() -> UiResult {
+    let quorum = EndSession::state();
     let network = client_network().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
     let path = path(id);
@@ -304,7 +307,7 @@ fn custodian_summary(progress: &Progress, now: Timestamp) -> AnyView {
 
 /// Renders the form in which a custodian submits their share. The form is left out once enough custodians have
 /// approved, or just after this custodian has approved.
-fn custodian_task(id: QuorumId, progress: &Progress, share: Input, note: Option<&NoteView>) -> AnyView {
+fn custodian_task(id: QuorumId, progress: &Progress, share: SecretText, note: Option<&NoteView>) -> AnyView {
     let is_redeal = progress.redeal.is_some();
     if progress.is_complete() {
         let text = if is_redeal { t!("quorum-redeal-complete") } else { t!("quorum-complete") };

@@ -70,7 +70,7 @@ impl Trial {
 
     /// In the demo, one visitor plays each custodian in turn. Returns the current custodian's share, to prefill the
     /// approval form. Returns `None` while the visitor plays the requester.
-    pub fn played_share(&self, progress: &Progress) -> Option<Input> {
+    pub fn played_share(&self, progress: &Progress) -> Option<SecretText> {
         let (name, value) = AS_CUSTODIAN;
         let is_playing = query(name).as_deref() == Some(value) && !progress.is_complete();
         let share = self.0.get(progress.provided).filter(|_| is_playing)?;

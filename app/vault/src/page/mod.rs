@@ -28,10 +28,9 @@ pub enum Task {
     OpenWithPasskey,
 }
 
-pub(super) async fn load_page(vaults: Vaults) -> UiResult {
-    let request = request()?;
-    let is_signed_in = request.context.is_signed_in();
-    let has_vault = is_signed_in && request.state().await?.enrolled().any(security_key::opens_vault);
+pub(super) async fn load_page(visitor: Visitor, State(vaults): State<Vaults>) -> UiResult {
+    let is_signed_in = visitor.context.is_signed_in();
+    let has_vault = is_signed_in && visitor.state().await?.enrolled().any(security_key::opens_vault);
 
     let first_task = if has_vault {
         Task::OpenWithPasskey

@@ -27,9 +27,9 @@ struct FactorLog {
 
 impl AttackLog {
     /// Loads the attack log of the current session.
-    pub async fn load(request: &Visitor) -> Result<Self, InternalError> {
-        let key = tables::attack_log::<Self>(request.context.session.handle);
-        let stored = request.site.records().load(&key, request.site.now()).await?;
+    pub async fn load(visitor: &Visitor) -> Result<Self, InternalError> {
+        let key = tables::attack_log::<Self>(visitor.context.session.handle);
+        let stored = visitor.site.records().load(&key, visitor.site.now()).await?;
         Ok(stored.map(|(log, _)| log).unwrap_or_default())
     }
 
@@ -49,34 +49,34 @@ impl AttackLog {
 
 /// Stores the code or passkey assertion that a visitor has just verified, so that the simulated attack can replay it. A
 /// store error is only logged, because the verification has already succeeded.
-pub async fn remember_answer(request: &Visitor, kind: &FactorKind, answer: &str) {
-    if request.context.is_signed_in() {
+pub async fn remember_answer(visitor: &Visitor, kind: &FactorKind, answer: &str) {
+    if visitor.context.is_signed_in() {
         return;
     }
 
     let answer = (answer.len() <= MAX_ANSWER_BYTES).then(|| Secret::new(answer.to_owned()));
-    metrics::best_effort("attack log", update(request, kind, |log| log.last_answer.clone_from(&answer)).await);
+    metrics::best_effort("attack log", update(visitor, kind, |log| log.last_answer.clone_from(&answer)).await);
 }
 
 pub async fn record_outcome(
-    request: &Visitor,
+    visitor: &Visitor,
     kind: &FactorKind,
     attack: Attack,
     outcome: AttackOutcome,
 ) -> Result<(), InternalError> {
-    update(request, kind, |log| _ = log.outcomes.insert(attack, outcome)).await
+    update(visitor, kind, |log| _ = log.outcomes.insert(attack, outcome)).await
 }
 
 /// Applies `change` to the attack log of one sign-in method. The write is not flushed to disk, so a crash may lose it.
 async fn update(
-    request: &Visitor,
+    visitor: &Visitor,
     kind: &FactorKind,
     change: impl Fn(&mut FactorLog) + Sync,
 ) -> Result<(), InternalError> {
-    let session = &request.context.session;
+    let session = &visitor.context.session;
     let key = tables::attack_log::<AttackLog>(session.handle);
 
-    Transaction::new(request.site.records(), request.site.now())
+    Transaction::new(visitor.site.records(), visitor.site.now())
         .run(async |tx| {
             let mut log = tx.get(&key).await?.unwrap_or_default();
             change(log.0.entry(kind.clone()).or_default());

@@ -15,12 +15,12 @@ use super::outcome::AttackOutcome;
 
 pub async fn email(
     email_codes: &EmailCodes,
-    request: &Visitor,
+    visitor: &Visitor,
     factor: &FactorRecord,
     copy: &str,
     used_at: Timestamp,
 ) -> Result<AttackOutcome> {
-    let slot = email_codes.slot(request.context.session.handle, Purpose::Prove);
+    let slot = email_codes.slot(visitor.context.session.handle, Purpose::Prove);
     let address = email_code::State::read(&factor.state)?.address;
 
     match slot.accepts_again(&copy.parse()?, &address, used_at).await {
@@ -31,11 +31,11 @@ pub async fn email(
     }
 }
 
-pub async fn passkey(request: &Visitor, factor: &FactorRecord, copy: &str) -> Result<AttackOutcome> {
+pub async fn passkey(visitor: &Visitor, factor: &FactorRecord, copy: &str) -> Result<AttackOutcome> {
     let response = AuthenticationResponse::parse(copy).map_err(Refusal::BadAssertion)?;
     let hash = response.challenge_hash().map_err(Refusal::BadAssertion)?;
-    let scope = (&*request.context.session.handle.to_string(), CeremonyKind::Authentication);
-    let Some(ceremony) = ceremony::take(request.site.records(), scope, &hash, request.site.now()).await? else {
+    let scope = (&*visitor.context.session.handle.to_string(), CeremonyKind::Authentication);
+    let Some(ceremony) = ceremony::take(visitor.site.records(), scope, &hash, visitor.site.now()).await? else {
         return Ok(AttackOutcome::AlreadyUsed);
     };
 

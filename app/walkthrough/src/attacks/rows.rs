@@ -3,6 +3,7 @@
 use data_encoding::HEXLOWER;
 use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::model::{FactorKind, Refusal};
+use postern_identity::IdentityServices;
 use postern_identity::i18n::Message;
 use postern_web::ui::prelude::*;
 
@@ -10,33 +11,38 @@ use super::outcome::{Attack, AttackOutcome, FAKE_SITE};
 use super::target::{AttackServices, AttackState, Target};
 use crate::values::{abbreviated, host};
 
-/// Tells the form handler which attack to run, on which factor kind, and which page to return to.
+/// The state of the form that runs one attack on one kind of factor.
 #[derive(Clone)]
-pub struct FormScope(Attack, FactorKind, Page);
+pub struct AttackForm {
+    attacks: AttackServices,
+    attack: Attack,
+    kind: FactorKind,
+    page: Page,
+}
 
 /// Returns the form routes that run each attack on factor `kind` and then redirect to `page`.
-pub fn routes(kind: FactorKind, page: Page) -> Routes {
-    let form = |attack| {
-        let routes = Routes::new().form(page, Guard::FACTOR_FORM, form!(RunAttack).at(scope(&kind, attack)));
-        routes.provide(FormScope(attack, kind.clone(), page))
-    };
-    Attack::ALL.into_iter().map(form).collect()
+pub fn routes(identity: &IdentityServices, kind: &FactorKind, page: Page) -> Router {
+    Attack::ALL.into_iter().fold(Router::new(), |router, attack| {
+        let state = AttackForm { attacks: AttackServices::new(identity), attack, kind: kind.clone(), page };
+        router.merge(Router::new().merge(form::<RunAttack>(page).at(scope(kind, attack))).with_state(state))
+    })
 }
 
 fn scope(kind: &FactorKind, attack: Attack) -> String {
     format!("{kind}/{}", attack.id())
 }
 
-#[server(prefix = "/forms", endpoint = "try/{scope}", protocol = HtmlForm)]
-async fn run_attack(scope: Service<FormScope>, attacks: Service<AttackServices>) -> UiResult {
-    let request = request()?;
-    let FormScope(attack, ref kind, page) = *scope;
-    let state = request.state().await?;
+#[server(prefix = "/forms", endpoint = "try/{scope}", protocol = HtmlForm<AttackForm>)]
+async fn run_attack() -> UiResult {
+    let FactorOwner(visitor) = extract().await?;
+    let AttackForm { attacks, attack, kind, page } = RunAttack::state();
 
-    let target = Target::load(&attacks, &request, &state, kind).await?.ok_or(Refusal::NotEnrolled)?;
-    target.run(&attacks.email_codes, &request, &state, attack).await?;
+    let state = visitor.state().await?;
 
-    request.clear_flash().await?;
+    let target = Target::load(&attacks, &visitor, &state, &kind).await?.ok_or(Refusal::NotEnrolled)?;
+    target.run(&attacks.email_codes, &visitor, &state, attack).await?;
+
+    visitor.clear_flash().await?;
     Ok(Reply::redirect_to(&format!("{}#{}", with_return_address(page.path()), attack.id())))
 }
 

@@ -62,20 +62,20 @@ impl Target {
     /// method.
     pub async fn load(
         attacks: &AttackServices,
-        request: &Visitor,
+        visitor: &Visitor,
         state: &SessionState,
         kind: &FactorKind,
     ) -> Result<Option<Self>> {
         if state.account().is_some() || last_used_factor(state, kind).is_none() {
             return Ok(None);
         }
-        Ok(Self::from_log(attacks, request, state, kind, &AttackLog::load(request).await?))
+        Ok(Self::from_log(attacks, visitor, state, kind, &AttackLog::load(visitor).await?))
     }
 
     /// Builds the attack target like [`Self::load`], but from an [`AttackLog`] that is already loaded.
     pub fn from_log(
         attacks: &AttackServices,
-        request: &Visitor,
+        visitor: &Visitor,
         state: &SessionState,
         kind: &FactorKind,
         log: &AttackLog,
@@ -89,7 +89,7 @@ impl Target {
         let stand_in = StandIn { secret, at: used_at };
 
         let origin =
-            if *kind == security_key::KIND { attacks.keys.relying_party().origin } else { request.site.origin() };
+            if *kind == security_key::KIND { attacks.keys.relying_party().origin } else { visitor.site.origin() };
         let is_demo_key = security_key::is_demo_key(factor);
         Some(Self {
             kind: kind.clone(),
@@ -123,7 +123,7 @@ impl Target {
     pub async fn run(
         &self,
         email_codes: &EmailCodes,
-        request: &Visitor,
+        visitor: &Visitor,
         state: &SessionState,
         attack: Attack,
     ) -> Result<()> {
@@ -135,16 +135,16 @@ impl Target {
         let copy = self.used_answer.as_deref().unwrap_or_default();
         let outcome = match attack {
             Attack::Replay if self.is_email() => {
-                replay::email(email_codes, request, factor, copy, self.used_at).await?
+                replay::email(email_codes, visitor, factor, copy, self.used_at).await?
             }
-            Attack::Replay if self.is_passkey() => replay::passkey(request, factor, copy).await?,
+            Attack::Replay if self.is_passkey() => replay::passkey(visitor, factor, copy).await?,
             Attack::Replay => codes::verify_oath(&self.kind, &factor.state, copy, self.used_at)?,
             Attack::Phishing if self.is_email() => self.stand_in.relay_email(email_codes)?,
             Attack::Phishing if self.is_passkey() => self.stand_in.relay_passkey(&self.origin)?,
             Attack::Phishing => self.stand_in.relay_oath(&self.kind)?,
         };
 
-        Ok(record_outcome(request, &self.kind, attack, outcome).await?)
+        Ok(record_outcome(visitor, &self.kind, attack, outcome).await?)
     }
 
     /// Returns a target for snapshot tests. `outcomes` has the result of each attack, in the order of [`Attack::ALL`].

@@ -14,11 +14,14 @@ pub mod token;
 
 use std::sync::Arc;
 
+use axum::extract::Request;
+use axum::middleware::map_request_with_state;
+use postern_core::model::SessionContext;
 use postern_identity::accounts::UserRepository;
 use postern_identity::email::DemoOutbox;
 use postern_identity::{Backend, IdentityServices};
 use postern_sign_in::SignIn;
-use postern_web::session::Notes;
+use postern_web::ui::PresentedSession;
 use postern_web::ui::prelude::*;
 
 use authenticator::{DemoAuthenticator, DemoCodes, browser_id};
@@ -43,35 +46,43 @@ impl DemoDevices {
         }
     }
 
-    /// Adds the simulated devices to the app's routes (`features`). This adds pages such as the demo mailbox, and
-    /// panels that show codes beside the existing forms. Use only in a demo, because it reveals the codes.
-    pub fn attach(&self, features: Routes, identity: &IdentityServices, sign_in: SignIn, notes: Notes) -> Routes {
-        Routes::from_iter([
-            features.before_pages(load_panels),
-            mailbox::routes().provide(notes),
-            authenticator::routes(),
-            demo_key::routes().provide(sign_in),
-        ])
-        .provide(self.outbox.clone())
-        .provide(self.authenticator.clone())
-        // The enrolment forms also run outside demo mode, where there is no simulated authenticator. They look for it
-        // in the Leptos context, which allows a value to be absent.
-        .provide_context(self.authenticator.clone())
-        .provide(DemoKey::new(identity))
+    /// Adds the simulated devices to the portal's `pages`. This adds pages such as the demo mailbox, and panels that show
+    /// codes beside the existing forms. Use it only in a demo, because it reveals the codes.
+    pub fn attach(&self, pages: Router, identity: &IdentityServices, sign_in: SignIn) -> Router {
+        pages
+            .route_layer(map_request_with_state(self.clone(), provide_devices))
+            .merge(mailbox::routes().with_state(self.outbox.clone()))
+            .merge(authenticator::routes().with_state(self.authenticator.clone()))
+            .merge(demo_key::routes(sign_in, DemoKey::new(identity)))
     }
 }
 
-/// Loads the emails, codes and passkey for the device panels into the Leptos context. Does nothing without a session.
-async fn load_panels(outbox: DemoOutbox, authenticator: DemoAuthenticator) -> UiResult<()> {
-    let Ok(Visitor { context, .. }) = request() else { return Ok(()) };
+/// Middleware that adds the simulated devices to the Leptos context. The pages and forms also run outside a demo, and
+/// then find nothing there.
+async fn provide_devices(State(devices): State<DemoDevices>, request: Request) -> UiResult<Request> {
+    provide_context(devices.authenticator.clone());
 
+    if request.method().is_safe() {
+        if let PresentedSession(Some((context, _))) = extract().await? {
+            Box::pin(provide_panels(&devices, &context)).await?;
+        } else {
+            // The page is about to start a session, which has no emails or codes yet.
+            provide_context(DemoEmails(Arc::default()));
+            provide_context(DemoCodes(Arc::default()));
+        }
+    }
+    Ok(request)
+}
+
+/// Loads the emails, codes and passkey that the panels show.
+async fn provide_panels(DemoDevices { outbox, authenticator }: &DemoDevices, context: &SessionContext) -> UiResult<()> {
     let emails = outbox.emails(context.session.handle).await?;
     provide_context(DemoEmails(emails.into()));
 
     // If a sign-in is in progress, the session is still anonymous. Show the codes of the account that is signing in.
     let id = context.session.pending.as_ref().map_or(context.session.user, |pending| pending.user);
     let user = authenticator.load_user(id).await?;
-    let codes = authenticator.codes_for_user(&user, &context, browser_id()).await?;
+    let codes = authenticator.codes_for_user(&user, context, browser_id()).await?;
     provide_context(DemoCodes(codes.into()));
     demo_key::provide_panel(&user);
     Ok(())

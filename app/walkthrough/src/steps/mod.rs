@@ -16,20 +16,20 @@ mod layout;
 mod oath;
 mod passkey;
 
+use axum::Router;
 use postern_identity::IdentityServices;
-use postern_web::ui::Routes;
 
 pub use email::page::StartDemo;
 
-pub fn routes(identity: &IdentityServices, totp_skew: u8) -> Routes {
-    Routes::from_iter([
-        email::page::routes(identity),
-        oath::totp::routes(identity),
-        oath::hotp::routes(identity),
-        passkey::page::routes(identity),
-    ])
-    .provide(oath::TotpSkew(totp_skew))
-    .provide(identity.verifier.clone())
+/// Returns the pages of the four steps. People who are signed in can use them even if the walkthrough is turned off.
+/// `totp_skew` is the number of time steps that are accepted before and after the current one.
+pub fn pages(identity: &IdentityServices, totp_skew: u8) -> Router {
+    let skew = oath::TotpSkew(totp_skew);
+    Router::new()
+        .merge(email::page::routes(identity))
+        .merge(oath::totp::routes(identity, skew))
+        .merge(oath::hotp::routes(identity, skew))
+        .merge(passkey::page::routes(identity))
 }
 
 #[cfg(debug_assertions)]

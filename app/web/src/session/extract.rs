@@ -90,7 +90,8 @@ pub enum StartSession {
     WithoutCookie,
     /// Whether the session is missing or has ended.
     Always,
-    /// Always, and a transient one if the network is over its limit.
+    /// Always. A network that is over its limit gets a session for this request only, because no neighbour may stop a
+    /// sign-out, a report or a passkey. Nothing may be stored for such a transient session.
     OrTransient,
 }
 

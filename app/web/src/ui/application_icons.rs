@@ -8,12 +8,12 @@ use axum::routing::get;
 use http::{StatusCode, Uri, header};
 
 use super::error_page::error_reply;
-use super::routes::Routes;
 use super::site::{Assets, Site};
+use crate::api::ApiRouter;
 
 /// Returns the route of the icons. It needs no session, because their ids are random.
-pub fn routes() -> Routes {
-    Routes::new().route(&Assets::application_icon("{id}"), get(serve))
+pub fn routes() -> ApiRouter<Site> {
+    ApiRouter::new().route(&Assets::application_icon("{id}"), get(serve))
 }
 
 async fn serve(State(site): State<Site>, Path(id): Path<String>, uri: Uri) -> Response {

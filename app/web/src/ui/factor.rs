@@ -3,13 +3,15 @@
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-use leptos::prelude::{AnyView, use_context};
+use axum::Router;
+use leptos::prelude::AnyView;
 
 use super::components::{IconName, NoteView};
 use super::flash::FlashMessage;
 use super::path::Page;
 use super::refusals::{Wording, describe};
-use super::routes::Routes;
+use super::site::{Site, site};
+use crate::api::ApiRouter;
 use postern_core::model::{FactorKind, FactorLevel, NextAttempt, Refusal, Timestamp};
 use postern_identity::IdentityServices;
 use postern_identity::factor_method::{Choice, FactorMethod};
@@ -55,9 +57,16 @@ pub trait FactorModule: FactorMethod {
     /// Renders the challenge form for sign-in and step-up.
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm;
 
-    /// Returns the pages, forms and API routes of this factor kind. Guard the pages and forms with
-    /// [`Guard::for_factor_setup`](super::Guard::for_factor_setup).
-    fn routes(&self, identity: &IdentityServices) -> Routes;
+    /// Returns the pages and forms with which people set up this kind. They should admit a
+    /// [`FactorOwner`](super::FactorOwner).
+    fn pages(&self, _: &IdentityServices) -> Router {
+        Router::new()
+    }
+
+    /// Returns the routes of this kind in the JSON API.
+    fn api(&self, _: &IdentityServices) -> ApiRouter<Site> {
+        ApiRouter::new()
+    }
 }
 
 /// The input for rendering a factor's challenge form.
@@ -109,9 +118,9 @@ pub struct ChallengeForm {
 #[derive(Clone)]
 pub struct FactorCatalog(Arc<[Arc<dyn FactorModule>]>);
 
-/// Returns the factor registry, which the router provides to all pages and forms.
+/// Returns the factor registry of the current [`site`].
 pub fn catalog() -> FactorCatalog {
-    use_context().expect("the router provides the catalog")
+    site().factors.clone()
 }
 
 impl FactorCatalog {
@@ -131,9 +140,14 @@ impl FactorCatalog {
         self.0.iter().map(|module| Arc::clone(module) as Arc<dyn FactorMethod>).collect()
     }
 
-    /// Returns the routes of all factor kinds.
-    pub fn routes(&self, identity: &IdentityServices) -> Routes {
-        self.iter().map(|module| module.routes(identity)).collect()
+    /// Returns the pages and forms of all factor kinds.
+    pub fn pages(&self, identity: &IdentityServices) -> Router {
+        self.iter().map(|module| module.pages(identity)).fold(Router::new(), Router::merge)
+    }
+
+    /// Returns the API routes of all factor kinds.
+    pub fn api(&self, identity: &IdentityServices) -> ApiRouter<Site> {
+        self.iter().map(|module| module.api(identity)).fold(ApiRouter::new(), ApiRouter::merge)
     }
 
     /// Returns the modules in the order in which they were registered.

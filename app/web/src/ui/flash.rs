@@ -1,5 +1,5 @@
-//! Flash messages carry the outcome of a form to the next page, optionally with submitted values. Only fields that the
-//! form lists are echoed, which keeps secrets out.
+//! Flash messages carry the outcome of a form to the next page, optionally with submitted values. A field of the type
+//! [`SecretText`](super::SecretText) is never among them.
 //!
 //! Variants are stored by name, and a message that cannot be read is dropped. The types of a message can therefore
 //! change without a store migration, as long as no name gets another meaning.
@@ -172,10 +172,7 @@ impl FlashMessage {
 
     /// Returns the error, converted to the feature's error type `R`.
     pub fn refusal_as<R: From<Refusal> + DeserializeOwned>(&self) -> Option<R> {
-        match &self.content {
-            FlashContent::Refused(FormRefusal::Feature(json)) => serde_json::from_str(json).ok(),
-            _ => self.refusal().cloned().map(R::from),
-        }
+        if let FlashContent::Refused(refusal) = &self.content { refusal.decode() } else { None }
     }
 }
 
@@ -255,6 +252,16 @@ pub enum FormRefusal {
     Shared(Refusal),
     /// A feature-specific error, as JSON.
     Feature(String),
+}
+
+impl FormRefusal {
+    /// Returns the refusal as the feature's type `R`, or `None` if it belongs to another feature.
+    pub fn decode<R: From<Refusal> + DeserializeOwned>(&self) -> Option<R> {
+        match self {
+            Self::Shared(refusal) => Some(refusal.clone().into()),
+            Self::Feature(json) => serde_json::from_str(json).ok(),
+        }
+    }
 }
 
 /// An error that can be stored in a flash message.

@@ -1,12 +1,15 @@
-//! Shared page infrastructure. A feature lists its page loaders and `#[server]` functions in [`Routes`]; both return a
-//! [`Reply`]. Pages are rendered completely on the server, without hydration or inline scripts.
+//! What all pages and forms share. A page is an axum handler, and a form is a Leptos `#[server]` function. Both name
+//! their caller with an extractor, take their services from the state of their router, and return a [`Reply`]. Pages are
+//! rendered completely on the server, without hydration or inline scripts.
 //!
 //! | file | contents |
 //! |---|---|
-//! | `routes`, `route_options`, `guard`, `service` | declaring pages and forms |
-//! | `endpoint`, `reply`, `form`, `multipart` | running them; their results and fields |
-//! | `submission` | running a form only once, however often it is submitted |
-//! | `site`, `context`, `page`, `path` | the site, the request context, and the site map |
+//! | `callers`, `visitor` | the extractors that say who may use a page or a form |
+//! | `context`, `opener` | middleware |
+//! | `server_form`, `field`, `multipart` | the server function of a form, and its fields |
+//! | `form_route`, `submission` | the route of a form, which runs each submission only once |
+//! | `reply` | pages, redirects and errors |
+//! | `site`, `page`, `path` | the site and its map |
 //! | `flash`, `page_cookie` | what a form passes to the next page |
 //! | `refused_form`, `pending_step_up`, `browser_nonce` | a form that waits for a step-up, and whose it is |
 //! | `return_address`, `destination`, `tables` | where a tab continues after a sign-in |
@@ -19,18 +22,19 @@
 pub mod activity;
 pub mod application_icons;
 mod browser_nonce;
+mod callers;
 pub mod components;
 mod context;
 mod destination;
 mod document;
-mod endpoint;
 mod error_page;
 pub mod factor;
+mod field;
 pub mod flash;
-mod form;
-mod guard;
+mod form_route;
 mod multipart;
 mod notice;
+mod opener;
 mod page;
 pub mod page_cookie;
 pub mod path;
@@ -39,56 +43,60 @@ pub mod refusals;
 mod refused_form;
 mod reply;
 mod return_address;
-mod route_options;
-mod routes;
 #[cfg(debug_assertions)]
 pub mod samples;
-mod service;
+mod server_form;
 mod sign_out;
 mod site;
 mod submission;
 mod tables;
+mod visitor;
 
+pub use callers::{ApiKeyOwner, Enrolled, FactorOwner, Learner, PresentedSession, QuorumCreator, SignedIn};
 pub use components::TOKEN_FIELD;
-pub use context::{Visitor, query, request, request_parts, resume_sign_in, session_control};
+pub use context::{page_context, query, request_parts};
 pub use destination::{ApplicationRequest, Destination, PendingAuthorization, PendingId};
 pub use document::{OrganisationName, render_document, tools};
-pub use endpoint::KeepOpener;
 pub use error_page::{ErrorPage, error_reply};
+pub use field::{SecretText, Text};
 pub use flash::FlashRefusal;
-pub use form::{FormBody, HtmlForm, Input, action};
-pub use guard::Guard;
+pub use form_route::{FormBody, FormRoute, form, sessionless_form};
 pub use multipart::{FileKind, decode_text};
 pub use notice::{Follow, Notice, SignedInAs, demo_needs_link, demo_not_shared, other_host};
+pub use opener::{KeepOpener, keep_opener};
 pub use pending_step_up::{PendingStepUp, StepUpFactor, handle_refusal};
 pub use refused_form::{ActionSummary, RefusedForm};
-pub use reply::{Reply, UiError, UiResult, extract, sign_in_first};
+pub use reply::{Reply, UiError, UiResult, sign_in_first};
 pub use return_address::{
     ReturnAddress, ReturnApplication, next_page, pending_authorization, return_application, returning_to,
     with_return_address,
 };
-pub use route_options::{FormRoute, PageRoute, ServerForm};
-pub use routes::Routes;
-pub use service::{Loader, Service};
+pub use server_form::{HtmlForm, ServerForm, action, extract, extract_with_state, pages_above_forms};
 pub use sign_out::{SignOutPage, after_sign_out};
 pub use site::{Assets, Script, Site, SiteData, site};
+pub use visitor::Visitor;
 
 /// Common imports for pages.
 pub mod prelude {
+    pub use axum::extract::State;
+    pub use axum::middleware::map_response;
+    pub use axum::routing::get;
+    pub use axum::{Extension, Router};
     pub use leptos::prelude::*;
     pub use leptos::server_fn::ServerFn;
 
     pub use super::components::*;
-    pub use super::context::{Visitor, query, request};
+    pub use super::context::query;
     pub use super::factor::{FactorLabel, catalog};
     pub use super::flash::{FlashMessage, Outcome};
     pub use super::path::Page;
     pub use super::refusals::{DefaultWording, Wording, describe};
     pub use super::site::{contact, site};
     pub use super::{
-        ActionSummary, FileKind, Guard, HtmlForm, Input, PageRoute, Reply, Routes, Service, UiError, UiResult, action,
-        extract,
+        ActionSummary, Enrolled, FactorOwner, FileKind, HtmlForm, Reply, SecretText, ServerForm, SignedIn, Text,
+        UiError, UiResult, Visitor, action, extract, extract_with_state, form, keep_opener, sessionless_form,
     };
     pub use super::{next_page, returning_to, with_return_address};
-    pub use crate::{field, form};
+    pub use crate::field;
+    pub use crate::session::StartSession;
 }

@@ -22,7 +22,7 @@ pub(super) const MAX_PUBLIC_BYTES: usize = 64 * 1024;
 pub enum FileKind {
     /// By [`decode_text`].
     Text,
-    /// As base64url, for [`Input::bytes`](super::Input::bytes).
+    /// As base64url, for [`Text::bytes`](super::Text::bytes).
     Binary,
 }
 

@@ -35,6 +35,11 @@ impl Page {
         Self(path)
     }
 
+    /// Returns the declared page that has this path.
+    pub fn find(path: &str) -> Option<Self> {
+        inventory::iter::<Self>().find(|page| page.path() == path).copied()
+    }
+
     /// Returns the path, which begins with `/` and has no query string.
     pub const fn path(self) -> &'static str {
         self.0
@@ -55,8 +60,7 @@ impl fmt::Display for Page {
 impl<'de> Deserialize<'de> for Page {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let path = String::deserialize(deserializer)?;
-        let page = inventory::iter::<Self>().find(|page| page.path() == path);
-        page.copied().ok_or_else(|| D::Error::custom("no page has this path"))
+        Self::find(&path).ok_or_else(|| D::Error::custom("no page has this path"))
     }
 }
 

@@ -10,13 +10,13 @@ use serde::{Deserialize, Serialize};
 
 use super::browser_nonce::{NonceCookie, is_nonce};
 use super::components::{STEP_UP_FIELD, ShownStepUp};
-use super::context::Visitor;
 use super::flash::{FlashContent, FlashMessage, FormRefusal};
-use super::form::FormBody;
+use super::form_route::FormBody;
 use super::path::{Page, parameter};
 use super::refused_form::RefusedForm;
 use super::reply::Reply;
 use super::return_address::with_return_address;
+use super::visitor::Visitor;
 
 const NOTE: &str = "pending-step-up";
 
@@ -29,7 +29,7 @@ const MAX_FORMS: u32 = 32;
 /// # Errors
 /// Fails if the form or the message is too large to store.
 pub async fn handle_refusal(
-    request: &Visitor,
+    visitor: &Visitor,
     form: RefusedForm,
     refusal: FormRefusal,
 ) -> Result<Reply, InternalError> {
@@ -38,21 +38,21 @@ pub async fn handle_refusal(
 
     match refusal {
         FormRefusal::Shared(Refusal::StepUp { with }) => {
-            PendingStepUp::begin(request, form, with).await?;
+            PendingStepUp::begin(visitor, form, with).await?;
             Ok(Reply::redirect(Page::STEP_UP))
         }
         // The signed-in session has ended; the next request shows the signed-out page.
-        FormRefusal::Shared(Refusal::NoSession) if request.context.is_signed_in() => Ok(back),
+        FormRefusal::Shared(Refusal::NoSession) if visitor.context.is_signed_in() => Ok(back),
         // The user signed out in another tab, so this session is now anonymous.
         FormRefusal::Shared(Refusal::NoSession) => {
             let flash = FlashMessage::from(Refusal::NoSession);
-            request.set_flash(Page::SIGN_IN, &flash).await?;
+            visitor.set_flash(Page::SIGN_IN, &flash).await?;
             Ok(Reply::redirect(Page::SIGN_IN))
         }
         refusal => {
             let mut flash = FlashMessage::new(FlashContent::Refused(refusal), form.echoed);
             flash.form = Some(form.path);
-            request.set_flash(page, &flash).await?;
+            visitor.set_flash(page, &flash).await?;
             Ok(back)
         }
     }
@@ -79,11 +79,11 @@ pub struct PendingStepUp {
 
 impl PendingStepUp {
     /// Saves a form for this browser, in place of its earlier one.
-    async fn begin(request: &Visitor, form: RefusedForm, accepted_kinds: Vec<FactorKind>) -> Result<(), InternalError> {
-        let nonce = request.issue_nonce(NonceCookie::STEP_UP);
-        let has_room = request.site.notes.reserve(&request.context, NOTE, MAX_FORMS).await?;
+    async fn begin(visitor: &Visitor, form: RefusedForm, accepted_kinds: Vec<FactorKind>) -> Result<(), InternalError> {
+        let nonce = visitor.issue_nonce(NonceCookie::STEP_UP);
+        let has_room = visitor.site.notes.reserve(&visitor.context, NOTE, MAX_FORMS).await?;
         let note = if has_room { own_note(&nonce) } else { NOTE.to_owned() };
-        Self { form, accepted_kinds, verified_with: None, nonce, note }.save(request).await
+        Self { form, accepted_kinds, verified_with: None, nonce, note }.save(visitor).await
     }
 
     /// Returns the form that the page which sent this request has [shown](Self::mark_as_shown), or else the one that
@@ -91,12 +91,12 @@ impl PendingStepUp {
     ///
     /// # Errors
     /// Fails if the stored form is unreadable.
-    pub async fn load(request: &Visitor) -> Result<Option<Self>, InternalError> {
-        let nonce = shown_nonce().or_else(|| NonceCookie::STEP_UP.read(request.site.is_https()));
+    pub async fn load(visitor: &Visitor) -> Result<Option<Self>, InternalError> {
+        let nonce = shown_nonce().or_else(|| NonceCookie::STEP_UP.read(visitor.site.is_https()));
         let Some(nonce) = nonce else { return Ok(None) };
 
         for note in [own_note(&nonce), NOTE.to_owned()] {
-            let found: Option<Self> = request.site.notes.get(&request.context, note).await?;
+            let found: Option<Self> = visitor.site.notes.get(&visitor.context, note).await?;
             if let Some(pending) = found.filter(|pending| pending.nonce == nonce) {
                 return Ok(Some(pending));
             }
@@ -112,8 +112,8 @@ impl PendingStepUp {
 
     /// Keeps the expired form's nonce in this page's forms, so that the step-up still reports the expiry after a wrong
     /// code.
-    pub fn mark_as_expired(request: &Visitor) {
-        if let Some(nonce) = NonceCookie::STEP_UP.read(request.site.is_https()) {
+    pub fn mark_as_expired(visitor: &Visitor) {
+        if let Some(nonce) = NonceCookie::STEP_UP.read(visitor.site.is_https()) {
             provide_context(ShownStepUp(nonce));
         }
     }
@@ -133,39 +133,39 @@ impl PendingStepUp {
     ///
     /// # Errors
     /// Fails if the form exceeds its size limit.
-    pub async fn resume(mut self, request: &Visitor, verified: FactorId) -> Result<Reply, InternalError> {
+    pub async fn resume(mut self, visitor: &Visitor, verified: FactorId) -> Result<Reply, InternalError> {
         self.verified_with = Some(verified);
-        self.save(request).await?;
+        self.save(visitor).await?;
         Ok(Reply::redirect_to(&with_return_address(&self.form.path)).status(StatusCode::TEMPORARY_REDIRECT))
     }
 
     /// Returns the body of the form at `path` that this request [resumes](Self::resume), and provides its
     /// [`StepUpFactor`]. Only one request gets them, also among concurrent ones.
-    pub(super) async fn take(request: &Visitor, path: &str) -> Result<Option<Bytes>, InternalError> {
-        let pending = Self::load(request).await?.filter(|pending| pending.form.path == path);
+    pub(super) async fn take(visitor: &Visitor, path: &str) -> Result<Option<Bytes>, InternalError> {
+        let pending = Self::load(visitor).await?.filter(|pending| pending.form.path == path);
         let Some(pending @ Self { verified_with: Some(factor), .. }) = pending else { return Ok(None) };
 
-        let is_first = request.site.notes.reserve(&request.context, &own_note(&pending.nonce), 1).await?;
+        let is_first = visitor.site.notes.reserve(&visitor.context, &own_note(&pending.nonce), 1).await?;
         if !is_first {
             return Ok(None);
         }
-        pending.delete(request).await?;
+        pending.delete(visitor).await?;
 
         provide_context(StepUpFactor(factor));
         Ok(Some(pending.form.echoed_body().into()))
     }
 
-    async fn save(&self, request: &Visitor) -> Result<(), InternalError> {
-        request.site.notes.put(&request.context, &self.note, self).await
+    async fn save(&self, visitor: &Visitor) -> Result<(), InternalError> {
+        visitor.site.notes.put(&visitor.context, &self.note, self).await
     }
 
     /// Removes the waiting form from the session, and its cookie, so that a later step-up does not report it as expired.
-    pub async fn delete(&self, request: &Visitor) -> Result<(), InternalError> {
-        let https = request.site.is_https();
+    pub async fn delete(&self, visitor: &Visitor) -> Result<(), InternalError> {
+        let https = visitor.site.is_https();
         if NonceCookie::STEP_UP.read(https).is_some_and(|nonce| nonce == self.nonce) {
-            NonceCookie::STEP_UP.remove(&request.control, https);
+            NonceCookie::STEP_UP.remove(&visitor.control, https);
         }
-        request.site.notes.delete(&request.context, &self.note).await
+        visitor.site.notes.delete(&visitor.context, &self.note).await
     }
 }
 

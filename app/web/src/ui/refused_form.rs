@@ -28,23 +28,18 @@ pub struct RefusedForm {
 }
 
 impl RefusedForm {
-    /// Takes the `echoed` fields from the body of a form. A missing field is echoed as empty. The field `id`
-    /// names the object that `page` shows, and `tab` the part of it that has the form.
-    pub(super) fn new(path: &str, page: Page, body: &[u8], echoed: &[&'static str]) -> Self {
-        let fields = || form_urlencoded::parse(body);
-
-        let mut submitted = EchoedFields::new();
-        for &name in echoed {
-            let mut values = fields().filter(|(field, _)| field == name).map(|(_, value)| value.into_owned());
-            submitted.push((name.into(), values.next().unwrap_or_default()));
-            submitted.extend(values.map(|value| (name.into(), value)));
-        }
+    /// `saved` is the URL-encoded `body` without its secrets. The field `id` names the object that `page` shows, and
+    /// `tab` the part of it that has the form.
+    pub(super) fn new(path: &str, page: Page, body: &[u8], saved: &str) -> Self {
+        let saved = form_urlencoded::parse(saved.as_bytes()).into_owned();
+        let submitted: EchoedFields = saved.map(|(name, value)| (name.into(), value)).collect();
 
         let truncated = truncate_fields(submitted.clone());
         let place = truncated.iter().filter(|(name, value)| (name == "id" || name == "tab") && !value.is_empty());
         let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(place).finish();
 
-        let has_only_echoed_fields = fields().all(|(name, _)| name == TOKEN_FIELD || echoed.contains(&&*name));
+        let is_saved = |name: &str| name == TOKEN_FIELD || truncated.iter().any(|(saved, _)| saved == name);
+        let has_only_echoed_fields = form_urlencoded::parse(body).all(|(name, _)| is_saved(&name));
         Self {
             path: path.to_owned(),
             has_all_fields: has_only_echoed_fields && truncated == submitted,
@@ -85,11 +80,9 @@ impl RefusedForm {
         self.has_all_fields && self.summary.is_some()
     }
 
-    /// Returns the body with which the form is resumed. Empty fields are left out, because a list of checkboxes that
-    /// was missing would otherwise come back with one empty entry.
+    /// Returns the body with which the form is resumed.
     pub(super) fn echoed_body(&self) -> String {
-        let fields = self.echoed.iter().filter(|(_, value)| !value.is_empty());
-        form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish()
+        form_urlencoded::Serializer::new(String::new()).extend_pairs(&self.echoed).finish()
     }
 }
 

@@ -1,98 +1,75 @@
-//! Return types of page loaders and server functions.
+//! What pages and server functions return.
 
-use axum::body::Body;
-use axum::extract::FromRequestParts;
-use axum::response::{IntoResponse, Response};
+use std::convert::Infallible;
+
+use axum::Extension;
+use axum::extract::rejection::{ExtensionRejection, PathRejection};
+use axum::response::{IntoResponse, Redirect, Response};
 use http::{HeaderName, HeaderValue, StatusCode, header};
-use leptos::prelude::{AnyView, FromServerFnError, IntoAny, ServerFnErrorErr};
+use leptos::prelude::{FromServerFnError, IntoAny, ServerFnErrorErr};
 use leptos::server_fn::codec::JsonEncoding;
-use leptos::tachys::html::InertElement;
 use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::model::Refusal;
 use serde::{Deserialize, Serialize};
 
+use super::context::request_parts;
 use super::destination::Destination;
-use super::document::{current_document, to_html};
+use super::document::current_document;
+use super::error_page::{ErrorPage, error_reply};
 use super::flash::{FlashMessage, FlashRefusal, FormRefusal, Outcome};
-use super::path::{Page, id_query};
+use super::path::{self, Page, id_query};
 use super::return_address::{ReturnAddress, with_return_address};
 use super::site::{Site, site};
-use crate::session::address_cookie;
+use crate::session::{NoSession, address_cookie};
 
 const HTML: &str = "text/html; charset=utf-8";
 
-/// The result of a page loader or a server function.
+/// The result of a page's handler or a server function.
 pub type UiResult<T = Reply> = Result<T, UiError>;
 
 /// A page, a file, or a redirect with an optional flash message. It has no `Debug`, because pages contain secrets.
 #[derive(Default)]
 #[must_use]
 pub struct Reply {
-    pub(super) response: Response<Content>,
-    /// The target of a redirect.
-    pub(super) target: Option<Page>,
-    /// Flash message to show on the `target` page.
-    pub(super) flash: Option<FlashMessage>,
+    response: http::Response<String>,
+    next: Option<NextPage>,
 }
 
-/// The body of a [`Reply`].
-#[derive(Default)]
-pub(super) enum Content {
-    #[default]
-    Empty,
-    /// A document that has not been rendered yet.
-    View(AnyView),
-    /// A file, or a document that was rendered without the request's context.
-    Text(String),
-}
-
-impl Content {
-    /// Returns the view that `leptos_axum` renders for a page loader.
-    pub(super) fn into_any_view(self) -> AnyView {
-        match self {
-            Self::Empty => InertElement::new("").into_any(),
-            Self::View(view) => view,
-            Self::Text(text) => InertElement::new(text).into_any(),
-        }
-    }
-
-    /// Returns a body of known length, so that the response to a form can be stored for a repeated submission.
-    fn into_body(self) -> Body {
-        match self {
-            Self::Empty => Body::empty(),
-            Self::View(view) => to_html(view).into(),
-            Self::Text(text) => text.into(),
-        }
-    }
+/// A response extension that says where a redirect leads, and which message to store for that page.
+#[derive(Clone)]
+pub(super) struct NextPage {
+    pub page: Page,
+    pub flash: Option<FlashMessage>,
 }
 
 impl Reply {
     /// Responds with a view in the document, with `scripts` from `public/`. A form responds with a page only to show a
     /// secret, which must not be stored in a flash message.
     pub fn page(title: impl AsRef<str>, scripts: &[&str], view: impl IntoAny) -> Self {
-        Self::body(HTML, Content::View(current_document(title.as_ref(), scripts, view.into_any())))
+        Self::html(current_document(title.as_ref(), scripts, view.into_any()))
     }
 
     /// Responds with a complete document.
     pub fn html(html: String) -> Self {
-        Self::body(HTML, Content::Text(html))
+        Self::body(HTML, html)
     }
 
-    /// Responds to a form with a JSON file to download. What a page loader returns is treated as markup.
+    /// Responds with a JSON file to download.
     pub fn file(name: &str, content: &impl Serialize) -> Self {
         // Serialising these plain structs cannot fail.
-        Self::body("application/json", Content::Text(serde_json::to_string(content).unwrap_or_default()))
+        Self::body("application/json", serde_json::to_string(content).unwrap_or_default())
             .header(header::CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\""))
     }
 
-    fn body(media_type: &'static str, body: Content) -> Self {
-        Self { response: Response::new(body), ..Self::default() }
+    fn body(media_type: &'static str, body: String) -> Self {
+        Self { response: Response::new(body), next: None }
             .header(header::CONTENT_TYPE, HeaderValue::from_static(media_type))
     }
 
     /// Redirects with 303 See Other, passing on the return address. A form that redirects to its own page clears the
     /// previous flash message.
     pub fn redirect(page: Page) -> Self {
-        Self { target: Some(page), ..Self::redirect_to(&with_return_address(page.path())) }
+        Self { next: Some(NextPage { page, flash: None }), ..Self::redirect_to(&with_return_address(page.path())) }
     }
 
     /// Redirects to a location that the caller has built or validated.
@@ -107,13 +84,15 @@ impl Reply {
 
     /// Redirects with a flash message.
     pub fn flash(message: impl Into<FlashMessage>, page: Page) -> Self {
-        Self { flash: Some(message.into()), ..Self::redirect(page) }
+        Self { next: Some(NextPage { page, flash: Some(message.into()) }), ..Self::redirect(page) }
     }
 
-    /// Passes a value to the next page in the flash message.
-    pub fn with(self, name: &'static str, value: impl Into<String>) -> Self {
-        let flash = self.flash.unwrap_or_default();
-        Self { flash: Some(flash.with(name, value)), ..self }
+    /// Passes a value to the target of a redirect, in the flash message.
+    pub fn with(mut self, name: &'static str, value: impl Into<String>) -> Self {
+        if let Some(NextPage { flash, .. }) = &mut self.next {
+            *flash = Some(flash.take().unwrap_or_default().with(name, value));
+        }
+        self
     }
 
     /// Adds the query parameter `id` to the target of a redirect.
@@ -123,7 +102,7 @@ impl Reply {
 
     /// Sets the query string of the target of a redirect. It must be encoded, and may be empty.
     pub fn with_query(mut self, query: &str) -> Self {
-        let Some(page) = self.target else { return self };
+        let Some(NextPage { page, .. }) = self.next else { return self };
         self.response.headers_mut().remove(header::LOCATION);
         self.header(header::LOCATION, with_return_address(&page.with_query(query)))
     }
@@ -158,35 +137,77 @@ impl Reply {
 
 impl IntoResponse for Reply {
     fn into_response(self) -> Response {
-        self.response.map(Content::into_body)
+        (self.next.map(Extension), self.response).into_response()
     }
 }
 
 /// Redirects to the sign-in page, which then continues on `page`. `query` is URL-encoded, and may be empty. If it is
 /// too long for a return address, the account's page follows instead.
 pub fn sign_in_first(site: &Site, page: Page, query: &str) -> Reply {
+    Reply::redirect_to(&sign_in_url(site, page, query))
+}
+
+pub(super) fn sign_in_url(site: &Site, page: Page, query: &str) -> String {
     let destination =
         if query.is_empty() { Destination::Page(page) } else { Destination::PageWithQuery(page, query.to_owned()) };
     let address = ReturnAddress::new(site, destination);
-    Reply::redirect_to(&address.map_or_else(|_| Page::SIGN_IN.to_string(), |it| it.append_to(Page::SIGN_IN.path())))
+    address.map_or_else(|_| Page::SIGN_IN.to_string(), |address| address.append_to(Page::SIGN_IN.path()))
 }
 
-/// Redirects an account that has to enrol a required factor to the page that offers them.
-pub(super) fn enrol_first() -> Reply {
-    Reply::redirect_to(Page::ADD_FACTOR.path())
-}
-
-/// Error returned by a page loader or server function. `#[server]` requires serde impls, but it is never serialised.
+/// The error of a page, a server function or an extractor. `#[server]` requires the serde traits, but the error is never
+/// serialised.
 #[derive(Debug, Serialize, Deserialize)]
 pub enum UiError {
     /// The request cannot be parsed.
     BadRequest,
-    /// The service rejected the request. For forms, the reason is shown as a flash message.
+    /// The browser has no session, or the session of a visitor has expired.
+    SessionExpired,
+    /// The session of an account has expired or was revoked.
+    SignedOut,
+    /// The caller has to do something else first, at this URL.
+    Redirect(String),
+    /// A use case has refused the request. A form shows the reason on its page.
     #[serde(skip)]
     Refused(FormRefusal),
     /// A failure whose cause is logged. The user sees only an error page.
     #[serde(skip)]
     Internal(InternalError),
+}
+
+/// A refusal travels on as a response extension, so that the route of a form or a layer around a page can explain it.
+impl IntoResponse for UiError {
+    fn into_response(self) -> Response {
+        let site = site();
+        let uri = request_parts().uri;
+        let target = path::target(&uri);
+
+        let reply = match self {
+            Self::BadRequest => ErrorPage::BadRequest.reply(StatusCode::BAD_REQUEST, &site, target),
+            Self::SessionExpired => ErrorPage::SessionExpired.reply(StatusCode::UNAUTHORIZED, &site, target),
+            Self::SignedOut => ErrorPage::SignedOut.reply(StatusCode::UNAUTHORIZED, &site, target),
+            Self::Redirect(url) => return Redirect::to(&url).into_response(),
+            // There is no session in which a form could store this refusal.
+            Self::Refused(FormRefusal::Shared(refusal @ Refusal::TooManySessions { .. })) => {
+                error_reply(&refusal.into(), &site, target)
+            }
+            Self::Refused(refusal @ FormRefusal::Shared(Refusal::NoSession)) => {
+                return (Extension(refusal), Reply::redirect(Page::SIGN_IN)).into_response();
+            }
+            Self::Refused(refusal) => return (StatusCode::FORBIDDEN, Extension(refusal)).into_response(),
+            Self::Internal(error) => error_reply(&error.into(), &site, target),
+        };
+        reply.into_response()
+    }
+}
+
+impl From<NoSession> for UiError {
+    fn from(reason: NoSession) -> Self {
+        match reason {
+            NoSession::Missing => Self::SessionExpired,
+            NoSession::SignedOut => Self::SignedOut,
+            NoSession::Failed(error) => error.into(),
+        }
+    }
 }
 
 impl<R: FlashRefusal> From<R> for UiError {
@@ -218,11 +239,20 @@ impl FromServerFnError for UiError {
     }
 }
 
-/// Runs an axum extractor on the current request.
-///
-/// # Errors
-///
-/// [`UiError::BadRequest`] if the extractor rejects the request.
-pub async fn extract<T: FromRequestParts<(), Rejection: std::fmt::Debug>>() -> UiResult<T> {
-    leptos_axum::extract().await.map_err(UiError::from_server_fn_error)
+impl From<PathRejection> for UiError {
+    fn from(_: PathRejection) -> Self {
+        Self::BadRequest
+    }
+}
+
+impl From<ExtensionRejection> for UiError {
+    fn from(_: ExtensionRejection) -> Self {
+        Self::BadRequest
+    }
+}
+
+impl From<Infallible> for UiError {
+    fn from(never: Infallible) -> Self {
+        match never {}
+    }
 }

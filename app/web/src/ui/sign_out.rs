@@ -3,10 +3,10 @@
 use leptos::prelude::*;
 
 use super::components::{ButtonForm, ButtonLink, Card, CardPage, Heading};
-use super::context::Visitor;
 use super::flash::Outcome;
 use super::path::{Page, SIGN_OUT};
 use super::reply::Reply;
+use super::visitor::Visitor;
 
 /// `address` is that of the account, or `None` if nobody is signed in. `action` and `hidden` replace the form.
 #[component]
@@ -40,8 +40,8 @@ pub fn SignOutPage(
 }
 
 /// Leads to a page that confirms a sign-out. The sign-in page needs a session, which the network may have been denied.
-pub fn after_sign_out(request: &Visitor) -> Reply {
-    if request.control.context().is_some() {
+pub fn after_sign_out(visitor: &Visitor) -> Reply {
+    if visitor.control.context().is_some() {
         Reply::done(Outcome::SignedOut, Page::SIGN_IN)
     } else {
         Reply::redirect(Page::SIGN_OUT)

@@ -11,20 +11,23 @@ use postern_identity::applications::Registry;
 use postern_identity::i18n::support_contact;
 use postern_identity::sessions::SessionService;
 
+use super::factor::FactorCatalog;
 use super::path::Page;
 use crate::session::{Notes, Submissions};
 
-/// Shared axum router state.
+/// A handle to the [`SiteData`]. Pages get it from [`site`], and other routes from axum's `State`.
 pub type Site = Arc<SiteData>;
 
-/// State shared by all pages. Each feature provides its own services separately.
+/// State shared by all pages. A feature's own services are the state of its router.
 pub struct SiteData {
     pub(super) backend: Arc<Backend>,
     pub(super) sessions: Arc<SessionService>,
     pub(super) applications: Registry,
-    pub(super) notes: Notes,
     pub(super) submissions: Submissions,
     pub(super) is_mail_up: Box<dyn Fn() -> bool + Send + Sync>,
+    pub(super) factors: FactorCatalog,
+    /// Short-lived values that pages keep for a session.
+    pub notes: Notes,
     /// The URLs of stylesheets, scripts and images.
     pub assets: Assets,
     /// The support contact that the operator configured.
@@ -41,6 +44,7 @@ impl SiteData {
         backend: Arc<Backend>,
         sessions: Arc<SessionService>,
         applications: Registry,
+        factors: FactorCatalog,
         assets: Assets,
         walkthrough_is_home: bool,
         is_mail_up: impl Fn() -> bool + Send + Sync + 'static,
@@ -48,6 +52,7 @@ impl SiteData {
         Arc::new(Self {
             sessions,
             applications,
+            factors,
             notes: Notes::new(Arc::clone(&backend)),
             submissions: Submissions::new(Arc::clone(&backend)),
             is_mail_up: Box::new(is_mail_up),
@@ -190,7 +195,7 @@ impl Assets {
     }
 }
 
-/// Returns the shared [`Site`] state. Panics outside of a page loader or server function.
+/// Returns the shared [`Site`] state. Panics outside of [`page_context`](super::page_context).
 pub fn site() -> Site {
     use_context().expect("a request")
 }

@@ -14,12 +14,11 @@ use serde_bytes::ByteBuf;
 
 use super::browser_nonce::NonceCookie;
 use super::error_page::{ErrorPage, error_reply};
-use super::guard::SessionPolicy;
 use super::path;
 use super::site::Site;
 use crate::session::{
-    LazySession, Lease, MAX_OUTCOME_BYTES, SessionControl, Submission, SubmissionState, SubmissionToken, Submissions,
-    Submitter,
+    LazySession, Lease, MAX_OUTCOME_BYTES, SessionControl, StartSession, Submission, SubmissionState, SubmissionToken,
+    Submissions, Submitter,
 };
 
 /// A concurrent duplicate polls for the original response for up to 30 seconds.
@@ -27,7 +26,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const MAX_POLLS: u32 = 600;
 
 /// Returns the response of `run`, unless the form was submitted before. Its token is scoped to the session, or to the
-/// client's network if the form needs none or is about to start one.
+/// client's network if the form is about to start one or is sessionless. `start` is `None` for a sessionless form.
 ///
 /// The session need not be valid, because a retry may carry an id that the original request has rotated.
 #[expect(clippy::disallowed_methods, reason = "the interval between polls")]
@@ -35,7 +34,7 @@ pub(super) async fn submit_once(
     site: &Site,
     request: &Parts,
     body: &[u8],
-    policy: SessionPolicy,
+    start: Option<StartSession>,
     run: BoxFuture<'_, Result<Response>>,
 ) -> Result<Response> {
     let session = LazySession::extract(request)?;
@@ -43,18 +42,19 @@ pub(super) async fn submit_once(
     let target = path::target(&request.uri);
     let conflict = |page: ErrorPage, link: &str| page.reply(StatusCode::CONFLICT, site, link).into_response();
 
-    let is_per_session = policy != SessionPolicy::Anonymous;
+    let is_per_session = start.is_some();
+    let starts_session = start.is_some_and(|start| start != StartSession::Never);
     // Scope by network, because cookies may change between retries. The token itself is secret.
     let network = request.extensions.get().copied().map(Submitter::Network);
     let submitter = match SubmissionToken::from_form(body) {
         None => None,
         // A form that starts its own session works however long its page was open.
-        Some(token) if !policy.starts_session() && token.is_too_old(site.now()) => {
+        Some(token) if !starts_session && token.is_too_old(site.now()) => {
             // The form's URL also redirects to its page, but without the page's query string.
             let page = referring_page(site, &request.headers).unwrap_or(target);
             return Ok(conflict(ErrorPage::PageTooOld, page));
         }
-        Some(_) if policy.starts_session() => SessionControl::extract(request).await?.submitter().await?.or(network),
+        Some(_) if starts_session => SessionControl::extract(request).await?.submitter().await?.or(network),
         Some(_) if is_per_session => SessionControl::extract(request).await?.submitter().await?,
         Some(_) => network,
     };

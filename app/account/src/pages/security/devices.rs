@@ -8,34 +8,33 @@ use postern_web::ui::activity::{browser_heading, browser_icon, method_used};
 use postern_web::ui::prelude::*;
 
 use super::PAGE;
+use crate::AccountPages;
 use crate::pages::flash::AccountOutcome;
 use crate::pages::items::{badge, embed_date, embed_time, positive_badge};
 use crate::paths;
 use crate::service::Accounts;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .form(PAGE, Guard::SESSION, form!(SignOutDevice, echo = [device]).summary(summarize_sign_out_device))
-        .form(PAGE, Guard::SESSION, form!(RevokeTrust))
-        .form(
-            PAGE,
-            Guard::SESSION,
-            form!(RemoveAppPassword, echo = [app_password]).summary(summarize_remove_app_password),
-        )
+pub fn routes() -> Router<AccountPages> {
+    Router::new()
+        .merge(form::<SignOutDevice>(PAGE).summary(summarize_sign_out_device))
+        .merge(form::<RevokeTrust>(PAGE))
+        .merge(form::<RemoveAppPassword>(PAGE).summary(summarize_remove_app_password))
 }
 
 /// Signs out another device. A malformed handle is treated as a device that is signed out already.
-#[server(prefix = "/forms", endpoint = "account/sign-out-device", protocol = HtmlForm)]
-async fn sign_out_device(accounts: Service<Accounts>, device: Input) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "account/sign-out-device", protocol = HtmlForm<Accounts>)]
+async fn sign_out_device(device: Text) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = SignOutDevice::state();
+
     if let Ok(handle) = device.text().parse() {
-        accounts.sign_out_device(&request.context, handle).await?;
+        accounts.sign_out_device(&me.account, handle).await?;
     }
     Ok(AccountOutcome::SessionEnded.redirect())
 }
 
-async fn summarize_sign_out_device(form: SignOutDevice) -> UiResult<ActionSummary> {
-    let devices = form.accounts.devices(&*request()?.state().await?).await?;
+async fn summarize_sign_out_device(me: SignedIn, form: SignOutDevice) -> UiResult<ActionSummary> {
+    let devices = SignOutDevice::state().devices(&me.state).await?;
     let device = devices.iter().find(|it| it.handle.to_string() == form.device.text()).ok_or(UiError::BadRequest)?;
     let device = format!("{}, {}", device.heading(), t!("account-from", network = &device.network));
     let summary = ActionSummary::new(t!("step-up-action-sign-out-device"));
@@ -43,26 +42,30 @@ async fn summarize_sign_out_device(form: SignOutDevice) -> UiResult<ActionSummar
 }
 
 /// Revokes one trusted browser, or all of them if `browser` is empty.
-#[server(prefix = "/forms", endpoint = "account/distrust", protocol = HtmlForm)]
-async fn revoke_trust(accounts: Service<Accounts>, browser: Input) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "account/distrust", protocol = HtmlForm<Accounts>)]
+async fn revoke_trust(browser: Text) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = RevokeTrust::state();
+
     if let Ok(browser) = browser.optional().map(str::parse).transpose() {
-        accounts.revoke_browser_trust(&request.context, browser).await?;
+        accounts.revoke_browser_trust(&me.account, browser).await?;
     }
     Ok(AccountOutcome::TrustRevoked.redirect())
 }
 
-#[server(prefix = "/forms", endpoint = "account/remove-app-password", protocol = HtmlForm)]
-async fn remove_app_password(accounts: Service<Accounts>, app_password: Input) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "account/remove-app-password", protocol = HtmlForm<Accounts>)]
+async fn remove_app_password(app_password: Text) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = RemoveAppPassword::state();
+
     if let Ok(id) = app_password.text().parse() {
-        accounts.remove_app_password(&request.context, id).await?;
+        accounts.remove_app_password(&me.account, id).await?;
     }
     Ok(AccountOutcome::AppPasswordRemoved.redirect())
 }
 
-async fn summarize_remove_app_password(form: RemoveAppPassword) -> UiResult<ActionSummary> {
-    let state = request()?.state().await?;
+async fn summarize_remove_app_password(me: SignedIn, form: RemoveAppPassword) -> UiResult<ActionSummary> {
+    let state = &me.state;
     let mut passwords = state.account().into_iter().flat_map(|account| &account.app_passwords);
     let password = passwords.find(|it| it.id.to_string() == form.app_password.text()).ok_or(UiError::BadRequest)?;
     let summary = ActionSummary::new(t!("step-up-action-remove-app-password"));

@@ -7,11 +7,12 @@ use postern_core::factor::security_key::{self, AuthenticationResponse};
 use postern_core::model::{FactorLevel, Refusal, Timestamp};
 use postern_identity::i18n::support_contact;
 use postern_sign_in::IDENTIFICATION_OPTIONS;
-use postern_sign_in::factors::webauthn::{CeremonyForm, SecurityKeys};
+use postern_sign_in::factors::webauthn::CeremonyForm;
 use postern_web::ui::path::console_passkey_url;
 use postern_web::ui::prelude::*;
 
 use super::PAGE;
+use crate::AccountPages;
 use crate::pages::confirm_token::confirmation_url;
 use crate::pages::flash::AccountOutcome;
 use crate::pages::items::badge;
@@ -19,42 +20,48 @@ use crate::pages::method::Method;
 use crate::paths;
 use crate::service::Accounts;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .form(PAGE, Guard::SESSION, form!(ShowApprovalCode))
-        .form(PAGE, Guard::SESSION, form!(KeepFactor, echo = [factor]).summary(summarize_keep_factor))
-        .form(PAGE, Guard::SESSION, form!(ApproveKey, echo = [fingerprint]).summary(summarize_approve_key))
+pub fn routes() -> Router<AccountPages> {
+    Router::new()
+        .merge(form::<ShowApprovalCode>(PAGE))
+        .merge(form::<KeepFactor>(PAGE).summary(summarize_keep_factor))
+        .merge(form::<ApproveKey>(PAGE).summary(summarize_approve_key))
 }
 
 /// Verifies a key, after which this session may see its approval code.
-#[server(prefix = "/forms", endpoint = "account/fingerprint", protocol = HtmlForm)]
-async fn show_approval_code(keys: Service<SecurityKeys>, answer: Input) -> UiResult {
-    let request = request()?;
-    let state = request.account_state().await?;
+#[server(prefix = "/forms", endpoint = "account/fingerprint", protocol = HtmlForm<Accounts>)]
+async fn show_approval_code(answer: SecretText) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = ShowApprovalCode::state();
+
+    let state = &me.state;
     let answer = AuthenticationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadAssertion)?;
-    let key = keys.identify(&request.context, &answer).await?;
+    let key = accounts.security_keys.identify(&me.account, &answer).await?;
 
     let name = state.factor_name(&key.to_string())?;
     Ok(AccountOutcome::KeyVerified(key, name).redirect())
 }
 
-#[server(prefix = "/forms", endpoint = "account/keep-factor", protocol = HtmlForm)]
-async fn keep_factor(accounts: Service<Accounts>, factor: Input) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "account/keep-factor", protocol = HtmlForm<Accounts>)]
+async fn keep_factor(factor: Text) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = KeepFactor::state();
     let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
-    let name = accounts.keep_factor(&request.context, id).await?;
+    let name = accounts.keep_factor(&me.account, id).await?;
     Ok(Reply::done(Outcome::FactorAdded, PAGE).with("name", name))
 }
 
-async fn summarize_keep_factor(form: KeepFactor) -> UiResult<ActionSummary> {
-    let name = request()?.state().await?.factor_name(form.factor.text())?;
+async fn summarize_keep_factor(me: SignedIn, form: KeepFactor) -> UiResult<ActionSummary> {
+    let name = me.state.factor_name(form.factor.text())?;
     let summary = ActionSummary::new(t!("step-up-action-keep-factor"));
     Ok(summary.detail(t!("step-up-factor"), name))
 }
 
-#[server(prefix = "/forms", endpoint = "account/approve-key", protocol = HtmlForm)]
-async fn approve_key(accounts: Service<Accounts>, fingerprint: Input) -> UiResult {
-    match accounts.approve_key(&request()?.context, fingerprint.text()).await {
+#[server(prefix = "/forms", endpoint = "account/approve-key", protocol = HtmlForm<Accounts>)]
+async fn approve_key(fingerprint: Text) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let accounts = ApproveKey::state();
+
+    match accounts.approve_key(&me.account, fingerprint.text()).await {
         Ok(()) => Ok(AccountOutcome::KeyApproved.redirect()),
         Err(UseCaseError::Refused(Refusal::NotEnrolled)) => {
             Ok(AccountOutcome::UnknownApprovalCode.redirect().with(field!(ApproveKey.fingerprint), fingerprint.text()))
@@ -63,8 +70,8 @@ async fn approve_key(accounts: Service<Accounts>, fingerprint: Input) -> UiResul
     }
 }
 
-async fn summarize_approve_key(form: ApproveKey) -> UiResult<ActionSummary> {
-    let state = request()?.state().await?;
+async fn summarize_approve_key(me: SignedIn, form: ApproveKey) -> UiResult<ActionSummary> {
+    let state = &me.state;
     let approval_code = form.fingerprint.text();
     let key = security_key::find_by_approval_code(state.enrolled(), approval_code);
     let name = key.map(|key| key.name.as_str()).unwrap_or_default();

@@ -12,7 +12,6 @@ use postern_identity::i18n::SLOT;
 use postern_identity::sessions::SessionState;
 use postern_sign_in::factors::recovery::activation_form;
 use postern_sign_in::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, ScriptNotes};
-use postern_sso::gate::Gate;
 use postern_web::ui::path::NEW_RECOVERY_CODES;
 use postern_web::ui::prelude::*;
 
@@ -21,16 +20,13 @@ use self::methods::{Methods, SuspendedMethods};
 use super::flash::{AccountOutcome, flash_note};
 use super::items::{embed_date, embed_time};
 use super::method::Method;
-use crate::service::Accounts;
+use crate::AccountPages;
 use crate::suggestion::FEW_RECOVERY_CODES;
 
 const PAGE: Page = Page::SECURITY;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .page(PAGE, Guard::START_WITHOUT_COOKIE.require_enrolment(), load_page)
-        .merge(methods::routes())
-        .merge(devices::routes())
+pub fn routes() -> Router<AccountPages> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(methods::routes()).merge(devices::routes())
 }
 
 /// The view model of the page.
@@ -130,14 +126,16 @@ impl SignInMethod {
     }
 }
 
-async fn load_page(gate: Gate, accounts: Accounts) -> UiResult {
-    let request = request()?;
-    let state = request.state().await?;
+async fn load_page(
+    Enrolled(me): Enrolled,
+    State(AccountPages { gate, accounts, .. }): State<AccountPages>,
+) -> UiResult {
+    let state = &me.state;
     let account = state.require_account()?;
     let catalog = catalog();
 
-    let flash = request.flash(PAGE).await?;
-    let mut suspended: Vec<_> = state.suspended().map(|record| Method::new(record, &state, &catalog)).collect();
+    let flash = me.flash(PAGE).await?;
+    let mut suspended: Vec<_> = state.suspended().map(|record| Method::new(record, state, &catalog)).collect();
     // A suspended key leaves no proof, so its approval code is shown only right after it has signed.
     if let Some(AccountOutcome::KeyVerified(id, _)) = flash.get()
         && let Some(key) = suspended.iter_mut().find(|key| key.record.id == id)
@@ -147,25 +145,25 @@ async fn load_page(gate: Gate, accounts: Accounts) -> UiResult {
 
     let security = Security {
         address: state.account_address()?.to_string(),
-        origin: request.site.origin(),
-        support: request.site.support.clone(),
-        signed_in_with: SignInMethod::of(&state),
+        origin: me.site.origin(),
+        support: me.site.support.clone(),
+        signed_in_with: SignInMethod::of(state),
         level: state.level.number(),
         flash,
-        methods: Method::usable(&state, &catalog),
+        methods: Method::usable(state, &catalog),
         suspended,
         tokens: HardwareTokens::unconfirmed(state.user()).map(|token| token.serial.clone()).collect(),
-        codes: CodesLeft::of(&state)?,
+        codes: CodesLeft::of(state)?,
         access: Access {
             current: state.device(),
             expires_at: state.expires_at(),
-            devices: accounts.devices(&state).await?,
-            trusted: accounts.trusted_browsers(&state).into_iter().cloned().collect(),
+            devices: accounts.devices(state).await?,
+            trusted: accounts.trusted_browsers(state).into_iter().cloned().collect(),
             app_passwords: list_app_passwords(&gate, &account.app_passwords),
             offers_app_passwords: gate.has_applications(),
         },
         admin_tokens: assurance::valid_admin_tokens(state.user(), state.now).cloned().collect(),
-        passkeys: accounts.security_keys.passkey_details(&state)?,
+        passkeys: accounts.security_keys.passkey_details(state)?,
     };
 
     let mut scripts = vec!["countdown.js", PASSKEYS_SCRIPT];

@@ -4,17 +4,17 @@ use postern_core::engine::none_if_refused;
 use postern_core::model::UserId;
 use postern_core::rules::level;
 use postern_identity::i18n::{self, Message};
-use postern_sso::oidc::{Claims, Provider, acr, with_query};
-use postern_web::session::Notes;
+use postern_sso::oidc::{Claims, acr, with_query};
 use postern_web::ui::prelude::*;
 use serde_json::Value;
 
+use super::CompanyPages;
 use super::company::PAGE as COMPANY_PAGE;
 use super::entry::OpenConsole;
 use crate::paths;
+use crate::sample_company::CompanyRefusal;
 use crate::sample_company::client::{Client, SIGN_IN, claims_of, page_path, start_path};
 use crate::sample_company::company::{BANKING, MONITORING, NAME, PAYROLL, WIKI};
-use crate::sample_company::{CompanyRefusal, SampleCompany};
 
 const SHOWN_CLAIMS: [&str; 8] = ["acr", "amr", "auth_time", "sub", "preferred_username", "name", "email", "groups"];
 
@@ -32,12 +32,12 @@ pub struct SignedInView {
     pub logout_url: String,
 }
 
-pub fn routes() -> Routes {
-    Routes::new().page(paths::SAMPLE_APPLICATION, Guard::START, load_page)
+pub fn routes() -> Router<CompanyPages> {
+    Router::new().route(paths::SAMPLE_APPLICATION.path(), get(load_page))
 }
 
-async fn load_page(company: SampleCompany, provider: Provider, notes: Notes) -> UiResult {
-    let context = &request()?.context;
+async fn load_page(visitor: Visitor, State(CompanyPages { company, provider, .. }): State<CompanyPages>) -> UiResult {
+    let context = &visitor.context;
 
     let slug = query("id").unwrap_or_default();
     if slug == MONITORING.slug {
@@ -63,12 +63,12 @@ async fn load_page(company: SampleCompany, provider: Provider, notes: Notes) -> 
         if let Some(id_token) = none_if_refused(client.redeem(&provider, &code, context.network).await)?
             && is_issued_to(&id_token, context.session.user)
         {
-            notes.put(context, &note, &id_token).await?;
+            visitor.site.notes.put(context, &note, &id_token).await?;
         }
         return Ok(Reply::redirect_to(&page_path(&slug)));
     }
 
-    let session = notes.get::<String>(context, &note).await?.and_then(|id_token| {
+    let session = visitor.site.notes.get::<String>(context, &note).await?.and_then(|id_token| {
         Some(SignedInView { claims: claims_of(&id_token)?, logout_url: client.logout_url(&id_token) })
     });
     let name = application.name.clone();

@@ -4,22 +4,22 @@ use postern_core::model::Timestamp;
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 
+use super::CompanyPages;
 use super::cards::EntryCards;
 use super::guide::things_to_try;
+use crate::sample_company::CompanyRefusal;
 use crate::sample_company::company::{EMPLOYEE, NAME};
-use crate::sample_company::{CompanyRefusal, SampleCompany};
 
 pub const PAGE: Page = Page::SAMPLE_COMPANY;
 
-pub fn routes() -> Routes {
-    Routes::new().page(PAGE, Guard::START, load_page)
+pub fn routes() -> Router<CompanyPages> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(company: SampleCompany) -> UiResult {
-    let request = request()?;
-    let flash = request.flash(PAGE).await?;
+async fn load_page(visitor: Visitor, State(CompanyPages { company, .. }): State<CompanyPages>) -> UiResult {
+    let flash = visitor.flash(PAGE).await?;
     let note = match flash.refusal_as() {
-        Some(refusal) => Some(refusal_note(&refusal, request.site.now())),
+        Some(refusal) => Some(refusal_note(&refusal, visitor.site.now())),
         None => flash.get::<WasReset>().map(|_| NoteView::done(message!("sample-company-was-reset"))),
     };
     let created_at = company.load().await?.map(|company| company.created_at);

@@ -1,15 +1,11 @@
 //! The forms that lead into the sample company, and the confirmation before a walkthrough or a session ends.
 
-use std::sync::Arc;
-
-use postern_identity::sessions::SessionService;
-use postern_walkthrough::devices::authenticator::{DemoAuthenticator, browser_id, with_browser_id};
-use postern_web::session::Notes;
+use postern_walkthrough::devices::authenticator::{browser_id, with_browser_id};
 use postern_web::ui::prelude::*;
 
+use super::CompanyPages;
 use super::guide::is_employee;
 use crate::paths;
-use crate::sample_company::SampleCompany;
 use crate::sample_company::company::EMPLOYEE;
 
 /// The page that shows the refusals of these forms.
@@ -23,69 +19,66 @@ pub enum Loss {
     Session(String),
 }
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .page(paths::SAMPLE_EMPLOYEE, Guard::START, load_confirmation)
-        .form(COMPANY_PAGE, Guard::START, form!(SignInAsEmployee))
-        .form(COMPANY_PAGE, Guard::START, form!(OpenConsole))
+pub fn routes() -> Router<CompanyPages> {
+    Router::new()
+        .route(paths::SAMPLE_EMPLOYEE.path(), get(load_confirmation))
+        .merge(form::<SignInAsEmployee>(COMPANY_PAGE).session(StartSession::Always))
+        .merge(form::<OpenConsole>(COMPANY_PAGE).session(StartSession::Always))
 }
 
 /// Makes the session the demo's administrator. It keeps its walkthrough or its account.
-#[server(prefix = "/forms", endpoint = "sample-company/console", protocol = HtmlForm)]
-pub async fn open_console(company: Service<SampleCompany>, notes: Service<Notes>) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "sample-company/console", protocol = HtmlForm<CompanyPages>)]
+pub async fn open_console() -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let CompanyPages { company, .. } = OpenConsole::state();
     company.create().await?;
-    notes.admit_as_demo_administrator(&request.context).await?;
+    visitor.site.notes.admit_as_demo_administrator(&visitor.context).await?;
     Ok(Reply::redirect(Page::ADMIN))
 }
 
-#[server(prefix = "/forms", endpoint = "sample-company/employee", protocol = HtmlForm)]
-pub async fn sign_in_as_employee(
-    company: Service<SampleCompany>,
-    sessions: Service<Arc<SessionService>>,
-    authenticator: Service<DemoAuthenticator>,
-    confirmed: Option<String>,
-) -> UiResult {
-    let mut request = request()?;
-    if confirmed.is_none() && !is_employee(&company).await? && loss(&request).await?.is_some() {
+#[server(prefix = "/forms", endpoint = "sample-company/employee", protocol = HtmlForm<CompanyPages>)]
+pub async fn sign_in_as_employee(confirmed: Option<String>) -> UiResult {
+    let mut visitor: Visitor = extract().await?;
+    let CompanyPages { company, sessions, authenticator, .. } = SignInAsEmployee::state();
+
+    if confirmed.is_none() && !is_employee(&company, &visitor.context).await? && loss(&visitor).await?.is_some() {
         return Ok(Reply::redirect(paths::SAMPLE_EMPLOYEE));
     }
 
     // A browser keeps its employee's token after signing out.
-    let mut known_accounts = vec![request.context.session.user];
+    let mut known_accounts = vec![visitor.context.session.user];
     known_accounts.extend(authenticator.users(browser_id()).await?);
     let employee = company.employee(&known_accounts).await?;
 
-    let mut context = request.context.clone();
+    let mut context = visitor.context.clone();
     if context.session.user != employee.id {
         if context.is_signed_in() {
             sessions.switch_account(&context).await?;
-            request = request.replace_with_visitor_session().await?;
+            visitor = visitor.replace_with_visitor_session().await?;
         }
 
-        let signed_in = company.sign_in(&request.context, &employee).await?;
+        let signed_in = company.sign_in(&visitor.context, &employee).await?;
         context.session = signed_in.session.clone();
-        request.control.sign_in(signed_in).await?;
+        visitor.control.sign_in(signed_in).await?;
     }
 
     let browser = authenticator.add(&context, browser_id(), employee.token).await?;
     Ok(with_browser_id(Reply::redirect(Page::ACCOUNT), browser))
 }
 
-async fn loss(request: &Visitor) -> UiResult<Option<Loss>> {
-    let state = request.state().await?;
-    if request.context.is_signed_in() {
+async fn loss(visitor: &Visitor) -> UiResult<Option<Loss>> {
+    let state = visitor.state().await?;
+    if visitor.context.is_signed_in() {
         return Ok(Some(Loss::Session(state.account_address()?.to_string())));
     }
     Ok(state.enrolled().next().map(|_| Loss::Walkthrough))
 }
 
-async fn load_confirmation(company: SampleCompany) -> UiResult {
-    let request = request()?;
-    if is_employee(&company).await? {
+async fn load_confirmation(visitor: Visitor, State(CompanyPages { company, .. }): State<CompanyPages>) -> UiResult {
+    if is_employee(&company, &visitor.context).await? {
         return Ok(Reply::redirect(Page::ACCOUNT));
     }
-    Ok(match loss(&request).await? {
+    Ok(match loss(&visitor).await? {
         Some(loss) => Reply::page(t!("sample-company-employee"), &[], confirmation_view(loss)),
         None => Reply::redirect(COMPANY_PAGE),
     })

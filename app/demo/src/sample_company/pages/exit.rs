@@ -1,33 +1,49 @@
 //! The way from the employee's account to the walkthrough. Her account is sample data, so no step may change it.
 
+use axum::extract::Request;
+use axum::middleware::Next;
+use axum::response::{IntoResponse as _, Response};
 use postern_walkthrough::primary_action;
+use postern_web::ui::PresentedSession;
 use postern_web::ui::prelude::*;
 
+use super::CompanyPages;
 use super::guide::{employee_name, is_employee};
 use crate::sample_company::SampleCompany;
 use crate::sample_company::company::EMPLOYEE;
 
-pub const STEPS: [Page; 4] = [Page::EMAIL_CODE, Page::TOTP, Page::HOTP, Page::SECURITY_KEYS];
-
-pub fn routes() -> Routes {
-    Routes::new().form(Page::OVERVIEW, Guard::START, form!(Leave))
+pub fn routes() -> Router<CompanyPages> {
+    Router::new().merge(form::<Leave>(Page::OVERVIEW).session(StartSession::Always))
 }
 
-pub async fn ask_to_leave(company: SampleCompany) -> UiResult<Option<Reply>> {
-    let must_leave = is_employee(&company).await?;
-    Ok(must_leave.then(|| Reply::page(t!("walkthrough-title"), &[], view())))
+/// Middleware that answers in place of the walkthrough's steps and their forms, if the employee is signed in.
+pub async fn ask_to_leave(
+    State(company): State<SampleCompany>,
+    PresentedSession(session): PresentedSession,
+    request: Request,
+    next: Next,
+) -> UiResult<Response> {
+    if let Some((context, _)) = session
+        && is_employee(&company, &context).await?
+    {
+        let _: SignedIn = extract().await?;
+        return Ok(Reply::page(t!("walkthrough-title"), &[], view()).into_response());
+    }
+    Ok(next.run(request).await)
 }
 
 /// Signs the employee out and opens the first step. Any other session stays, since another tab may have begun it.
-#[server(prefix = "/forms", endpoint = "sample-company/leave", protocol = HtmlForm)]
-async fn leave(company: Service<SampleCompany>) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "sample-company/leave", protocol = HtmlForm<CompanyPages>)]
+async fn leave() -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let CompanyPages { company, .. } = Leave::state();
+
     let reply = Reply::redirect(Page::EMAIL_CODE);
-    if !is_employee(&company).await? {
+    if !is_employee(&company, &visitor.context).await? {
         return Ok(reply);
     }
 
-    request.sign_out().await?;
+    visitor.sign_out().await?;
     Ok(reply)
 }
 

@@ -1,10 +1,14 @@
 //! Recognises the requests of an employee, who finds "What to try" above her applications.
 
+use axum::extract::Request;
 use postern_account::HomeGuide;
+use postern_core::model::SessionContext;
 use postern_walkthrough::IsEmployee;
 use postern_web::ui::OrganisationName;
+use postern_web::ui::PresentedSession;
 use postern_web::ui::prelude::*;
 
+use super::COMPANY_VIEWS;
 use crate::sample_company::SampleCompany;
 use crate::sample_company::client::start_path;
 use crate::sample_company::company::{EMPLOYEE, NAME, WIKI};
@@ -18,21 +22,23 @@ pub fn employee_name() -> String {
     use_context().map_or_else(|| EMPLOYEE.to_owned(), |EmployeeName(name)| name)
 }
 
-/// Returns whether the request is signed in as an employee.
-pub async fn is_employee(company: &SampleCompany) -> UiResult<bool> {
-    let request = request()?;
-    if !request.context.is_signed_in() {
-        return Ok(false);
-    }
-
-    Ok(company.load().await?.is_some_and(|company| company.is_employee(request.context.session.user)))
+/// Returns whether a session is signed in as an employee.
+pub async fn is_employee(company: &SampleCompany, context: &SessionContext) -> UiResult<bool> {
+    Ok(context.is_signed_in() && company.load().await?.is_some_and(|company| company.is_employee(context.session.user)))
 }
 
-/// Marks the employee's requests, and gives her pages the company's name, and her home page the guide.
-pub async fn provide_name_and_guide(company: SampleCompany) -> UiResult<()> {
-    let has_session = request().is_ok();
-    if has_session && is_employee(&company).await? {
-        let state = request()?.state().await?;
+/// Middleware that lets the walkthrough lead to the company. It also gives an employee's pages the company's name, and
+/// her home page the guide.
+pub async fn provide_company(
+    State(company): State<SampleCompany>,
+    PresentedSession(session): PresentedSession,
+    request: Request,
+) -> UiResult<Request> {
+    provide_context(COMPANY_VIEWS);
+
+    if let Some((context, state)) = session
+        && is_employee(&company, &context).await?
+    {
         if let Some(name) = state.account().and_then(|account| account.display_name.clone()) {
             provide_context(EmployeeName(name));
         }
@@ -40,7 +46,7 @@ pub async fn provide_name_and_guide(company: SampleCompany) -> UiResult<()> {
         provide_context(OrganisationName(NAME));
         provide_context(HomeGuide(home_guide));
     }
-    Ok(())
+    Ok(request)
 }
 
 fn home_guide() -> AnyView {

@@ -12,11 +12,12 @@ pub mod samples;
 
 use std::sync::Arc;
 
+use axum::Router;
+use axum::middleware::{from_fn_with_state, map_request_with_state};
 use postern_identity::sessions::SessionService;
 use postern_sso::oidc::Provider;
 use postern_walkthrough::CompanyViews;
-use postern_web::session::Notes;
-use postern_web::ui::Routes;
+use postern_walkthrough::devices::authenticator::DemoAuthenticator;
 
 use super::service::SampleCompany;
 
@@ -24,22 +25,29 @@ use super::service::SampleCompany;
 pub const COMPANY_VIEWS: CompanyViews =
     CompanyViews { offer: cards::offer, banner: cards::banner, leave_action: exit::leave_action };
 
-/// Makes the walkthrough among `features` lead to the company, and its steps ask the employee to sign out first.
-/// Her other pages become those of the company.
-pub fn adapt_features(features: Routes, company: SampleCompany) -> Routes {
-    features
-        .intercept(&exit::STEPS, exit::ask_to_leave)
-        .before_pages_and_forms(guide::provide_name_and_guide)
-        .provide(company)
-        .provide_context(COMPANY_VIEWS)
+/// The services that the company's pages use.
+#[derive(Clone)]
+pub struct CompanyPages {
+    pub company: SampleCompany,
+    pub sessions: Arc<SessionService>,
+    pub provider: Provider,
+    pub authenticator: DemoAuthenticator,
 }
 
-/// Returns the routes. Their group has to provide the demo's authenticator.
-pub fn routes(company: SampleCompany, sessions: Arc<SessionService>, provider: Provider, notes: Notes) -> Routes {
-    Routes::from_iter([company::routes(), entry::routes(), exit::routes(), reset::routes(), application::routes()])
-        .before_pages_and_forms(guide::provide_name_and_guide)
-        .provide(company)
-        .provide(sessions)
-        .provide(provider)
-        .provide(notes)
+/// Adds the company's own pages to the portal's `pages` and the walkthrough's `steps`. For an employee, the pages then
+/// become those of the company, and the steps ask her to sign out first.
+pub fn attach(services: CompanyPages, pages: Router, steps: Router) -> Router {
+    let company = services.company.clone();
+    let own_pages = Router::new()
+        .merge(company::routes())
+        .merge(entry::routes())
+        .merge(exit::routes())
+        .merge(reset::routes())
+        .merge(application::routes())
+        .with_state(services);
+
+    pages
+        .merge(own_pages)
+        .route_layer(map_request_with_state(company.clone(), guide::provide_company))
+        .merge(steps.route_layer(from_fn_with_state(company, exit::ask_to_leave)))
 }

@@ -1,27 +1,26 @@
 //! `/sample-company/reset`: says what a reset removes, and does it.
 
-use std::sync::Arc;
-
 use postern_core::engine::none_if_refused;
-use postern_identity::sessions::SessionService;
 use postern_web::ui::prelude::*;
 
+use super::CompanyPages;
 use super::company::{PAGE, WasReset};
-use crate::sample_company::SampleCompany;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .page(Page::SAMPLE_RESET, Guard::START, || async { Ok(Reply::page(t!("sample-company-reset"), &[], view())) })
-        .form(PAGE, Guard::START, form!(ResetCompany))
+pub fn routes() -> Router<CompanyPages> {
+    Router::new()
+        .route(Page::SAMPLE_RESET.path(), get(async |_: Visitor| Reply::page(t!("sample-company-reset"), &[], view())))
+        .merge(form::<ResetCompany>(PAGE).session(StartSession::Always))
 }
 
-#[server(prefix = "/forms", endpoint = "sample-company/reset", protocol = HtmlForm)]
-async fn reset_company(company: Service<SampleCompany>, sessions: Service<Arc<SessionService>>) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "sample-company/reset", protocol = HtmlForm<CompanyPages>)]
+async fn reset_company() -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let CompanyPages { company, sessions, .. } = ResetCompany::state();
+
     company.reset().await?;
-    if none_if_refused(sessions.load_state(&request.context).await)?.is_none() {
+    if none_if_refused(sessions.load_state(&visitor.context).await)?.is_none() {
         // The reset has deleted the account of this session, and the flash message needs a session.
-        request.replace_with_visitor_session().await?;
+        visitor.replace_with_visitor_session().await?;
     }
     Ok(Reply::flash(FlashMessage::custom(&WasReset), PAGE))
 }

@@ -68,8 +68,8 @@ fn item(key: &ApiKeyView, now: Timestamp, action: Option<AnyView>) -> AnyView {
 }
 
 /// Describes a change to the key with this handle for a step-up.
-pub async fn summarize_change(console: &Console, handle: &Input, action: String) -> UiResult<ActionSummary> {
-    let key = console.authorize().await?.api_keys().get(handle.text()).await?;
+pub async fn summarize_change(admin: &Administration, handle: &Text, action: String) -> UiResult<ActionSummary> {
+    let key = admin.api_keys().get(handle.text()).await?;
     Ok(ActionSummary::new(action)
         .detail(t!("console-api-key"), key.label())
         .detail(t!("console-api-key", "owner"), key.owner))

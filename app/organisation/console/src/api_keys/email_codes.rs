@@ -11,23 +11,20 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::API_KEY_EMAIL_CODES;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(AllowEmail, echo = [id, name, per_day]).summary(summarize),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<AllowEmail>(PAGE).summary(summarize))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let key = admin.api_keys().get(&requested_id()).await?;
     Ok(page_reply(t!("console-key-email"), view(frame, key)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/api-keys/email-codes", protocol = HtmlForm)]
-async fn allow_email(console: Service<Console>, id: Input, name: Input, per_day: Input) -> UiResult {
-    let keys = console.authorize().await?.api_keys();
+#[server(prefix = "/forms", endpoint = "admin/api-keys/email-codes", protocol = HtmlForm<Console>)]
+async fn allow_email(id: Text, name: Text, per_day: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&AllowEmail::state()).await?;
+    let keys = admin.api_keys();
     let per_day = per_day.text().trim().parse().map_err(|_| AdminRefusal::EmailPermission(PerDay))?;
     keys.allow_email(id.text(), name.text(), per_day).await?;
 
@@ -35,8 +32,8 @@ async fn allow_email(console: Service<Console>, id: Input, name: Input, per_day:
     Ok(done(paths::API_KEYS, t!("console-key-email", "done", name = name)))
 }
 
-async fn summarize(form: AllowEmail) -> UiResult<ActionSummary> {
-    let summary = summarize_change(&form.console, &form.id, t!("console-key-email", "save")).await?;
+async fn summarize(admin: Administration, form: AllowEmail) -> UiResult<ActionSummary> {
+    let summary = summarize_change(&admin, &form.id, t!("console-key-email", "save")).await?;
     Ok(summary
         .detail(t!("console-key-email", "name"), form.name.text())
         .detail(t!("console-key-email", "limit"), form.per_day.text()))

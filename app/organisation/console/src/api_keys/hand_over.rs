@@ -10,15 +10,11 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::HAND_OVER_API_KEY;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(HandOverKey, echo = [id, account]).summary(summarize),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<HandOverKey>(PAGE).summary(summarize))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
 
     let key = admin.api_keys().get(&requested_id()).await?;
@@ -29,9 +25,9 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     Ok(page_reply(t!("console-hand-over-key", "title"), view(frame, key, search, people)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/api-keys/hand-over", protocol = HtmlForm)]
-async fn hand_over_key(console: Service<Console>, id: Input, account: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/api-keys/hand-over", protocol = HtmlForm<Console>)]
+async fn hand_over_key(id: Text, account: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&HandOverKey::state()).await?;
     admin.caller().require(ManageApplications)?;
 
     let account = account.optional().ok_or(AdminRefusal::InactiveRecipient)?;
@@ -42,9 +38,9 @@ async fn hand_over_key(console: Service<Console>, id: Input, account: Input) -> 
     Ok(done(paths::API_KEYS, t!("console-hand-over-key", "done", name = key.label(), address = key.owner.as_str())))
 }
 
-async fn summarize(form: HandOverKey) -> UiResult<ActionSummary> {
-    let account = describe_chosen_account(&form.console, &form.account).await?;
-    let summary = summarize_change(&form.console, &form.id, t!("console-hand-over-key")).await?;
+async fn summarize(admin: Administration, form: HandOverKey) -> UiResult<ActionSummary> {
+    let account = describe_chosen_account(&admin, &form.account).await?;
+    let summary = summarize_change(&admin, &form.id, t!("console-hand-over-key")).await?;
     Ok(summary.detail(t!("console-hand-over-key", "new-owner"), account))
 }
 

@@ -18,11 +18,11 @@ const PAGE: Page = paths::API_KEYS;
 /// The value of the query parameter `status` that leaves only suspended keys.
 const SUSPENDED: &str = "suspended";
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page)
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     let is_suspended_only = query("status").as_deref() == Some(SUSPENDED);
     let filter = ApiKeyFilter { search: query("search").unwrap_or_default(), is_suspended_only };
     let cursor = query("cursor");

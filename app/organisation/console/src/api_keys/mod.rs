@@ -10,8 +10,14 @@ mod suspension;
 
 use postern_web::ui::prelude::*;
 
+use crate::Console;
+
 pub use description::stopping_services;
 
-pub fn routes() -> Routes {
-    Routes::from_iter([list::routes(), suspension::routes(), hand_over::routes(), email_codes::routes()])
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .merge(list::routes())
+        .merge(suspension::routes())
+        .merge(hand_over::routes())
+        .merge(email_codes::routes())
 }

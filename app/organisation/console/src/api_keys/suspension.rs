@@ -12,50 +12,52 @@ const LIST: Page = paths::API_KEYS;
 const SUSPEND: Page = paths::SUSPEND_API_KEY;
 const RESUME: Page = paths::RESUME_API_KEY;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(SUSPEND, load_suspend)
-        .console_page(RESUME, load_resume)
-        .form(LIST, Guard::SESSION, form!(SuspendKey, echo = [id]).summary(summarize_suspend))
-        .form(LIST, Guard::SESSION, form!(ResumeKey, echo = [id]).summary(summarize_resume))
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .route(SUSPEND.path(), get(load_suspend))
+        .route(RESUME.path(), get(load_resume))
+        .merge(form::<SuspendKey>(LIST).summary(summarize_suspend))
+        .merge(form::<ResumeKey>(LIST).summary(summarize_resume))
 }
 
-async fn load_suspend(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_suspend(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let key = admin.api_keys().get(&requested_id()).await?;
     Ok(page_reply(t!("console-suspend-key", "question"), suspend_view(frame, key)))
 }
 
-async fn load_resume(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_resume(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let key = admin.api_keys().get(&requested_id()).await?;
     Ok(page_reply(t!("console-resume-key", "question"), resume_view(frame, key)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/api-keys/suspend", protocol = HtmlForm)]
-async fn suspend_key(console: Service<Console>, id: Input) -> UiResult {
-    let keys = console.authorize().await?.api_keys();
+#[server(prefix = "/forms", endpoint = "admin/api-keys/suspend", protocol = HtmlForm<Console>)]
+async fn suspend_key(id: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&SuspendKey::state()).await?;
+    let keys = admin.api_keys();
     keys.suspend(id.text()).await?;
 
     let name = keys.get(id.text()).await?.label();
     Ok(done(LIST, t!("console-suspend-key", "done", name = name)))
 }
 
-async fn summarize_suspend(form: SuspendKey) -> UiResult<ActionSummary> {
-    Ok(summarize_change(&form.console, &form.id, t!("console-suspend-key")).await?.destructive())
+async fn summarize_suspend(admin: Administration, form: SuspendKey) -> UiResult<ActionSummary> {
+    Ok(summarize_change(&admin, &form.id, t!("console-suspend-key")).await?.destructive())
 }
 
-#[server(prefix = "/forms", endpoint = "admin/api-keys/resume", protocol = HtmlForm)]
-async fn resume_key(console: Service<Console>, id: Input) -> UiResult {
-    let keys = console.authorize().await?.api_keys();
+#[server(prefix = "/forms", endpoint = "admin/api-keys/resume", protocol = HtmlForm<Console>)]
+async fn resume_key(id: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&ResumeKey::state()).await?;
+    let keys = admin.api_keys();
     keys.resume(id.text()).await?;
 
     let name = keys.get(id.text()).await?.label();
     Ok(done(LIST, t!("console-resume-key", "done", name = name)))
 }
 
-async fn summarize_resume(form: ResumeKey) -> UiResult<ActionSummary> {
-    summarize_change(&form.console, &form.id, t!("console-resume-key")).await
+async fn summarize_resume(admin: Administration, form: ResumeKey) -> UiResult<ActionSummary> {
+    summarize_change(&admin, &form.id, t!("console-resume-key")).await
 }
 
 pub fn suspend_view(frame: Frame, key: ApiKeyView) -> AnyView {

@@ -1,14 +1,12 @@
 //! Downloads the access review of all applications, or of one, as CSV.
 
 use axum::body::Body;
-use axum::extract::{Query, State};
+use axum::extract::Query;
 use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::get;
 use http::header::{CONTENT_DISPOSITION, CONTENT_TYPE};
-use http::request::Parts;
-use postern_admin::{Authorizer, ReviewFormat};
+use postern_admin::ReviewFormat;
 use postern_core::model::Permission::ReadAuditLog;
-use postern_web::ui::Site;
 use serde::Deserialize;
 
 use crate::components::{application_url, id_url};
@@ -17,10 +15,8 @@ use crate::prelude::*;
 
 const PATH: &str = "/admin/applications/access-review";
 
-pub fn routes(authorizer: &Authorizer) -> Routes {
-    let authorizer = authorizer.clone();
-    let export = move |site, selection, request| export(authorizer.clone(), site, selection, request);
-    Routes::new().route(PATH, get(export))
+pub fn routes() -> Router<Console> {
+    Router::new().route(PATH, get(export).layer(Extension(StartSession::Never)))
 }
 
 /// Returns the link to the review of the application with this id, or else of all, if the admin may have it.
@@ -38,14 +34,9 @@ struct Selection {
     id: Option<String>,
 }
 
-async fn export(
-    authorizer: Authorizer,
-    State(site): State<Site>,
-    Query(Selection { id }): Query<Selection>,
-    request: Parts,
-) -> Response {
+async fn export(admin: UiResult<Administration>, Query(Selection { id }): Query<Selection>) -> UiResult<Response> {
     let page = id.as_deref().map_or_else(|| paths::APPLICATIONS.to_string(), application_url);
-    let file = |admin: Administration| async move {
+    let file = async |admin: Administration| {
         if !admin.caller().has(ReadAuditLog) {
             // Unlike `page`, this one needs the same permission, and says so.
             return Ok(Redirect::to(paths::AUDIT.path()).into_response());
@@ -58,5 +49,5 @@ async fn export(
         ];
         Ok((headers, body).into_response())
     };
-    download(&authorizer, &site, &request, &page, file).await
+    download(admin, &page, file).await
 }

@@ -13,8 +13,8 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::CHECK_ACCESS;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page)
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
 pub struct Check {
@@ -36,7 +36,7 @@ pub struct Answer {
     pub claims: Claims,
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
     let application = admin.applications().get(&requested_id()).await?.application;
     let url = (application.connection == ConnectionKind::ReverseProxy)
         .then(|| query("url").unwrap_or_else(|| format!("https://{}/", address(&application).replace('*', "www"))));
@@ -75,7 +75,7 @@ pub fn view(frame: Frame, Check { application, search, people, url, answer }: Ch
     let banner = answer.as_ref().map(banner);
     let chosen: Vec<_> = answer.iter().map(|answer| answer.id.clone()).collect();
     let side = answer.filter(|answer| !answer.claims.is_empty()).map(|answer| claims_panel(answer.claims)).into_any();
-    let form = form(application.id, search, people, chosen, url);
+    let form = check_form(application.id, search, people, chosen, url);
     view! {
         <ConsolePage frame title=t!("console-app-check") parents lede>
             {banner}
@@ -85,7 +85,7 @@ pub fn view(frame: Frame, Check { application, search, people, url, answer }: Ch
     .into_any()
 }
 
-fn form(id: String, search: String, people: AccountPage, chosen: Vec<String>, url: Option<String>) -> AnyView {
+fn check_form(id: String, search: String, people: AccountPage, chosen: Vec<String>, url: Option<String>) -> AnyView {
     let fields = vec![("id", id)];
     let url = url.map(|value| {
         let label = t!("console-app-check", "url");

@@ -8,11 +8,11 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::NEW_APPLICATION;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page)
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     Ok(page_reply(t!("console-app-add"), view(frame, Recipe::all())))
 }

@@ -13,15 +13,11 @@ const PAGE: Page = paths::DELETE_APPLICATION;
 /// How many people the page names.
 const MAX_NAMED: usize = 20;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        paths::APPLICATION,
-        Guard::SESSION,
-        form!(Remove, echo = [id]).summary(summarize_remove),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Remove>(paths::APPLICATION).summary(summarize_remove))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let application = admin.applications().get(&requested_id()).await?.application;
     if application.source != Source::Store {
@@ -31,16 +27,16 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     Ok(page_reply(t!("console-app-delete"), view(frame, &application, people)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/applications/remove", protocol = HtmlForm)]
-async fn remove(console: Service<Console>, id: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/applications/remove", protocol = HtmlForm<Console>)]
+async fn remove(id: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&Remove::state()).await?;
     let name = admin.applications().get(id.text()).await?.application.name;
     admin.applications().remove(id.text()).await?;
     Ok(done(paths::APPLICATIONS, t!("console-app-deleted", name = name)))
 }
 
-async fn summarize_remove(form: Remove) -> UiResult<ActionSummary> {
-    Ok(summarize(&form.console, t!("console-app-delete"), &form.id).await?.destructive())
+async fn summarize_remove(admin: Administration, form: Remove) -> UiResult<ActionSummary> {
+    Ok(summarize(&admin, t!("console-app-delete"), &form.id).await?.destructive())
 }
 
 pub fn view(frame: Frame, application: &ApplicationView, people: AdmittedPeople) -> AnyView {

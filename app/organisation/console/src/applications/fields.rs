@@ -248,7 +248,7 @@ fn optional(label: &str) -> String {
 }
 
 /// Returns the value of a checkbox for the summary of a step-up, which leaves out an empty one.
-pub fn yes_if_checked(checkbox: &Input) -> String {
+pub fn yes_if_checked(checkbox: &Text) -> String {
     if checkbox.is_checked() { t!("console-settings-yes") } else { String::new() }
 }
 
@@ -258,13 +258,13 @@ pub fn words<'a>(texts: impl IntoIterator<Item = &'a str>) -> Vec<String> {
 }
 
 /// Returns the entries of a field that has one on each line.
-pub fn entries(input: &Input) -> Vec<String> {
+pub fn entries(input: &Text) -> Vec<String> {
     words([input.text()])
 }
 
 /// Returns the entries of a field of hosts, with `https://host/` reduced to `host`. A port, a path or anything else in
 /// a URL is kept, so that the entry is refused.
-pub fn host_entries(input: &Input) -> Vec<String> {
+pub fn host_entries(input: &Text) -> Vec<String> {
     let host = |entry: String| match entry.strip_prefix("https://") {
         Some(rest) => rest.strip_suffix('/').unwrap_or(rest).to_owned(),
         None => entry,

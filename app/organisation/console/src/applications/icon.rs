@@ -11,14 +11,14 @@ use crate::prelude::*;
 const PAGE: Page = paths::APPLICATION_ICON;
 
 /// A step-up cannot keep a file, so the upload has no summary. The page is shown again instead.
-pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(PAGE, load_page)
-        .form(PAGE, Guard::SESSION, form!(UploadIcon, echo = [id]).upload(FileKind::Binary))
-        .form(paths::APPLICATION, Guard::SESSION, form!(RemoveIcon, echo = [id]).summary(summarize_remove_icon))
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .route(PAGE.path(), get(load_page))
+        .merge(form::<UploadIcon>(PAGE).upload(FileKind::Binary))
+        .merge(form::<RemoveIcon>(paths::APPLICATION).summary(summarize_remove_icon))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let application = admin.applications().get(&requested_id()).await?.application;
     if application.source != Source::Store {
@@ -29,23 +29,23 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     Ok(page_reply(t!("console-app-icon"), view(frame, &application, has_icon)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/applications/upload-icon", protocol = HtmlForm)]
-async fn upload_icon(console: Service<Console>, id: Input, file: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/applications/upload-icon", protocol = HtmlForm<Console>)]
+pub(crate) async fn upload_icon(id: Text, file: SecretText) -> UiResult {
+    let admin: Administration = extract_with_state(&UploadIcon::state()).await?;
     let file = file.bytes().unwrap_or_default();
     admin.applications().set_icon(id.text(), Some(file)).await?;
     Ok(done(paths::APPLICATION, t!("console-app-icon", "saved")).for_id(id.text()))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/applications/remove-icon", protocol = HtmlForm)]
-async fn remove_icon(console: Service<Console>, id: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/applications/remove-icon", protocol = HtmlForm<Console>)]
+async fn remove_icon(id: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&RemoveIcon::state()).await?;
     admin.applications().set_icon(id.text(), None).await?;
     Ok(done(paths::APPLICATION, t!("console-app-icon", "removed")).for_id(id.text()))
 }
 
-async fn summarize_remove_icon(form: RemoveIcon) -> UiResult<ActionSummary> {
-    summarize(&form.console, t!("console-app-icon", "remove"), &form.id).await
+async fn summarize_remove_icon(admin: Administration, form: RemoveIcon) -> UiResult<ActionSummary> {
+    summarize(&admin, t!("console-app-icon", "remove"), &form.id).await
 }
 
 pub fn view(frame: Frame, application: &ApplicationView, has_icon: bool) -> AnyView {

@@ -15,8 +15,8 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::APPLICATIONS;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page)
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
 /// A filter chip.
@@ -87,7 +87,7 @@ impl ListQuery {
     }
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     let show = query("show").unwrap_or_default();
     let list_query = ListQuery {
         search: query("search").unwrap_or_default(),

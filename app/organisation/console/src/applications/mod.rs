@@ -21,7 +21,7 @@ mod choice;
 mod connection;
 mod delete;
 mod fields;
-mod icon;
+pub mod icon;
 mod list;
 mod new;
 mod new_from_recipe;
@@ -42,24 +42,24 @@ mod tabs;
 #[cfg(debug_assertions)]
 pub(super) use samples::samples;
 
-use postern_admin::Authorizer;
-use postern_web::ui::Routes;
+use axum::Router;
 
-pub fn routes(authorizer: &Authorizer) -> Routes {
-    Routes::from_iter([
-        list::routes(),
-        choice::routes(),
-        new::routes(),
-        new_from_recipe::routes(),
-        tabs::routes(),
-        access::routes(),
-        access_review::routes(authorizer),
-        check::routes(),
-        sent_groups::routes(),
-        settings::routes(),
-        icon::routes(),
-        secrets::routes(),
-        signing_keys::routes(),
-        delete::routes(),
-    ])
+use crate::Console;
+
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .merge(list::routes())
+        .merge(choice::routes())
+        .merge(new::routes())
+        .merge(new_from_recipe::routes())
+        .merge(tabs::routes())
+        .merge(access::routes())
+        .merge(access_review::routes())
+        .merge(check::routes())
+        .merge(sent_groups::routes())
+        .merge(settings::routes())
+        .merge(icon::routes())
+        .merge(secrets::routes())
+        .merge(signing_keys::routes())
+        .merge(delete::routes())
 }

@@ -19,46 +19,17 @@ const RADIUS: Page = paths::NEW_RADIUS_APPLICATION;
 
 const PUBLIC: &str = "public";
 
-pub fn routes() -> Routes {
-    // The groups come last, because only the first values of a refused form are kept.
-    Routes::new()
-        .console_page(PROXY, load_proxy_form)
-        .console_page(OPENID, load_openid_form)
-        .console_page(RADIUS, load_radius_form)
-        .form(
-            PROXY,
-            Guard::SESSION,
-            form!(AddProxy, echo = [name, hosts, level, enrol, everyone, group]).summary(summarize_add_proxy),
-        )
-        .form(
-            OPENID,
-            Guard::SESSION,
-            form!(
-                AddOpenid,
-                echo = [
-                    name,
-                    redirect_uris,
-                    allow_http,
-                    post_logout_redirect_uris,
-                    backchannel_logout_uri,
-                    kind,
-                    level,
-                    enrol,
-                    everyone,
-                    group
-                ]
-            )
-            .summary(summarize_add_openid),
-        )
-        .form(
-            RADIUS,
-            Guard::SESSION,
-            form!(AddRadius, echo = [name, radius_clients, allow_missing_message_authenticator, everyone, group])
-                .summary(summarize_add_radius),
-        )
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .route(PROXY.path(), get(load_proxy_form))
+        .route(OPENID.path(), get(load_openid_form))
+        .route(RADIUS.path(), get(load_radius_form))
+        .merge(form::<AddProxy>(PROXY).summary(summarize_add_proxy))
+        .merge(form::<AddOpenid>(OPENID).summary(summarize_add_openid))
+        .merge(form::<AddRadius>(RADIUS).summary(summarize_add_radius))
 }
 
-pub fn summarize(name: &Input, everyone: &Input, groups: &[String], level: &Input) -> UiResult<ActionSummary> {
+pub fn summarize(name: &Text, everyone: &Text, groups: &[String], level: &Text) -> UiResult<ActionSummary> {
     let who = match groups {
         _ if everyone.is_checked() => t!("console-access-everyone"),
         [] => t!("console-access-nobody"),
@@ -74,33 +45,32 @@ pub fn client_type(is_public: bool) -> String {
     if is_public { t!("console-app-client-type", "public") } else { t!("console-app-client-type", "confidential") }
 }
 
-async fn load_proxy_form(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_proxy_form(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let page = proxy_view(frame, admin.groups().list().await?, &admin.applications().connection_settings().await?);
     Ok(page_reply(t!("console-app-add"), page))
 }
 
-async fn load_openid_form(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_openid_form(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     Ok(page_reply(t!("console-app-add"), openid_view(frame, admin.groups().list().await?)))
 }
 
-async fn load_radius_form(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_radius_form(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     Ok(page_reply(t!("console-app-add"), radius_view(frame, admin.groups().list().await?)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/applications/add-proxy", protocol = HtmlForm)]
+#[server(prefix = "/forms", endpoint = "admin/applications/add-proxy", protocol = HtmlForm<Console>)]
 async fn add_proxy(
-    console: Service<Console>,
-    name: Input,
-    hosts: Input,
-    level: Input,
-    enrol: Input,
-    everyone: Input,
+    name: Text,
+    hosts: Text,
+    level: Text,
+    enrol: Text,
+    everyone: Text,
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
-    let admin = console.authorize().await?;
+    let admin: Administration = extract_with_state(&AddProxy::state()).await?;
     let fields = ApplicationFields {
         name: Some(name.text().to_owned()),
         hosts: Some(host_entries(&hosts)),
@@ -110,29 +80,30 @@ async fn add_proxy(
     Ok(show_connection(&credentials.id, t!("console-app-added-proxy", name = name.text().trim()), note))
 }
 
-async fn summarize_add_proxy(form: AddProxy) -> UiResult<ActionSummary> {
+async fn summarize_add_proxy(_: SignedIn, form: AddProxy) -> UiResult<ActionSummary> {
     let summary = summarize(&form.name, &form.everyone, &form.group, &form.level)?;
     Ok(summary
         .detail(t!("console-app-hosts"), form.hosts.text())
         .detail(t!("console-open-enrolment"), yes_if_checked(&form.enrol)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/applications/add-openid", protocol = HtmlForm)]
+#[server(prefix = "/forms", endpoint = "admin/applications/add-openid", protocol = HtmlForm<Console>)]
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn add_openid(
-    console: Service<Console>,
-    name: Input,
-    redirect_uris: Input,
-    allow_http: Input,
-    post_logout_redirect_uris: Input,
-    backchannel_logout_uri: Input,
-    kind: Input,
-    level: Input,
-    enrol: Input,
-    everyone: Input,
+    name: Text,
+    redirect_uris: Text,
+    allow_http: Text,
+    post_logout_redirect_uris: Text,
+    backchannel_logout_uri: Text,
+    kind: Text,
+    level: Text,
+    enrol: Text,
+    everyone: Text,
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
-    let admin = console.authorize().await?;
+    let console = AddOpenid::state();
+    let admin: Administration = extract_with_state(&console).await?;
+
     let name = name.text().trim().to_owned();
     let fields = ApplicationFields {
         name: Some(name.clone()),
@@ -146,7 +117,7 @@ async fn add_openid(
     register_and_show_secret(&console, &admin, OPENID, name, &fields, None, enrol.is_checked()).await
 }
 
-async fn summarize_add_openid(form: AddOpenid) -> UiResult<ActionSummary> {
+async fn summarize_add_openid(_: SignedIn, form: AddOpenid) -> UiResult<ActionSummary> {
     Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
         .detail(t!("console-app-redirect-uris"), form.redirect_uris.text())
         .detail(t!("console-type"), client_type(form.kind.text() == PUBLIC))
@@ -156,17 +127,18 @@ async fn summarize_add_openid(form: AddOpenid) -> UiResult<ActionSummary> {
         .detail(t!("console-open-enrolment"), yes_if_checked(&form.enrol)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/applications/add-radius", protocol = HtmlForm)]
+#[server(prefix = "/forms", endpoint = "admin/applications/add-radius", protocol = HtmlForm<Console>)]
 async fn add_radius(
-    console: Service<Console>,
-    name: Input,
-    radius_clients: Input,
-    allow_missing_message_authenticator: Input,
-    level: Input,
-    everyone: Input,
+    name: Text,
+    radius_clients: Text,
+    allow_missing_message_authenticator: Text,
+    level: Text,
+    everyone: Text,
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
-    let admin = console.authorize().await?;
+    let console = AddRadius::state();
+    let admin: Administration = extract_with_state(&console).await?;
+
     let name = name.text().trim().to_owned();
     let fields = ApplicationFields {
         name: Some(name.clone()),
@@ -177,7 +149,7 @@ async fn add_radius(
     register_and_show_secret(&console, &admin, RADIUS, name, &fields, None, false).await
 }
 
-async fn summarize_add_radius(form: AddRadius) -> UiResult<ActionSummary> {
+async fn summarize_add_radius(_: SignedIn, form: AddRadius) -> UiResult<ActionSummary> {
     Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
         .detail(t!("console-radius-clients"), form.radius_clients.text())
         .detail(t!("console-radius-exception"), yes_if_checked(&form.allow_missing_message_authenticator)))
@@ -234,7 +206,7 @@ pub fn proxy_view(frame: Frame, groups: Vec<GroupView>, settings: &ConnectionSet
         let empty = ApplicationFields::default();
         let fields = Fields::new(&empty, &frame.flash);
         let hosts = fields.hosts(t!("console-app-hosts", "new-hint"));
-        form(AddProxy::PATH, (fields.name(), hosts, initial_fields(groups, &frame.flash)).into_any())
+        add_form(AddProxy::PATH, (fields.name(), hosts, initial_fields(groups, &frame.flash)).into_any())
     } else {
         warning_banner(t!("console-app-proxy", "not-ready"))
     };
@@ -267,17 +239,17 @@ pub fn openid_view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
         initial_fields(groups, &frame.flash),
     )
         .into_any();
-    form_view(frame, t!("console-app-openid"), form(AddOpenid::PATH, fields))
+    form_view(frame, t!("console-app-openid"), add_form(AddOpenid::PATH, fields))
 }
 
 pub fn radius_view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
     let empty = ApplicationFields::default();
     let fields = Fields::new(&empty, &frame.flash);
     let fields = vec![fields.name(), fields.radius_clients(), initial_radius_fields(groups, &frame.flash)];
-    form_view(frame, t!("console-radius"), form(AddRadius::PATH, fields.into_any()))
+    form_view(frame, t!("console-radius"), add_form(AddRadius::PATH, fields.into_any()))
 }
 
-pub fn form(action: &'static str, fields: AnyView) -> AnyView {
+pub fn add_form(action: &'static str, fields: AnyView) -> AnyView {
     view! {
         <Form action label=t!("console-app-add") cancel=paths::APPLICATIONS.path()>{fields}</Form>
     }

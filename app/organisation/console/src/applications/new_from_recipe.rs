@@ -7,7 +7,7 @@ use postern_identity::applications::{ApplicationFields, InvalidField, RecipeChoi
 
 use super::access::{initial_fields, parse_initial_fields};
 use super::fields::{Fields, yes_if_checked};
-use super::new::{form, form_view, register_and_show_secret, summarize};
+use super::new::{add_form, form_view, register_and_show_secret, summarize};
 use crate::components::{Hidden, Select, hint_line};
 use crate::prelude::*;
 
@@ -16,17 +16,13 @@ const PAGE: Page = paths::NEW_RECIPE_APPLICATION;
 /// The value of `administrators` for the admin's own account. No group can have this name.
 const ME: &str = "@me";
 
-pub fn routes() -> Routes {
-    // The groups come last, because only the first values of a refused form are kept.
-    Routes::new().console_page(PAGE, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(AddFromRecipe, echo = [id, name, url, allow_http, administrators, level, enrol, everyone, group])
-            .summary(summarize_add_from_recipe),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .route(PAGE.path(), get(load_page))
+        .merge(form::<AddFromRecipe>(PAGE).summary(summarize_add_from_recipe))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let Some(recipe) = Recipe::find(&requested_id()) else {
         return Ok(Reply::redirect_to(paths::NEW_APPLICATION.path()));
@@ -36,21 +32,22 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 /// `id` is that of the recipe, and `administrators` is [`ME`], the name of a group, or empty.
-#[server(prefix = "/forms", endpoint = "admin/applications/add-from-recipe", protocol = HtmlForm)]
+#[server(prefix = "/forms", endpoint = "admin/applications/add-from-recipe", protocol = HtmlForm<Console>)]
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn add_from_recipe(
-    console: Service<Console>,
-    id: Input,
-    name: Input,
-    url: Input,
-    allow_http: Input,
-    administrators: Input,
-    level: Input,
-    enrol: Input,
-    everyone: Input,
+    id: Text,
+    name: Text,
+    url: Text,
+    allow_http: Text,
+    administrators: Text,
+    level: Text,
+    enrol: Text,
+    everyone: Text,
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
-    let admin = console.authorize().await?;
+    let console = AddFromRecipe::state();
+    let admin: Administration = extract_with_state(&console).await?;
+
     let recipe = Recipe::find(id.text()).ok_or(AdminRefusal::InvalidApplication(InvalidField::Recipe))?;
 
     let name = name.text().trim().to_owned();
@@ -69,7 +66,7 @@ async fn add_from_recipe(
     register_and_show_secret(&console, &admin, PAGE, name, &fields, administrators.as_ref(), enrol.is_checked()).await
 }
 
-async fn summarize_add_from_recipe(form: AddFromRecipe) -> UiResult<ActionSummary> {
+async fn summarize_add_from_recipe(_: SignedIn, form: AddFromRecipe) -> UiResult<ActionSummary> {
     Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
         .detail(t!("console-recipe"), form.id.text())
         .detail(t!("console-recipe-address"), form.url.text())
@@ -93,7 +90,7 @@ pub fn view(frame: Frame, recipe: &Recipe, groups: Vec<GroupView>) -> AnyView {
         initial_fields(groups, &frame.flash),
     ];
 
-    form_view(frame, recipe.name.clone(), form(AddFromRecipe::PATH, content.into_any()))
+    form_view(frame, recipe.name.clone(), add_form(AddFromRecipe::PATH, content.into_any()))
 }
 
 fn address_fields(fields: &Fields<'_>, recipe: &Recipe, example: &str) -> AnyView {

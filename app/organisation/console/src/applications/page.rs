@@ -74,8 +74,8 @@ pub fn parents(application: &ApplicationView) -> Vec<NavLink> {
 }
 
 /// Describes an action on the application with this id for a step-up.
-pub async fn summarize(console: &Console, action: String, id: &Input) -> UiResult<ActionSummary> {
-    let application = console.authorize().await?.applications().get(id.text()).await?.application;
+pub async fn summarize(admin: &Administration, action: String, id: &Text) -> UiResult<ActionSummary> {
+    let application = admin.applications().get(id.text()).await?.application;
     Ok(ActionSummary::new(action).detail(t!("console-app"), application.name))
 }
 

@@ -14,19 +14,15 @@ use crate::prelude::*;
 const REPLACE: Page = paths::REPLACE_SECRET;
 const REMOVE: Page = paths::REMOVE_SECRET;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(REPLACE, load_page)
-        .console_page(REMOVE, load_page)
-        .form(paths::APPLICATION, Guard::SESSION, form!(ReplaceSecret, echo = [id]).summary(summarize_replace_secret))
-        .form(
-            paths::APPLICATION,
-            Guard::SESSION,
-            form!(RemovePreviousSecret, echo = [id]).summary(summarize_remove_previous_secret),
-        )
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .route(REPLACE.path(), get(load_page))
+        .route(REMOVE.path(), get(load_page))
+        .merge(form::<ReplaceSecret>(paths::APPLICATION).summary(summarize_replace_secret))
+        .merge(form::<RemovePreviousSecret>(paths::APPLICATION).summary(summarize_remove_previous_secret))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let application = admin.applications().get(&requested_id()).await?.application;
     let is_confidential = application.settings.public == Some(false);
@@ -40,9 +36,11 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     })
 }
 
-#[server(prefix = "/forms", endpoint = "admin/applications/replace-secret", protocol = HtmlForm)]
-async fn replace_secret(console: Service<Console>, id: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/applications/replace-secret", protocol = HtmlForm<Console>)]
+async fn replace_secret(id: Text) -> UiResult {
+    let console = ReplaceSecret::state();
+    let admin: Administration = extract_with_state(&console).await?;
+
     // Nothing may fail after the change, because the secret cannot be shown later.
     let frame = Frame::load(&console, &admin, REPLACE).await?;
     let name = admin.applications().get(id.text()).await?.application.name;
@@ -51,18 +49,22 @@ async fn replace_secret(console: Service<Console>, id: Input) -> UiResult {
     Ok(show_credentials(&admin, frame, name, credentials, None, &settings).await)
 }
 
-async fn summarize_replace_secret(form: ReplaceSecret) -> UiResult<ActionSummary> {
-    summarize(&form.console, t!("console-app-replace-secret"), &form.id).await
+async fn summarize_replace_secret(admin: Administration, form: ReplaceSecret) -> UiResult<ActionSummary> {
+    summarize(&admin, t!("console-app-replace-secret"), &form.id).await
 }
 
-#[server(prefix = "/forms", endpoint = "admin/applications/remove-previous-secret", protocol = HtmlForm)]
-async fn remove_previous_secret(console: Service<Console>, id: Input) -> UiResult {
-    console.authorize().await?.applications().remove_previous_secret(id.text()).await?;
+#[server(prefix = "/forms", endpoint = "admin/applications/remove-previous-secret", protocol = HtmlForm<Console>)]
+async fn remove_previous_secret(id: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&RemovePreviousSecret::state()).await?;
+    admin.applications().remove_previous_secret(id.text()).await?;
     Ok(done(paths::APPLICATION, t!("console-app-remove-secret", "done")).for_id(id.text()))
 }
 
-async fn summarize_remove_previous_secret(form: RemovePreviousSecret) -> UiResult<ActionSummary> {
-    Ok(summarize(&form.console, t!("console-app-remove-secret"), &form.id).await?.destructive())
+async fn summarize_remove_previous_secret(
+    admin: Administration,
+    form: RemovePreviousSecret,
+) -> UiResult<ActionSummary> {
+    Ok(summarize(&admin, t!("console-app-remove-secret"), &form.id).await?.destructive())
 }
 
 pub fn replace_view(frame: Frame, application: &ApplicationView) -> AnyView {

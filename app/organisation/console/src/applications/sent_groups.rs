@@ -12,33 +12,27 @@ use super::page::{Tab, can_change};
 use crate::components::{Checkbox, Hidden, Panel, Select, Tags, hint_line, warning_banner};
 use crate::prelude::*;
 
-pub fn routes() -> Routes {
-    // The repeated fields come last, because only the first values of a refused form are echoed.
-    Routes::new().form(
-        paths::APPLICATION,
-        Guard::SESSION,
-        form!(SendGroups, echo = [id, tab, baseline, radius_groups, new_group, new_name, send_all, remove, sent_as])
-            .summary(summarize),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().merge(form::<SendGroups>(paths::APPLICATION).summary(summarize))
 }
 
 /// `sent_as` has a name for each row of `baseline`, and `remove` has positions of rows.
-#[server(prefix = "/forms", endpoint = "admin/applications/groups", protocol = HtmlForm)]
+#[server(prefix = "/forms", endpoint = "admin/applications/groups", protocol = HtmlForm<Console>)]
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn send_groups(
-    console: Service<Console>,
-    id: Input,
-    tab: Input,
-    baseline: Input,
-    radius_groups: Input,
-    new_group: Input,
-    new_name: Input,
-    send_all: Input,
+    id: Text,
+    tab: Text,
+    baseline: Text,
+    radius_groups: Text,
+    new_group: Text,
+    new_name: Text,
+    send_all: Text,
     #[server(default)] remove: Vec<String>,
     #[server(default)] sent_as: Vec<String>,
 ) -> UiResult {
-    let admin = console.authorize().await?;
-    let form = SendGroups { console, id, tab, baseline, radius_groups, new_group, new_name, send_all, remove, sent_as };
+    let admin: Administration = extract_with_state(&SendGroups::state()).await?;
+
+    let form = SendGroups { id, tab, baseline, radius_groups, new_group, new_name, send_all, remove, sent_as };
     admin.caller().require(ManageApplications)?;
     let saved = admin.applications().get(form.id.text()).await?.application;
 
@@ -78,8 +72,8 @@ impl SendGroups {
     }
 }
 
-async fn summarize(form: SendGroups) -> UiResult<ActionSummary> {
-    let saved = form.console.authorize().await?.applications().get(form.id.text()).await?.application;
+async fn summarize(admin: Administration, form: SendGroups) -> UiResult<ActionSummary> {
+    let saved = admin.applications().get(form.id.text()).await?.application;
     let groups = match form.apply(&saved.settings)? {
         SentGroups::All => t!("console-sent-groups", "all"),
         SentGroups::Listed(entries) if entries.is_empty() => t!("console-sent-groups", "none"),
@@ -130,7 +124,7 @@ pub fn groups_panel(
     let list = saved_list(&application.settings);
     let hints = hints(application, &list, options.administrator_name);
     let content = if can_change(frame, application) {
-        form(&frame.flash, application, &list, groups, hints, options.shows_secret)
+        groups_form(&frame.flash, application, &list, groups, hints, options.shows_secret)
     } else {
         read_only(application, &list, hints)
     };
@@ -186,7 +180,7 @@ fn read_only(application: &ApplicationView, list: &SentGroups, hints: AnyView) -
     view! { <div class="sent-groups">{attribute}{rows}{hints}</div> }.into_any()
 }
 
-fn form(
+fn groups_form(
     flash: &FlashMessage,
     application: &ApplicationView,
     list: &SentGroups,

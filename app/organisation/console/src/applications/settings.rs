@@ -25,38 +25,11 @@ const LISTS: [&str; 6] = [
     field!(Change.radius_clients),
 ];
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(
-            Change,
-            echo = [
-                id,
-                baseline,
-                name,
-                description,
-                url,
-                hosts,
-                remote_user,
-                allow_app_passwords,
-                redirect_uris,
-                allow_http,
-                post_logout_redirect_uris,
-                backchannel_logout_uri,
-                allowed_scope,
-                scope,
-                refresh_lifetime,
-                algorithm,
-                radius_clients,
-                allow_missing_message_authenticator
-            ]
-        )
-        .summary(summarize_change),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Change>(PAGE).summary(summarize_change))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     let profile = admin.applications().profile(&requested_id()).await?;
     if can_change(&frame, &profile.application) {
         admin.caller().require(ManageApplications)?;
@@ -65,30 +38,29 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     Ok(page_reply(&profile.application.name, page::view(&frame, &profile, Tab::Settings, content)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/applications/change", protocol = HtmlForm)]
+#[server(prefix = "/forms", endpoint = "admin/applications/change", protocol = HtmlForm<Console>)]
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn change(
-    console: Service<Console>,
-    id: Input,
-    baseline: Input,
-    name: Input,
-    description: Input,
-    url: Input,
-    hosts: Input,
-    remote_user: Input,
-    allow_app_passwords: Input,
-    redirect_uris: Input,
-    allow_http: Input,
-    post_logout_redirect_uris: Input,
-    backchannel_logout_uri: Input,
+    id: Text,
+    baseline: Text,
+    name: Text,
+    description: Text,
+    url: Text,
+    hosts: Text,
+    remote_user: Text,
+    allow_app_passwords: Text,
+    redirect_uris: Text,
+    allow_http: Text,
+    post_logout_redirect_uris: Text,
+    backchannel_logout_uri: Text,
     #[server(default)] allowed_scope: Vec<String>,
     #[server(default)] scope: Vec<String>,
-    refresh_lifetime: Input,
-    algorithm: Input,
-    radius_clients: Input,
-    allow_missing_message_authenticator: Input,
+    refresh_lifetime: Text,
+    algorithm: Text,
+    radius_clients: Text,
+    allow_missing_message_authenticator: Text,
 ) -> UiResult {
-    let admin = console.authorize().await?;
+    let admin: Administration = extract_with_state(&Change::state()).await?;
     admin.caller().require(ManageApplications)?;
     let saved = admin.applications().get(id.text()).await?.application;
     // The form sends every setting, so an old one would undo what somebody else has changed.
@@ -96,7 +68,7 @@ async fn change(
         return Err(AdminRefusal::ApplicationChanged.into());
     }
 
-    let text = |input: &Input| Some(input.text().to_owned());
+    let text = |input: &Text| Some(input.text().to_owned());
     let common =
         ApplicationFields { name: text(&name), description: text(&description), url: text(&url), ..Default::default() };
     let fields = match saved.connection {
@@ -134,7 +106,7 @@ async fn change(
 }
 
 /// Parses the lifetime of refresh tokens, in seconds.
-fn parse_lifetime(input: &Input) -> Result<Option<u64>, AdminRefusal> {
+fn parse_lifetime(input: &Text) -> Result<Option<u64>, AdminRefusal> {
     input
         .optional()
         .map(str::parse)
@@ -142,12 +114,12 @@ fn parse_lifetime(input: &Input) -> Result<Option<u64>, AdminRefusal> {
         .map_err(|_| AdminRefusal::InvalidApplication(InvalidField::RefreshLifetime))
 }
 
-async fn summarize_change(form: Change) -> UiResult<ActionSummary> {
+async fn summarize_change(admin: Administration, form: Change) -> UiResult<ActionSummary> {
     let lifetime = parse_lifetime(&form.refresh_lifetime)?.map(after_last_use);
     let remote_user = RemoteUser::from_name(form.remote_user.text()).map(remote_user_label);
     // Only the form for OpenID Connect has redirect URIs.
     let allowed_scopes = form.redirect_uris.optional().map(|_| with_openid(&form.allowed_scope)).unwrap_or_default();
-    Ok(summarize(&form.console, t!("console-app-save"), &form.id)
+    Ok(summarize(&admin, t!("console-app-save"), &form.id)
         .await?
         .detail(t!("console-name"), form.name.text())
         .detail(t!("console-description"), form.description.text())
@@ -220,14 +192,14 @@ fn changed_meanwhile(saved: &ApplicationFields, shown: Option<&Baseline>) -> Vec
 
 pub fn settings_tab(frame: &Frame, application: &ApplicationView) -> AnyView {
     if can_change(frame, application) {
-        return form(frame, application);
+        return settings_form(frame, application);
     }
     let banner =
         (application.source != Source::Store).then(|| text_banner(Tone::Neutral, t!("admin-application-read-only")));
     (banner, read_only(&application.settings)).into_any()
 }
 
-fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
+fn settings_form(frame: &Frame, application: &ApplicationView) -> AnyView {
     let saved = &application.settings;
     let flash = &frame.flash;
     let shown = flash.echoed(field!(Change.baseline)).filter(|it| !it.is_empty()).map(|it| Baseline(it.to_owned()));

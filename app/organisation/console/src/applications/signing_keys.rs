@@ -8,23 +8,22 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::ROTATE_SIGNING_KEYS;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        Page::ADMIN,
-        Guard::SESSION,
-        form!(RotateSigningKeys)
-            .summary(async |_: RotateSigningKeys| Ok(ActionSummary::new(t!("console-rotate-keys")))),
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(
+        form::<RotateSigningKeys>(Page::ADMIN)
+            .summary(async |_: SignedIn, _: RotateSigningKeys| Ok(ActionSummary::new(t!("console-rotate-keys")))),
     )
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     Ok(page_reply(t!("console-rotate-keys"), view(frame)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/applications/rotate-keys", protocol = HtmlForm)]
-async fn rotate_signing_keys(console: Service<Console>) -> UiResult {
-    let signs_from = console.authorize().await?.applications().rotate_signing_keys(false).await?;
+#[server(prefix = "/forms", endpoint = "admin/applications/rotate-keys", protocol = HtmlForm<Console>)]
+async fn rotate_signing_keys() -> UiResult {
+    let admin: Administration = extract_with_state(&RotateSigningKeys::state()).await?;
+    let signs_from = admin.applications().rotate_signing_keys(false).await?;
     Ok(done(Page::ADMIN, t!("console-rotate-keys", "done", time = time::full(signs_from))))
 }
 

@@ -20,11 +20,11 @@ const PAGE: Page = paths::APPLICATION;
 /// How many refusals the overview shows.
 const RECENT_REFUSALS: usize = 4;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page)
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
     let profile = admin.applications().profile(&requested_id()).await?;
     let id = &profile.application.id;
     let tab = Tab::from_name(&query("tab").unwrap_or_default());

@@ -8,11 +8,10 @@ mod quorum;
 mod samples;
 mod sentence;
 
-use axum::extract::{Query, State};
+use axum::extract::Query;
 use axum::response::Response;
 use axum::routing::get;
 use http::StatusCode;
-use http::request::Parts;
 use postern_core::engine::Paged;
 use postern_core::model::{Permission, Timestamp};
 
@@ -25,18 +24,18 @@ use self::filters::{AuditFilters, FORM_ID, filter_form};
 use super::download::download;
 use crate::components::{Menu, NavLink, Pager, no_results};
 use crate::prelude::*;
-use postern_admin::{AdminRefusal, AuditChoices, AuditEntry, Authorizer, ExportQuery, PAGE_SIZE, export_response};
+use postern_admin::{AdminRefusal, AuditChoices, AuditEntry, ExportQuery, PAGE_SIZE, export_response};
 use postern_identity::audit::time_of_id;
 use postern_identity::i18n;
-use postern_web::ui::Site;
 
 const PAGE: Page = paths::AUDIT;
 const EXPORT: &str = "/admin/audit/export";
 
-pub fn routes(authorizer: &Authorizer) -> Routes {
-    let authorizer = authorizer.clone();
-    let export = move |site, filters, format, request| export(authorizer.clone(), site, filters, format, request);
-    Routes::new().console_page(PAGE, load_page).form(PAGE, Guard::SESSION, form!(Verify)).route(EXPORT, get(export))
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .route(PAGE.path(), get(load_page))
+        .merge(form::<Verify>(PAGE))
+        .route(EXPORT, get(export).layer(Extension(StartSession::Never)))
 }
 
 /// What the page shows.
@@ -48,7 +47,7 @@ struct Listing {
     is_first_page: bool,
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
     admin.caller().require(Permission::ReadAuditLog)?;
     let filters = AuditFilters::of_page();
     let cursor = query("cursor");
@@ -72,21 +71,20 @@ async fn find_events(
 }
 
 async fn export(
-    authorizer: Authorizer,
-    State(site): State<Site>,
+    admin: UiResult<Administration>,
     Query(filters): Query<AuditFilters>,
     Query(format): Query<ExportQuery>,
-    request: Parts,
-) -> Response {
+) -> UiResult<Response> {
     let page = filters.url("");
-    let now = site.now();
-    let file = |admin| async move { export_response(&admin, &filters.to_query(now)?, format).await };
-    download(&authorizer, &site, &request, &page, file).await
+    let now = site().now();
+    let file = async |admin: Administration| export_response(&admin, &filters.to_query(now)?, format).await;
+    download(admin, &page, file).await
 }
 
-#[server(prefix = "/forms", endpoint = "admin/audit/verify", protocol = HtmlForm)]
-async fn verify(console: Service<Console>) -> UiResult {
-    let result = console.authorize().await?.audit().verify().await?;
+#[server(prefix = "/forms", endpoint = "admin/audit/verify", protocol = HtmlForm<Console>)]
+async fn verify() -> UiResult {
+    let admin: Administration = extract_with_state(&Verify::state()).await?;
+    let result = admin.audit().verify().await?;
     if !result.problems.is_empty() {
         return Err(AdminRefusal::AuditLogModified(result.problems).into());
     }

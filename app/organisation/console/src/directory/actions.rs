@@ -9,12 +9,10 @@ use super::counts::counts_in_words;
 use super::{Directory, PAGE};
 use crate::prelude::*;
 
-pub fn routes() -> Routes {
-    Routes::new().form(PAGE, Guard::SESSION, form!(StartRun, echo = [action]).summary(summarize_run)).form(
-        PAGE,
-        Guard::SESSION,
-        form!(ConfirmChanges, echo = [digest]).summary(summarize_confirmation),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .merge(form::<StartRun>(PAGE).summary(summarize_run))
+        .merge(form::<ConfirmChanges>(PAGE).summary(summarize_confirmation))
 }
 
 /// A button in the header of the page.
@@ -52,25 +50,25 @@ impl Action {
     }
 }
 
-#[server(prefix = "/forms", endpoint = "admin/directory/run", protocol = HtmlForm)]
-async fn start_run(console: Service<Console>, action: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/directory/run", protocol = HtmlForm<Console>)]
+async fn start_run(action: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&StartRun::state()).await?;
     admin.caller().require(ManageAccounts)?;
     start(&admin, Action::parse(action.text())?.request()).await
 }
 
-async fn summarize_run(form: StartRun) -> UiResult<ActionSummary> {
-    directory_summary(&form.console.authorize().await?, Action::parse(form.action.text())?.label())
+async fn summarize_run(admin: Administration, form: StartRun) -> UiResult<ActionSummary> {
+    directory_summary(&admin, Action::parse(form.action.text())?.label())
 }
 
-#[server(prefix = "/forms", endpoint = "admin/directory/confirm", protocol = HtmlForm)]
-async fn confirm_changes(console: Service<Console>, digest: Input) -> UiResult {
-    start(&console.authorize().await?, DirectoryRequest::Confirm(digest.text().to_owned())).await
+#[server(prefix = "/forms", endpoint = "admin/directory/confirm", protocol = HtmlForm<Console>)]
+async fn confirm_changes(digest: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&ConfirmChanges::state()).await?;
+    start(&admin, DirectoryRequest::Confirm(digest.text().to_owned())).await
 }
 
 /// Fails for another plan than the latest, whose changes can no longer be named.
-async fn summarize_confirmation(form: ConfirmChanges) -> UiResult<ActionSummary> {
-    let admin = form.console.authorize().await?;
+async fn summarize_confirmation(admin: Administration, form: ConfirmChanges) -> UiResult<ActionSummary> {
     let report =
         admin.directory().report().await?.filter(|report| report.digest.as_deref() == Some(form.digest.text()));
     let report = report.ok_or(AdminRefusal::Invalid(Field::Digest))?;

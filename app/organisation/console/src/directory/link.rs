@@ -11,12 +11,8 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::LINK_ENTRY;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        super::PAGE,
-        Guard::SESSION,
-        form!(LinkEntry, echo = [entry, address]).summary(summarize),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<LinkEntry>(super::PAGE).summary(summarize))
 }
 
 pub fn link_url(entry: &str, address: &str) -> String {
@@ -55,7 +51,7 @@ impl Candidate {
     }
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     let entry = query("entry").unwrap_or_default();
     let address = query("address").unwrap_or_default();
@@ -66,16 +62,16 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     })
 }
 
-#[server(prefix = "/forms", endpoint = "admin/directory/link", protocol = HtmlForm)]
-async fn link_entry(console: Service<Console>, entry: Input, address: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/directory/link", protocol = HtmlForm<Console>)]
+async fn link_entry(entry: Text, address: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&LinkEntry::state()).await?;
     admin.caller().require(ManageAccounts)?;
     let address = parse(address.text(), Field::Address)?;
     start(&admin, DirectoryRequest::Link { entry: entry.text().to_owned(), address }).await
 }
 
-async fn summarize(form: LinkEntry) -> UiResult<ActionSummary> {
-    let candidate = Candidate::find(&form.console.authorize().await?, form.entry.text(), form.address.text()).await?;
+async fn summarize(admin: Administration, form: LinkEntry) -> UiResult<ActionSummary> {
+    let candidate = Candidate::find(&admin, form.entry.text(), form.address.text()).await?;
     let candidate = candidate.ok_or(AdminRefusal::Invalid(Field::Entry))?;
     Ok(ActionSummary::new(t!("console-directory-link"))
         .detail(t!("console-directory-link", "entry"), &candidate.conflict.person.dn)

@@ -53,11 +53,11 @@ impl Directory {
     }
 }
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).merge(actions::routes()).merge(link::routes())
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(actions::routes()).merge(link::routes())
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     let title = t!("console-directory");
     let Some(directory) = Directory::load(&admin).await? else {
         return Ok(page_reply(title, not_connected_view(frame)));

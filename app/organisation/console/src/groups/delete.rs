@@ -9,32 +9,28 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::DELETE_GROUP;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        paths::GROUPS,
-        Guard::SESSION,
-        form!(DeleteGroup, echo = [group]).summary(summarize),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<DeleteGroup>(paths::GROUPS).summary(summarize))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     let details = requested_group(&admin).await?;
     let members = members_of(&admin, &details.name, "", None).await?.items;
     Ok(page_reply(t!("console-delete-group"), view(frame, details, members)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/groups/delete", protocol = HtmlForm)]
-async fn delete_group(console: Service<Console>, group: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/groups/delete", protocol = HtmlForm<Console>)]
+async fn delete_group(group: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&DeleteGroup::state()).await?;
     admin.caller().require(ManageAccounts)?;
     let name = admin.groups().get(group.text()).await?.name;
     let deleted = admin.groups().delete(&name).await?;
     Ok(done(paths::GROUPS, t!("console-group-deleted", name = deleted.name)))
 }
 
-async fn summarize(form: DeleteGroup) -> UiResult<ActionSummary> {
-    let group = form.console.authorize().await?.groups().get(form.group.text()).await?.group;
+async fn summarize(admin: Administration, form: DeleteGroup) -> UiResult<ActionSummary> {
+    let group = admin.groups().get(form.group.text()).await?.group;
     Ok(ActionSummary::new(t!("console-delete-group"))
         .detail(t!("console-group"), group.name)
         .detail(t!("console-group-members"), group.members)

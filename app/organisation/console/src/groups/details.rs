@@ -20,11 +20,11 @@ pub struct Members {
     pub people: AccountPage,
 }
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page)
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
     let details = requested_group(&admin).await?;
     let search = query("search").unwrap_or_default();
     let cursor = query("cursor");

@@ -10,39 +10,40 @@ use crate::prelude::*;
 const NEW: Page = paths::NEW_GROUP;
 const EDIT: Page = paths::EDIT_GROUP;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(NEW, load_new)
-        .console_page(EDIT, load_edit)
-        .form(NEW, Guard::SESSION, form!(CreateGroup, echo = [name, description]).summary(summarize_create))
-        .form(EDIT, Guard::SESSION, form!(ChangeGroup, echo = [id, name, description]).summary(summarize_change))
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .route(NEW.path(), get(load_new))
+        .route(EDIT.path(), get(load_edit))
+        .merge(form::<CreateGroup>(NEW).summary(summarize_create))
+        .merge(form::<ChangeGroup>(EDIT).summary(summarize_change))
 }
 
-async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_new(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     Ok(page_reply(t!("console-create-group"), new_view(frame)))
 }
 
-async fn load_edit(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_edit(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     Ok(page_reply(t!("console-edit-group"), edit_view(frame, requested_group(&admin).await?)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/groups/create", protocol = HtmlForm)]
-async fn create_group(console: Service<Console>, name: Input, description: Input) -> UiResult {
-    let group = console.authorize().await?.groups().create(&fields(&name, &description)).await?;
+#[server(prefix = "/forms", endpoint = "admin/groups/create", protocol = HtmlForm<Console>)]
+async fn create_group(name: Text, description: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&CreateGroup::state()).await?;
+    let group = admin.groups().create(&fields(&name, &description)).await?;
     Ok(done(paths::GROUP, t!("console-group-created", name = group.name)).for_id(&group.id))
 }
 
-async fn summarize_create(form: CreateGroup) -> UiResult<ActionSummary> {
+async fn summarize_create(_: SignedIn, form: CreateGroup) -> UiResult<ActionSummary> {
     Ok(ActionSummary::new(t!("console-create-group"))
         .detail(t!("console-name"), form.name.text())
         .detail(t!("console-description"), form.description.text()))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/groups/change", protocol = HtmlForm)]
-async fn change_group(console: Service<Console>, id: Input, name: Input, description: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/groups/change", protocol = HtmlForm<Console>)]
+async fn change_group(id: Text, name: Text, description: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&ChangeGroup::state()).await?;
     admin.caller().require(ManageAccounts)?;
     let old = admin.groups().get(id.text()).await?.name;
     let group = admin.groups().change(&old, &fields(&name, &description)).await?;
@@ -54,15 +55,15 @@ async fn change_group(console: Service<Console>, id: Input, name: Input, descrip
     Ok(done(paths::GROUP, outcome).for_id(&group.id))
 }
 
-async fn summarize_change(form: ChangeGroup) -> UiResult<ActionSummary> {
-    let current = form.console.authorize().await?.groups().get(form.id.text()).await?;
+async fn summarize_change(admin: Administration, form: ChangeGroup) -> UiResult<ActionSummary> {
+    let current = admin.groups().get(form.id.text()).await?;
     Ok(ActionSummary::new(t!("console-edit-group"))
         .detail(t!("console-group"), current.name)
         .detail(t!("console-name"), form.name.text())
         .detail(t!("console-description"), form.description.text()))
 }
 
-fn fields(name: &Input, description: &Input) -> GroupFields {
+fn fields(name: &Text, description: &Text) -> GroupFields {
     GroupFields { name: Some(name.text().to_owned()), description: Some(description.text().to_owned()) }
 }
 

@@ -15,11 +15,11 @@ const PAGE: Page = paths::GROUPS;
 /// How many characters the applications of a row take, if it has several.
 const MAX_APPLICATIONS_WIDTH: usize = 48;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page)
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     let search = query("search").unwrap_or_default();
     let offset = requested_offset();
     Ok(page_reply(t!("console-groups"), view(frame, admin.groups().list().await?, &search, offset)))

@@ -12,11 +12,11 @@ use crate::query_string;
 
 const PAGE: Page = paths::ADD_MEMBERS;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page)
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     let details = requested_group(&admin).await?;
     let search = query("search").unwrap_or_default();

@@ -15,8 +15,13 @@ use postern_identity::people::AccountOrder;
 use super::components::{Item, Items, NavLink, application_link, group_url};
 use crate::prelude::*;
 
-pub fn routes() -> Routes {
-    Routes::from_iter([list::routes(), details::routes(), edit::routes(), members::routes(), delete::routes()])
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .merge(list::routes())
+        .merge(details::routes())
+        .merge(edit::routes())
+        .merge(members::routes())
+        .merge(delete::routes())
 }
 
 /// Returns the group that the URL of the page names.

@@ -13,11 +13,11 @@ pub use markdown::Guide;
 const PAGE: Page = paths::GUIDES;
 const OVERVIEW: &str = "README";
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, |_, frame| async { Result::Ok(load_page(frame)) })
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
-fn load_page(frame: Frame) -> Reply {
+async fn load_page(frame: Frame) -> Reply {
     let name = query("name").unwrap_or_else(|| OVERVIEW.to_owned());
     let Some(guide) = Guide::find(&name) else {
         let message = message!("console-no-guide");

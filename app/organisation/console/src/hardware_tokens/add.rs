@@ -15,44 +15,37 @@ const IMPORT: Page = paths::IMPORT_TOKENS;
 const NEW: Page = paths::NEW_TOKEN;
 
 /// The forms have no summary for a step-up, which must not keep their secrets. The page is shown again instead.
-pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(IMPORT, load_import)
-        .console_page(NEW, load_new)
-        .form(IMPORT, Guard::SESSION, form!(Import).upload(FileKind::Text))
-        .form(NEW, Guard::SESSION, form!(Add, echo = [serial, encoding, kind, algorithm, digits]))
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .route(IMPORT.path(), get(load_import))
+        .route(NEW.path(), get(load_new))
+        .merge(form::<Import>(IMPORT).upload(FileKind::Text))
+        .merge(form::<Add>(NEW))
 }
 
-async fn load_import(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_import(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     Ok(page_reply(t!("console-import-tokens"), import_view(frame)))
 }
 
-async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_new(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     Ok(page_reply(t!("console-add-token"), new_view(frame)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/import", protocol = HtmlForm)]
-async fn import(console: Service<Console>, file: Input, password: Input) -> UiResult {
+#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/import", protocol = HtmlForm<Console>)]
+pub(crate) async fn import(file: SecretText, password: SecretText) -> UiResult {
+    let admin: Administration = extract_with_state(&Import::state()).await?;
     let file = file.text().to_owned().into();
     let password = password.text().to_owned().into();
-    let report = console.authorize().await?.hardware_tokens().import(file, password).await?;
+    let report = admin.hardware_tokens().import(file, password).await?;
     Ok(done(LIST, report.describe(IMPORT_SUMMARY_LIMIT)))
 }
 
 /// `kind` is `hotp`, or `totp-` and the period.
-#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/add", protocol = HtmlForm)]
-async fn add(
-    console: Service<Console>,
-    serial: Input,
-    seed: Input,
-    encoding: Input,
-    kind: Input,
-    algorithm: Input,
-    digits: Input,
-) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/add", protocol = HtmlForm<Console>)]
+async fn add(serial: Text, seed: SecretText, encoding: Text, kind: Text, algorithm: Text, digits: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&Add::state()).await?;
     admin.caller().require(ManageAccounts)?;
 
     let encoding = if encoding.text() == "hex" { SeedEncoding::Hex } else { SeedEncoding::Base32 };

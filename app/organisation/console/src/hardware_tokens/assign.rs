@@ -19,15 +19,11 @@ pub struct Choices {
     pub people: AccountPage,
 }
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(Assign, echo = [serial, account, search]).summary(summarize),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Assign>(PAGE).summary(summarize))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(SupportAccounts)?;
     let given = |field, parameter| frame.entered(Assign::PATH, field, &query(parameter).unwrap_or_default());
     let serial = given(field!(Assign.serial), "id");
@@ -41,9 +37,9 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 /// The search is a part of the form, so that it keeps the token. `find` is its button.
-#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/assign", protocol = HtmlForm)]
-async fn assign(console: Service<Console>, serial: Input, account: Input, search: Input, find: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/assign", protocol = HtmlForm<Console>)]
+async fn assign(serial: Text, account: Text, search: Text, find: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&Assign::state()).await?;
     if find.is_checked() {
         let query = url("", &[("id", serial.text()), ("search", search.text())]);
         return Ok(Reply::redirect(PAGE).with_query(query.trim_start_matches('?')));
@@ -57,8 +53,8 @@ async fn assign(console: Service<Console>, serial: Input, account: Input, search
     Ok(done(paths::HARDWARE_TOKENS, t!("console-assign-token", "done", serial = serial, name = name)))
 }
 
-async fn summarize(form: Assign) -> UiResult<ActionSummary> {
-    let account = describe_chosen_account(&form.console, &form.account).await?;
+async fn summarize(admin: Administration, form: Assign) -> UiResult<ActionSummary> {
+    let account = describe_chosen_account(&admin, &form.account).await?;
     Ok(ActionSummary::new(t!("console-assign-token"))
         .detail(t!("console-token-serial"), form.serial.text())
         .detail(t!("console-person"), account))
@@ -66,7 +62,7 @@ async fn summarize(form: Assign) -> UiResult<ActionSummary> {
 
 pub fn view(frame: Frame, choices: Choices) -> AnyView {
     let has_tokens = !choices.tokens.items.is_empty() || choices.tokens.next.is_some();
-    let content = if has_tokens { form(&frame, choices) } else { no_tokens(&frame) };
+    let content = if has_tokens { assign_form(&frame, choices) } else { no_tokens(&frame) };
     view! { <ConsolePage frame title=t!("console-assign-token")>{content}</ConsolePage> }.into_any()
 }
 
@@ -83,7 +79,7 @@ fn no_tokens(frame: &Frame) -> AnyView {
     .into_any()
 }
 
-fn form(frame: &Frame, Choices { tokens, serial, search, people }: Choices) -> AnyView {
+fn assign_form(frame: &Frame, Choices { tokens, serial, search, people }: Choices) -> AnyView {
     let out_of_reach = people.items.iter().filter(|person| !frame.may_change(person.role.is_some(), SupportAccounts));
     let unavailable = out_of_reach.map(|person| (person.id.clone(), t!("console-people-status", "has-role"))).collect();
     let chosen = if let [only] = people.items.as_slice() { vec![only.id.clone()] } else { Vec::new() };

@@ -12,11 +12,11 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::HARDWARE_TOKENS;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page)
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     let is_assigned = query("assigned").filter(|value| !value.is_empty()).map(|value| value != "no");
     let filter = TokenFilter { search: query("search").unwrap_or_default(), is_assigned };
     let cursor = query("cursor");

@@ -1,6 +1,6 @@
 //! `/admin/hardware-tokens`: the inventory, and who has each token.
 
-mod add;
+pub mod add;
 mod assign;
 mod list;
 mod remove;
@@ -9,6 +9,8 @@ pub mod samples;
 
 use postern_web::ui::prelude::*;
 
-pub fn routes() -> Routes {
-    Routes::from_iter([list::routes(), add::routes(), assign::routes(), remove::routes()])
+use crate::Console;
+
+pub fn routes() -> Router<Console> {
+    Router::new().merge(list::routes()).merge(add::routes()).merge(assign::routes()).merge(remove::routes())
 }

@@ -11,15 +11,15 @@ const LIST: Page = paths::HARDWARE_TOKENS;
 const TAKE_BACK: Page = paths::TAKE_BACK_TOKEN;
 const DELETE: Page = paths::DELETE_TOKEN;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(TAKE_BACK, load_take_back)
-        .console_page(DELETE, load_delete)
-        .form(LIST, Guard::SESSION, form!(TakeBack, echo = [serial, account]).summary(summarize_take_back))
-        .form(LIST, Guard::SESSION, form!(DeleteToken, echo = [serial]).summary(summarize_delete))
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .route(TAKE_BACK.path(), get(load_take_back))
+        .route(DELETE.path(), get(load_delete))
+        .merge(form::<TakeBack>(LIST).summary(summarize_take_back))
+        .merge(form::<DeleteToken>(LIST).summary(summarize_delete))
 }
 
-async fn load_take_back(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_take_back(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(SupportAccounts)?;
     let token = admin.hardware_tokens().get(&requested_id()).await?;
     let Some(assignee) = token.assignee else { return Ok(show_in_list(&token.serial)) };
@@ -27,7 +27,7 @@ async fn load_take_back(admin: Administration, frame: Frame) -> Result<Reply> {
     Ok(page_reply(t!("console-take-back-token", "submit"), take_back_view(frame, token.serial, assignee)))
 }
 
-async fn load_delete(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_delete(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     let token = admin.hardware_tokens().get(&requested_id()).await?;
     if token.assignee.is_some() {
@@ -42,9 +42,9 @@ fn show_in_list(serial: &str) -> Reply {
 }
 
 /// `account` is the assignee whom the confirmation has named.
-#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/unassign", protocol = HtmlForm)]
-async fn take_back(console: Service<Console>, serial: Input, account: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/unassign", protocol = HtmlForm<Console>)]
+async fn take_back(serial: Text, account: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&TakeBack::state()).await?;
     admin.caller().require(SupportAccounts)?;
     let person = admin.inspection().account(&account.text()).await?;
     admin.hardware_tokens().take_back(serial.text(), &person.id).await?;
@@ -52,21 +52,22 @@ async fn take_back(console: Service<Console>, serial: Input, account: Input) -> 
     Ok(done(LIST, t!("console-take-back-token", "done", serial = serial.text(), name = name)))
 }
 
-async fn summarize_take_back(form: TakeBack) -> UiResult<ActionSummary> {
-    let account = describe_chosen_account(&form.console, &form.account).await?;
+async fn summarize_take_back(admin: Administration, form: TakeBack) -> UiResult<ActionSummary> {
+    let account = describe_chosen_account(&admin, &form.account).await?;
     Ok(ActionSummary::new(t!("console-take-back-token", "submit"))
         .detail(t!("console-token-serial"), form.serial.text())
         .detail(t!("console-person"), account)
         .destructive())
 }
 
-#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/delete", protocol = HtmlForm)]
-async fn delete_token(console: Service<Console>, serial: Input) -> UiResult {
-    console.authorize().await?.hardware_tokens().delete(serial.text()).await?;
+#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/delete", protocol = HtmlForm<Console>)]
+async fn delete_token(serial: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&DeleteToken::state()).await?;
+    admin.hardware_tokens().delete(serial.text()).await?;
     Ok(done(LIST, t!("console-delete-token", "done", serial = serial.text())))
 }
 
-async fn summarize_delete(form: DeleteToken) -> UiResult<ActionSummary> {
+async fn summarize_delete(_: SignedIn, form: DeleteToken) -> UiResult<ActionSummary> {
     Ok(ActionSummary::new(t!("console-delete-token"))
         .detail(t!("console-token-serial"), form.serial.text())
         .destructive())

@@ -14,17 +14,17 @@ struct Step {
     href: String,
 }
 
-pub fn routes() -> Routes {
-    Routes::new().form(
-        Page::ADMIN,
-        Guard::SESSION,
-        form!(HideChecklist).summary(async |_: HideChecklist| Ok(ActionSummary::new(t!("console-hide-checklist")))),
+pub fn routes() -> Router<Console> {
+    Router::new().merge(
+        form::<HideChecklist>(Page::ADMIN)
+            .summary(async |_: SignedIn, _: HideChecklist| Ok(ActionSummary::new(t!("console-hide-checklist")))),
     )
 }
 
-#[server(prefix = "/forms", endpoint = "admin/hide-checklist", protocol = HtmlForm)]
-async fn hide_checklist(console: Service<Console>) -> UiResult {
-    console.authorize().await?.overview().hide_checklist().await?;
+#[server(prefix = "/forms", endpoint = "admin/hide-checklist", protocol = HtmlForm<Console>)]
+async fn hide_checklist() -> UiResult {
+    let admin: Administration = extract_with_state(&HideChecklist::state()).await?;
+    admin.overview().hide_checklist().await?;
     Ok(done(Page::ADMIN, t!("console-checklist-hidden")))
 }
 

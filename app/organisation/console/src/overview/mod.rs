@@ -31,11 +31,11 @@ struct Report {
     directory: Option<Directory>,
 }
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).merge(checklist::routes())
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(checklist::routes())
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     let process = &frame.process;
     let report = Report {
         overview: admin.overview().load().await?,

@@ -22,12 +22,8 @@ const PAGE: Page = paths::BULK_ACTION;
 /// How many addresses the step-up page lists. They have to fit into a session note.
 const MAX_SUMMARIZED: usize = 50;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(ChangePeople, echo = [action, to, people, page, next]).summary(summarize),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<ChangePeople>(PAGE).summary(summarize))
 }
 
 /// An action that waits for confirmation.
@@ -43,7 +39,7 @@ pub struct Proposal {
     pub query: String,
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
     let list_query = ListQuery::parse(&query_string());
     let proposal = match propose(&admin, &list_query).await {
         Err(AdminError::Refused(refusal)) if refusal.is_step_up() => return Err(refusal.into()),
@@ -88,16 +84,9 @@ fn parse_group(action: AccountAction, name: &str) -> Result<Option<GroupName>, A
 
 /// `people` has ids separated by spaces, so that the largest selection can wait for a step-up. `page` is the rest of the
 /// confirmation's query string, and `next` the cursor of the people who did not fit on it.
-#[server(prefix = "/forms", endpoint = "admin/people/change", protocol = HtmlForm)]
-async fn change_people(
-    console: Service<Console>,
-    action: Input,
-    to: Input,
-    people: Input,
-    page: Input,
-    next: Input,
-) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/people/change", protocol = HtmlForm<Console>)]
+async fn change_people(action: Text, to: Text, people: Text, page: Text, next: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&ChangePeople::state()).await?;
     let ticked = if parameter(page.text(), "all").is_some() { "" } else { people.text() };
     let query = with_people(page.text(), ticked);
 
@@ -110,8 +99,7 @@ async fn change_people(
     }
 }
 
-async fn summarize(form: ChangePeople) -> UiResult<ActionSummary> {
-    let admin = form.console.authorize().await?;
+async fn summarize(admin: Administration, form: ChangePeople) -> UiResult<ActionSummary> {
     let action = parse(form.action.text(), Field::Action)?;
     let mut addresses = admin.people().addresses_of(&parse_people(form.people.text())?).await?;
 

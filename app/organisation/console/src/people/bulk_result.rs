@@ -12,8 +12,8 @@ use crate::query_string;
 
 const PAGE: Page = paths::BULK_RESULT;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page)
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
 /// The flash message of the page. It has no names, which would not fit.
@@ -32,7 +32,7 @@ pub fn redirect(report: &BulkReport, list_query: &ListQuery, next: &str) -> Repl
     Reply::flash(FlashMessage::custom(report), PAGE).with_query(query.trim_start_matches('?'))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     let list_query = ListQuery::parse(&query_string());
     let Some(BulkReport { action, group, results }) = frame.flash.get() else {
         return Ok(Reply::redirect_to(&list_query.back_url()));

@@ -10,13 +10,13 @@ use postern_core::model::GroupName;
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_identity::i18n;
 
+use crate::IMPORT_SUMMARY_LIMIT;
 use crate::components::{
     Bullets, Column, Columns, FileField, GroupPicker, NavLink, Panel, Place, Section, Table, Tags, cancel_link,
     hint_line, hint_suffix, isolated, warning_banner,
 };
 use crate::end_date::last_moment;
 use crate::prelude::*;
-use crate::{IMPORT_SUMMARY_LIMIT, load};
 
 const PAGE: Page = paths::IMPORT;
 
@@ -26,33 +26,31 @@ const MAX_ROWS: usize = 1_000;
 const EXAMPLE: &str = "email,name,groups\nada@example.org,Ada King,staff;it\nben@example.org,Ben Cole,staff";
 
 /// The forms have no summary for a step-up, which cannot keep a file. The page is shown again instead.
-pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(PAGE, load_page)
-        .form(PAGE, Guard::SESSION, form!(Preview, echo = [groups]).upload(FileKind::Text))
-        .form(PAGE, Guard::SESSION, form!(Import, echo = [groups]).upload(FileKind::Text))
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .route(PAGE.path(), get(load_page))
+        .merge(form::<Preview>(PAGE).upload(FileKind::Text))
+        .merge(form::<Import>(PAGE).upload(FileKind::Text))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(SupportAccounts)?;
     Ok(page_reply(t!("console-import"), view(frame, admin.groups().list().await?)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/invitations/preview", protocol = HtmlForm)]
-async fn preview(console: Service<Console>, file: Input, #[server(default)] groups: Vec<String>) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/invitations/preview", protocol = HtmlForm<Console>)]
+pub(crate) async fn preview(file: SecretText, #[server(default)] groups: Vec<String>) -> UiResult {
+    let console = Preview::state();
+    let admin: Administration = extract_with_state(&console).await?;
     let groups = parse_groups(&groups.join(","), &[])?;
     show_preview(&console, &admin, file.text(), &groups, FlashMessage::default()).await
 }
 
-#[server(prefix = "/forms", endpoint = "admin/invitations/import", protocol = HtmlForm)]
-async fn import(
-    console: Service<Console>,
-    file: Input,
-    digest: Input,
-    #[server(default)] groups: Vec<String>,
-) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/invitations/import", protocol = HtmlForm<Console>)]
+pub(crate) async fn import(file: SecretText, digest: Text, #[server(default)] groups: Vec<String>) -> UiResult {
+    let console = Import::state();
+    let admin: Administration = extract_with_state(&console).await?;
+
     let groups = parse_groups(&groups.join(","), &[])?;
     let refusal =
         match admin.invitations().import_as_previewed(file.text(), &groups, i18n::current(), digest.text()).await {
@@ -75,11 +73,8 @@ async fn show_preview(
     let preview = admin.invitations().preview_import(file, groups, i18n::current()).await?;
     let mut hidden = vec![(field!(Import.file), file.to_owned()), (field!(Import.digest), preview.digest.clone())];
     hidden.extend(groups.iter().map(|name| (field!(Import.groups), name.to_string())));
-    let show = move |_, frame| async move {
-        let frame = Frame { flash, ..frame };
-        Ok(page_reply(preview_title(&preview), preview_view(frame, preview, hidden)))
-    };
-    load(console.clone(), PAGE, show).await
+    let frame = Frame { flash, ..Frame::load(console, admin, PAGE).await? };
+    Ok(page_reply(preview_title(&preview), preview_view(frame, preview, hidden)))
 }
 
 pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {

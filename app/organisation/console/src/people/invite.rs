@@ -22,16 +22,11 @@ const LIST_MAXLENGTH: usize = 10_000;
 /// The query parameter of the page with proposals. It outlasts the flash message that holds them.
 const CONFIRM: &str = "confirm";
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(Invite, echo = [address, name, username, language, groups, end_date, note, named_addresses, user_names])
-            .summary(summarize),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Invite>(PAGE).summary(summarize))
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
     admin.caller().require(SupportAccounts)?;
     if let Some(id) = query("id") {
         let account = admin.inspection().account(&id).await?;
@@ -45,21 +40,20 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
 }
 
 /// `user_names` has a name for each of the `named_addresses`, which are separated by spaces.
-#[server(prefix = "/forms", endpoint = "admin/invitations/invite", protocol = HtmlForm)]
+#[server(prefix = "/forms", endpoint = "admin/invitations/invite", protocol = HtmlForm<Console>)]
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn invite(
-    console: Service<Console>,
-    address: Input,
-    name: Input,
-    username: Input,
-    language: Input,
-    end_date: Input,
-    note: Input,
+    address: Text,
+    name: Text,
+    username: Text,
+    language: Text,
+    end_date: Text,
+    note: Text,
+    named_addresses: Text,
     #[server(default)] groups: Vec<String>,
-    named_addresses: Input,
     #[server(default)] user_names: Vec<String>,
 ) -> UiResult {
-    let admin = console.authorize().await?;
+    let admin: Administration = extract_with_state(&Invite::state()).await?;
     admin.caller().require(SupportAccounts)?;
     let fields = InviteeFields {
         address: address.text().to_owned(),
@@ -90,7 +84,7 @@ async fn invite(
 }
 
 /// Pairs addresses with user names. A step-up drops empty fields, after which no name can be matched to its address.
-fn confirmed_names<'a>(addresses: &'a Input, names: &'a [String]) -> Vec<(&'a str, &'a String)> {
+fn confirmed_names<'a>(addresses: &'a Text, names: &'a [String]) -> Vec<(&'a str, &'a String)> {
     let addresses = addresses.text().split_whitespace();
     if addresses.clone().count() == names.len() { addresses.zip(names).collect() } else { Vec::new() }
 }
@@ -133,7 +127,7 @@ fn describe(invitation: Invitation) -> String {
     lines.join("\n")
 }
 
-async fn summarize(form: Invite) -> UiResult<ActionSummary> {
+async fn summarize(_: SignedIn, form: Invite) -> UiResult<ActionSummary> {
     let confirmed = confirmed_names(&form.named_addresses, &form.user_names);
     let names: Vec<String> = confirmed.iter().map(|(address, name)| format!("{name} ({address})")).collect();
 

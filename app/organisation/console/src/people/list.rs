@@ -26,11 +26,11 @@ const PAGE: Page = paths::PEOPLE;
 /// A row names a person's first group, and further ones while they fit into this many characters.
 const MAX_GROUPS_WIDTH: usize = 16;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page)
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
     let submitted = query_string();
     let requested = query(VIEW_FIELD).unwrap_or_else(|| submitted.clone());
     let list_query = ListQuery::parse(&requested);

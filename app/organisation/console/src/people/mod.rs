@@ -4,7 +4,7 @@ mod bulk;
 mod bulk_result;
 mod export;
 mod filters;
-mod import;
+pub mod import;
 mod invite;
 mod list;
 mod list_query;
@@ -13,17 +13,17 @@ mod release;
 pub mod samples;
 mod selection;
 
-use postern_admin::Authorizer;
-use postern_web::ui::Routes;
+use axum::Router;
 
-pub fn routes(authorizer: &Authorizer) -> Routes {
-    Routes::from_iter([
-        list::routes(),
-        export::routes(authorizer),
-        bulk::routes(),
-        bulk_result::routes(),
-        invite::routes(),
-        import::routes(),
-        release::routes(),
-    ])
+use crate::Console;
+
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .merge(list::routes())
+        .merge(export::routes())
+        .merge(bulk::routes())
+        .merge(bulk_result::routes())
+        .merge(invite::routes())
+        .merge(import::routes())
+        .merge(release::routes())
 }

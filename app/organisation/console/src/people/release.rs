@@ -8,26 +8,23 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::RELEASE_ADDRESS;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(Release, echo = [address]).summary(summarize),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Release>(PAGE).summary(summarize))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     Ok(page_reply(t!("console-release"), view(frame)))
 }
 
-#[server(prefix = "/forms", endpoint = "admin/release-address", protocol = HtmlForm)]
-async fn release(console: Service<Console>, address: Input) -> UiResult {
-    console.authorize().await?.accounts().release_address(&parse(address.text(), Field::Address)?).await?;
+#[server(prefix = "/forms", endpoint = "admin/release-address", protocol = HtmlForm<Console>)]
+async fn release(address: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&Release::state()).await?;
+    admin.accounts().release_address(&parse(address.text(), Field::Address)?).await?;
     Ok(done(paths::INVITE, t!("console-release", "done", address = address.text().trim())))
 }
 
-async fn summarize(form: Release) -> UiResult<ActionSummary> {
+async fn summarize(_: SignedIn, form: Release) -> UiResult<ActionSummary> {
     Ok(ActionSummary::new(t!("console-release")).detail(t!("console-email-address"), form.address.text()))
 }
 

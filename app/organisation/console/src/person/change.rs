@@ -8,12 +8,8 @@ use crate::components::{NavLink, url};
 use crate::prelude::*;
 use crate::require_to_change;
 
-pub fn routes() -> Routes {
-    Routes::new().form(
-        paths::PERSON,
-        Guard::SESSION,
-        form!(ChangePerson, echo = [id, action, item]).summary(summarize_change),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().merge(form::<ChangePerson>(paths::PERSON).summary(summarize_change))
 }
 
 /// Returns `None` for an action that has a form of its own. The step-up of this form would not show its input, and the
@@ -58,9 +54,9 @@ pub fn button(action: AccountAction, context: &PersonContext, kind: Kind) -> Opt
     })
 }
 
-#[server(prefix = "/forms", endpoint = "admin/person/change", protocol = HtmlForm)]
-pub async fn change_person(console: Service<Console>, id: Input, action: Input, item: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/person/change", protocol = HtmlForm<Console>)]
+pub(crate) async fn change_person(id: Text, action: Text, item: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&ChangePerson::state()).await?;
     let action = parse_action(action.text()).ok_or(UiError::BadRequest)?;
     admin.caller().require(action.permission())?;
     let account = admin.inspection().account(&id.text()).await?;
@@ -71,9 +67,9 @@ pub async fn change_person(console: Service<Console>, id: Input, action: Input, 
     Ok(if action == AccountAction::Delete { done(paths::PEOPLE, report) } else { changed(&account, report) })
 }
 
-async fn summarize_change(form: ChangePerson) -> UiResult<ActionSummary> {
+async fn summarize_change(admin: Administration, form: ChangePerson) -> UiResult<ActionSummary> {
     let action = parse_action(form.action.text()).ok_or(UiError::BadRequest)?;
-    let (summary, account) = summarize(&form.console, &form.id, label(action)).await?;
+    let (summary, account) = summarize(&admin, &form.id, label(action)).await?;
     let item = || describe_item(&account, form.item.text()).ok_or(UiError::BadRequest);
     let summary = match action {
         AccountAction::RemoveFactor => summary.detail(t!("step-up-factor"), item()?),

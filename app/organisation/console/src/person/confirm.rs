@@ -13,11 +13,11 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_CONFIRM;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page)
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     let action = query("action").as_deref().and_then(change::parse_action);
     let action = action.ok_or(AdminRefusal::Invalid(Field::Action))?;
     let context = PersonContext::load_to_change(&admin, frame, action.permission()).await?;

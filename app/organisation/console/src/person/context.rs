@@ -172,7 +172,7 @@ pub fn changed(account: &AccountView, text: String) -> Reply {
 }
 
 /// Describes a change to the person with this id for a step-up.
-pub async fn summarize(console: &Console, id: &Input, action: String) -> UiResult<(ActionSummary, AccountView)> {
-    let account = console.authorize().await?.inspection().account(&id.text()).await?;
+pub async fn summarize(admin: &Administration, id: &Text, action: String) -> UiResult<(ActionSummary, AccountView)> {
+    let account = admin.inspection().account(&id.text()).await?;
     Ok((ActionSummary::new(action).detail(t!("console-person"), describe_account(&account)), account))
 }

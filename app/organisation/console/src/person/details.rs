@@ -12,15 +12,11 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_DETAILS;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(SetDetails, echo = [id, name, shown_name, address]).summary(summarize_details),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<SetDetails>(PAGE).summary(summarize_details))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
     Ok(view(&context).into_reply())
 }
@@ -84,9 +80,9 @@ fn is_name_refused(context: &PersonContext) -> bool {
 }
 
 /// `shown_name` is the name with which the page was loaded. A blank `address` keeps the current one.
-#[server(prefix = "/forms", endpoint = "admin/person/details", protocol = HtmlForm)]
-async fn set_details(console: Service<Console>, id: Input, name: Input, shown_name: Input, address: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/person/details", protocol = HtmlForm<Console>)]
+async fn set_details(id: Text, name: Text, shown_name: Text, address: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&SetDetails::state()).await?;
     let name = edited_name(&name, &shown_name);
     let address = address.optional();
     admin.caller().require(if address.is_some() { ManageAccounts } else { SupportAccounts })?;
@@ -110,14 +106,14 @@ async fn set_details(console: Service<Console>, id: Input, name: Input, shown_na
 }
 
 /// Returns `None` if the field was left alone, so that a name that somebody else has changed meanwhile stays.
-fn edited_name<'a>(name: &'a Input, shown: &Input) -> Option<&'a str> {
+fn edited_name<'a>(name: &'a Text, shown: &Text) -> Option<&'a str> {
     (name.optional() != shown.optional()).then(|| name.text().trim())
 }
 
-async fn summarize_details(form: SetDetails) -> UiResult<ActionSummary> {
+async fn summarize_details(admin: Administration, form: SetDetails) -> UiResult<ActionSummary> {
     let address = form.address.optional();
     let action = if address.is_some() { AccountAction::SetAddress } else { AccountAction::SetName };
-    let (mut summary, account) = summarize(&form.console, &form.id, label(action)).await?;
+    let (mut summary, account) = summarize(&admin, &form.id, label(action)).await?;
 
     if let Some(name) = edited_name(&form.name, &form.shown_name) {
         summary = summary.detail(t!("console-name"), if name.is_empty() { account.user_name.as_str() } else { name });

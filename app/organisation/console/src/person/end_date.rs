@@ -15,14 +15,14 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_END_DATE;
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .console_page(PAGE, load_page)
-        .form(PAGE, Guard::SESSION, form!(SetEndDate, echo = [id, end_date]).summary(summarize_date))
-        .form(PAGE, Guard::SESSION, form!(RemoveEndDate, echo = [id]).summary(summarize_removal))
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .route(PAGE.path(), get(load_page))
+        .merge(form::<SetEndDate>(PAGE).summary(summarize_date))
+        .merge(form::<RemoveEndDate>(PAGE).summary(summarize_removal))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
     Ok(view(&context).into_reply())
 }
@@ -69,17 +69,17 @@ fn removal_form(context: &PersonContext) -> AnyView {
     .into_any()
 }
 
-#[server(prefix = "/forms", endpoint = "admin/person/end-date", protocol = HtmlForm)]
-async fn set_end_date(console: Service<Console>, id: Input, end_date: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/person/end-date", protocol = HtmlForm<Console>)]
+async fn set_end_date(id: Text, end_date: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&SetEndDate::state()).await?;
     admin.caller().require(SupportAccounts)?;
     let ends_at = parse_end_date(end_date.text(), admin.time_zone())?;
     save(&admin, id.text(), Some(ends_at)).await
 }
 
-#[server(prefix = "/forms", endpoint = "admin/person/remove-end-date", protocol = HtmlForm)]
-async fn remove_end_date(console: Service<Console>, id: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/person/remove-end-date", protocol = HtmlForm<Console>)]
+async fn remove_end_date(id: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&RemoveEndDate::state()).await?;
     admin.caller().require(SupportAccounts)?;
     save(&admin, id.text(), None).await
 }
@@ -98,12 +98,12 @@ async fn save(admin: &Administration, id: &str, ends_at: Option<Timestamp>) -> U
     Ok(changed(&account, lines.join("\n")))
 }
 
-async fn summarize_date(form: SetEndDate) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&form.console, &form.id, label(AccountAction::SetEndDate)).await?;
+async fn summarize_date(admin: Administration, form: SetEndDate) -> UiResult<ActionSummary> {
+    let (summary, _) = summarize(&admin, &form.id, label(AccountAction::SetEndDate)).await?;
     Ok(summary.detail(t!("console-end-date"), form.end_date.text()))
 }
 
-async fn summarize_removal(form: RemoveEndDate) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&form.console, &form.id, t!("console-end-date", "remove")).await?;
+async fn summarize_removal(admin: Administration, form: RemoveEndDate) -> UiResult<ActionSummary> {
+    let (summary, _) = summarize(&admin, &form.id, t!("console-end-date", "remove")).await?;
     Ok(summary)
 }

@@ -11,15 +11,11 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_GROUPS;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(SetGroups, echo = [id, group, shown]).summary(summarize_groups),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<SetGroups>(PAGE).summary(summarize_groups))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     let context = PersonContext::load_to_change(&admin, frame, ManageAccounts).await?;
     let groups = admin.groups().list().await?;
     Ok(view(&context, groups).into_reply())
@@ -46,14 +42,13 @@ pub fn view(context: &PersonContext, groups: Vec<GroupView>) -> Subpage {
 
 /// `shown` are the groups that were checked when the page was loaded. Only the difference is applied, so that what
 /// another admin has changed meanwhile stays.
-#[server(prefix = "/forms", endpoint = "admin/person/groups", protocol = HtmlForm)]
+#[server(prefix = "/forms", endpoint = "admin/person/groups", protocol = HtmlForm<Console>)]
 async fn set_groups(
-    console: Service<Console>,
-    id: Input,
+    id: Text,
     #[server(default)] group: Vec<String>,
     #[server(default)] shown: Vec<String>,
 ) -> UiResult {
-    let admin = console.authorize().await?;
+    let admin: Administration = extract_with_state(&SetGroups::state()).await?;
     admin.caller().require(ManageAccounts)?;
     let account = admin.inspection().account(&id.text()).await?;
 
@@ -73,8 +68,8 @@ async fn set_groups(
     Ok(changed(&account, report))
 }
 
-async fn summarize_groups(form: SetGroups) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&form.console, &form.id, t!("console-person-set-groups")).await?;
+async fn summarize_groups(admin: Administration, form: SetGroups) -> UiResult<ActionSummary> {
+    let (summary, _) = summarize(&admin, &form.id, t!("console-person-set-groups")).await?;
     let join = difference(&form.group, &form.shown)?;
     let leave = difference(&form.shown, &form.group)?;
     Ok(summary

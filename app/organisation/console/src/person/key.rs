@@ -9,12 +9,8 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_KEY;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(ApprovePersonKey, echo = [id, fingerprint]).summary(summarize_key),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<ApprovePersonKey>(PAGE).summary(summarize_key))
 }
 
 /// Returns whether the admin may approve a key, and the person has one that would gain by it.
@@ -25,7 +21,7 @@ pub fn offers_approval(context: &PersonContext) -> bool {
         && keys.any(|key| key.needs_approval || key.suspended || (has_role && !key.confirmed_for_role))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
     Ok(view(&context).into_reply())
 }
@@ -51,15 +47,15 @@ pub fn view(context: &PersonContext) -> Subpage {
     context.subpage(t!("console-person-approve-key"), form)
 }
 
-#[server(prefix = "/forms", endpoint = "admin/person/approve-key", protocol = HtmlForm)]
-async fn approve_person_key(console: Service<Console>, id: Input, fingerprint: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/person/approve-key", protocol = HtmlForm<Console>)]
+async fn approve_person_key(id: Text, fingerprint: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&ApprovePersonKey::state()).await?;
     let account = admin.inspection().account(&id.text()).await?;
     admin.accounts().approve_key(&id.text(), fingerprint.text().trim()).await?;
     Ok(changed(&account, t!("console-person-approve-key", "done", name = account.name())))
 }
 
-async fn summarize_key(form: ApprovePersonKey) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&form.console, &form.id, label(AccountAction::ApproveKey)).await?;
+async fn summarize_key(admin: Administration, form: ApprovePersonKey) -> UiResult<ActionSummary> {
+    let (summary, _) = summarize(&admin, &form.id, label(AccountAction::ApproveKey)).await?;
     Ok(summary.detail(t!("admin-approval-code"), form.fingerprint.text()))
 }

@@ -32,18 +32,19 @@ mod status;
 #[cfg(debug_assertions)]
 pub(super) use samples::samples;
 
-use postern_web::ui::Routes;
+use axum::Router;
 
-pub fn routes() -> Routes {
-    Routes::from_iter([
-        page::routes(),
-        change::routes(),
-        confirm::routes(),
-        recovery::routes(),
-        details::routes(),
-        end_date::routes(),
-        groups::routes(),
-        role::routes(),
-        key::routes(),
-    ])
+use crate::Console;
+
+pub fn routes() -> Router<Console> {
+    Router::new()
+        .merge(page::routes())
+        .merge(change::routes())
+        .merge(confirm::routes())
+        .merge(recovery::routes())
+        .merge(details::routes())
+        .merge(end_date::routes())
+        .merge(groups::routes())
+        .merge(role::routes())
+        .merge(key::routes())
 }

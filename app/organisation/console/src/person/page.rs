@@ -21,8 +21,8 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page)
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page))
 }
 
 pub enum Tab {
@@ -32,7 +32,7 @@ pub enum Tab {
     Activity,
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     if query("id").is_none() {
         return Ok(Reply::redirect(paths::PEOPLE));
     }

@@ -13,12 +13,8 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_RECOVERY;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        paths::PERSON,
-        Guard::SESSION,
-        form!(Recover, echo = [id, lost]).summary(summarize_recovery),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Recover>(paths::PERSON).summary(summarize_recovery))
 }
 
 pub fn is_offered(context: &PersonContext) -> bool {
@@ -28,7 +24,7 @@ pub fn is_offered(context: &PersonContext) -> bool {
     can_be_locked_out && context.may_take(AccountAction::RecoveryLink)
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
     if is_offered(&context) {
         return Ok(view(&context).into_reply());
@@ -73,9 +69,11 @@ pub fn view(context: &PersonContext) -> Subpage {
     context.subpage(t!("console-person-recovery", "question", name = name), form)
 }
 
-#[server(prefix = "/forms", endpoint = "admin/person/recover", protocol = HtmlForm)]
-async fn recover(console: Service<Console>, id: Input, #[server(default)] lost: Vec<String>) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/person/recover", protocol = HtmlForm<Console>)]
+async fn recover(id: Text, #[server(default)] lost: Vec<String>) -> UiResult {
+    let console = Recover::state();
+    let admin: Administration = extract_with_state(&console).await?;
+
     admin.caller().require(SupportAccounts)?;
     // Nothing may fail between issuing the link and showing it.
     let context = PersonContext {
@@ -88,8 +86,8 @@ async fn recover(console: Service<Console>, id: Input, #[server(default)] lost: 
     Ok(link_view(&context, &link, &lost).into_reply())
 }
 
-async fn summarize_recovery(form: Recover) -> UiResult<ActionSummary> {
-    let (summary, account) = summarize(&form.console, &form.id, label(AccountAction::RecoveryLink)).await?;
+async fn summarize_recovery(admin: Administration, form: Recover) -> UiResult<ActionSummary> {
+    let (summary, account) = summarize(&admin, &form.id, label(AccountAction::RecoveryLink)).await?;
     let lost: Vec<_> = account.factors.iter().filter(|it| form.lost.contains(&it.id)).map(factor_name).collect();
     Ok(summary.detail(t!("console-person-recovery", "lost"), lost.join(", ")))
 }

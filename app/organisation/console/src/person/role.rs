@@ -12,15 +12,11 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_ROLE;
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(GrantRole, echo = [id, role, fingerprint]).summary(summarize_role),
-    )
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<GrantRole>(PAGE).summary(summarize_role))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     let context = PersonContext::load_to_change(&admin, frame, ManageRoles).await?;
     Ok(view(&context).into_reply())
 }
@@ -60,9 +56,9 @@ pub fn role_label(context: &PersonContext) -> String {
     }
 }
 
-#[server(prefix = "/forms", endpoint = "admin/person/role", protocol = HtmlForm)]
-async fn grant_role(console: Service<Console>, id: Input, role: Input, fingerprint: Input) -> UiResult {
-    let admin = console.authorize().await?;
+#[server(prefix = "/forms", endpoint = "admin/person/role", protocol = HtmlForm<Console>)]
+async fn grant_role(id: Text, role: Text, fingerprint: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&GrantRole::state()).await?;
     admin.caller().require(ManageRoles)?;
     let account = admin.inspection().account(&id.text()).await?;
     let role = parse(role.text(), Field::Role)?;
@@ -71,8 +67,8 @@ async fn grant_role(console: Service<Console>, id: Input, role: Input, fingerpri
     Ok(changed(&account, report))
 }
 
-async fn summarize_role(form: GrantRole) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&form.console, &form.id, label(AccountAction::GrantRole)).await?;
+async fn summarize_role(admin: Administration, form: GrantRole) -> UiResult<ActionSummary> {
+    let (summary, _) = summarize(&admin, &form.id, label(AccountAction::GrantRole)).await?;
     Ok(summary
         .detail(t!("console-person-role"), i18n::role(parse(form.role.text(), Field::Role)?))
         .detail(t!("admin-approval-code"), form.fingerprint.text()))

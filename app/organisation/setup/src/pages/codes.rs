@@ -14,8 +14,8 @@ use crate::service::Setup;
 
 /// Creates and shows the codes of the account that `request` has just signed in to. If that fails, the account stays,
 /// and the next page says where to get codes.
-pub async fn show(process: &Arc<dyn Process>, request: &Visitor, setup: &Setup) -> Reply {
-    match codes_page(process, request, setup).await {
+pub async fn show(process: &Arc<dyn Process>, visitor: &Visitor, setup: &Setup) -> Reply {
+    match codes_page(process, visitor, setup).await {
         Ok(page) => return page,
         Err(UiError::Internal(error)) => _ = metrics::best_effort("recovery codes", Err::<(), _>(error)),
         Err(_) => {}
@@ -23,8 +23,8 @@ pub async fn show(process: &Arc<dyn Process>, request: &Visitor, setup: &Setup) 
     Reply::redirect(paths::SETUP)
 }
 
-async fn codes_page(process: &Arc<dyn Process>, request: &Visitor, setup: &Setup) -> UiResult {
-    let context = request.control.context().ok_or(InternalError::MissingSession)?;
+async fn codes_page(process: &Arc<dyn Process>, visitor: &Visitor, setup: &Setup) -> UiResult {
+    let context = visitor.control.context().ok_or(InternalError::MissingSession)?;
     let address = setup.identity.sessions.load_state(&context).await?.account_address()?.to_string();
     let server = ServerState::load(process, setup).await?;
     // Last, so that no failure can lose codes that are valid already.

@@ -1,54 +1,49 @@
 //! `/setup`: the first step, which asks for a name, an email address and a user name.
 
-use std::sync::Arc;
-
-use postern_admin::status_api::Process;
 use postern_core::model::{Refusal, RequestField, Timestamp};
 use postern_sign_in::factors::webauthn::NoScriptNote;
 use postern_web::ui::prelude::*;
 
+use super::SetupPages;
 use super::draft::Draft;
 use super::layout::{Expiry, ServerState, SetupPage, Step};
 use super::{SetupWording, link};
 use crate::paths;
-use crate::service::{AdministratorDetails, Setup};
+use crate::service::AdministratorDetails;
 
 const PAGE: Page = paths::SETUP;
 pub(super) const NAME: &str = field!(SaveDetails.display_name);
 pub(super) const ADDRESS: &str = field!(SaveDetails.address);
 const USER_NAME: &str = field!(SaveDetails.username);
 
-pub fn routes() -> Routes {
-    Routes::new().page(PAGE, Guard::START, load_page).form(
-        PAGE,
-        Guard::START,
-        form!(SaveDetails, echo = [display_name, address, username]),
-    )
+pub(super) fn routes() -> Router<SetupPages> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<SaveDetails>(PAGE).session(StartSession::Always))
 }
 
-async fn load_page(setup: Setup, process: Arc<dyn Process>) -> UiResult {
-    let request = request()?;
+async fn load_page(visitor: Visitor, State(SetupPages { setup, process }): State<SetupPages>) -> UiResult {
     if let Some(ticket) = query("ticket") {
-        return link::open(&request, &setup, &ticket).await;
+        return link::open(&visitor, &setup, &ticket).await;
     }
     let Some(expires_at) = link::expiry(&setup, link::ticket().expose()).await? else {
-        return link::without_link(&request).await;
+        return link::without_link(&visitor).await;
     };
     let server = ServerState::load(&process, &setup).await?;
-    let saved = Draft::load(&setup, &request.context).await?.map(|draft| draft.details);
-    let flash = request.flash(PAGE).await?;
+    let saved = Draft::load(&setup, &visitor.context).await?.map(|draft| draft.details);
+    let flash = visitor.flash(PAGE).await?;
     let page = view! { <DetailsPage server saved flash portal=site().name() now=site().now() expires_at /> };
     Ok(Reply::page(t!("setup-title"), &["countdown.js"], page))
 }
 
-#[server(prefix = "/forms", endpoint = "setup/details", protocol = HtmlForm)]
-async fn save_details(setup: Service<Setup>, display_name: Input, address: Input, username: Input) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "setup/details", protocol = HtmlForm<SetupPages>)]
+async fn save_details(display_name: Text, address: Text, username: Text) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let SetupPages { setup, .. } = SaveDetails::state();
+
     let details =
         setup.check_details(link::ticket().expose(), display_name.text(), address.text(), username.optional()).await?;
-    Draft::save(&setup, &request.context, details).await?;
+    Draft::save(&setup, &visitor.context, details).await?;
     // Somebody who comes back must see these details, and not an earlier attempt.
-    request.clear_flash().await?;
+    visitor.clear_flash().await?;
     Ok(Reply::redirect(Page::SETUP_PASSKEY))
 }
 

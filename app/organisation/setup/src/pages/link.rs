@@ -26,8 +26,8 @@ pub fn ticket() -> Secret<String> {
     with_context(|request: &Parts| ticket_of(request, &site)).unwrap_or_default()
 }
 
-pub fn remove_cookie(request: &Visitor) {
-    request.control.set_cookie(COOKIE.removal(request.site.is_https()));
+pub fn remove_cookie(visitor: &Visitor) {
+    visitor.control.set_cookie(COOKIE.removal(visitor.site.is_https()));
 }
 
 /// Returns when a link expires, or `None` if it is not valid.
@@ -36,18 +36,18 @@ pub async fn expiry(setup: &Setup, ticket: &str) -> Result<Option<Timestamp>, In
 }
 
 /// Responds to the link itself. This does not use it up, because chat programs follow links.
-pub async fn open(request: &Visitor, setup: &Setup, ticket: &str) -> UiResult {
+pub async fn open(visitor: &Visitor, setup: &Setup, ticket: &str) -> UiResult {
     if expiry(setup, ticket).await?.is_none() {
-        return without_link(request).await;
+        return without_link(visitor).await;
     }
-    request.control.set_cookie(COOKIE.build(ticket.to_owned(), request.site.is_https()));
+    visitor.control.set_cookie(COOKIE.build(ticket.to_owned(), visitor.site.is_https()));
     Ok(Reply::redirect(paths::SETUP))
 }
 
 /// Responds to a browser without a valid link. Strangers always get the same page, so they do not learn whether the
 /// portal has an administrator.
-pub async fn without_link(request: &Visitor) -> UiResult {
-    let is_administrator = request.context.is_signed_in() && request.state().await?.user().is_administrator();
+pub async fn without_link(visitor: &Visitor) -> UiResult {
+    let is_administrator = visitor.context.is_signed_in() && visitor.state().await?.user().is_administrator();
     Ok(if is_administrator {
         Reply::page(t!("setup-complete"), &[], view! { <CompletePage /> })
     } else {

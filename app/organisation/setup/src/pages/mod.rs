@@ -18,9 +18,16 @@ use postern_web::ui::prelude::*;
 
 use super::service::Setup;
 
+/// The services that the pages use.
+#[derive(Clone)]
+struct SetupPages {
+    setup: Setup,
+    process: Arc<dyn Process>,
+}
+
 /// Returns the pages and forms. They start a session if theirs has ended, because the link alone authorises them.
-pub fn routes(setup: Setup, process: Arc<dyn Process>) -> Routes {
-    details::routes().merge(passkey::routes(setup.clone())).provide(setup).provide(process)
+pub fn pages(setup: Setup, process: Arc<dyn Process>) -> Router {
+    details::routes().merge(passkey::routes()).with_state(SetupPages { setup, process })
 }
 
 struct SetupWording;

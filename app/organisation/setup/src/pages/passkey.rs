@@ -1,14 +1,11 @@
 //! `/setup/passkey`: the second step, whose form creates the administrator.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::State;
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::post;
 use http::StatusCode;
 use http::request::Parts;
-use postern_admin::status_api::Process;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::security_key::{CreationChallengeResponse, RegistrationResponse};
 use postern_core::model::{KeyResponseError, Refusal, Timestamp};
@@ -17,6 +14,7 @@ use postern_web::session::{ActiveSession, NoSession, StartSession};
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Site, error_reply, path};
 
+use super::SetupPages;
 use super::draft::Draft;
 use super::layout::{Expiry, ServerState, SetupPage, Step};
 use super::{SetupWording, codes, link};
@@ -28,23 +26,21 @@ const PAGE: Page = Page::SETUP_PASSKEY;
 /// Where the page's script gets the options for the authenticator.
 const OPTIONS: &str = "/setup/passkey-options";
 
-pub fn routes(setup: Setup) -> Routes {
-    let options = post(move |State(site): State<Site>, request: Parts| passkey_options(setup.clone(), site, request));
-    Routes::new()
-        .page(PAGE, Guard::START, load_page)
-        .form(PAGE, Guard::START, form!(CreateAdministrator))
-        .route(OPTIONS, options)
+pub(super) fn routes() -> Router<SetupPages> {
+    Router::new()
+        .route(PAGE.path(), get(load_page))
+        .merge(form::<CreateAdministrator>(PAGE).session(StartSession::Always))
+        .route(OPTIONS, post(passkey_options))
 }
 
-async fn load_page(process: Arc<dyn Process>, setup: Setup) -> UiResult {
-    let request = request()?;
+async fn load_page(visitor: Visitor, State(SetupPages { process, setup }): State<SetupPages>) -> UiResult {
     let expires_at = link::expiry(&setup, link::ticket().expose()).await?;
-    let Some((expires_at, draft)) = expires_at.zip(Draft::load(&setup, &request.context).await?) else {
+    let Some((expires_at, draft)) = expires_at.zip(Draft::load(&setup, &visitor.context).await?) else {
         return Ok(Reply::redirect(paths::SETUP));
     };
     let server = ServerState::load(&process, &setup).await?;
-    let flash = request.flash(PAGE).await?;
-    let signed_in_as = if request.context.is_signed_in() { request.state().await?.address()? } else { None };
+    let flash = visitor.flash(PAGE).await?;
+    let signed_in_as = if visitor.context.is_signed_in() { visitor.state().await?.address()? } else { None };
     let signed_in_as = signed_in_as.map(|address| address.to_string());
     let origin = site().origin();
     let page = view! { <PasskeyPage server draft flash signed_in_as origin now=site().now() expires_at /> };
@@ -56,7 +52,8 @@ fn options_url(draft: &Draft) -> String {
 }
 
 /// A 409 makes the script reload the page, which then shows what has changed.
-async fn passkey_options(setup: Setup, site: Site, request: Parts) -> Response {
+async fn passkey_options(State(SetupPages { setup, .. }): State<SetupPages>, request: Parts) -> Response {
+    let site = site();
     match begin_passkey(&setup, &site, &request).await {
         Ok(options) => Json(options).into_response(),
         Err(UseCaseError::Refused(Refusal::TooManyChallenges { .. })) => StatusCode::TOO_MANY_REQUESTS.into_response(),
@@ -76,19 +73,21 @@ async fn begin_passkey(setup: &Setup, site: &Site, request: &Parts) -> Result<Cr
     setup.begin_passkey(link::ticket_of(request, site).expose(), draft.details).await
 }
 
-#[server(prefix = "/forms", endpoint = "setup/passkey", protocol = HtmlForm)]
-async fn create_administrator(process: Service<Arc<dyn Process>>, setup: Service<Setup>, answer: Input) -> UiResult {
-    let mut request = request()?;
+#[server(prefix = "/forms", endpoint = "setup/passkey", protocol = HtmlForm<SetupPages>)]
+async fn create_administrator(answer: SecretText) -> UiResult {
+    let mut visitor: Visitor = extract().await?;
+    let SetupPages { process, setup } = CreateAdministrator::state();
+
     let answer = RegistrationResponse::parse(answer.text().trim()).map_err(Refusal::BadRegistration)?;
     // Verified first, because a void link or a wrong key must not sign anybody out.
     let new = setup.verify_passkey(link::ticket().expose(), &answer).await?;
-    if request.context.is_signed_in() {
-        request = request.start_over().await?;
+    if visitor.context.is_signed_in() {
+        visitor = visitor.start_over().await?;
     }
-    let signed_in = setup.create_administrator(&request.context, new).await?;
-    request.control.sign_in(signed_in).await?;
-    link::remove_cookie(&request);
-    Ok(codes::show(&process, &request, &setup).await)
+    let signed_in = setup.create_administrator(&visitor.context, new).await?;
+    visitor.control.sign_in(signed_in).await?;
+    link::remove_cookie(&visitor);
+    Ok(codes::show(&process, &visitor, &setup).await)
 }
 
 fn refusal_note(refusal: &Refusal, now: Timestamp) -> Option<NoteView> {

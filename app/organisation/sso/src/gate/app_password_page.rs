@@ -16,46 +16,39 @@ const PAGE: Page = Page::NEW_APP_PASSWORD;
 const LIFETIMES: [&str; 4] = ["30", "90", DEFAULT_LIFETIME, "forever"];
 const DEFAULT_LIFETIME: &str = "365";
 
-pub fn routes() -> Routes {
-    Routes::new().page(PAGE, Guard::START_WITHOUT_COOKIE, load_page).form(
-        PAGE,
-        Guard::SESSION,
-        form!(Create, echo = [name, host, protected, lifetime]).summary(summarize).followed_by(Page::SECURITY),
-    )
+pub fn routes() -> Router<Gate> {
+    Router::new()
+        .route(PAGE.path(), get(load_page))
+        .merge(form::<Create>(PAGE).summary(summarize).followed_by(Page::SECURITY))
 }
 
-async fn load_page(gate: Gate) -> UiResult {
-    let request = request()?;
-    let state = request.account_state().await?;
-    let flash = request.flash(PAGE).await?;
-    let offered = gate.offered_hosts(&state);
+async fn load_page(me: SignedIn, State(gate): State<Gate>) -> UiResult {
+    let state = &me.state;
+    let flash = me.flash(PAGE).await?;
+    let offered = gate.offered_hosts(state);
     let has_protected = offered.iter().any(|host| host.lowest_level < host.highest_level);
     let hosts = offered.into_iter().map(|offered| offered.host).collect();
     let page = view! { <NewAppPasswordPage hosts has_protected flash now=state.now /> };
     Ok(Reply::page(t!("app-password-create"), &[], page))
 }
 
-#[server(prefix = "/forms", endpoint = "account/app-password", protocol = HtmlForm)]
-pub async fn create(
-    gate: Service<Gate>,
-    name: Input,
-    #[server(default)] host: Vec<String>,
-    protected: Input,
-    lifetime: Input,
-) -> UiResult {
-    let request = request()?;
-    let state = request.account_state().await?;
+#[server(prefix = "/forms", endpoint = "account/app-password", protocol = HtmlForm<Gate>)]
+pub async fn create(name: Text, #[server(default)] host: Vec<String>, protected: Text, lifetime: Text) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let gate = Create::state();
+
+    let state = &me.state;
     let name = checked_name(name.text())?;
     if !LIFETIMES.contains(&lifetime.text()) {
         return Err(Refusal::BadSetting(RequestField::Lifetime).into());
     }
     let ttl = lifetime.text().parse().ok().map(|days: u64| Duration::from_hours(24 * days));
     let access = AppPasswordRequest { name: &name, hosts: &host, has_highest_level: protected.is_checked(), ttl };
-    let password = gate.create_app_password(&request.context, &state, access).await?;
+    let password = gate.create_app_password(&me.account, state, access).await?;
     Ok(Reply::page(t!("app-password-password"), &["copy.js"], view! { <CreatedPage name hosts=host password /> }))
 }
 
-async fn summarize(form: Create) -> UiResult<ActionSummary> {
+async fn summarize(_: SignedIn, form: Create) -> UiResult<ActionSummary> {
     let label = t!("step-up-action-create-app-password", name = form.name.text());
     let protected = if form.protected.is_checked() { t!("step-up-yes") } else { String::new() };
     let lifetime = lifetime_choices().find(|(value, _)| *value == form.lifetime.text()).map(|(_, label)| label);

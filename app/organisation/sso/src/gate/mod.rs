@@ -27,9 +27,9 @@ pub use service::{Gate, GateRequest, Identity};
 pub(crate) use service::{RefusedUser, check_session, principal_of};
 pub use tokens::GateCookie;
 
-use postern_web::ui::Routes;
+use axum::Router;
 
 /// Returns the pages. The server mounts [`api::routes`] separately, because they depend on its proxies.
-pub fn routes(gate: Gate) -> Routes {
-    page::routes().merge(prefetch::routes()).merge(app_password_page::routes()).provide(gate)
+pub fn pages(gate: Gate) -> Router {
+    page::routes().merge(prefetch::routes()).merge(app_password_page::routes()).with_state(gate)
 }

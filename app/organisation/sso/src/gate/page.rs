@@ -33,15 +33,13 @@ const MAX_RETURNS: u8 = 5;
 /// Returns that are further apart than this are not part of a redirect loop.
 const REDIRECT_LOOP_WINDOW: Duration = Duration::from_secs(30);
 
-pub fn routes() -> Routes {
+pub fn routes() -> Router<Gate> {
     // An expired session is replaced silently: the sign-in page explains the redirect.
-    Routes::new().page(PAGE, Guard::START_OR_TRANSIENT, load_page)
+    Router::new().route(PAGE.path(), get(load_page).layer(Extension(StartSession::OrTransient)))
 }
 
-async fn load_page(gate: Gate) -> UiResult {
+async fn load_page(visitor: Visitor, State(gate): State<Gate>) -> UiResult {
     let site = site();
-    let request = request()?;
-
     // A ticket comes from the proxy, a return address from another page of the portal.
     let ticket = query("ticket").and_then(|text| gate.tokens.read_ticket(&text));
     // Returning with a valid cookie is a step-up, not a redirect loop.
@@ -55,14 +53,14 @@ async fn load_page(gate: Gate) -> UiResult {
     else {
         return Ok(expired_link(&site));
     };
-    if !request.context.is_signed_in() {
+    if !visitor.context.is_signed_in() {
         return Ok(Reply::redirect(Page::SIGN_IN));
     }
 
     let host = target.host();
     let name = return_application().map_or_else(|| host.to_owned(), |application| application.name);
-    let state = request.state().await?;
-    let cookie = match gate.issue_cookie(&target, &method, &state, request.context.network).await {
+    let state = visitor.state().await?;
+    let cookie = match gate.issue_cookie(&target, &method, &state, visitor.context.network).await {
         Ok(cookie) => cookie,
         Err(UseCaseError::InternalError(error)) => return Err(error.into()),
         Err(UseCaseError::Refused(GateRefusal::SignIn(_))) => return Ok(Reply::redirect(Page::SIGN_IN)),
@@ -70,12 +68,12 @@ async fn load_page(gate: Gate) -> UiResult {
         Err(UseCaseError::Refused(refusal)) => {
             let user = gate.refused_user(&target, &method, &state);
             let page = RefusalPage { site: &site, host: &name, user: user.as_ref(), address: &address };
-            return page.resolve(&request, &state, refusal).await;
+            return page.resolve(&visitor, &state, refusal).await;
         }
     };
 
     if let Some(failed_cookie) = failed_cookie
-        && count_return(&gate, &request.context, &return_to).await? > MAX_RETURNS
+        && count_return(&gate, &visitor.context, &return_to).await? > MAX_RETURNS
     {
         let is_shared = cookie.is_some_and(|cookie| cookie.domain.is_some());
         return Ok(redirect_loop(&return_to, failed_cookie, is_shared).reply(&site));
@@ -169,7 +167,7 @@ async fn count_return(gate: &Gate, context: &SessionContext, url: &Target) -> Ui
 }
 
 /// Redirects to step-up authentication, or to the page that adds the missing factor.
-async fn step_up(request: &Visitor, state: &SessionState, refusal: GateRefusal, page: &RefusalPage<'_>) -> UiResult {
+async fn step_up(visitor: &Visitor, state: &SessionState, refusal: GateRefusal, page: &RefusalPage<'_>) -> UiResult {
     let host = page.host;
     let required_level = required_level(refusal);
     let with = match refusal {
@@ -179,7 +177,7 @@ async fn step_up(request: &Visitor, state: &SessionState, refusal: GateRefusal, 
 
     if !with.is_empty() {
         let form = RefusedForm::for_page(page.address.page(), vec![("host".into(), host.to_owned())]);
-        return Ok(handle_refusal(request, form, Refusal::StepUp { with }.into()).await?);
+        return Ok(handle_refusal(visitor, form, Refusal::StepUp { with }.into()).await?);
     }
 
     if required_level != FactorLevel::Key {
@@ -215,8 +213,8 @@ pub struct RefusalPage<'a> {
 
 impl RefusalPage<'_> {
     /// Leads a signed-in user to what the session lacks, or says that the account has no access.
-    pub async fn resolve(&self, request: &Visitor, state: &SessionState, refusal: GateRefusal) -> UiResult {
-        if refusal.is_resolvable() { step_up(request, state, refusal, self).await } else { Ok(self.not_allowed()) }
+    pub async fn resolve(&self, visitor: &Visitor, state: &SessionState, refusal: GateRefusal) -> UiResult {
+        if refusal.is_resolvable() { step_up(visitor, state, refusal, self).await } else { Ok(self.not_allowed()) }
     }
 
     /// Renders the 403 page for an account that the rule excludes.

@@ -27,8 +27,8 @@ pub(super) const START_PATH: &str = "/postern-gate/pass/start/";
 
 const CODE_PAGE: Page = Page::GATE_CODE;
 
-pub(super) fn routes() -> Routes {
-    Routes::new().page(CODE_PAGE, Guard::SESSION, redirect_with_code)
+pub(super) fn routes() -> Router<Gate> {
+    Router::new().route(CODE_PAGE.path(), get(redirect_with_code).layer(Extension(StartSession::Never)))
 }
 
 impl Gate {
@@ -73,15 +73,14 @@ impl Gate {
 }
 
 /// No rule is checked here: the page that issued the ticket has done so, and the gate does so for each request.
-async fn redirect_with_code(gate: Gate) -> UiResult {
-    let request = request()?;
-    let refused = || Reply::default().status(StatusCode::FORBIDDEN);
+async fn redirect_with_code(visitor: Visitor, State(gate): State<Gate>) -> UiResult {
+    let refused = || Reply::html(String::new()).status(StatusCode::FORBIDDEN);
 
     let ticket = query("ticket").and_then(|text| gate.tokens.read_prefetch_ticket(&text));
     let Some(PrefetchTicket { session, url, domain, nonce: Some(nonce) }) = ticket else { return Ok(refused()) };
     let Ok(target) = url.parse::<Target>() else { return Ok(refused()) };
-    let state = request.state().await?;
-    if !request.context.is_signed_in() || state.session.handle != session {
+    let state = visitor.state().await?;
+    if !visitor.context.is_signed_in() || state.session.handle != session {
         return Ok(refused());
     }
 
@@ -89,6 +88,6 @@ async fn redirect_with_code(gate: Gate) -> UiResult {
     let grant = Grant { nonce, cookie: gate.tokens.issue_cookie(scope, &state)?, return_to: url, is_prefetch: true };
     Ok(match gate.tokens.issue_code(state.session.user, &target, &grant).await? {
         Some(url) => Reply::redirect_to(&url),
-        None => Reply::default().status(StatusCode::TOO_MANY_REQUESTS),
+        None => Reply::html(String::new()).status(StatusCode::TOO_MANY_REQUESTS),
     })
 }

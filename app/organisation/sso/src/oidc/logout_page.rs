@@ -18,11 +18,11 @@ use super::request::{Parameters, with_query};
 
 const PARAMETERS: [&str; 4] = ["id_token_hint", "client_id", "post_logout_redirect_uri", "state"];
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .page(PageRoute::from(LOGOUT).reporting_change(), Guard::START_OR_TRANSIENT, load_page)
+pub fn routes() -> Router<Provider> {
+    Router::new()
+        .route(LOGOUT, get(load_page).layer(Extension(StartSession::OrTransient)))
         .route(LOGOUT, redirect_post(LOGOUT))
-        .form(Page::SIGN_OUT, Guard::START_OR_TRANSIENT, form!(Confirm))
+        .merge(form::<Confirm>(Page::SIGN_OUT).session(StartSession::OrTransient))
 }
 
 /// A logout request that an application has verifiably sent, or that leads only to one of its own pages.
@@ -34,23 +34,22 @@ struct LogoutRequest {
 }
 
 /// Signs out without asking only if the request has an ID token of this very browser, because any site can link here.
-async fn load_page(provider: Provider) -> UiResult {
-    let request = request()?;
+async fn load_page(visitor: Visitor, State(provider): State<Provider>) -> UiResult {
     let parameters = query_parameters();
-    let logout = provider.read_logout(&parameters, request.context.network).await?;
+    let logout = provider.read_logout(&parameters, visitor.context.network).await?;
     // A program is a device of its own, and only borrows the browser for this request.
     if let Some(LogoutRequest { application, hint: Some(hint), location }) = &logout
         && provider.hinted_grants(hint).await?.iter().any(|grant| grant.is_program)
     {
-        provider.end_hinted_sign_in(application, hint, request.context.network).await?;
+        provider.end_hinted_sign_in(application, hint, visitor.context.network).await?;
         return Ok(location.as_deref().map_or_else(|| Reply::redirect(Page::SIGN_OUT), Reply::redirect_to));
     }
 
-    let state = request.state().await?;
-    let is_signed_in = request.context.is_signed_in();
-    let has_timed_out = !is_signed_in && request.has_earlier_sign_ins().await?;
+    let state = visitor.state().await?;
+    let is_signed_in = visitor.context.is_signed_in();
+    let has_timed_out = !is_signed_in && visitor.has_earlier_sign_ins().await?;
     let is_own = match logout.as_ref().and_then(|logout| logout.hint.as_ref()) {
-        Some(hint) => provider.is_from_browser(hint, &request, &state).await?,
+        Some(hint) => provider.is_from_browser(hint, &visitor, &state).await?,
         None => false,
     };
     if is_own || !(is_signed_in || has_timed_out) {
@@ -58,7 +57,7 @@ async fn load_page(provider: Provider) -> UiResult {
         // show one, and a script that calls this endpoint expects the redirect.
         let is_tab = request_parts().headers.get("sec-fetch-dest").is_some_and(|destination| destination == "document");
         let leave = if is_own && is_tab { leave_by_page } else { leave_by_redirect };
-        return sign_out(&request, &provider, logout, leave).await;
+        return sign_out(&visitor, &provider, logout, leave).await;
     }
 
     let field = |name| Some((name, parameters.optional(name).ok()??.to_owned()));
@@ -71,18 +70,18 @@ async fn load_page(provider: Provider) -> UiResult {
     ))
 }
 
-#[server(prefix = "/forms", endpoint = "oidc/logout", protocol = HtmlForm)]
+#[server(prefix = "/forms", endpoint = "oidc/logout", protocol = HtmlForm<Provider>)]
 async fn confirm(
-    provider: Service<Provider>,
-    id_token_hint: Input,
-    client_id: Input,
-    post_logout_redirect_uri: Input,
-    state: Input,
+    id_token_hint: SecretText,
+    client_id: Text,
+    post_logout_redirect_uri: Text,
+    state: SecretText,
 ) -> UiResult {
-    let request = request()?;
-    let values = [&id_token_hint, &client_id, &post_logout_redirect_uri, &state].map(Input::text);
-    let logout = provider.read_logout(&PARAMETERS.into_iter().zip(values).collect(), request.context.network).await?;
-    sign_out(&request, &provider, logout, leave_by_page).await
+    let visitor: Visitor = extract().await?;
+    let provider = Confirm::state();
+    let values = [id_token_hint.text(), client_id.text(), post_logout_redirect_uri.text(), state.text()];
+    let logout = provider.read_logout(&PARAMETERS.into_iter().zip(values).collect(), visitor.context.network).await?;
+    sign_out(&visitor, &provider, logout, leave_by_page).await
 }
 
 fn leave_by_page(application: &str, location: String) -> Reply {
@@ -95,25 +94,25 @@ fn leave_by_redirect(_application: &str, location: String) -> Reply {
 
 /// Signs the browser out, and ends what is left of the request's sign-in. `leave` leads to the application of that name.
 async fn sign_out(
-    request: &Visitor,
+    visitor: &Visitor,
     provider: &Provider,
     logout: Option<LogoutRequest>,
     leave: fn(&str, String) -> Reply,
 ) -> UiResult {
-    let was_signed_in = request.context.is_signed_in();
+    let was_signed_in = visitor.context.is_signed_in();
     let application = logout.as_ref().map(|logout| logout.application.audited());
 
-    request.control.end_earlier_sign_ins(&request.context, application.as_ref()).await?;
+    visitor.control.end_earlier_sign_ins(&visitor.context, application.as_ref()).await?;
     if was_signed_in {
-        request.sign_out().await?;
+        visitor.sign_out().await?;
     }
     if let Some(LogoutRequest { application, hint: Some(hint), .. }) = &logout {
-        provider.end_hinted_sign_in(application, hint, request.context.network).await?;
+        provider.end_hinted_sign_in(application, hint, visitor.context.network).await?;
     }
 
     Ok(match logout {
         Some(LogoutRequest { application, location: Some(location), .. }) => leave(&application.name, location),
-        _ => after_sign_out(request),
+        _ => after_sign_out(visitor),
     })
 }
 
@@ -168,13 +167,13 @@ impl Provider {
     async fn is_from_browser(
         &self,
         hint: &IdTokenHint,
-        request: &Visitor,
+        visitor: &Visitor,
         state: &SessionState,
     ) -> Result<bool, InternalError> {
         if hint.sub == state.session.user && Grant::session_of(&hint.sid, state.user()) == Some(state.session.handle) {
             return Ok(true);
         }
-        let accounts = &request.context.browser.accounts;
+        let accounts = &visitor.context.browser.accounts;
         Ok(self.hinted_grants(hint).await?.iter().any(|grant| accounts.contains(&(hint.sub, grant.browser))))
     }
 

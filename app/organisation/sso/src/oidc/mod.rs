@@ -41,11 +41,16 @@ pub use request::{AuthorizationRequest, Callback, Parameters, with_query};
 #[cfg(debug_assertions)]
 pub use samples::samples;
 
-use postern_web::ui::Routes;
+use axum::Router;
+use postern_web::api::ApiRouter;
+use postern_web::ui::Site;
 
-/// Returns all endpoints.
-pub fn routes(provider: Provider) -> Routes {
-    Routes::from_iter([page::routes(), logout_page::routes()])
-        .provide(provider.clone())
-        .api(api::routes().with_state(provider))
+/// Returns the endpoints that a browser visits: authorization and logout.
+pub fn pages(provider: Provider) -> Router {
+    page::routes().merge(logout_page::routes()).with_state(provider)
+}
+
+/// Returns the endpoints that an application calls.
+pub fn api_routes(provider: Provider) -> ApiRouter<Site> {
+    api::routes().with_state(provider)
 }

@@ -36,21 +36,21 @@ const REQUEST_LIFETIME: Duration = Duration::from_hours(1);
 
 const NEEDS_CONFIRMATION: &str = "the person must confirm each request of a native application";
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .page(AUTHORIZE, Guard::START_OR_TRANSIENT, begin)
+pub fn routes() -> Router<Provider> {
+    Router::new()
+        .route(AUTHORIZE, get(begin).layer(Extension(StartSession::OrTransient)))
         .route(AUTHORIZE, redirect_post(AUTHORIZE))
-        .page(Page::AUTHORIZATION, Guard::START_OR_TRANSIENT, load_page)
-        .form(Page::AUTHORIZATION, Guard::START, form!(Proceed))
-        .form(Page::AUTHORIZATION, Guard::START, form!(SwitchAccount))
+        .route(Page::AUTHORIZATION.path(), get(load_page).layer(Extension(StartSession::OrTransient)))
+        .merge(form::<Proceed>(Page::AUTHORIZATION).session(StartSession::Always))
+        .merge(form::<SwitchAccount>(Page::AUTHORIZATION).session(StartSession::Always))
 }
 
-async fn load_page(provider: Provider) -> UiResult {
-    resume(&provider, None).await
+async fn load_page(visitor: Visitor, State(provider): State<Provider>) -> UiResult {
+    resume(&visitor, &provider, None).await
 }
 
 /// Turns a `POST` into a `GET`, because browsers send no session cookie with a `POST` from another site.
-pub(super) fn redirect_post(path: &'static str) -> MethodRouter<Site> {
+pub(super) fn redirect_post(path: &'static str) -> MethodRouter<Provider> {
     post(async move |headers: HeaderMap, body: Bytes| {
         if !media_type::is(&headers, media_type::FORM) {
             return StatusCode::UNSUPPORTED_MEDIA_TYPE.into_response();
@@ -70,23 +70,26 @@ pub(super) fn query_parameters() -> Parameters {
     Parameters::parse(request_parts().uri.query().unwrap_or_default().as_bytes())
 }
 
-async fn begin(provider: Provider) -> UiResult {
-    handle(&provider, &query_parameters(), None, None).await
+async fn begin(visitor: Visitor, State(provider): State<Provider>) -> UiResult {
+    handle(&visitor, &provider, &query_parameters(), None, None).await
 }
 
 /// `account` and `scopes` are what the page has shown. Since then, another account may have signed in, or an administrator
 /// may have allowed more scopes.
-#[server(prefix = "/forms", endpoint = "oidc/continue", protocol = HtmlForm)]
-async fn proceed(provider: Service<Provider>, account: Input, scopes: Input) -> UiResult {
-    let context = request()?.context;
+#[server(prefix = "/forms", endpoint = "oidc/continue", protocol = HtmlForm<Provider>)]
+async fn proceed(account: Text, scopes: Text) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let provider = Proceed::state();
+    let context = &visitor.context;
     let is_same_account = context.is_signed_in() && account.text().parse() == Ok(context.session.user);
-    resume(&provider, is_same_account.then(|| Scope::parse_list(scopes.text()))).await
+    resume(&visitor, &provider, is_same_account.then(|| Scope::parse_list(scopes.text()))).await
 }
 
 /// Ends only the portal's session, so that other applications stay signed in to the account.
-#[server(prefix = "/forms", endpoint = "oidc/switch-account", protocol = HtmlForm)]
+#[server(prefix = "/forms", endpoint = "oidc/switch-account", protocol = HtmlForm<Provider>)]
 async fn switch_account() -> UiResult {
-    request()?.switch_account().await?;
+    let visitor: Visitor = extract().await?;
+    visitor.switch_account().await?;
 
     // The hint would fill in the address that the person has just declined.
     if let Some(pending) = pending_authorization() {
@@ -97,42 +100,42 @@ async fn switch_account() -> UiResult {
 
 /// The parameters come from the encrypted return address, so the browser cannot have changed them. A confirmation is
 /// never kept there, because the program that sent the request could then make one for itself.
-async fn resume(provider: &Provider, confirmed_scopes: Option<Scopes>) -> UiResult {
+async fn resume(visitor: &Visitor, provider: &Provider, confirmed_scopes: Option<Scopes>) -> UiResult {
     let Some(pending) = pending_authorization() else { return Ok(gate::expired_link(&site())) };
-    handle(provider, &Parameters::parse(pending.query.as_bytes()), Some(pending), confirmed_scopes).await
+    handle(visitor, provider, &Parameters::parse(pending.query.as_bytes()), Some(pending), confirmed_scopes).await
 }
 
 async fn handle(
+    visitor: &Visitor,
     provider: &Provider,
     parameters: &Parameters,
     resumed: Option<PendingAuthorization>,
     confirmed_scopes: Option<Scopes>,
 ) -> UiResult {
-    let request = request()?;
-    let (application, callback) = match provider.find_callback(parameters, request.context.network).await {
+    let (application, callback) = match provider.find_callback(parameters, visitor.context.network).await {
         Ok(found) => found,
-        Err(error) => return Ok(error_page(&request.site, &error.into_refusal()?)),
+        Err(error) => return Ok(error_page(&visitor.site, &error.into_refusal()?)),
     };
 
-    let now = request.site.now();
+    let now = visitor.site.now();
     let requested_at = resumed.as_ref().map_or(now, |pending| pending.requested_at);
     let is_account_selected = resumed.as_ref().is_some_and(|pending| pending.is_account_selected);
     let pending_id = resumed.map(|pending| pending.id);
     if let Some(id) = pending_id
-        && request.context.is_signed_in()
-        && provider.is_completed(&request.context, &application, id).await?
+        && visitor.context.is_signed_in()
+        && provider.is_completed(&visitor.context, &application, id).await?
     {
-        return Ok(completed_page(&request.site, &application));
+        return Ok(completed_page(&visitor.site, &application));
     }
 
     // The application then sends a new request. A native application has no page to go to, and gets its response.
     if let Some(url) = application.start_url().filter(|_| now >= requested_at + REQUEST_LIFETIME) {
-        return Ok(return_notice(&application.name, request.site.relocate(url)).reply(&request.site));
+        return Ok(return_notice(&application.name, visitor.site.relocate(url)).reply(&visitor.site));
     }
 
-    let flow = Flow { request: &request, provider, application: &application, callback, requested_at, pending_id };
+    let flow = Flow { visitor, provider, application: &application, callback, requested_at, pending_id };
     let authorization = provider.read_request(parameters, &application, &flow.callback).await;
-    match provider.record_if_refused(&application, request.context.network, authorization).await {
+    match provider.record_if_refused(&application, visitor.context.network, authorization).await {
         Ok(mut authorization) => {
             authorization.pending_id = pending_id;
             authorization.selects_account &= !is_account_selected;
@@ -150,7 +153,7 @@ async fn handle(
 
 /// An authorization request with a registered redirect URI.
 struct Flow<'a> {
-    request: &'a Visitor,
+    visitor: &'a Visitor,
     provider: &'a Provider,
     application: &'a OpenIdApplication,
     callback: Callback,
@@ -161,7 +164,7 @@ struct Flow<'a> {
 
 impl Flow<'_> {
     async fn decide(&self, parameters: &Parameters, authorization: &AuthorizationRequest) -> UiResult {
-        let context = &self.request.context;
+        let context = &self.visitor.context;
         if context.is_signed_in() && authorization.selects_account {
             return self.ask(parameters, authorization).await;
         }
@@ -172,7 +175,7 @@ impl Flow<'_> {
         }
 
         let authorized = if context.is_signed_in() {
-            let state = self.request.state().await?;
+            let state = self.visitor.state().await?;
             if !authorization.is_silent && self.claim_level_prompt(&state).await {
                 self.set_return_address(parameters, true)?;
                 return Ok(Reply::redirect(Page::UPCOMING_LEVEL));
@@ -219,7 +222,7 @@ impl Flow<'_> {
             requested_at: self.requested_at,
             is_account_selected,
         };
-        let address = ReturnAddress::new(&self.request.site, Destination::Authorization(pending))?;
+        let address = ReturnAddress::new(&self.visitor.site, Destination::Authorization(pending))?;
         address.clone().set_current();
         Ok(address)
     }
@@ -230,7 +233,7 @@ impl Flow<'_> {
             return Ok(self.respond(Err(ConsentRequired.because(NEEDS_CONFIRMATION))));
         }
         self.set_return_address(parameters, !authorization.selects_account)?;
-        let state = self.request.state().await?;
+        let state = self.visitor.state().await?;
         let name = self.application.name.clone();
         let title = t!("oidc-confirm", name = &name);
         let account = state.session.user.to_string();
@@ -245,7 +248,7 @@ impl Flow<'_> {
         if authorization.is_silent {
             return self.respond(Err(TemporarilyUnavailable.because("the account has sent too many requests")));
         }
-        let site = &self.request.site;
+        let site = &self.visitor.site;
         let wait_secs = site.now().secs_until(until);
         let text = t!("oidc-too-many", duration = time::duration(wait_secs));
         let target = path::target(&request_parts().uri).to_owned();
@@ -255,16 +258,16 @@ impl Flow<'_> {
 
     /// Leads to the sign-in, a step-up or an enrolment, or says that the account has no access.
     async fn interact(&self, parameters: &Parameters, refusal: GateRefusal) -> UiResult {
-        let site = &self.request.site;
+        let site = &self.visitor.site;
         // Either the account has been selected, or the sign-in will select it.
         let address = self.set_return_address(parameters, true)?;
         if let GateRefusal::SignIn(_) = refusal {
             return Ok(Reply::redirect(Page::SIGN_IN));
         }
-        let state = self.request.state().await?;
+        let state = self.visitor.state().await?;
         let refused = RefusedUser::new(&state, Some(&self.application.requirement));
         let page = RefusalPage { site, host: &self.application.name, user: refused.as_ref(), address: &address };
-        page.resolve(self.request, &state, refusal).await
+        page.resolve(self.visitor, &state, refusal).await
     }
 
     /// Sends the browser back with a code or an error (RFC 6749 §4.1.2, RFC 9207 §2).
@@ -277,7 +280,7 @@ impl Flow<'_> {
         fields.extend(state.as_deref().map(|state| ("state", state)));
         fields.push(("iss", self.provider.issuer()));
 
-        let site = &self.request.site;
+        let site = &self.visitor.site;
         let name = &self.application.name;
         let redirect_uri = site.relocate(redirect_uri.clone());
 

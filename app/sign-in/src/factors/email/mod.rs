@@ -14,10 +14,12 @@ use postern_core::model::{Code, Refusal};
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::{ChallengeSender, Delivery, FactorMethod, Recipient, SentCode};
 use postern_identity::{IdentityServices, Passed, VerificationRequest};
+use postern_web::api::ApiRouter;
+use postern_web::ui::Site;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
-use postern_web::ui::prelude::{FactorLabel, IconName, Page, Routes};
+use postern_web::ui::prelude::{FactorLabel, IconName, Page};
 
-pub use forms::{ResendCode, SendCode, UseAnotherAddress, VerifyCode, code_forms, forms};
+pub use forms::{FormTarget, ResendCode, SendCode, UseAnotherAddress, VerifyCode, code_forms, forms};
 pub use service::{EmailCode, EmailCodes, SendReceipt};
 
 /// Plugs email codes into sign-in, step-up and the API.
@@ -93,7 +95,7 @@ impl FactorModule for EmailModule {
         cards::challenge_form(request)
     }
 
-    fn routes(&self, identity: &IdentityServices) -> Routes {
-        Routes::new().api(api::routes().with_state(EmailCodes::new(identity)))
+    fn api(&self, identity: &IdentityServices) -> ApiRouter<Site> {
+        api::routes().with_state(EmailCodes::new(identity))
     }
 }

@@ -9,6 +9,8 @@ use postern_core::factor::hotp::{Hotp, Setting};
 use postern_core::factor::{Factor, FactorWrapper};
 use postern_identity::IdentityServices;
 use postern_identity::factor_method::FactorMethod;
+use postern_web::api::ApiRouter;
+use postern_web::ui::Site;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use postern_web::ui::prelude::*;
 
@@ -54,8 +56,11 @@ impl FactorModule for HotpModule {
         oath::challenge::challenge_form(request, t!("hotp-challenge"), message!("hotp-wrong-challenge"))
     }
 
-    fn routes(&self, identity: &IdentityServices) -> Routes {
-        let api = api::routes().with_state(HotpService::new(identity));
-        Routes::from_iter([oath::add::routes::<Setting>(identity), resync::routes(identity)]).api(api)
+    fn pages(&self, identity: &IdentityServices) -> Router {
+        oath::add::routes::<Setting>(identity).merge(resync::routes(identity))
+    }
+
+    fn api(&self, identity: &IdentityServices) -> ApiRouter<Site> {
+        api::routes().with_state(HotpService::new(identity))
     }
 }

@@ -13,41 +13,36 @@ use crate::paths;
 
 const PAGE: Page = Page::RESYNC_TOKEN;
 
-pub(super) fn routes(identity: &IdentityServices) -> Routes {
-    Routes::new()
-        .page(PageRoute::from(PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE.for_factor_setup(), load_page)
-        .form(PAGE, Guard::FACTOR_FORM, form!(ResyncToken).followed_by(Page::ACCOUNT))
-        .provide(FormScope::new(KIND, Page::SECURITY, identity))
-        .provide(HotpService::new(identity))
+pub(super) fn routes(identity: &IdentityServices) -> Router {
+    Router::new()
+        .route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
+        .merge(form::<ResyncToken>(PAGE).followed_by(Page::ACCOUNT))
+        .with_state(FormScope::new(KIND, Page::SECURITY, identity))
 }
 
-async fn load_page(service: HotpService) -> UiResult {
-    let request = request()?;
-    let state = request.account_state().await?;
-    let status = service.status(&state)?;
+async fn load_page(FactorOwner(visitor): FactorOwner, State(scope): State<FormScope>) -> UiResult {
+    let me = SignedIn::try_from(visitor)?;
+    let service = HotpService::new(&scope.identity);
+    let state = &me.state;
+    let status = service.status(state)?;
     let back = match status {
         HotpStatus::None => return Ok(Reply::redirect(paths::ADD_TOKEN)),
         HotpStatus::Pending(_) => paths::ADD_TOKEN,
         HotpStatus::Enrolled(_) => Page::SECURITY,
     };
-    let flash = request.flash(PAGE).await?;
-    let next_attempt =
-        service.identity.verifier.next_attempt(request.context.session.user, &KIND, request.site.now()).await?;
+    let flash = me.flash(PAGE).await?;
+    let next_attempt = service.identity.verifier.next_attempt(me.context.session.user, &KIND, me.site.now()).await?;
     let answer = answer_state(status.setting(), &flash, next_attempt, state.now);
     Ok(Reply::page(t!("hotp-resync"), &["countdown.js"], view! { <ResyncPage answer back /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "account/hotp/resync", protocol = HtmlForm)]
-async fn resync_token(
-    service: Service<HotpService>,
-    scope: Service<FormScope>,
-    code: Input,
-    next_code: Input,
-) -> UiResult {
-    let request = request()?;
-    request.account_state().await?;
-    let passed = service.resync(&request.context, &code.code()?, &next_code.code()?).await?;
-    after_verification(&scope, passed, Outcome::FactorResynced).await
+#[server(prefix = "/forms", endpoint = "account/hotp/resync", protocol = HtmlForm<FormScope>)]
+async fn resync_token(code: SecretText, next_code: SecretText) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let scope = ResyncToken::state();
+    let service = HotpService::new(&scope.identity);
+    let passed = service.resync(&me.account, &code.code()?, &next_code.code()?).await?;
+    after_verification(&me, &scope, passed, Outcome::FactorResynced).await
 }
 
 fn answer_state(setting: Setting, flash: &FlashMessage, next_attempt: NextAttempt, now: Timestamp) -> AnswerState {

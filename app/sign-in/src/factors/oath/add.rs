@@ -1,9 +1,6 @@
 //! `/account/add/app` and `/account/add/token`: the pages on which a user scans a QR code and enters the first code.
 
-use std::sync::Arc;
-
-use futures::future::BoxFuture;
-use postern_core::factor::hotp;
+use postern_core::factor::{hotp, totp};
 use postern_core::model::{FactorKind, Refusal};
 use postern_identity::IdentityServices;
 use postern_identity::i18n::Message;
@@ -25,62 +22,62 @@ pub fn add_page<S: OathSetting>() -> Page {
     if S::KIND == hotp::KIND { paths::ADD_TOKEN } else { Page::ADD_APP }
 }
 
-pub fn routes<S: OathSetting>(identity: &IdentityServices) -> Routes {
+pub fn routes<S: OathSetting>(identity: &IdentityServices) -> Router {
     let page = add_page::<S>();
-    let service = OathService::<S>::new(identity);
-    Routes::new()
-        .page(PageRoute::from(page).sign_in_step(), Guard::START_WITHOUT_COOKIE.for_factor_setup(), load_page::<S>)
-        .form(page, Guard::FACTOR_FORM, form!(Check).at(scope(&S::KIND)).followed_by(Page::ACCOUNT))
-        .form(
-            page,
-            Guard::FACTOR_FORM,
-            form!(BeginAdding).at(scope(&S::KIND)).summary(async |_: BeginAdding| Ok(ActionSummary::add_factor())),
-        )
-        .provide(FormScope::new(S::KIND, page, identity))
-        .provide(service.clone())
-        .provide(Begin(Arc::new(move || Box::pin(begin(service.clone())))))
+    let begin_adding = form::<BeginAdding>(page)
+        .at(form_scope(&S::KIND))
+        .summary(async |_: SignedIn, _| Ok(ActionSummary::add_factor()));
+
+    Router::new()
+        .route(page.path(), get(load_page::<S>).layer(map_response(keep_opener)))
+        .merge(begin_adding)
+        .merge(form::<Check>(page).at(form_scope(&S::KIND)).followed_by(Page::ACCOUNT))
+        .with_state(FormScope::new(S::KIND, page, identity))
 }
 
 /// Returns the URL of the form handler that creates a secret and redirects to its QR code.
 pub fn add_action<S: OathSetting>() -> String {
-    action::<BeginAdding>(scope(&S::KIND))
+    action::<BeginAdding>(form_scope(&S::KIND))
 }
 
-fn scope(kind: &FactorKind) -> String {
+fn form_scope(kind: &FactorKind) -> String {
     format!("account/{kind}")
 }
 
-/// A type-erased [`begin`] for either TOTP or HOTP. The wrapper is needed because a server function cannot be generic.
-#[derive(Clone)]
-pub struct Begin(Arc<dyn Fn() -> BoxFuture<'static, UiResult> + Send + Sync>);
+#[server(prefix = "/forms", endpoint = "{kind}/begin", protocol = HtmlForm<FormScope>)]
+async fn begin_adding() -> UiResult {
+    let me: SignedIn = extract().await?;
+    let FormScope { kind, identity, .. } = BeginAdding::state();
 
-#[server(prefix = "/forms", endpoint = "{kind}/begin", protocol = HtmlForm)]
-async fn begin_adding(begin: Service<Begin>) -> UiResult {
-    let Begin(begin) = &*begin;
-    begin().await
+    // A server function cannot be generic.
+    if kind == hotp::KIND {
+        begin(&me, OathService::<hotp::Setting>::new(&identity)).await
+    } else {
+        begin(&me, OathService::<totp::Setting>::new(&identity)).await
+    }
 }
 
-async fn begin<S: OathSetting>(service: OathService<S>) -> UiResult {
-    let request = request()?;
-    let state = request.account_state().await?;
+async fn begin<S: OathSetting>(me: &SignedIn, service: OathService<S>) -> UiResult {
+    let state = &me.state;
     // Create a secret only if no enrolment is pending. The user may already have scanned the pending one's QR code.
-    if !matches!(service.browser_status(&state)?, Status::Pending(_)) {
+    if !matches!(service.browser_status(state)?, Status::Pending(_)) {
         let is_taken = |name: &str| state.enrolled().chain(state.suspended()).any(|factor| factor.name == name);
         let name = unused_name(&S::default_name(), is_taken);
-        service.begin_in_browser(&request.context, &request.control, S::default(), None, Some(&name)).await?;
+        service.begin_in_browser(&me.account, &me.control, S::default(), None, Some(&name)).await?;
     }
     Ok(Reply::redirect(add_page::<S>()))
 }
 
-async fn load_page<S: OathSetting>(service: OathService<S>) -> UiResult {
-    let request = request()?;
-    let state = request.account_state().await?;
+async fn load_page<S: OathSetting>(FactorOwner(visitor): FactorOwner, State(scope): State<FormScope>) -> UiResult {
+    let me = SignedIn::try_from(visitor)?;
+    let service = OathService::<S>::new(&scope.identity);
+    let state = &me.state;
 
-    let flash = request.flash(add_page::<S>()).await?;
+    let flash = me.flash(add_page::<S>()).await?;
     let wording = CodeWording::for_enrolment(S::default());
-    let page = if let Status::Pending(enrolment) = service.browser_status(&state)? {
+    let page = if let Status::Pending(enrolment) = service.browser_status(state)? {
         let next_attempt =
-            service.identity.verifier.next_attempt(request.context.session.user, &S::KIND, request.site.now()).await?;
+            service.identity.verifier.next_attempt(me.context.session.user, &S::KIND, me.site.now()).await?;
         let mut answer = AnswerState::new(flash.refusal(), next_attempt, state.now, &wording);
         match flash.outcome() {
             Some(Outcome::OtherAppVerified) => answer.note = Some(NoteView::refused(message!("totp-other-app"))),
@@ -88,14 +85,14 @@ async fn load_page<S: OathSetting>(service: OathService<S>) -> UiResult {
             _ => {}
         }
         scan_card(&enrolment, answer)
-    } else if OathService::<S>::pending(&state).is_some_and(|factor| service.is_bound(factor.id)) {
+    } else if OathService::<S>::pending(state).is_some_and(|factor| service.is_bound(factor.id)) {
         // An enrolment is pending, but the user must re-authenticate before seeing its QR code again. Show
         // a button for that.
         let note = flash.note(state.now, &wording).unwrap_or_else(|| NoteView::info(message!("oath-hidden")));
         start_card::<S>(Some(note), t!("oath-continue"))
     } else {
         // No enrolment is pending. If the user has just submitted a code, tell them that the enrolment has expired.
-        let has_expired = flash.is_from(&action::<Check>(scope(&S::KIND))) || flash.outcome().is_some();
+        let has_expired = flash.is_from(&action::<Check>(form_scope(&S::KIND))) || flash.outcome().is_some();
         let refusal = if has_expired { Some(&Refusal::NotEnrolled) } else { flash.refusal() };
         let refusal = refusal.or(state.has_expired_enrolment(&S::KIND).then_some(&Refusal::NotEnrolled));
         start_card::<S>(refusal.map(|refusal| describe(refusal, state.now, &wording)), t!("oath-show"))
@@ -110,7 +107,7 @@ fn scan_card<S: OathSetting>(enrolment: &Enrolment<S>, answer: AnswerState) -> A
     let links = app_links(&enrolment.provisioning, &S::KIND);
     let qr_code = enrolment_qr_code(&enrolment.provisioning);
     let manual = manual_entry(&enrolment.provisioning, None);
-    let action = action::<Check>(scope(&S::KIND));
+    let action = action::<Check>(form_scope(&S::KIND));
     let kind = S::KIND;
     let resync = (S::KIND == hotp::KIND)
         .then(|| view! { <ButtonLink label=t!("hotp-resync") href=Page::RESYNC_TOKEN.path() kind=Kind::Quiet /> });

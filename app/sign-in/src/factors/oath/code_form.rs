@@ -1,10 +1,8 @@
 //! The form that checks a TOTP or HOTP code outside a sign-in. The first correct code confirms an enrolment.
 
-use std::sync::Arc;
-
 use postern_core::factor::Submission;
 use postern_core::model::FactorKind;
-use postern_identity::{IdentityServices, Passed, Verifier};
+use postern_identity::{IdentityServices, Passed};
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 
@@ -13,50 +11,50 @@ use crate::factors::code_hint::code_hint;
 use crate::factors::recovery::{RecoveryCodeService, after_setup};
 use crate::hooks::hooks;
 
-/// Tells the shared form handlers whether they are serving TOTP or HOTP.
+/// The state of the forms that TOTP and HOTP share. It tells them which of the two they are serving.
 #[derive(Clone)]
 pub struct FormScope {
     /// The factor kind that the forms act on: TOTP or HOTP.
     pub kind: FactorKind,
     /// The page to redirect to after a correct code.
     pub page: Page,
-    verifier: Arc<Verifier>,
-    recovery_codes: RecoveryCodeService,
+    /// The services from which the forms build their use cases.
+    pub identity: IdentityServices,
 }
 
 impl FormScope {
-    /// Creates the scope for the forms of the factor `kind`. Pass it to `Routes::provide`, so that the form handlers
-    /// can read it.
+    /// Creates the scope for the forms of the factor `kind`.
     pub fn new(kind: FactorKind, page: Page, identity: &IdentityServices) -> Self {
-        Self { kind, page, verifier: identity.verifier.clone(), recovery_codes: RecoveryCodeService::new(identity) }
+        Self { kind, page, identity: identity.clone() }
     }
 }
 
 /// Verifies a TOTP or HOTP code that was submitted in a form.
-#[server(prefix = "/forms", endpoint = "{kind}/check", protocol = HtmlForm)]
+#[server(prefix = "/forms", endpoint = "{kind}/check", protocol = HtmlForm<FormScope>)]
 pub async fn check(
-    /// The factor kind to verify and the page to redirect to.
-    scope: Service<FormScope>,
     /// The code as the user typed or pasted it.
-    code: Input,
+    code: SecretText,
     /// The code sent by the demo's simulated authenticator. If present, it is used instead of `code`.
-    answer: Input,
+    answer: SecretText,
 ) -> UiResult {
-    let request = request()?;
+    let FactorOwner(visitor) = extract().await?;
+    let scope = Check::state();
+
     let code = answer.or(&code).code()?;
-    let passed = scope.verifier.verify((&request.context).into(), &scope.kind, &Submission::Code(&code)).await?;
+    let passed =
+        scope.identity.verifier.verify((&visitor.context).into(), &scope.kind, &Submission::Code(&code)).await?;
     if let Some(hooks) = hooks() {
-        hooks.after_code(&request, &scope.kind, code.digits()).await;
+        hooks.after_code(&visitor, &scope.kind, code.digits()).await;
     }
 
     let other_is_pending = !passed.confirmed_now
-        && request
+        && visitor
             .state()
             .await?
             .factors()
             .any(|factor| factor.kind == scope.kind && factor.id != passed.factor && factor.confirmed_at.is_none());
     let outcome = if other_is_pending { Outcome::OtherAppVerified } else { Outcome::FactorVerified };
-    after_verification(&scope, passed, outcome).await
+    after_verification(&visitor, &scope, passed, outcome).await
 }
 
 /// Builds the response to a correct code. If the code confirmed a new factor, shows the next setup step, such as saving
@@ -64,19 +62,18 @@ pub async fn check(
 ///
 /// # Errors
 /// Fails like [`after_setup`].
-pub async fn after_verification(scope: &FormScope, passed: Passed, outcome: Outcome) -> UiResult {
-    let request = request()?;
+pub async fn after_verification(visitor: &Visitor, scope: &FormScope, passed: Passed, outcome: Outcome) -> UiResult {
     if !passed.confirmed_now {
         return Ok(Reply::done(outcome, scope.page));
     }
 
-    let reply = if request.context.is_signed_in() {
-        after_setup(&request, &scope.recovery_codes, passed.factor).await?
+    let reply = if visitor.context.is_signed_in() {
+        after_setup(visitor, &RecoveryCodeService::new(&scope.identity), passed.factor).await?
     } else {
         Reply::done(Outcome::FactorConfirmed, scope.page)
     };
     let Some(hooks) = hooks() else { return Ok(reply) };
-    Ok(hooks.after_enrolment(reply, &request.context, passed.factor).await)
+    Ok(hooks.after_enrolment(reply, &visitor.context, passed.factor).await)
 }
 
 /// The input form for a TOTP or HOTP code. `action` is the URL of a [`Check`] handler, and `children` is the submit

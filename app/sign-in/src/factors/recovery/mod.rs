@@ -108,7 +108,7 @@ impl FactorModule for RecoveryModule {
         ChallengeForm { note: view! { <Note note=answer.note /> }.into_any(), form: form.into_any() }
     }
 
-    fn routes(&self, identity: &IdentityServices) -> Routes {
-        page::routes(identity)
+    fn pages(&self, identity: &IdentityServices) -> Router {
+        page::routes().with_state(RecoveryCodeService::new(identity))
     }
 }

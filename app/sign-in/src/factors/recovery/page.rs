@@ -3,7 +3,6 @@
 
 use postern_core::model::{FactorId, Refusal};
 use postern_core::{assurance, metrics};
-use postern_identity::IdentityServices;
 use postern_web::ui::path::console_passkey_url;
 use postern_web::ui::prelude::*;
 
@@ -12,33 +11,31 @@ use super::service::{NewRecoveryCodes, RecoveryCodeService};
 /// The scripts that a page must load for the copy, download and print buttons of a [`RecoverySheet`].
 pub const SHEET_SCRIPTS: &[&str] = &["copy.js", "save.js"];
 
-pub fn routes(identity: &IdentityServices) -> Routes {
-    Routes::new()
-        .form(
-            Page::SECURITY,
-            Guard::FACTOR_FORM,
-            form!(GenerateCodes)
-                .summary(async |_: GenerateCodes| Ok(ActionSummary::new(t!("step-up-action-recovery-codes")))),
+pub fn routes() -> Router<RecoveryCodeService> {
+    Router::new()
+        .merge(
+            form::<GenerateCodes>(Page::SECURITY)
+                .summary(async |_: SignedIn, _| Ok(ActionSummary::new(t!("step-up-action-recovery-codes")))),
         )
-        .form(
-            Page::SECURITY,
-            Guard::FACTOR_FORM,
-            form!(ActivateCodes, echo = [set])
-                .summary(async |_: ActivateCodes| Ok(ActionSummary::new(t!("step-up-action-activate-codes")))),
+        .merge(
+            form::<ActivateCodes>(Page::SECURITY)
+                .summary(async |_: SignedIn, _| Ok(ActionSummary::new(t!("step-up-action-activate-codes")))),
         )
-        .provide(RecoveryCodeService::new(identity))
 }
 
-#[server(prefix = "/forms", endpoint = "account/recovery-codes", protocol = HtmlForm)]
-async fn generate_codes(service: Service<RecoveryCodeService>) -> UiResult {
-    let request = request()?;
-    show_new_codes(&request, &service, None, Page::SECURITY.path()).await
+#[server(prefix = "/forms", endpoint = "account/recovery-codes", protocol = HtmlForm<RecoveryCodeService>)]
+async fn generate_codes() -> UiResult {
+    let me: SignedIn = extract().await?;
+    let service = GenerateCodes::state();
+    show_new_codes(&me, &service, None, Page::SECURITY.path()).await
 }
 
 /// Activates the new recovery codes once the user confirms having saved them.
-#[server(prefix = "/forms", endpoint = "account/keep-codes", protocol = HtmlForm)]
-async fn activate_codes(service: Service<RecoveryCodeService>, set: Input) -> UiResult {
-    service.activate(&request()?.context, set.text().parse().map_err(|_| Refusal::NotConfirmed)?).await?;
+#[server(prefix = "/forms", endpoint = "account/keep-codes", protocol = HtmlForm<RecoveryCodeService>)]
+async fn activate_codes(set: Text) -> UiResult {
+    let me: SignedIn = extract().await?;
+    let service = ActivateCodes::state();
+    service.activate(&me.account, set.text().parse().map_err(|_| Refusal::NotConfirmed)?).await?;
     Ok(Reply::done(Outcome::CodesRenewed, Page::SECURITY))
 }
 
@@ -50,12 +47,12 @@ async fn activate_codes(service: Service<RecoveryCodeService>, set: Input) -> Ui
 /// # Errors
 /// Fails if the session's state cannot be loaded or its recovery codes are unreadable. A failure to create new codes is
 /// not an error.
-pub async fn after_setup(request: &Visitor, service: &RecoveryCodeService, factor: FactorId) -> UiResult {
+pub async fn after_setup(visitor: &Visitor, service: &RecoveryCodeService, factor: FactorId) -> UiResult {
     // Reload, because the state cached for this request predates the new factor.
-    let state = service.identity.sessions.load_state(&request.context).await?;
+    let state = service.identity.sessions.load_state(&visitor.context).await?;
     let name = state.enrolled().find(|record| record.id == factor).map_or("", |record| &record.name);
     let flash = FlashMessage::from(Outcome::FactorAdded).with("name", name);
-    metrics::best_effort("message", request.set_flash(next_page(), &flash).await);
+    metrics::best_effort("message", visitor.set_flash(next_page(), &flash).await);
 
     let next = if assurance::can_confirm_for_role(state.user(), state.session.handle, factor) {
         console_passkey_url(factor)
@@ -65,7 +62,7 @@ pub async fn after_setup(request: &Visitor, service: &RecoveryCodeService, facto
     if state.recovery_codes_left()?.is_none() {
         // If generating recovery codes fails, continue without them. The user can generate them later on
         // the security page.
-        match show_new_codes(request, service, Some(name.to_owned()), &next).await {
+        match show_new_codes(visitor, service, Some(name.to_owned()), &next).await {
             Ok(page) => return Ok(page),
             Err(UiError::Internal(error)) => _ = metrics::best_effort("recovery codes", Err::<(), _>(error)),
             Err(_) => {}
@@ -75,17 +72,17 @@ pub async fn after_setup(request: &Visitor, service: &RecoveryCodeService, facto
 }
 
 async fn show_new_codes(
-    request: &Visitor,
+    visitor: &Visitor,
     service: &RecoveryCodeService,
     added: Option<String>,
     next: &str,
 ) -> UiResult {
     let set = if added.is_some() {
-        service.generate_after_enrolment(&request.context).await?
+        service.generate_after_enrolment(&visitor.context).await?
     } else {
-        service.generate(&request.context).await?
+        service.generate(&visitor.context).await?
     };
-    let address = request.state().await?.address()?.map(|address| address.to_string()).unwrap_or_default();
+    let address = visitor.state().await?.address()?.map(|address| address.to_string()).unwrap_or_default();
     let href = next.to_owned();
     let page = view! { <RecoveryCodesPage set portal=site().name() origin=site().origin() address added href /> };
     Ok(Reply::page(t!("recovery-codes-title"), SHEET_SCRIPTS, page))

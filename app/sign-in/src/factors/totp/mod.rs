@@ -8,6 +8,8 @@ use postern_core::factor::{Factor, FactorWrapper};
 use postern_core::rules::limits;
 use postern_identity::IdentityServices;
 use postern_identity::factor_method::FactorMethod;
+use postern_web::api::ApiRouter;
+use postern_web::ui::Site;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use postern_web::ui::prelude::*;
 
@@ -56,8 +58,11 @@ impl FactorModule for TotpModule {
         oath::challenge::challenge_form(request, t!("totp-challenge"), message!("totp-wrong"))
     }
 
-    fn routes(&self, identity: &IdentityServices) -> Routes {
-        let api = api::routes().with_state(TotpService::new(identity));
-        oath::add::routes::<Setting>(identity).api(api)
+    fn pages(&self, identity: &IdentityServices) -> Router {
+        oath::add::routes::<Setting>(identity)
+    }
+
+    fn api(&self, identity: &IdentityServices) -> ApiRouter<Site> {
+        api::routes().with_state(TotpService::new(identity))
     }
 }

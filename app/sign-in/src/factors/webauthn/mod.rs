@@ -16,8 +16,10 @@ use postern_core::model::Refusal;
 use postern_core::rules::limits;
 use postern_identity::factor_method::FactorMethod;
 use postern_identity::{IdentityServices, Passed, VerificationRequest};
+use postern_web::api::ApiRouter;
+use postern_web::ui::Site;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
-use postern_web::ui::prelude::{FactorLabel, IconName, Page, Routes};
+use postern_web::ui::prelude::{FactorLabel, IconName, Page};
 
 pub(crate) use components::passkey_form;
 pub use components::{
@@ -75,8 +77,7 @@ impl FactorModule for WebAuthnModule {
         components::challenge_form(request)
     }
 
-    fn routes(&self, identity: &IdentityServices) -> Routes {
-        let keys = SecurityKeys::new(identity);
-        Routes::new().api(api::routes(identity.backend.settings.features.vault).with_state(keys))
+    fn api(&self, identity: &IdentityServices) -> ApiRouter<Site> {
+        api::routes(identity.backend.settings.features.vault).with_state(SecurityKeys::new(identity))
     }
 }

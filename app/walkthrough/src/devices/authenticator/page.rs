@@ -11,29 +11,28 @@ use super::service::{DemoAuthenticator, DemoCode, MovingFactor};
 
 const PAGE: Page = Page::PHONE;
 
-pub fn routes() -> Routes {
-    Routes::new().page(PAGE, Guard::START, load_page).form(PAGE, Guard::SESSION, form!(Press)).form(
-        PAGE,
-        Guard::SESSION,
-        form!(Remove),
-    )
+pub fn routes() -> Router<DemoAuthenticator> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Press>(PAGE)).merge(form::<Remove>(PAGE))
 }
 
-async fn load_page(authenticator: DemoAuthenticator) -> UiResult {
-    let request = request()?;
-    let codes = authenticator.codes(&request.context, browser_id()).await?;
-    let page = view! { <AuthenticatorPage issuer=request.site.name() codes /> };
+async fn load_page(visitor: Visitor, State(authenticator): State<DemoAuthenticator>) -> UiResult {
+    let codes = authenticator.codes(&visitor.context, browser_id()).await?;
+    let page = view! { <AuthenticatorPage issuer=visitor.site.name() codes /> };
     Ok(Reply::page(t!("demo-authenticator-title"), &["countdown.js"], page))
 }
 
-#[server(prefix = "/forms", endpoint = "phone/press", protocol = HtmlForm)]
-async fn press(authenticator: Service<DemoAuthenticator>, entry: Input) -> UiResult {
-    let browser = authenticator.press(&request()?.context, browser_id(), parse_id(entry.text())?).await?;
+#[server(prefix = "/forms", endpoint = "phone/press", protocol = HtmlForm<DemoAuthenticator>)]
+async fn press(entry: Text) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let authenticator = Press::state();
+    let browser = authenticator.press(&visitor.context, browser_id(), parse_id(entry.text())?).await?;
     Ok(with_browser_id(Reply::redirect(PAGE), browser))
 }
 
-#[server(prefix = "/forms", endpoint = "phone/forget", protocol = HtmlForm)]
-async fn remove(authenticator: Service<DemoAuthenticator>, entry: Input) -> UiResult {
+#[server(prefix = "/forms", endpoint = "phone/forget", protocol = HtmlForm<DemoAuthenticator>)]
+async fn remove(entry: Text) -> UiResult {
+    let _: Visitor = extract().await?;
+    let authenticator = Remove::state();
     let browser = browser_id().ok_or(Refusal::NotEnrolled)?;
     authenticator.remove(browser, parse_id(entry.text())?).await?;
     Ok(Reply::redirect(PAGE))

@@ -10,25 +10,35 @@ use postern_web::ui::prelude::*;
 
 use super::service::DemoKey;
 
-pub fn routes() -> Routes {
-    Routes::new().form(Page::SIGN_IN, Guard::SESSION, form!(SignInWithKey)).form(
-        Page::STEP_UP,
-        Guard::SESSION,
-        form!(StepUpWithKey),
-    )
+/// The services that the panel's forms use.
+#[derive(Clone)]
+pub struct KeyForms {
+    sign_in: SignIn,
+    demo_key: DemoKey,
 }
 
-#[server(prefix = "/forms", endpoint = "sign-in/demo-key", protocol = HtmlForm)]
-async fn sign_in_with_key(sign_in: Service<SignIn>, demo_key: Service<DemoKey>) -> UiResult {
-    let assertion = demo_key.answer_sign_in(&request()?.context).await?;
-    Box::pin(answer_sign_in(&sign_in, &FactorAnswer::new(KIND, assertion), false)).await
+pub fn routes(sign_in: SignIn, demo_key: DemoKey) -> Router {
+    Router::new()
+        .merge(form::<SignInWithKey>(Page::SIGN_IN))
+        .merge(form::<StepUpWithKey>(Page::STEP_UP))
+        .with_state(KeyForms { sign_in, demo_key })
 }
 
-#[server(prefix = "/forms", endpoint = "step-up/demo-key", protocol = HtmlForm)]
-async fn step_up_with_key(sign_in: Service<SignIn>, demo_key: Service<DemoKey>) -> UiResult {
-    let assertion = demo_key.answer(&request()?.context).await;
+#[server(prefix = "/forms", endpoint = "sign-in/demo-key", protocol = HtmlForm<KeyForms>)]
+async fn sign_in_with_key() -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let KeyForms { sign_in, demo_key } = SignInWithKey::state();
+    let assertion = demo_key.answer_sign_in(&visitor.context).await?;
+    Box::pin(answer_sign_in(&visitor, &sign_in, &FactorAnswer::new(KIND, assertion), false)).await
+}
+
+#[server(prefix = "/forms", endpoint = "step-up/demo-key", protocol = HtmlForm<KeyForms>)]
+async fn step_up_with_key() -> UiResult {
+    let me: SignedIn = extract().await?;
+    let KeyForms { sign_in, demo_key } = StepUpWithKey::state();
+    let assertion = demo_key.answer(&me.account).await;
     let answer = assertion.map(|assertion| FactorAnswer::new(KIND, assertion)).map_err(UiError::from);
-    Box::pin(answer_step_up(&sign_in, &KIND, answer)).await
+    Box::pin(answer_step_up(&me, &sign_in, &KIND, answer)).await
 }
 
 /// A marker in the Leptos context, present if the user has a simulated passkey.

@@ -6,27 +6,25 @@ use std::cmp::Reverse;
 use postern_core::model::Email;
 use postern_identity::email::DemoOutbox;
 use postern_identity::i18n::SLOT;
-use postern_web::session::Notes;
 use postern_web::ui::prelude::*;
 
-pub fn routes() -> Routes {
-    Routes::new().page(Page::OUTBOX, Guard::START, load_page)
+pub fn routes() -> Router<DemoOutbox> {
+    Router::new().route(Page::OUTBOX.path(), get(load_page))
 }
 
-async fn load_page(outbox: DemoOutbox, notes: Notes) -> UiResult {
-    let request = request()?;
-    let is_administrator = notes.is_demo_administrator(&request.context).await?;
+async fn load_page(visitor: Visitor, State(outbox): State<DemoOutbox>) -> UiResult {
+    let is_administrator = visitor.site.notes.is_demo_administrator(&visitor.context).await?;
 
-    let mut emails = outbox.emails(request.context.session.handle).await?;
+    let mut emails = outbox.emails(visitor.context.session.handle).await?;
     if is_administrator {
         emails.extend(outbox.shared_emails().await?);
         emails.sort_by_key(|email| Reverse(email.created_at));
     }
     for email in &mut emails {
-        email.text = request.site.relocate(email.text.expose().clone()).into();
+        email.text = visitor.site.relocate(email.text.expose().clone()).into();
     }
 
-    let page = view! { <OutboxPage emails is_administrator base_url=format!("{}/", request.site.origin()) /> };
+    let page = view! { <OutboxPage emails is_administrator base_url=format!("{}/", visitor.site.origin()) /> };
     Ok(Reply::page(t!("demo-outbox-title"), &[], page))
 }
 

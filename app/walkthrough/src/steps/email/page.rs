@@ -7,6 +7,7 @@ use postern_core::model::{EmailAddress, Refusal, Timestamp};
 use postern_identity::IdentityServices;
 use postern_identity::email::CodeForm;
 use postern_identity::sessions::SessionState;
+use postern_sign_in::factors::email::FormTarget;
 use postern_sign_in::factors::email::cards::{
     AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView, change_address_button,
 };
@@ -24,28 +25,28 @@ const PAGE: Page = Page::EMAIL_CODE;
 const SCRIPTS: &[&str] = &["countdown.js"];
 const SCOPE: &str = "email-code";
 
-pub fn routes(identity: &IdentityServices) -> Routes {
-    let routes = Routes::new()
-        .page(PAGE, Guard::START.for_factor_setup(), load_page)
-        .merge(email::forms(SCOPE, PAGE, Guard::FACTOR_FORM, CodeForm::ConfirmAddress))
-        .merge(attacks::routes(KIND, PAGE))
-        .provide(EmailCodes::new(identity));
-    if !identity.backend.settings.is_demo {
-        return routes;
+pub fn routes(identity: &IdentityServices) -> Router {
+    let mut router = Router::new()
+        .route(PAGE.path(), get(load_page).layer(Extension(StartSession::Always)))
+        .merge(email::forms(SCOPE, FormTarget::new(identity, PAGE, CodeForm::ConfirmAddress)));
+    if identity.backend.settings.is_demo {
+        router = router.merge(form::<StartDemo>(PAGE).session(StartSession::Always));
     }
-
-    routes.form(PAGE, Guard::START.for_factor_setup(), form!(StartDemo))
+    router.with_state(identity.clone()).merge(attacks::routes(identity, &KIND, PAGE))
 }
 
 /// Requests a code for an invented address, so that the demo's first step needs no typing.
-#[server(prefix = "/forms", endpoint = "email-code/start-demo", protocol = HtmlForm)]
-pub async fn start_demo(codes: Service<EmailCodes>) -> UiResult {
-    let request = request()?;
-    if request.state().await?.address()?.is_some() {
+#[server(prefix = "/forms", endpoint = "email-code/start-demo", protocol = HtmlForm<IdentityServices>)]
+pub async fn start_demo() -> UiResult {
+    let FactorOwner(visitor) = extract().await?;
+    let identity = StartDemo::state();
+    let codes = EmailCodes::new(&identity);
+
+    if visitor.state().await?.address()?.is_some() {
         return Ok(Reply::redirect(PAGE));
     }
 
-    match codes.send(&request.context, CodeForm::ConfirmAddress, &invented_address(&request)).await {
+    match codes.send(&visitor.context, CodeForm::ConfirmAddress, &invented_address(&visitor)).await {
         // A double click causes `SendTooSoon`. Treat it as success, because the first click has already sent a code.
         Ok(_) | Err(UseCaseError::Refused(Refusal::SendTooSoon { .. })) => Ok(Reply::redirect(PAGE)),
         Err(error) => Err(error.into()),
@@ -53,21 +54,22 @@ pub async fn start_demo(codes: Service<EmailCodes>) -> UiResult {
 }
 
 /// Returns a made-up email address. Each visitor gets their own, because two accounts cannot share an address.
-fn invented_address(request: &Visitor) -> String {
-    format!("visitor-{}@example.org", HEXLOWER.encode(&request.context.session.user.as_bytes()[..3]))
+fn invented_address(visitor: &Visitor) -> String {
+    format!("visitor-{}@example.org", HEXLOWER.encode(&visitor.context.session.user.as_bytes()[..3]))
 }
 
-async fn load_page(attacks: AttackServices, codes: EmailCodes) -> UiResult {
-    let request = request()?;
-    let flash = request.flash(PAGE).await?;
-    let state = request.state().await?;
-    let pending = codes.pending(&request.context, Purpose::Prove).await?;
-    let verified = load_verified(&attacks, &request, &state).await?;
+async fn load_page(FactorOwner(visitor): FactorOwner, State(identity): State<IdentityServices>) -> UiResult {
+    let attacks = AttackServices::new(&identity);
+    let codes = EmailCodes::new(&identity);
+    let flash = visitor.flash(PAGE).await?;
+    let state = visitor.state().await?;
+    let pending = codes.pending(&visitor.context, Purpose::Prove).await?;
+    let verified = load_verified(&attacks, &visitor, &state).await?;
 
     let next = NextStep::after(&state, PAGE);
     let done = flash.outcome();
     let now = state.now;
-    let demo_address = request.site.demo.then(|| invented_address(&request));
+    let demo_address = visitor.site.demo.then(|| invented_address(&visitor));
     let content = view! { <EmailCodePage pending verified flash next now demo_address /> };
     Ok(Reply::page(t!("step-email"), SCRIPTS, with_rail(&state, PAGE, done, content.into_any())?))
 }
@@ -81,13 +83,13 @@ pub struct Verified {
 
 async fn load_verified(
     attacks: &AttackServices,
-    request: &Visitor,
+    visitor: &Visitor,
     state: &SessionState,
 ) -> UiResult<Option<Verified>> {
     let was_used = state.factor_by_kind(&KIND).is_some_and(|factor| factor.last_used_at.is_some());
     let Some(address) = state.address()?.filter(|_| was_used) else { return Ok(None) };
 
-    let target = Target::load(attacks, request, state, &KIND).await?;
+    let target = Target::load(attacks, visitor, state, &KIND).await?;
     Ok(Some(Verified { address, target }))
 }
 

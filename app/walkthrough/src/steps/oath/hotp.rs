@@ -10,21 +10,17 @@ use postern_sign_in::factors::oath::{CodeWording, FormScope, OathSetting as _, a
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 
+use super::TotpSkew;
 use super::cards::{ConfirmedCard, EnrolmentCard, FactorFacts, SettingsCard, StepLayout};
 use super::explanation::{Explanation, MovingFactor};
 use super::page::{self, OathStep, PageState};
 use crate::attacks::remember_answer;
 
-pub fn routes(identity: &IdentityServices) -> Routes {
-    let forms = Routes::new()
-        .form(
-            Page::HOTP,
-            Guard::FACTOR_FORM,
-            form!(Begin, echo = [algorithm, digits, counter, look_ahead])
-                .summary(async |_: Begin| Ok(ActionSummary::add_factor())),
-        )
-        .form(Page::HOTP, Guard::FACTOR_FORM, form!(Resync));
-    page::routes::<Setting>(forms, identity)
+pub fn routes(identity: &IdentityServices, skew: TotpSkew) -> Router {
+    let forms = Router::new()
+        .merge(form::<Begin>(Page::HOTP).summary(async |_: SignedIn, _| Ok(ActionSummary::add_factor())))
+        .merge(form::<Resync>(Page::HOTP));
+    page::routes::<Setting>(forms, identity, skew)
 }
 
 impl OathStep for Setting {
@@ -104,37 +100,32 @@ impl OathStep for Setting {
     }
 }
 
-#[server(prefix = "/forms", endpoint = "hotp/begin", protocol = HtmlForm)]
-async fn begin(
-    service: Service<HotpService>,
-    algorithm: Input,
-    digits: Input,
-    counter: Input,
-    look_ahead: Input,
-) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "hotp/begin", protocol = HtmlForm<FormScope>)]
+async fn begin(algorithm: Text, digits: Text, counter: Text, look_ahead: Text) -> UiResult {
+    let FactorOwner(visitor) = extract().await?;
+    let scope = Begin::state();
+    let service = HotpService::new(&scope.identity);
+
     let digits = digits.number(RequestField::Digits)?;
     let counter = counter.number(RequestField::InitialCount)?;
     let setting =
         Setting::validate(algorithm.optional(), digits, counter, look_ahead.number(RequestField::ResyncThreshold)?)?;
-    service.begin_in_browser(&request.context, &request.control, setting, None, None).await?;
+    service.begin_in_browser(&visitor.context, &visitor.control, setting, None, None).await?;
     Ok(Reply::redirect(Page::HOTP))
 }
 
-#[server(prefix = "/forms", endpoint = "hotp/resync", protocol = HtmlForm)]
-pub(super) async fn resync(
-    scope: Service<FormScope>,
-    service: Service<HotpService>,
-    code: Input,
-    next_code: Input,
-) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "hotp/resync", protocol = HtmlForm<FormScope>)]
+pub(super) async fn resync(code: SecretText, next_code: SecretText) -> UiResult {
+    let FactorOwner(visitor) = extract().await?;
+    let scope = Resync::state();
+    let service = HotpService::new(&scope.identity);
+
     let code = code.code()?;
     let next_code = next_code.code()?;
 
-    let passed = service.resync(&request.context, &code, &next_code).await?;
-    remember_answer(&request, &Setting::KIND, next_code.digits()).await;
-    after_verification(&scope, passed, Outcome::FactorResynced).await
+    let passed = service.resync(&visitor.context, &code, &next_code).await?;
+    remember_answer(&visitor, &Setting::KIND, next_code.digits()).await;
+    after_verification(&visitor, &scope, passed, Outcome::FactorResynced).await
 }
 
 #[component]

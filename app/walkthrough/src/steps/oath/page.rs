@@ -1,11 +1,9 @@
 //! The routes and page-loading code that `/totp` and `/hotp` share.
 
-use std::sync::Arc;
-
 use postern_core::engine::Result;
 use postern_core::model::{FactorKind, FactorState, Hint, NextAttempt, Refusal, RequestField, Timestamp};
+use postern_identity::IdentityServices;
 use postern_identity::i18n::Message;
-use postern_identity::{IdentityServices, Verifier};
 use postern_sign_in::factors::oath::{Check, FormScope, OathService, OathSetting, SCRIPTS, Status, add_page};
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
@@ -34,17 +32,15 @@ pub trait OathStep: OathSetting {
 pub struct TotpSkew(pub u8);
 
 /// Returns the routes of the TOTP or HOTP step: its page, the forms that both steps share, and its own `forms`.
-pub fn routes<S: OathStep>(forms: Routes, identity: &IdentityServices) -> Routes {
-    let page = forms
-        .page(PageRoute::from(S::PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE.for_factor_setup(), load_page::<S>)
-        .form(S::PAGE, Guard::FACTOR_FORM, form!(Check).at(S::KIND))
-        .form(S::PAGE, Guard::FACTOR_FORM, form!(StartOver).at(S::KIND))
-        .form(S::PAGE, Guard::FACTOR_FORM, form!(Rename, echo = [name]).at(S::KIND).summary(summarize_rename))
-        .form(S::PAGE, Guard::FACTOR_FORM, form!(Remove).at(S::KIND))
-        .provide(FormScope::new(S::KIND, S::PAGE, identity))
-        .provide(OathService::<S>::new(identity))
-        .provide(identity.factor_editor.clone());
-    Routes::from_iter([page, attacks::routes(S::KIND, S::PAGE)])
+pub fn routes<S: OathStep>(forms: Router<FormScope>, identity: &IdentityServices, skew: TotpSkew) -> Router {
+    forms
+        .route(S::PAGE.path(), get(load_page::<S>).layer((map_response(keep_opener), Extension(skew))))
+        .merge(form::<Check>(S::PAGE).at(S::KIND))
+        .merge(form::<StartOver>(S::PAGE).at(S::KIND))
+        .merge(form::<Rename>(S::PAGE).at(S::KIND).summary(summarize_rename))
+        .merge(form::<Remove>(S::PAGE).at(S::KIND))
+        .with_state(FormScope::new(S::KIND, S::PAGE, identity))
+        .merge(attacks::routes(identity, &S::KIND, S::PAGE))
 }
 
 /// View state shared by the TOTP and HOTP pages.
@@ -95,14 +91,14 @@ impl PageState {
 }
 
 async fn load_page<S: OathStep>(
-    attacks: AttackServices,
-    service: OathService<S>,
-    verifier: Arc<Verifier>,
-    skew: TotpSkew,
+    FactorOwner(visitor): FactorOwner,
+    State(scope): State<FormScope>,
+    Extension(skew): Extension<TotpSkew>,
 ) -> UiResult {
-    let request = request()?;
-    let mut flash = request.flash(S::PAGE).await?;
-    let state = request.state().await?;
+    let attacks = AttackServices::new(&scope.identity);
+    let service = OathService::<S>::new(&scope.identity);
+    let mut flash = visitor.flash(S::PAGE).await?;
+    let state = visitor.state().await?;
     let status = service.browser_status(&state)?;
     // If a factor exists but `status` is `None`, its enrolment is unfinished and hidden until the user
     // re-authenticates. Redirect to the page that resumes the enrolment, because starting again would lose its secret.
@@ -117,7 +113,7 @@ async fn load_page<S: OathStep>(
 
     let throwaway = state.enrolled().find(|factor| factor.kind == S::KIND && state.account().is_none());
     let explanation = throwaway.map(|factor| S::explain(&factor.state, skew.0)).transpose()?.flatten();
-    let target = Target::load(&attacks, &request, &state, &S::KIND).await?;
+    let target = Target::load(&attacks, &visitor, &state, &S::KIND).await?;
     let experiment = match (&explanation, &target) {
         (Some(explanation), Some(target)) => Some(Experiment::run(explanation, &target.stand_in)?),
         _ => None,
@@ -130,7 +126,7 @@ async fn load_page<S: OathStep>(
         next_attempt: match status {
             // Nothing is enrolled yet, so the user cannot try a code.
             Status::None => NextAttempt::Never,
-            _ => verifier.next_attempt(state.session.user, &S::KIND, state.now).await?,
+            _ => scope.identity.verifier.next_attempt(state.session.user, &S::KIND, state.now).await?,
         },
         kind: S::KIND,
         flash,

@@ -5,21 +5,20 @@ use postern_core::factor::totp::{Setting, State};
 use postern_core::model::{FactorState, RequestField};
 use postern_identity::IdentityServices;
 use postern_identity::i18n::Message;
+use postern_sign_in::factors::oath::FormScope;
 use postern_sign_in::factors::oath::{CodeWording, OathSetting as _, scan_message};
 use postern_sign_in::factors::totp::{TotpService, TotpStatus};
 use postern_web::ui::prelude::*;
 
+use super::TotpSkew;
 use super::cards::{ConfirmedCard, EnrolmentCard, FactorFacts, SettingsCard, StepLayout};
 use super::explanation::{Explanation, MovingFactor};
 use super::page::{self, OathStep, PageState};
 
-pub fn routes(identity: &IdentityServices) -> Routes {
-    let forms = Routes::new().form(
-        Page::TOTP,
-        Guard::FACTOR_FORM,
-        form!(Begin, echo = [algorithm, digits, period]).summary(async |_: Begin| Ok(ActionSummary::add_factor())),
-    );
-    page::routes::<Setting>(forms, identity)
+pub fn routes(identity: &IdentityServices, skew: TotpSkew) -> Router {
+    let forms =
+        Router::new().merge(form::<Begin>(Page::TOTP).summary(async |_: SignedIn, _| Ok(ActionSummary::add_factor())));
+    page::routes::<Setting>(forms, identity, skew)
 }
 
 impl OathStep for Setting {
@@ -81,15 +80,18 @@ impl OathStep for Setting {
     }
 }
 
-#[server(prefix = "/forms", endpoint = "totp/begin", protocol = HtmlForm)]
-async fn begin(service: Service<TotpService>, algorithm: Input, digits: Input, period: Input) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "totp/begin", protocol = HtmlForm<FormScope>)]
+async fn begin(algorithm: Text, digits: Text, period: Text) -> UiResult {
+    let FactorOwner(visitor) = extract().await?;
+    let scope = Begin::state();
+    let service = TotpService::new(&scope.identity);
+
     let setting = Setting::validate(
         algorithm.optional(),
         digits.number(RequestField::Digits)?,
         period.number(RequestField::Interval)?,
     )?;
-    service.begin_in_browser(&request.context, &request.control, setting, None, None).await?;
+    service.begin_in_browser(&visitor.context, &visitor.control, setting, None, None).await?;
     Ok(Reply::redirect(Page::TOTP))
 }
 

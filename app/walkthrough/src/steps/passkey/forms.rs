@@ -1,11 +1,10 @@
 //! The form handlers of `/security-keys`, which register, verify, rename and remove passkeys.
 
-use std::sync::Arc;
-
 use postern_core::assurance::OwnerAction;
 use postern_core::factor::security_key::{AuthenticationResponse, KIND, RegistrationResponse};
 use postern_core::model::Refusal;
-use postern_identity::accounts::{AccountPolicy, checked_name};
+use postern_identity::IdentityServices;
+use postern_identity::accounts::checked_name;
 use postern_sign_in::factors::recovery::{RecoveryCodeService, after_setup};
 use postern_sign_in::factors::webauthn::{CeremonyForm, SecurityKeys, parse_id};
 use postern_web::ui::prelude::*;
@@ -15,71 +14,81 @@ use crate::devices::demo_key::DemoKey;
 
 pub(super) const PAGE: Page = Page::SECURITY_KEYS;
 
-#[server(prefix = "/forms", endpoint = "security-keys/register", protocol = HtmlForm)]
-pub(super) async fn register(
-    keys: Service<SecurityKeys>,
-    policy: Service<Arc<AccountPolicy>>,
-    recovery_codes: Service<RecoveryCodeService>,
-    name: Input,
-    answer: Input,
-) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "security-keys/register", protocol = HtmlForm<IdentityServices>)]
+pub(super) async fn register(name: Text, answer: SecretText) -> UiResult {
+    let FactorOwner(visitor) = extract().await?;
+    let identity = Register::state();
+    let keys = SecurityKeys::new(&identity);
+    let recovery_codes = RecoveryCodeService::new(&identity);
+
     let name = name.optional().map(checked_name).transpose()?;
     // The browser sends an empty `answer` if the user must re-authenticate before adding a passkey. Authorise first, so
     // that the user is asked to re-authenticate instead of seeing a validation error.
-    let state = request.state().await?;
-    policy.authorize(OwnerAction::AddFactor, &request.context, state.user(), state.now)?;
+    let state = visitor.state().await?;
+    identity.policy.authorize(OwnerAction::AddFactor, &visitor.context, state.user(), state.now)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
-    let key = keys.finish_registration(&request.context, &answer, name.as_deref()).await?;
-    if request.context.is_signed_in() {
-        return after_setup(&request, &recovery_codes, key.id).await;
+    let key = keys.finish_registration(&visitor.context, &answer, name.as_deref()).await?;
+    if visitor.context.is_signed_in() {
+        return after_setup(&visitor, &recovery_codes, key.id).await;
     }
     Ok(Reply::done(Outcome::KeyAdded, PAGE))
 }
 
-#[server(prefix = "/forms", endpoint = "security-keys/authenticate", protocol = HtmlForm)]
-pub(super) async fn authenticate(keys: Service<SecurityKeys>, answer: Input) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "security-keys/authenticate", protocol = HtmlForm<IdentityServices>)]
+pub(super) async fn authenticate(answer: SecretText) -> UiResult {
+    let FactorOwner(visitor) = extract().await?;
+    let identity = Authenticate::state();
+    let keys = SecurityKeys::new(&identity);
+
     let answer = answer.required()?.trim();
     let response = AuthenticationResponse::parse(answer).map_err(Refusal::BadAssertion)?;
 
-    keys.finish_authentication(&request.context, &response).await?;
-    remember_answer(&request, &KIND, answer).await;
+    keys.finish_authentication(&visitor.context, &response).await?;
+    remember_answer(&visitor, &KIND, answer).await;
     Ok(Reply::done(Outcome::KeyVerified, PAGE))
 }
 
-#[server(prefix = "/forms", endpoint = "security-keys/demo-key", protocol = HtmlForm)]
-pub(super) async fn use_demo_key(demo_key: Service<DemoKey>) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "security-keys/demo-key", protocol = HtmlForm<IdentityServices>)]
+pub(super) async fn use_demo_key() -> UiResult {
+    let FactorOwner(visitor) = extract().await?;
+    let identity = UseDemoKey::state();
+    let demo_key = DemoKey::new(&identity);
+
     // Only anonymous visitors may enrol the simulated passkey. The user may have signed in since loading the page.
-    if request.context.is_signed_in() {
+    if visitor.context.is_signed_in() {
         return Err(Refusal::NotEnrolled.into());
     }
 
-    let answer = Box::pin(demo_key.verify(&request.context)).await?;
-    remember_answer(&request, &KIND, &answer).await;
+    let answer = Box::pin(demo_key.verify(&visitor.context)).await?;
+    remember_answer(&visitor, &KIND, &answer).await;
     Ok(Reply::done(Outcome::KeyVerified, PAGE))
 }
 
-#[server(prefix = "/forms", endpoint = "security-keys/rename", protocol = HtmlForm)]
-pub(super) async fn rename(keys: Service<SecurityKeys>, key: Input, name: Input) -> UiResult {
-    keys.rename(&request()?.context, parse_id(key.text())?, name.text()).await?;
+#[server(prefix = "/forms", endpoint = "security-keys/rename", protocol = HtmlForm<IdentityServices>)]
+pub(super) async fn rename(key: Text, name: Text) -> UiResult {
+    let FactorOwner(visitor) = extract().await?;
+    let identity = Rename::state();
+    let keys = SecurityKeys::new(&identity);
+    keys.rename(&visitor.context, parse_id(key.text())?, name.text()).await?;
     Ok(Reply::done(Outcome::Renamed, PAGE))
 }
 
-pub(super) async fn summarize_rename(form: Rename) -> UiResult<ActionSummary> {
-    let old_name = request()?.state().await?.factor_name(form.key.text())?;
+pub(super) async fn summarize_rename(me: SignedIn, form: Rename) -> UiResult<ActionSummary> {
+    let old_name = me.state.factor_name(form.key.text())?;
     Ok(ActionSummary::rename_factor(&old_name, form.name.text()))
 }
 
-#[server(prefix = "/forms", endpoint = "security-keys/remove", protocol = HtmlForm)]
-pub(super) async fn remove(keys: Service<SecurityKeys>, key: Input) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "security-keys/remove", protocol = HtmlForm<IdentityServices>)]
+pub(super) async fn remove(key: Text) -> UiResult {
+    let FactorOwner(visitor) = extract().await?;
+    let identity = Remove::state();
+    let keys = SecurityKeys::new(&identity);
+
     let id = parse_id(key.text())?;
-    if request.context.is_signed_in() {
+    if visitor.context.is_signed_in() {
         return Ok(Reply::redirect(Page::REMOVE_FACTOR).with("factor", id.to_string()));
     }
-    keys.remove(&request.context, id).await?;
+    keys.remove(&visitor.context, id).await?;
     Ok(Reply::done(Outcome::Removed, PAGE))
 }
 

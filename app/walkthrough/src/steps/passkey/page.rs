@@ -1,13 +1,10 @@
 //! `/security-keys`: shows the walkthrough's passkey step to anonymous visitors, and lists a signed-in user's passkeys.
 
-use std::sync::Arc;
-
 use postern_core::factor::security_key::KIND;
 use postern_core::model::{NextAttempt, Refusal, Timestamp};
 use postern_core::rules::limits;
+use postern_identity::IdentityServices;
 use postern_identity::i18n::Message;
-use postern_identity::{IdentityServices, Verifier};
-use postern_sign_in::factors::recovery::RecoveryCodeService;
 use postern_sign_in::factors::webauthn::{
     Key, KeyWording, NoScriptNote, PASSKEYS_SCRIPT, Passkeys, ScriptNotes, SecurityKeys,
 };
@@ -23,54 +20,46 @@ use crate::progress::{NextStep, NextStepButton, with_rail};
 
 const SCRIPTS: &[&str] = &["countdown.js", "security-key.js", PASSKEYS_SCRIPT];
 
-pub fn routes(identity: &IdentityServices) -> Routes {
-    let routes = Routes::new()
-        .page(PageRoute::from(PAGE).sign_in_step(), Guard::START_WITHOUT_COOKIE.for_factor_setup(), load_page)
-        .form(
-            PAGE,
-            Guard::FACTOR_FORM,
-            form!(Register, echo = [name]).summary(async |_: Register| Ok(ActionSummary::add_factor())),
-        )
-        .form(PAGE, Guard::FACTOR_FORM, form!(Authenticate))
-        .form(PAGE, Guard::FACTOR_FORM, form!(Rename, echo = [key, name]).summary(summarize_rename))
-        .form(PAGE, Guard::FACTOR_FORM, form!(Remove))
-        .merge(attacks::routes(KIND, PAGE))
-        .provide(SecurityKeys::new(identity))
-        .provide(RecoveryCodeService::new(identity))
-        .provide(identity.policy.clone());
-    if !identity.backend.settings.is_demo {
-        return routes;
+pub fn routes(identity: &IdentityServices) -> Router {
+    let mut router = Router::new()
+        .route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
+        .merge(form::<Register>(PAGE).summary(async |_: SignedIn, _| Ok(ActionSummary::add_factor())))
+        .merge(form::<Authenticate>(PAGE))
+        .merge(form::<Rename>(PAGE).summary(summarize_rename))
+        .merge(form::<Remove>(PAGE));
+    if identity.backend.settings.is_demo {
+        router = router.merge(form::<UseDemoKey>(PAGE));
     }
-
-    routes.form(PAGE, Guard::FACTOR_FORM, form!(UseDemoKey))
+    router.with_state(identity.clone()).merge(attacks::routes(identity, &KIND, PAGE))
 }
 
-async fn load_page(attacks: AttackServices, service: SecurityKeys, verifier: Arc<Verifier>) -> UiResult {
-    let request = request()?;
-    let flash = request.flash(PAGE).await?;
-    let state = request.state().await?;
-    let next_attempt = verifier.next_attempt(state.session.user, &KIND, state.now).await?;
+async fn load_page(FactorOwner(visitor): FactorOwner, State(identity): State<IdentityServices>) -> UiResult {
+    let attacks = AttackServices::new(&identity);
+    let service = SecurityKeys::new(&identity);
+    let flash = visitor.flash(PAGE).await?;
+    let state = visitor.state().await?;
+    let next_attempt = identity.verifier.next_attempt(state.session.user, &KIND, state.now).await?;
     let keys = service.list(&state)?;
     let details = service.passkey_details(&state)?;
 
     let done = flash.outcome();
     let note = flash_note(&flash, &keys, next_attempt, state.now);
     let next = NextStep::after(&state, PAGE);
-    let is_account = request.context.is_signed_in();
+    let is_account = visitor.context.is_signed_in();
     let approval_code = |key: &Key| Some((key.record.id, state.approval_code(&key.record)?));
     let approval_codes = keys.iter().filter(|_| is_account).filter_map(approval_code).collect();
     let list = KeyList { keys, max_keys: limits::max_keys(is_account), flash, approval_codes };
 
-    let origin = request.site.origin();
+    let origin = visitor.site.origin();
     let content = if is_account {
-        let overview = request.site.walkthrough();
+        let overview = visitor.site.walkthrough();
         view! { <AccountKeysPage list note next origin overview /><Passkeys details /> }.into_any()
     } else {
-        let target = Target::load(&attacks, &request, &state, &KIND).await?;
+        let target = Target::load(&attacks, &visitor, &state, &KIND).await?;
         let answer = target.as_ref().and_then(|target| target.used_answer.as_deref());
         let explanation = list.last_used().and_then(|key| Explanation::new(answer?, key));
-        let offers_demo_key = request.site.demo;
-        let allows_webauthn = request.site.allows_webauthn();
+        let offers_demo_key = visitor.site.demo;
+        let allows_webauthn = visitor.site.allows_webauthn();
         PasskeyStep { list, note, next, origin, offers_demo_key, allows_webauthn, explanation, target }.render()
     };
     Ok(Reply::page(t!("step-passkey"), SCRIPTS, with_rail(&state, PAGE, done, content)?))

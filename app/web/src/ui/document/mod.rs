@@ -13,10 +13,11 @@ use postern_core::rules::Features;
 
 use self::shell::Shell;
 use super::components::{ChosenFrame, Link, PageFrame, ShowsRefusal};
-use super::context::{Visitor, provide_request};
+use super::context::provide_site;
 use super::path::{self, Page};
 use super::return_address::{FRAGMENT_SCRIPT, ReturnAddress};
 use super::site::{Assets, Script, Site, site};
+use super::visitor::Visitor;
 
 /// What Leptos puts between text nodes and for empty views. Escaped text cannot contain them.
 const HYDRATION_MARKERS: [&str; 2] = ["<!>", "<!--<() />-->"];
@@ -188,7 +189,7 @@ pub(super) fn to_html(view: impl RenderHtml) -> String {
     stripped + &html[position..]
 }
 
-/// Renders a document without a session, outside of a page loader or server function.
+/// Renders a document without a session, outside of [`page_context`](super::page_context).
 pub fn render_document<V: IntoAny>(
     site: &Site,
     here: &str,
@@ -197,25 +198,26 @@ pub fn render_document<V: IntoAny>(
     view: impl FnOnce() -> V,
 ) -> String {
     Owner::default().with(|| {
-        provide_request(site);
+        provide_site(site);
         to_html(document(site, here, title.as_ref(), scripts, view().into_any()))
     })
 }
 
-/// Returns the view of the document for the current request.
-pub(super) fn current_document(title: &str, scripts: &[&str], view: AnyView) -> AnyView {
+/// Renders the document for the current request.
+pub(super) fn current_document(title: &str, scripts: &[&str], view: AnyView) -> String {
     let uri = with_context(|parts: &Parts| parts.uri.clone()).unwrap_or_default();
-    document(&site(), uri.path(), title, scripts, view)
+    to_html(document(&site(), uri.path(), title, scripts, view))
 }
 
 fn document(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyView) -> AnyView {
     let leads_to_gate = ReturnAddress::current().is_some_and(|it| it.destination.last().page() == Page::GATE);
     let fragment_script = leads_to_gate.then_some(FRAGMENT_SCRIPT);
-    let person = with_context(Visitor::person).flatten();
-    let has_role = with_context(Visitor::has_role).unwrap_or_default();
+    let person = Visitor::with_current(Visitor::person).flatten();
+    let has_role = Visitor::with_current(Visitor::has_role).unwrap_or_default();
+    let has_session = Visitor::with_current(|_| ()).is_some();
 
     let document = Document {
-        portal: use_context().map_or(site.name(), |OrganisationName(name)| name),
+        portal: use_context().filter(|_| has_session).map_or(site.name(), |OrganisationName(name)| name),
         origin: &site.origin(),
         assets: &site.assets,
         is_demo: site.demo,
@@ -223,7 +225,7 @@ fn document(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyVie
         tools: tools(site.features(), site.walkthrough(), person.is_some()),
         lists_tools_in_header: site.walkthrough_is_home,
         console: (has_role || site.demo).then_some(Page::ADMIN),
-        has_session: with_context(|_: &Visitor| ()).is_some(),
+        has_session,
         person,
         here,
         title,

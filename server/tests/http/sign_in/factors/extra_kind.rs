@@ -9,9 +9,8 @@ use postern_admin::Reason;
 use postern_core::engine::Result;
 use postern_core::factor::{Factor, Submission, Unreadable, Verdict};
 use postern_core::model::{FactorKind, FactorLevel, FactorState, NextAttempt, Refusal, Timestamp};
-use postern_identity::accounts::FactorEditor;
+use postern_identity::IdentityServices;
 use postern_identity::factor_method::{ChallengeSender, Delivery, FactorMethod, Recipient, SentCode};
-use postern_identity::{IdentityServices, Verifier};
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
@@ -138,29 +137,31 @@ impl FactorModule for Sms {
         ChallengeForm { note: note_view.into_any(), form: (verify, send).into_any() }
     }
 
-    fn routes(&self, identity: &IdentityServices) -> Routes {
-        let forms = Routes::new().form(Page::ACCOUNT, Guard::FACTOR_FORM, form!(Enrol)).form(
-            Page::ACCOUNT,
-            Guard::FACTOR_FORM,
-            form!(Confirm),
-        );
-        forms.provide(self.clone()).provide(identity.factor_editor.clone()).provide(identity.verifier.clone())
+    fn pages(&self, identity: &IdentityServices) -> Router {
+        Router::new()
+            .merge(form::<Enrol>(Page::ACCOUNT))
+            .merge(form::<Confirm>(Page::ACCOUNT))
+            .with_state((self.clone(), identity.clone()))
     }
 }
 
-#[server(prefix = "/forms", endpoint = "sms/enrol", protocol = HtmlForm)]
-async fn enrol(sms: Service<Sms>, factor_editor: Service<Arc<FactorEditor>>, number: Input) -> UiResult {
-    let request = request()?;
+#[server(prefix = "/forms", endpoint = "sms/enrol", protocol = HtmlForm<(Sms, IdentityServices)>)]
+async fn enrol(number: Text) -> UiResult {
+    let FactorOwner(visitor) = extract().await?;
+    let (sms, identity) = Enrol::state();
+
     let code = sms.next_code();
-    let phone = Phone { number: number.required()?.to_owned(), code: Some((code.clone(), request.app.now())) };
-    factor_editor.begin_enrolment(&request.context, &KIND, 1, "My phone", |_| Ok(phone.write())).await?;
+    let phone = Phone { number: number.required()?.to_owned(), code: Some((code.clone(), visitor.site.now())) };
+    identity.factor_editor.begin_enrolment(&visitor.context, &KIND, 1, "My phone", |_| Ok(phone.write())).await?;
     sms.deliver(&phone.number, code);
     Ok(Reply::redirect(Page::ACCOUNT))
 }
 
-#[server(prefix = "/forms", endpoint = "sms/confirm", protocol = HtmlForm)]
-async fn confirm(verifier: Service<Arc<Verifier>>, code: Input) -> UiResult {
-    verifier.verify((&request()?.context).into(), &KIND, &Submission::Code(&code.code()?)).await?;
+#[server(prefix = "/forms", endpoint = "sms/confirm", protocol = HtmlForm<(Sms, IdentityServices)>)]
+async fn confirm(code: SecretText) -> UiResult {
+    let FactorOwner(visitor) = extract().await?;
+    let (_, identity) = Confirm::state();
+    identity.verifier.verify((&visitor.context).into(), &KIND, &Submission::Code(&code.code()?)).await?;
     Ok(Reply::redirect(Page::ACCOUNT))
 }
 

@@ -15,11 +15,11 @@ use crate::prelude::*;
 /// The methods that are offered, besides those that a rule has.
 const METHODS: [&str; 6] = ["GET", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(paths::PATH_RULE, load_page)
+pub fn routes() -> Router<Console> {
+    Router::new().route(paths::PATH_RULE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let (link, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
@@ -43,7 +43,7 @@ pub async fn reply(
     application: &ApplicationView,
     draft: Draft,
     refusal: Option<AdminRefusal>,
-) -> Result<Reply> {
+) -> UiResult {
     let candidates = Candidates::load(admin, &draft).await?;
     let status = if refusal.is_some() { StatusCode::BAD_REQUEST } else { StatusCode::OK };
     if let Some(refusal) = refusal {

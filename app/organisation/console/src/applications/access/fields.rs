@@ -65,9 +65,9 @@ fn initial_who(groups: Vec<GroupView>, flash: &FlashMessage) -> AnyView {
 /// # Errors
 /// Fails if the level is missing or no number.
 pub fn parse_initial_fields(
-    everyone: &Input,
+    everyone: &Text,
     groups: &[String],
-    level: &Input,
+    level: &Text,
 ) -> Result<ApplicationFields, AdminRefusal> {
     let level = level.text().parse().map_err(|_| AdminRefusal::InvalidApplication(InvalidField::Level))?;
     let everyone = everyone.is_checked().then_some(Member::Everyone);

@@ -32,7 +32,7 @@ use self::draft::Draft;
 use crate::prelude::*;
 use crate::query_string;
 
-pub(super) fn routes() -> Routes {
+pub(super) fn routes() -> Router<Console> {
     editor::routes().merge(review::routes())
 }
 

@@ -26,8 +26,8 @@ const NOTICE: Duration = Duration::from_hours(14 * 24);
 const ON_DATE: &str = "date";
 const NOW: &str = "now";
 
-pub fn routes() -> Routes {
-    Routes::new().console_page(PAGE, load_page).form(paths::APPLICATIONS, Guard::SESSION, form!(SaveAccess))
+pub fn routes() -> Router<Console> {
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<SaveAccess>(paths::APPLICATIONS))
 }
 
 /// The title of the page, and the button that agrees.
@@ -63,7 +63,7 @@ impl Review {
     }
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let (draft, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
@@ -93,7 +93,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
             editor::reply(&admin, frame, &application, draft, Some(refusal)).await
         }
         Err(AdminError::Refused(refusal)) => Ok(back_to(&application, refusal)),
-        Err(error) => Err(error),
+        Err(error) => Err(error.into()),
     }
 }
 
@@ -107,7 +107,7 @@ pub fn view(frame: Frame, review: &Review) -> AnyView {
     } else {
         let summary = effects::summary(review);
         let people = effects::people(review, frame.now);
-        let form = form(&frame, review);
+        let form = review_form(&frame, review);
         view! { {summary}<div class="columns review"><div>{people}</div><div>{form}</div></div> }.into_any()
     };
 
@@ -119,7 +119,7 @@ pub fn view(frame: Frame, review: &Review) -> AnyView {
     view! { <ConsolePage frame title parents emblem lede actions>{content}</ConsolePage> }.into_any()
 }
 
-fn form(frame: &Frame, review: &Review) -> AnyView {
+fn review_form(frame: &Frame, review: &Review) -> AnyView {
     let Question { label, kind, .. } = review.question();
     let title = if review.raises_level() { t!("console-access-when") } else { t!("console-access-at-once") };
     let start = review.raises_level().then(|| start_fields(frame, review));
@@ -178,16 +178,10 @@ fn remind_field(frame: &Frame, review: &Review) -> Option<AnyView> {
 }
 
 /// Has no summary for a step-up, which returns to the review instead: the draft is in its URL.
-#[server(prefix = "/forms", endpoint = "admin/applications/access", protocol = HtmlForm)]
-async fn save_access(
-    console: Service<Console>,
-    draft: Input,
-    digest: Input,
-    start: Input,
-    date: Input,
-    remind: Input,
-    enrol: Input,
-) -> UiResult {
+#[server(prefix = "/forms", endpoint = "admin/applications/access", protocol = HtmlForm<Console>)]
+async fn save_access(draft: Text, digest: Text, start: Text, date: Text, remind: Text, enrol: Text) -> UiResult {
+    let admin: Administration = extract_with_state(&SaveAccess::state()).await?;
+
     let draft = Draft::parse(draft.text()).ok_or(UiError::BadRequest)?;
     let level_start = match start.text() {
         NOW => Some(LevelStart::Now),
@@ -206,43 +200,42 @@ async fn save_access(
         truncate_fields(fields.map(|(name, value)| (name.into(), value.to_owned())).into())
     };
 
-    let refusal =
-        match save(&console, &draft, digest.text(), level_start, remind.is_checked(), enrol.is_checked()).await {
-            Ok(report) => return Ok(done(paths::APPLICATION, describe_report(&report, draft.change)).for_id(&draft.id)),
-            // The page reports the conflict and rebases the draft. These fields wait for the review of the result.
-            Err(AdminError::Refused(AdminRefusal::ApplicationChanged)) => {
-                let saved = console.authorize().await?.applications().get(&draft.id).await?.application;
-                let mut flash = FlashMessage::new(FlashContent::Empty, echo(&saved.settings.version()));
-                flash.form = Some(SaveAccess::PATH.to_owned());
-                return Ok(Reply::flash(flash, PAGE).with_query(&draft.query()));
-            }
-            Err(AdminError::Refused(refusal @ (AdminRefusal::Forbidden | AdminRefusal::NoApplication))) => {
-                return Err(refusal.into());
-            }
-            Err(AdminError::Refused(refusal)) => refusal,
-            Err(error) => return Err(error.into()),
-        };
+    let refusal = match save(&admin, &draft, digest.text(), level_start, remind.is_checked(), enrol.is_checked()).await
+    {
+        Ok(report) => return Ok(done(paths::APPLICATION, describe_report(&report, draft.change)).for_id(&draft.id)),
+        // The page reports the conflict and rebases the draft. These fields wait for the review of the result.
+        Err(AdminError::Refused(AdminRefusal::ApplicationChanged)) => {
+            let saved = admin.applications().get(&draft.id).await?.application;
+            let mut flash = FlashMessage::new(FlashContent::Empty, echo(&saved.settings.version()));
+            flash.form = Some(SaveAccess::PATH.to_owned());
+            return Ok(Reply::flash(flash, PAGE).with_query(&draft.query()));
+        }
+        Err(AdminError::Refused(refusal @ (AdminRefusal::Forbidden | AdminRefusal::NoApplication))) => {
+            return Err(refusal.into());
+        }
+        Err(AdminError::Refused(refusal)) => refusal,
+        Err(error) => return Err(error.into()),
+    };
 
     // A draft can be longer than an echoed field, so it returns in the URL, also after a step-up.
     let echoed = echo(&draft.version);
     let form =
         RefusedForm { path: SaveAccess::PATH.to_owned(), query: draft.query(), ..RefusedForm::for_page(PAGE, echoed) };
-    Ok(handle_refusal(&request()?, form, refusal.into()).await?)
+    Ok(handle_refusal(&extract().await?, form, refusal.into()).await?)
 }
 
 /// Saves a draft if it still does what the review with this `digest` has shown.
 async fn save(
-    console: &Console,
+    admin: &Administration,
     draft: &Draft,
     digest: &str,
     start: Option<LevelStart<'_>>,
     sends_reminders: bool,
     opens_enrolment: bool,
 ) -> Result<ChangeReport> {
-    let admin = console.authorize().await?;
     admin.caller().require(ManageApplications)?;
     let application = admin.applications().get(&draft.id).await?.application;
-    let settings = draft.settings(&admin, &application).await?;
+    let settings = draft.settings(admin, &application).await?;
     let change = ReviewedChange { settings, version: &draft.version, digest, start, sends_reminders, opens_enrolment };
     Box::pin(admin.applications().save_reviewed_change(&application.id, change)).await
 }

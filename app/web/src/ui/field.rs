@@ -1,46 +1,15 @@
 //! Form bodies (`application/x-www-form-urlencoded`, WHATWG URL §5.1) and their fields.
 
-use std::fmt::Display;
-use std::future::ready;
+use std::ops::Deref;
 use std::str::FromStr;
 
-use axum::body::Bytes;
 use data_encoding::BASE64URL_NOPAD;
-use http::Method;
-use leptos::server_fn::client::Client;
-use leptos::server_fn::server::Server;
-use leptos::server_fn::{Protocol, ServerFn};
 use percent_encoding::percent_decode;
 use postern_core::model::{Code, Refusal, RequestField, Secret};
 use serde::de::DeserializeOwned;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 
 use super::components::TOKEN_FIELD;
-use super::reply::{Reply, UiError, UiResult};
-
-/// The URL-encoded body of the form that is being submitted, as Leptos context.
-#[derive(Clone)]
-pub struct FormBody(pub Bytes);
-
-/// The protocol of a `#[server]` function that is called only through [`Routes`](super::Routes). Leptos links its own
-/// handler for every server function into the binary; with this protocol, that handler is empty and rejects all calls.
-pub struct HtmlForm;
-
-impl<F, C: Client<UiError>, S: Server<UiError>> Protocol<F, Reply, C, S, UiError> for HtmlForm {
-    const METHOD: Method = Method::POST;
-
-    fn run_server<Run, Fut>(_: S::Request, _: Run) -> impl Future<Output = UiResult<S::Response>> + Send
-    where
-        Run: Fn(F) -> Fut + Send,
-        Fut: Future<Output = UiResult> + Send,
-    {
-        ready(Err(UiError::BadRequest))
-    }
-
-    fn run_client(_: &str, _: F) -> impl Future<Output = UiResult> + Send {
-        ready(Err(UiError::BadRequest))
-    }
-}
 
 /// The maximum number of fields in a form.
 const MAX_FIELDS: usize = 512;
@@ -56,22 +25,41 @@ macro_rules! field {
     };
 }
 
-/// Returns the path of a form with `value` in place of its `{parameter}`.
-pub fn action<F: ServerFn>(value: impl Display) -> String {
-    match F::PATH.split_once('{').zip(F::PATH.split_once('}')) {
-        Some(((before, _), (_, after))) => format!("{before}{value}{after}"),
-        None => F::PATH.to_owned(),
+/// The text of a form field, which is empty if the field is missing. If the form is refused, the text is saved, so that
+/// the page can show it again or a step-up can resume the form. The same holds for a field that is a `Vec<String>`. Only
+/// the first values of a form are saved, so a long list has to be the last parameter.
+///
+/// Server functions parse the text themselves, so that a typo shows the form again instead of an error page.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(transparent)]
+pub struct Text(Option<Secret<String>>);
+
+/// Like [`Text`], for a code, a ticket or any other secret. It is never saved or shown again.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(transparent)]
+pub struct SecretText(Text);
+
+impl Serialize for Text {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.text())
     }
 }
 
-/// The text of a form field; empty if the field is missing. `Debug` does not print it.
-///
-/// Server functions parse the value themselves, so that a typo redisplays the form instead of returning 400.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[serde(transparent)]
-pub struct Input(Option<Secret<String>>);
+impl Serialize for SecretText {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_none()
+    }
+}
 
-impl Input {
+impl Deref for SecretText {
+    type Target = Text;
+
+    fn deref(&self) -> &Text {
+        &self.0
+    }
+}
+
+impl Text {
     /// Returns the raw, untrimmed value.
     pub fn text(&self) -> &str {
         self.0.as_ref().map_or("", |text| text.expose())
@@ -125,7 +113,13 @@ impl Input {
     }
 }
 
-impl From<&str> for Input {
+impl From<&str> for SecretText {
+    fn from(text: &str) -> Self {
+        Self(text.into())
+    }
+}
+
+impl From<&str> for Text {
     fn from(text: &str) -> Self {
         Self(Some(text.to_owned().into()))
     }
@@ -144,13 +138,13 @@ pub(super) fn decode<F: DeserializeOwned>(body: &[u8]) -> Option<F> {
 mod tests {
     use super::*;
 
-    #[derive(Debug, Deserialize)]
+    #[derive(Debug, Deserialize, Serialize)]
     struct Example {
-        code: Input,
-        name: Input,
-        empty: Input,
-        bare: Input,
-        missing: Input,
+        code: SecretText,
+        name: Text,
+        empty: Text,
+        bare: Text,
+        missing: Text,
         #[serde(default)]
         keep: Vec<String>,
     }
@@ -165,7 +159,7 @@ mod tests {
         assert_eq!((form.empty.text(), form.bare.text(), form.missing.text()), ("", "", ""));
         assert_eq!(form.empty.required(), Err(Refusal::Missing));
         assert!(form.code.code().is_ok());
-        assert!(Input::from("Postern: 493813 is your code").code().is_ok());
+        assert!(Text::from("Postern: 493813 is your code").code().is_ok());
         assert!(matches!(form.name.code(), Err(Refusal::NotACode)));
         assert_eq!(form.missing.number::<u8>(RequestField::Digits), Ok(None));
         assert_eq!(form.name.number::<u8>(RequestField::Digits), Err(Refusal::BadSetting(RequestField::Digits)));
@@ -178,6 +172,13 @@ mod tests {
         }
         assert!(decode::<Example>("keep=1&".repeat(MAX_FIELDS).as_bytes()).is_some());
         assert!(decode::<Example>("keep=1&".repeat(MAX_FIELDS + 1).as_bytes()).is_none());
+    }
+
+    #[test]
+    fn encoding_a_form_again_leaves_out_its_secrets_and_unknown_fields() {
+        let form: Example = decode(b"keep=1&code=123456&name=Ada&keep=2&x=1").expect("valid form");
+        let saved = serde_html_form::to_string(form).expect("a form");
+        assert_eq!(saved, "name=Ada&empty=&bare=&missing=&keep=1&keep=2");
     }
 
     #[test]

@@ -1,0 +1,199 @@
+//! The extractors with which a page or a form names who may call it.
+//!
+//! | extractor | admits |
+//! |---|---|
+//! | [`Visitor`] | anybody, signed in or not |
+//! | [`SignedIn`] | an account |
+//! | [`Enrolled`] | an account that has the second factor which the portal requires |
+//! | [`FactorOwner`], [`Learner`], [`ApiKeyOwner`], [`QuorumCreator`] | whoever may use an optional feature |
+//!
+//! On a page, the extractor starts a session if the browser has none. A page changes that with a layer, such as
+//! `Extension(StartSession::OrTransient)`. A form gets its session from [its route](super::FormRoute::session).
+
+use std::ops::Deref;
+use std::sync::Arc;
+
+use axum::extract::{FromRequestParts, OptionalFromRequestParts};
+use http::request::Parts;
+use postern_core::engine::none_if_refused;
+use postern_core::model::{AccountContext, Refusal, SessionContext};
+use postern_core::rules::Availability;
+use postern_identity::sessions::SessionState;
+
+use super::path::Page;
+use super::reply::{UiError, UiResult, sign_in_url};
+use super::site::site;
+use super::visitor::Visitor;
+use crate::session::{ActiveSession, SessionControl, StartSession};
+
+/// Returns when the request may start a session. `usual` applies to a page that has not chosen otherwise.
+fn start_policy(parts: &Parts, usual: StartSession) -> StartSession {
+    if parts.method.is_safe() { parts.extensions.get().copied().unwrap_or(usual) } else { StartSession::Never }
+}
+
+/// Replaces a session that has ended with a new one.
+impl<S: Sync> FromRequestParts<S> for Visitor {
+    type Rejection = UiError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> UiResult<Self> {
+        Self::load(parts, start_policy(parts, StartSession::Always)).await
+    }
+}
+
+/// Somebody who is signed in to an account. Anybody else is sent to sign in, or is told that their session has ended.
+#[derive(Clone)]
+pub struct SignedIn {
+    /// The proof that use cases for accounts take.
+    pub account: AccountContext,
+    /// The account as it was at the start of the request.
+    pub state: Arc<SessionState>,
+    visitor: Visitor,
+}
+
+impl Deref for SignedIn {
+    type Target = Visitor;
+
+    fn deref(&self) -> &Visitor {
+        &self.visitor
+    }
+}
+
+impl TryFrom<Visitor> for SignedIn {
+    type Error = Refusal;
+
+    fn try_from(visitor: Visitor) -> Result<Self, Refusal> {
+        let state = visitor.loaded.clone().ok_or(Refusal::NoSession)?;
+        Ok(Self { account: visitor.context.require_account()?, state, visitor })
+    }
+}
+
+impl<S: Sync> FromRequestParts<S> for SignedIn {
+    type Rejection = UiError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> UiResult<Self> {
+        Ok(Visitor::load(parts, start_policy(parts, StartSession::WithoutCookie)).await?.try_into()?)
+    }
+}
+
+/// Never starts a session. It gives a page that needs none the header and the language of whoever is signed in.
+impl<S: Sync> OptionalFromRequestParts<S> for SignedIn {
+    type Rejection = UiError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> UiResult<Option<Self>> {
+        let visitor = match Visitor::current() {
+            Some(visitor) => Some(visitor),
+            None => ActiveSession::signed_in(parts).await?.map(Visitor::from_session),
+        };
+        Ok(visitor.and_then(|visitor| visitor.try_into().ok()))
+    }
+}
+
+/// Like [`SignedIn`], but an account that still has to enrol a required factor is sent to do that first.
+pub struct Enrolled(pub SignedIn);
+
+impl<S: Sync> FromRequestParts<S> for Enrolled {
+    type Rejection = UiError;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> UiResult<Self> {
+        let me = <SignedIn as FromRequestParts<S>>::from_request_parts(parts, state).await?;
+        me.require_enrolment()?;
+        Ok(Self(me))
+    }
+}
+
+/// Somebody who may set up a factor: every account, and also a visitor if the walkthrough is open to everyone.
+pub struct FactorOwner(pub Visitor);
+
+impl<S: Sync> FromRequestParts<S> for FactorOwner {
+    type Rejection = UiError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> UiResult<Self> {
+        let visitor = match site().features().walkthrough {
+            Availability::Everyone => Visitor::load(parts, start_policy(parts, StartSession::WithoutCookie)).await,
+            _ => account_or_sign_in(parts, Page::ACCOUNT).await,
+        };
+        visitor.map(Self)
+    }
+}
+
+/// Somebody who may use the walkthrough.
+pub struct Learner(pub Visitor);
+
+impl<S: Sync> FromRequestParts<S> for Learner {
+    type Rejection = UiError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> UiResult<Self> {
+        user_of_feature(parts, site().features().walkthrough, Page::WALKTHROUGH).await.map(Self)
+    }
+}
+
+/// Somebody who may have MFA API keys.
+pub struct ApiKeyOwner(pub Visitor);
+
+impl<S: Sync> FromRequestParts<S> for ApiKeyOwner {
+    type Rejection = UiError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> UiResult<Self> {
+        user_of_feature(parts, site().features().mfa_api, Page::API_KEYS).await.map(Self)
+    }
+}
+
+/// Somebody who may split a secret or request its codes. They need no session if the quorum is open to everyone.
+pub struct QuorumCreator;
+
+impl<S: Sync> FromRequestParts<S> for QuorumCreator {
+    type Rejection = UiError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> UiResult<Self> {
+        let availability = site().features().quorum;
+        if availability != Availability::Everyone {
+            user_of_feature(parts, availability, Page::find(parts.uri.path()).unwrap_or(Page::QUORUM)).await?;
+        }
+        Ok(Self)
+    }
+}
+
+/// Admits anybody if a feature is open to everyone, and otherwise only an account that has its required factors.
+async fn user_of_feature(parts: &Parts, availability: Availability, after_sign_in: Page) -> UiResult<Visitor> {
+    if availability == Availability::Everyone {
+        return Visitor::load(parts, start_policy(parts, StartSession::Always)).await;
+    }
+
+    let visitor = account_or_sign_in(parts, after_sign_in).await?;
+    visitor.require_enrolment()?;
+    Ok(visitor)
+}
+
+/// Admits an account. Anybody else is sent to sign in, and from there to `after_sign_in`.
+async fn account_or_sign_in(parts: &Parts, after_sign_in: Page) -> UiResult<Visitor> {
+    let start = if parts.method.is_safe() { StartSession::Always } else { StartSession::Never };
+    let visitor = Visitor::load(parts, start).await?;
+    if visitor.context.is_signed_in() {
+        Ok(visitor)
+    } else {
+        Err(UiError::Redirect(sign_in_url(&visitor.site, after_sign_in, "")))
+    }
+}
+
+/// The session that the browser has presented, if it is still valid. Extracting it neither starts a session nor extends
+/// its idle timeout, so middleware can use it before it knows what the page needs.
+pub struct PresentedSession(pub Option<(SessionContext, SessionState)>);
+
+impl<S: Sync> FromRequestParts<S> for PresentedSession {
+    type Rejection = UiError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> UiResult<Self> {
+        let Some(context) = SessionControl::extract(parts).await?.context() else { return Ok(Self(None)) };
+        let state = none_if_refused(site().sessions.load_state(&context).await)?;
+        Ok(Self(state.map(|state| (context, state))))
+    }
+}
+
+/// For a form that has to work whether or not its session is valid, such as the one that begins a new session.
+impl<S: Sync> FromRequestParts<S> for SessionControl {
+    type Rejection = UiError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> UiResult<Self> {
+        Ok(Self::extract(parts).await?)
+    }
+}

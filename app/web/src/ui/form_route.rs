@@ -1,0 +1,305 @@
+//! The route of a form. It does what all forms have in common: it runs a submission only once, loads the session, leads
+//! back to the page after a refusal, and resumes the form after a step-up.
+
+use std::fmt::Display;
+use std::marker::PhantomData;
+use std::sync::Arc;
+
+use axum::body::Bytes;
+use axum::extract::{FromRef, FromRequestParts, State};
+use axum::middleware::map_response;
+use axum::response::{IntoResponse, Redirect, Response};
+use axum::routing::{MethodRouter, post};
+use axum::{Extension, Router};
+use futures::FutureExt as _;
+use futures::future::BoxFuture;
+use http::request::Parts;
+use http::{StatusCode, Uri};
+use leptos::prelude::provide_context;
+use postern_core::engine::InternalError;
+use postern_core::metrics;
+use postern_core::model::Refusal;
+
+use super::browser_nonce::NonceCookie;
+use super::error_page::ErrorPage;
+use super::field::decode;
+use super::flash::FormRefusal;
+use super::multipart::{self, FileKind};
+use super::opener::keep_opener;
+use super::path::Page;
+use super::pending_step_up::{PendingStepUp, handle_refusal, shown_nonce};
+use super::refused_form::{ActionSummary, RefusedForm};
+use super::reply::{NextPage, UiError, UiResult};
+use super::return_address::ReturnAddress;
+use super::server_form::{ServerForm, action, call_server_fn, extract_with_state};
+use super::site::site;
+use super::submission::submit_once;
+use super::visitor::{Visitor, store_flash};
+use crate::api::media_type;
+use crate::session::{ActiveSession, LazySession, ReportsChange, StartSession};
+
+/// The URL-encoded body of the form that is being submitted, as Leptos context.
+#[derive(Clone)]
+pub struct FormBody(pub Bytes);
+
+/// Returns the route of the server function `F`, to be added with [`Router::merge`]. If the function returns a refusal,
+/// the browser goes back to `page`, which finds the refusal and the entered values in its flash message.
+pub fn form<F: ServerForm>(page: Page) -> FormRoute<F> {
+    let page = FormPage {
+        page,
+        next: None,
+        session: StartSession::Never,
+        without_secrets: |body| serde_html_form::to_string(decode::<F>(body)?).ok(),
+        summarize: None,
+    };
+    let mut route = sessionless_form();
+    route.options.page = Some(page);
+    route
+}
+
+/// Returns the route of a form that works without a session. There is nowhere to store a flash message, so the function
+/// has to show its own errors.
+pub fn sessionless_form<F: ServerForm>() -> FormRoute<F> {
+    let options =
+        FormOptions { declared_path: F::PATH, path: F::PATH.to_owned(), page: None, file: None, is_below_page: false };
+    FormRoute { options, form: PhantomData }
+}
+
+/// The route of the form `F`, with its options.
+#[must_use]
+pub struct FormRoute<F> {
+    options: FormOptions,
+    form: PhantomData<F>,
+}
+
+/// The options are not generic, so that the binary contains the code of this file once, and not once for each form.
+struct FormOptions {
+    /// The path under which Leptos knows the server function.
+    declared_path: &'static str,
+    /// The path at which the form is mounted.
+    path: String,
+    /// `None` for a sessionless form.
+    page: Option<FormPage>,
+    /// If set, the body may be `multipart/form-data`.
+    file: Option<FileKind>,
+    is_below_page: bool,
+}
+
+/// The options of a form that has a session, and so can leave a message for its page.
+struct FormPage {
+    page: Page,
+    next: Option<Page>,
+    session: StartSession,
+    /// Decodes a body and encodes it again, which leaves out every [`SecretText`](super::SecretText).
+    without_secrets: fn(&[u8]) -> Option<String>,
+    summarize: Option<Summarizer>,
+}
+
+/// Decodes a body and describes what the form would do.
+type Summarizer = Box<dyn Fn(&[u8]) -> Option<BoxFuture<'static, UiResult<ActionSummary>>> + Send + Sync>;
+
+impl<F: ServerForm> FormRoute<F> {
+    /// Puts `scope` in place of the `{parameter}` in the path of a form that several pages share.
+    pub fn at(mut self, scope: impl Display) -> Self {
+        self.options.path = action::<F>(scope);
+        self
+    }
+
+    /// Lets the form start a session. Without this option, a browser whose session has ended gets 401.
+    ///
+    /// Such a form works however long its page was open, because it also accepts an expired submission token. It must
+    /// therefore need nothing from the session, and be harmless if it is repeated.
+    pub fn session(mut self, start: StartSession) -> Self {
+        self.page().session = start;
+        self
+    }
+
+    /// Accepts a file. Render the form with `multipart=true`, and add its path to those for which the server reads large
+    /// bodies.
+    pub const fn upload(mut self, kind: FileKind) -> Self {
+        self.options.file = Some(kind);
+        self
+    }
+
+    /// Describes the form on the step-up page. Only a form with a summary is resumed after a step-up.
+    ///
+    /// `summarize` gets an extractor of its choice, and the fields of the form apart from its secrets.
+    pub fn summary<Caller, Summary>(
+        mut self,
+        summarize: impl Fn(Caller, F) -> Summary + Copy + Send + Sync + 'static,
+    ) -> Self
+    where
+        Caller: FromRequestParts<F::State, Rejection = UiError> + Send + 'static,
+        Summary: Future<Output = UiResult<ActionSummary>> + Send + 'static,
+    {
+        self.page().summarize = Some(Box::new(move |body| {
+            let form = decode(body)?;
+            Some(Box::pin(async move { summarize(extract_with_state(&F::state()).await?, form).await }))
+        }));
+        self
+    }
+
+    /// Declares the step after a form that shows a secret once. A phone may discard the tab while its owner saves the
+    /// secret. The restored tab then continues at its return address, or else on `next`.
+    pub fn followed_by(mut self, next: Page) -> Self {
+        self.page().next = Some(next);
+        self
+    }
+
+    /// Declares that a sessionless form belongs to the page one level above it, as `/quorum/{id}/end` belongs to
+    /// `/quorum/{id}`. Somebody who opens the form's URL is redirected to that page.
+    pub const fn below_page(mut self) -> Self {
+        self.options.is_below_page = true;
+        self
+    }
+
+    const fn page(&mut self) -> &mut FormPage {
+        self.options.page.as_mut().expect("a sessionless form does not have this option")
+    }
+}
+
+/// The bound on the state is how the compiler checks that a router has the services which its forms need.
+impl<F: ServerForm<State: FromRef<S>>, S: Clone + Send + Sync + 'static> From<FormRoute<F>> for Router<S> {
+    fn from(form: FormRoute<F>) -> Self {
+        mount::<F::State, S>(form.options)
+    }
+}
+
+fn mount<T, S>(form: FormOptions) -> Router<S>
+where
+    T: FromRef<S> + Send + Sync + 'static,
+    S: Clone + Send + Sync + 'static,
+{
+    let path = form.path.clone();
+    let redirect = form.redirect_to_page();
+
+    let form = Arc::new(form);
+    let submit = move |state: State<T>, parts: Parts, body: Bytes| {
+        provide_context(state);
+        form.submit(parts, body).boxed()
+    };
+
+    // Every form may keep the opener, because only the portal's own pages can post it.
+    Router::new().route(&path, post(submit).layer(map_response(keep_opener)).merge(redirect.with_state(())))
+}
+
+impl FormOptions {
+    /// Returns the route for a `GET` of the form's URL, which can end up in the address bar or behind "Try again".
+    fn redirect_to_page(&self) -> MethodRouter {
+        let route = MethodRouter::new();
+        match self.page {
+            Some(FormPage { page, next, .. }) => route.get(move |parts: Parts| return_to_page(parts, page, next)),
+            None if self.is_below_page => {
+                route.get(async |uri: Uri| Redirect::to(uri.path().rsplit_once('/').map_or("/", |(page, _)| page)))
+            }
+            None => route,
+        }
+    }
+
+    async fn submit(self: Arc<Self>, parts: Parts, body: Bytes) -> UiResult<Response> {
+        let body = match self.to_urlencoded(&parts, body).await {
+            Ok(body) => body,
+            Err(status) => return Ok(status.into_response()),
+        };
+
+        let run = async {
+            let mut response = self.run(&parts, body.clone()).await.into_response();
+            store_flash(&mut response).await;
+            // The session is saved here already, because a repeated submission has to get its cookie too.
+            LazySession::extract(&parts)?.commit(&mut response).await?;
+            Ok(response)
+        };
+
+        let session = self.page.as_ref().map(|page| page.session);
+        Ok(submit_once(&site(), &parts, &body, session, run.boxed()).await?)
+    }
+
+    async fn to_urlencoded(&self, parts: &Parts, body: Bytes) -> Result<Bytes, StatusCode> {
+        if body.len() > multipart::MAX_PUBLIC_BYTES && !site().demo && !has_role(parts).await {
+            return Err(StatusCode::PAYLOAD_TOO_LARGE);
+        }
+
+        match multipart::boundary(&parts.headers).zip(self.file) {
+            Some((boundary, kind)) => {
+                multipart::to_urlencoded(boundary, body, kind).await.ok_or(StatusCode::BAD_REQUEST)
+            }
+            None if media_type::is(&parts.headers, media_type::FORM) => Ok(body),
+            None => Err(StatusCode::UNSUPPORTED_MEDIA_TYPE),
+        }
+    }
+
+    async fn run(&self, parts: &Parts, mut body: Bytes) -> UiResult<Response> {
+        let Some(options) = &self.page else { return Ok(call_server_fn(self.declared_path, body).await) };
+        let visitor = Visitor::load(parts, options.session).await?;
+        provide_context(FormBody(body.clone()));
+
+        match shown_nonce() {
+            Some(_) if options.summarize.is_some() => {
+                let Some(saved) = PendingStepUp::take(&visitor, &self.path).await? else {
+                    let page = ErrorPage::AlreadySubmitted.reply(StatusCode::CONFLICT, &visitor.site, &self.path);
+                    return Ok(page.into_response());
+                };
+                body = saved;
+                provide_context(FormBody(body.clone()));
+            }
+            // After a wrong code, the step-up page must show the same action, whatever other tabs have submitted.
+            Some(nonce) => NonceCookie::STEP_UP.set(&visitor.control, nonce, visitor.site.is_https()),
+            None => {}
+        }
+
+        let mut response = call_server_fn(self.declared_path, body.clone()).await;
+
+        // The function may have replaced the session, for example by signing out.
+        let visitor = Visitor::current().unwrap_or(visitor);
+        if let Some(refusal) = response.extensions_mut().remove::<FormRefusal>() {
+            let saved = (options.without_secrets)(&body).unwrap_or_default();
+            let mut form = RefusedForm::new(&self.path, options.page, &body, &saved);
+            if matches!(refusal, FormRefusal::Shared(Refusal::StepUp { .. })) {
+                form.summary = options.summarize(&form).await?;
+            }
+            return Ok(handle_refusal(&visitor, form, refusal).await?.into_response());
+        }
+
+        // A form that succeeds without a message must not leave its page with the message of an earlier attempt.
+        if matches!(response.extensions().get(), Some(NextPage { page, flash: None }) if *page == options.page) {
+            metrics::best_effort("message", visitor.clear_flash().await);
+        }
+        Ok(response)
+    }
+}
+
+impl FormPage {
+    /// Returns `None` if the form has no summary, has too many values to describe it in full, or names something that
+    /// does not exist or that the session cannot see.
+    async fn summarize(&self, form: &RefusedForm) -> Result<Option<ActionSummary>, InternalError> {
+        if form.may_lack_values() {
+            return Ok(None);
+        }
+
+        let summary = self.summarize.as_ref().and_then(|summarize| summarize(form.echoed_body().as_bytes()));
+        let Some(summary) = summary else { return Ok(None) };
+        match summary.await {
+            Err(UiError::Internal(error)) => Err(error),
+            summary => Ok(summary.ok()),
+        }
+    }
+}
+
+async fn has_role(request: &Parts) -> bool {
+    let session = ActiveSession::extract(request, StartSession::Never).boxed().await;
+    session.is_ok_and(|session| session.state.is_some_and(|state| state.user().role().is_some()))
+}
+
+/// Redirects from the URL of a form to its `page`. A form with a `next` step continues at the return address, or else
+/// at `next`.
+///
+/// "Try again" leads here after a change that may not have reached a replica. The page would show that change as done,
+/// so the session and its account are loaded, only so that [`ReportsChange`] has reads to wait for.
+async fn return_to_page(parts: Parts, page: Page, next: Option<Page>) -> UiResult<impl IntoResponse> {
+    ActiveSession::signed_in(&parts).await?;
+
+    let address = ReturnAddress::current();
+    let page = next.map_or(page, |next| address.as_ref().map_or(next, ReturnAddress::page));
+    let url = address.map_or_else(|| page.to_string(), |address| address.append_to(page.path()));
+    Ok((Extension(ReportsChange), Redirect::to(&url)))
+}

@@ -1,0 +1,249 @@
+//! The browser behind a request: its session, and the flash message that a form leaves for its next page.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::response::Response;
+use http::request::Parts;
+use leptos::prelude::with_context;
+use parking_lot::Mutex;
+use postern_core::engine::{InternalError, Result};
+use postern_core::metrics;
+use postern_core::model::{Language, SessionContext};
+use postern_identity::i18n;
+use postern_identity::sessions::SessionState;
+
+use super::browser_nonce::NonceCookie;
+use super::flash::FlashMessage;
+use super::path::Page;
+use super::reply::{NextPage, UiError, UiResult};
+use super::site::{Site, site};
+use crate::session::{ActiveSession, SessionControl, StartSession, browser};
+
+/// The key of the session's flash message.
+const FLASH_KEY: &str = "flash-message";
+
+const FLASH_TTL: Duration = Duration::from_mins(2);
+
+/// Context with the visitor of the request, once an extractor has loaded it. A server function runs under a child owner,
+/// so it could not pass a new session back to its route by providing context.
+#[derive(Clone, Default)]
+pub(super) struct CurrentVisitor(Arc<Mutex<Option<Visitor>>>);
+
+/// Anybody who has a live session, whether or not they are signed in. As an extractor, it opens a page to the public.
+#[derive(Clone)]
+pub struct Visitor {
+    /// What all pages of the portal share.
+    pub site: Site,
+    /// Who is asking, as use cases need it.
+    pub context: SessionContext,
+    /// Signs in, replaces or ends the session, and sets cookies.
+    pub control: SessionControl,
+    /// The account as it was at the start of the request. `None` unless signed in.
+    pub(super) loaded: Option<Arc<SessionState>>,
+}
+
+impl Visitor {
+    /// Resumes or starts the session, unless an earlier extractor of this request has done so.
+    pub(super) async fn load(parts: &Parts, start: StartSession) -> UiResult<Self> {
+        match Self::current() {
+            Some(visitor) => Ok(visitor),
+            None => Ok(Self::from_session(Box::pin(ActiveSession::extract(parts, start)).await?)),
+        }
+    }
+
+    /// Makes `session` the one for which the page is rendered and the flash message is stored.
+    pub(super) fn from_session(ActiveSession { context, control, state }: ActiveSession) -> Self {
+        let visitor = Self { site: site(), context, control, loaded: state };
+        with_context(|CurrentVisitor(current)| *current.lock() = Some(visitor.clone()));
+        visitor
+    }
+
+    /// Returns `None` if the page has not asked for a session.
+    pub(super) fn current() -> Option<Self> {
+        Self::with_current(Self::clone)
+    }
+
+    /// Like [`Self::current`], without a copy.
+    pub(super) fn with_current<T>(read: impl FnOnce(&Self) -> T) -> Option<T> {
+        with_context(|CurrentVisitor(current)| current.lock().as_ref().map(read))?
+    }
+
+    /// Checks that an account does not have to enrol a required factor first.
+    ///
+    /// # Errors
+    /// Fails with a redirect to the page that offers the factors.
+    pub fn require_enrolment(&self) -> UiResult<()> {
+        if self.loaded.as_ref().is_some_and(|state| state.must_enrol) {
+            return Err(UiError::Redirect(Page::ADD_FACTOR.to_string()));
+        }
+        Ok(())
+    }
+
+    /// Returns the session and user state. If signed in, this is the snapshot from the start of the request.
+    ///
+    /// # Errors
+    /// Fails if the session has ended.
+    pub async fn state(&self) -> Result<Arc<SessionState>> {
+        match &self.loaded {
+            Some(state) => Ok(Arc::clone(state)),
+            None => Ok(Arc::new(self.site.sessions.load_state(&self.context).await?)),
+        }
+    }
+
+    /// Shows this page in `language`, and also the later ones that this browser opens without being signed in.
+    pub fn switch_language(&self, language: Language) {
+        i18n::set_language(language);
+        if language != self.context.browser.language {
+            self.control.set_cookie(browser::language_cookie(language, self.site.is_https()));
+        }
+    }
+
+    /// Returns the name of the person who is signed in, or else their address.
+    pub(super) fn person(&self) -> Option<String> {
+        let state = self.loaded.as_ref()?;
+        let address = || state.address().ok().flatten().map(|address| address.to_string());
+        Some(state.account()?.display_name.clone().or_else(address).unwrap_or_default())
+    }
+
+    /// Returns whether the account has an administrative role.
+    pub(super) fn has_role(&self) -> bool {
+        self.loaded.as_ref().is_some_and(|state| state.user().role().is_some())
+    }
+
+    /// Sets the flash message for `page`. A success is shown once. Errors and a form's values last until the next form
+    /// submission, up to two minutes, so they survive a reload or language switch. In an account, only this browser
+    /// sees a message that carries values. A transient session gets no message.
+    ///
+    /// # Errors
+    /// Fails if the message exceeds its size limit.
+    pub async fn set_flash(&self, page: Page, message: &FlashMessage) -> Result<(), InternalError> {
+        if self.control.is_transient() {
+            return Ok(());
+        }
+
+        let is_private = self.context.is_signed_in() && message.has_values();
+        let mut message = message.clone();
+        let nonce = self.issue_nonce(NonceCookie::FLASH);
+        message.nonce = is_private.then_some(nonce);
+        self.site.notes.put_deferred(&self.context, FLASH_KEY, &(page, message), FLASH_TTL).await
+    }
+
+    /// Returns the flash message for a page, which is empty if there is none. Removes it if it reports a success.
+    ///
+    /// A message that cannot be read, such as an error that only another version knows, counts as none.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn flash(&self, page: Page) -> Result<FlashMessage, InternalError> {
+        let Some(nonce) = NonceCookie::FLASH.read(self.site.is_https()) else { return Ok(FlashMessage::default()) };
+        let found: Option<(Page, FlashMessage)> = match self.site.notes.get(&self.context, FLASH_KEY).await {
+            Err(error) if error.is_corruption() => {
+                tracing::debug!(%error, "ignored an unreadable flash message");
+                None
+            }
+            result => result?,
+        };
+
+        let message = found.filter(|(target, _)| *target == page).map(|(_, message)| message);
+        let message = message.filter(|it| it.nonce.as_ref().is_none_or(|expected| *expected == nonce));
+        let message = message.unwrap_or_default();
+
+        if message.is_success() {
+            let removed = if let Some(values) = message.form_values() {
+                self.site.notes.put_deferred(&self.context, FLASH_KEY, &(page, values), FLASH_TTL).await
+            } else {
+                NonceCookie::FLASH.remove(&self.control, self.site.is_https());
+                self.clear_flash().await
+            };
+            // Pages can still be read while the store refuses writes.
+            metrics::best_effort("message", removed);
+        }
+        Ok(message)
+    }
+
+    /// Returns a random value that only this browser gets.
+    pub(super) fn issue_nonce(&self, cookie: NonceCookie) -> String {
+        let nonce = self.site.backend.entropy.token();
+        cookie.set(&self.control, nonce.clone(), self.site.is_https());
+        nonce
+    }
+
+    /// Clears the flash message, if this browser may have one. Its cookie stays, because the response to a form can be
+    /// replayed after a newer message.
+    pub async fn clear_flash(&self) -> Result<(), InternalError> {
+        if NonceCookie::FLASH.read(self.site.is_https()).is_none() {
+            return Ok(());
+        }
+        self.site.notes.delete_deferred(&self.context, FLASH_KEY).await
+    }
+
+    /// Returns whether the browser is signed in anywhere apart from its current session.
+    ///
+    /// # Errors
+    /// Fails if the current user's record is unreadable.
+    pub async fn has_earlier_sign_ins(&self) -> Result<bool, InternalError> {
+        Ok(!self.site.sessions.earlier_sign_ins(&self.context).await?.is_empty())
+    }
+
+    /// Ends this session and returns the context for a new anonymous session.
+    ///
+    /// # Errors
+    /// Fails if the session has already ended, or the network is over its limit on new sessions.
+    pub async fn start_over(&self) -> Result<Self> {
+        self.site.sessions.end(&self.context).await?;
+        self.replace_with_visitor_session().await
+    }
+
+    /// Like [`Self::start_over`], but the limit on new sessions does not refuse it.
+    ///
+    /// # Errors
+    /// Fails if the session has already ended.
+    pub async fn sign_out(&self) -> Result<()> {
+        self.site.sessions.end(&self.context).await?;
+        self.control.clear_browser_storage();
+        self.continue_as(self.control.begin_or_transient().await?);
+        Ok(())
+    }
+
+    /// Signs the browser out of the portal, so that another account can sign in. Applications stay signed in.
+    ///
+    /// # Errors
+    /// Fails if the session has already ended, or the network is over its limit on new sessions.
+    pub async fn switch_account(&self) -> Result<()> {
+        if self.context.is_signed_in() {
+            self.site.sessions.switch_account(&self.context).await?;
+            self.replace_with_visitor_session().await?;
+        } else {
+            // An account whose session has expired may have left its vault in the browser.
+            self.control.clear_browser_storage();
+        }
+        Ok(())
+    }
+
+    /// Switches to a new anonymous session and returns its context. For an account, this is a sign-out.
+    ///
+    /// # Errors
+    /// Fails if the network is over its limit on new sessions.
+    pub async fn replace_with_visitor_session(&self) -> Result<Self> {
+        if self.context.is_signed_in() {
+            self.control.clear_browser_storage();
+        }
+
+        Ok(self.continue_as(self.control.begin().await?))
+    }
+
+    fn continue_as(&self, context: SessionContext) -> Self {
+        Self::from_session(ActiveSession { context, control: self.control.clone(), state: None })
+    }
+}
+
+/// Stores the flash message of a redirect in the session that the request has now.
+pub(super) async fn store_flash(response: &mut Response) {
+    if let Some(NextPage { page, flash: Some(flash) }) = response.extensions_mut().remove()
+        && let Some(visitor) = Visitor::current()
+    {
+        // The action is complete, so a failure is only logged.
+        metrics::best_effort("message", Box::pin(visitor.set_flash(page, &flash)).await);
+    }
+}
