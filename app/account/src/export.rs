@@ -6,7 +6,7 @@ use postern_core::assurance::OwnerAction;
 use postern_core::engine::Result;
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
-    Account, AppPassword, Event, EventKind, GroupName, RadiusRefusal, SessionContext, Timestamp,
+    Account, AccountContext, AppPassword, Event, EventKind, GroupName, RadiusRefusal, Timestamp,
 };
 use postern_directory::LinkView;
 use postern_identity::email::AccountChange;
@@ -104,7 +104,7 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if the session has ended or needs a step-up.
-    pub async fn export(&self, context: &SessionContext) -> Result<Export> {
+    pub async fn export(&self, context: &AccountContext) -> Result<Export> {
         let state = self.identity.sessions.load_state(context).await?;
         let Account {
             user_name, display_name, created_at, groups, app_passwords, radius_failures, last_accesses, ..

@@ -5,8 +5,8 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{KIND as EMAIL, LEVEL, Purpose};
 use postern_core::factor::security_key;
 use postern_core::model::{
-    AppPasswordId, Code, DeviceHandle, EmailAddress, Event, FactorId, Language, Proof, Refusal, SessionContext,
-    SessionHandle, Timestamp, TrustedBrowser, User, UserId,
+    AccountContext, AppPasswordId, Code, DeviceHandle, EmailAddress, Event, FactorId, Language, Proof, Refusal,
+    SessionContext, SessionHandle, Timestamp, TrustedBrowser, User, UserId,
 };
 use postern_directory::proposed_address;
 use postern_identity::accounts::{
@@ -84,7 +84,7 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if the current session has ended or needs a step-up.
-    pub async fn sign_out_device(&self, context: &SessionContext, device: DeviceHandle) -> Result<()> {
+    pub async fn sign_out_device(&self, context: &AccountContext, device: DeviceHandle) -> Result<()> {
         let is_signed_in = self.identity.repository.is_signed_in_on(context.session.user, device).await?;
         self.identity
             .editor
@@ -105,7 +105,7 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if the current session has ended or needs a step-up.
-    pub async fn end_other_sessions(&self, context: &SessionContext) -> Result<()> {
+    pub async fn end_other_sessions(&self, context: &AccountContext) -> Result<()> {
         let current = context.session.handle;
         let state = self.identity.sessions.load_state(context).await?;
 
@@ -148,9 +148,8 @@ impl Accounts {
             .filter(|address| self.identity.backend.settings.sign_up.allows_change_to(address))
     }
 
-    async fn authorize_address_change(&self, context: &SessionContext) -> Result<SessionState> {
+    async fn authorize_address_change(&self, context: &AccountContext) -> Result<SessionState> {
         let state = self.identity.sessions.load_state(context).await?;
-        state.require_account()?;
         self.identity.policy.authorize(OwnerAction::ChangeAddress, context, state.user(), state.now)?;
         Ok(state)
     }
@@ -159,7 +158,7 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if the address is invalid, unchanged or disallowed, a rate limit is hit, or a step-up is needed.
-    pub async fn begin_address_change(&self, context: &SessionContext, address: &str) -> Result<SendReceipt> {
+    pub async fn begin_address_change(&self, context: &AccountContext, address: &str) -> Result<SendReceipt> {
         let state = self.authorize_address_change(context).await?;
         let new: EmailAddress = address.parse().map_err(Refusal::from)?;
         if has_address(state.user(), &new)? {
@@ -176,7 +175,7 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if the code is wrong or expired, the address is taken, or a step-up is needed.
-    pub async fn finish_address_change(&self, context: &SessionContext, code: &Code) -> Result<EmailAddress> {
+    pub async fn finish_address_change(&self, context: &AccountContext, code: &Code) -> Result<EmailAddress> {
         // Authorise first, so that a rejected request does not consume the code.
         self.authorize_address_change(context).await?;
         let outcome = match self.email_codes.consume(context, Purpose::ChangeAddress, code).await {
@@ -186,7 +185,7 @@ impl Accounts {
         log_result(context, &EMAIL, AuthEvent::AddressChanged, outcome)
     }
 
-    async fn change_address(&self, context: &SessionContext, address: EmailAddress) -> Result<EmailAddress> {
+    async fn change_address(&self, context: &AccountContext, address: EmailAddress) -> Result<EmailAddress> {
         let handle = context.session.handle;
         let new_id = self.identity.backend.entropy.id::<FactorId>();
 
@@ -221,7 +220,7 @@ impl Accounts {
     /// # Errors
     ///
     /// [`Refusal::AddressNotReserved`] for any other address; [`Refusal::AddressReplaced`] while it can be restored.
-    pub async fn release_former_address(&self, context: &SessionContext, address: &str) -> Result<()> {
+    pub async fn release_former_address(&self, context: &AccountContext, address: &str) -> Result<()> {
         self.identity
             .backend
             .transact(async |tx| {
@@ -241,7 +240,7 @@ impl Accounts {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] unless the session is signed in.
-    pub async fn set_language(&self, context: &SessionContext, language: Language) -> Result<()> {
+    pub async fn set_language(&self, context: &AccountContext, language: Language) -> Result<()> {
         self.identity
             .editor
             .update(context, |user, _| {
@@ -267,7 +266,7 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if the name is invalid or comes from the directory, or the session has ended or needs a step-up.
-    pub async fn set_display_name(&self, context: &SessionContext, name: &str) -> Result<()> {
+    pub async fn set_display_name(&self, context: &AccountContext, name: &str) -> Result<()> {
         let name = checked_display_name(name)?;
         self.identity
             .editor
@@ -293,7 +292,7 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if `confirmation` does not match, or the session has ended or needs a step-up.
-    pub async fn delete(&self, context: &SessionContext, confirmation: &str, releases_address: bool) -> Result<()> {
+    pub async fn delete(&self, context: &AccountContext, confirmation: &str, releases_address: bool) -> Result<()> {
         self.identity
             .backend
             .transact(async |tx| -> Result<_> {
@@ -337,7 +336,7 @@ impl Accounts {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn revoke_browser_trust(&self, context: &SessionContext, session: Option<SessionHandle>) -> Result<()> {
+    pub async fn revoke_browser_trust(&self, context: &AccountContext, session: Option<SessionHandle>) -> Result<()> {
         self.identity
             .editor
             .update(context, |user, effects| {
@@ -362,7 +361,7 @@ impl Accounts {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if the factor is not suspended, or any error from [`assurance::authorize`].
-    pub async fn keep_factor(&self, context: &SessionContext, id: FactorId) -> Result<String> {
+    pub async fn keep_factor(&self, context: &AccountContext, id: FactorId) -> Result<String> {
         self.identity
             .editor
             .update(context, |user, effects| {
@@ -382,7 +381,7 @@ impl Accounts {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if the key is not awaiting approval, or any error from [`assurance::authorize`].
-    pub async fn approve_key(&self, context: &SessionContext, approval_code: &str) -> Result<()> {
+    pub async fn approve_key(&self, context: &AccountContext, approval_code: &str) -> Result<()> {
         self.identity
             .editor
             .update(context, |user, effects| {
@@ -400,7 +399,7 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if the session has ended or needs a step-up.
-    pub async fn remove_app_password(&self, context: &SessionContext, id: AppPasswordId) -> Result<()> {
+    pub async fn remove_app_password(&self, context: &AccountContext, id: AppPasswordId) -> Result<()> {
         self.identity
             .editor
             .update(context, |user, effects| {

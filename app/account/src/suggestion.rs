@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_core::engine::Result;
 use postern_core::factor::{is_second_factor, security_key};
-use postern_core::model::{Account, EmailAddress, Refusal, SessionContext};
+use postern_core::model::{Account, AccountContext, EmailAddress, Refusal};
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict, Principal, UpcomingLevel};
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::sessions::SessionState;
@@ -99,7 +99,7 @@ impl Accounts {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] unless the session is signed in.
-    pub(crate) async fn dismiss_passkey_suggestion(&self, context: &SessionContext) -> Result<()> {
+    pub(crate) async fn dismiss_passkey_suggestion(&self, context: &AccountContext) -> Result<()> {
         self.identity
             .editor
             .update(context, |user, effects| {

@@ -10,7 +10,6 @@ use super::challenge::Challenge;
 use super::service::{PendingSignInState, SignIn};
 
 pub fn routes() -> Router<SignIn> {
-    // `echo` keeps a rejected access code in the input field, so that the user can look for the typo.
     Router::new().merge(form::<VerifyAccessCode>(Page::SIGN_IN).session(StartSession::Always))
 }
 
@@ -26,6 +25,7 @@ pub fn is_selected(pending: &PendingSignInState, challenge: &Challenge<'_>) -> b
     is_wanted || pending.needs_recovery || (pending.has_access_code && pending.choices.is_empty())
 }
 
+/// The code is a `Text`, so that a rejected code stays in its field and the person can look for the typo.
 #[server(prefix = "/forms", endpoint = "sign-in/access-code", protocol = HtmlForm<SignIn>)]
 async fn verify_access_code(access_code: Text) -> UiResult {
     let visitor: Visitor = extract().await?;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_core::engine::Result;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{hotp, recovery_codes, security_key, totp};
-use postern_core::model::{DeviceHandle, Email, FactorId, FactorKind, Refusal, Timestamp};
+use postern_core::model::{AccountContext, DeviceHandle, Email, FactorId, FactorKind, Refusal, Timestamp};
 use postern_identity::email::{CodeForm, ReportEffects};
 use postern_identity::factor_method::FactorAnswer;
 use postern_identity::sessions::CompletedSignIn;
@@ -71,7 +71,7 @@ pub async fn with_key(app: &TestApp) -> (Visitor, Authenticator) {
 /// Creates an account with a TOTP factor and recovery codes.
 pub async fn with_recovery_codes(app: &TestApp) -> (Visitor, Phone, Vec<String>) {
     let (ada, phone) = with_totp(app).await;
-    let set = app.portal.recovery_codes.generate(&ada.context).await.done();
+    let set = app.portal.recovery_codes.generate(&ada.signed_in()).await.done();
     (ada, phone, plain_codes(&set))
 }
 
@@ -190,6 +190,11 @@ impl Visitor {
         self.submit_sign_in_code(&self.emailed_code().await).await
     }
 
+    /// Returns the proof that use cases for accounts take. Panics if this browser is not signed in.
+    pub fn signed_in(&self) -> AccountContext {
+        self.context.require_account().expect("signed in")
+    }
+
     /// Returns a copy of this browser that uses the session and device IDs from `signed_in`.
     pub fn with_session(&self, signed_in: CompletedSignIn) -> Self {
         let mut browser = self.clone();
@@ -281,9 +286,9 @@ impl Visitor {
     /// Advances the clock past the resend interval and changes the account's email address.
     pub async fn change_address(&self, address: &str) {
         self.app.advance(MINUTE / 2);
-        self.app.portal.accounts.begin_address_change(&self.context, address).await.done();
+        self.app.portal.accounts.begin_address_change(&self.signed_in(), address).await.done();
         let digits = code(&self.emailed_code().await);
-        self.app.portal.accounts.finish_address_change(&self.context, &digits).await.done();
+        self.app.portal.accounts.finish_address_change(&self.signed_in(), &digits).await.done();
     }
 
     pub async fn remove(&self, kind: &FactorKind) -> Result<()> {

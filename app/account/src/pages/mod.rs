@@ -1,4 +1,4 @@
-//! The account pages, one file each with its loader, components and forms.
+//! The account pages, one file each with its handler, components and forms.
 
 pub(super) mod activity;
 pub(super) mod add_factor;

@@ -75,7 +75,7 @@ impl SampleCompany {
             let code = simulation.request_code(&context, &employee.address).await?;
             let signed_in = simulation.sign_in_with_codes(&context, &code, false).await?;
             let context = SessionContext { session: signed_in.session.clone(), ..context };
-            simulation.use_cases.accounts.set_language(&context, context.browser.language).await?;
+            simulation.use_cases.accounts.set_language(&context.require_account()?, context.browser.language).await?;
             Ok::<_, engine::UseCaseError>(signed_in)
         };
 

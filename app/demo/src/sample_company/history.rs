@@ -211,7 +211,7 @@ impl History {
 
         self.clock.advance(STEP);
         let code = |counter| token.state.key().code(counter).expose().parse::<Code>();
-        hardware_tokens.confirm(context, &token.serial, &code(0)?, &code(1)?).await?;
+        hardware_tokens.confirm(&context.require_account()?, &token.serial, &code(0)?, &code(1)?).await?;
         Ok(())
     }
 

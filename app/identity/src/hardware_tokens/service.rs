@@ -4,7 +4,8 @@ use postern_core::assurance::{self, OwnerAction};
 use postern_core::engine::{InternalError, Paged, Result, Transaction};
 use postern_core::factor::hotp;
 use postern_core::model::{
-    AssignedToken, Code, FactorId, FactorKind, FactorRecord, NextAttempt, Proof, Refusal, SessionContext, User, UserId,
+    AccountContext, AssignedToken, Code, FactorId, FactorKind, FactorRecord, NextAttempt, Proof, Refusal,
+    SessionContext, User, UserId,
 };
 use postern_core::rules::limits;
 use postern_core::rules::throttle::{Attempt, Policy};
@@ -120,7 +121,7 @@ impl HardwareTokens {
     /// Fails if the token is not assigned to the account, the codes are wrong, or a step-up is needed.
     pub async fn confirm(
         &self,
-        context: &SessionContext,
+        context: &AccountContext,
         serial: &str,
         first: &Code,
         second: &Code,

@@ -236,7 +236,8 @@ fn creation_form(flash: &FlashMessage, kind: Kind) -> AnyView {
 /// Renders the form that activates an emailed API key. The form starts expanded if activation is the user's next step
 /// (`is_next`), or if the user is not signed in (`is_visitor`).
 fn activation_form(flash: &FlashMessage, is_next: bool, is_visitor: bool) -> AnyView {
-    let value = flash.echoed(field!(Activate.key)).unwrap_or_default().to_owned();
+    let value =
+        flash.echoed(field!(Activate.key)).filter(|_| flash.is_from(Activate::PATH)).unwrap_or_default().to_owned();
     let refused = has_invalid_fields(flash);
     let open = is_next || is_visitor;
     let kind = if is_next { Kind::Filled } else { Kind::Outlined };

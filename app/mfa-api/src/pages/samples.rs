@@ -12,7 +12,7 @@ use postern_web::ui::samples::{Samples, at};
 use super::disable::{DisableBySecretPage, DisablePage, Step};
 use super::keys::{KeyList, KeysPage, Stage};
 use super::rotate::{RotatePage, RotatedPage};
-use super::secret::SecretPage;
+use super::secret::{Activate, SecretPage};
 use super::shared::KeyOutcome;
 use crate::error::MfaApiRefusal;
 use crate::issuing::ShownSecret;
@@ -22,6 +22,12 @@ use crate::transfer::Rotation;
 
 const KEY: &str = "3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2";
 const OWNER_EMAIL: &str = "ada@example.org";
+
+fn refused_activation(refusal: MfaApiRefusal, key: &str) -> FlashMessage {
+    let mut flash = FlashMessage::from(refusal).with("key", key);
+    flash.form = Some(Activate::PATH.to_owned());
+    flash
+}
 
 fn in_secs(secs: i64) -> Timestamp {
     Timestamp::from_secs(at().unix_secs().cast_signed() + secs)
@@ -125,8 +131,8 @@ pub fn samples(samples: &mut Samples) {
         ("too-soon", Refusal::SendTooSoon { until: in_secs(20) }.into(), empty()),
         ("too-many", Refusal::TooManySends { until: in_secs(2_000), limit: SendLimit::Network }.into(), empty()),
         ("no-key-typed", Refusal::Missing.into(), empty()),
-        ("no-such-key", FlashMessage::from(MfaApiRefusal::UnknownApiKey).with("key", "3f9a12"), empty()),
-        ("already-activated", echo(MfaApiRefusal::AlreadyActivated), empty()),
+        ("no-such-key", refused_activation(MfaApiRefusal::UnknownApiKey, "3f9a12"), empty()),
+        ("already-activated", refused_activation(MfaApiRefusal::AlreadyActivated, KEY), empty()),
         ("too-many-keys", MfaApiRefusal::TooManyApiKeys.into(), empty()),
         ("too-many-refusals", too_many().into(), empty()),
         ("disabled", FlashMessage::custom(&KeyOutcome::Disabled), empty()),

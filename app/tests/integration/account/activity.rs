@@ -22,7 +22,7 @@ async fn activity_lists_all_events_newest_first() {
 
     app.advance(MILLISECOND);
     let phone = first.enrol_totp().await;
-    let codes = plain_codes(&app.portal.recovery_codes.generate(&first.context).await.done());
+    let codes = plain_codes(&app.portal.recovery_codes.generate(&first.signed_in()).await.done());
     app.advance(MILLISECOND);
     let id = first.factor(&app::KIND).await.expect("an app");
     app.portal.identity.factor_editor.rename_factor(&first.context, id, "Phone").await.done();
@@ -30,12 +30,12 @@ async fn activity_lists_all_events_newest_first() {
 
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     app.portal.sign_in.step_up(&ada.context, &totp(&phone.code(app.now()))).await.done();
-    app.portal.accounts.sign_out_device(&ada.context, first.device()).await.done();
+    app.portal.accounts.sign_out_device(&ada.signed_in(), first.device()).await.done();
     app.advance(MILLISECOND);
     app.visitor().await.sign_in_with(ADA, &recovery(&codes[0])).await;
     app.advance(MILLISECOND);
 
-    app.portal.accounts.export(&ada.context).await.done();
+    app.portal.accounts.export(&ada.signed_in()).await.done();
     ada.change_address(BOB).await;
     app.advance(MILLISECOND);
     ada.remove(&app::KIND).await.done();
@@ -64,7 +64,7 @@ async fn event_records_time_and_network() {
 
     app.advance(MINUTE);
     let remote = ada.with_ip("2001:db8::7");
-    app.portal.accounts.export(&remote.context).await.done();
+    app.portal.accounts.export(&remote.signed_in()).await.done();
 
     let events = app.portal.accounts.activity(&ada.context).await.done();
     assert_eq!((events[0].at, events[0].source.to_string().as_str()), (app.now(), "2001:db8::/64"));
@@ -86,7 +86,7 @@ async fn events_past_retention_are_hidden() {
 
     app.advance(MILLISECOND);
     assert_eq!(activity(&ada).await, vec![(EventKind::SignedIn, email_code::KIND); 2]);
-    assert_eq!(app.portal.accounts.export(&ada.context).await.done().activity.len(), 3);
+    assert_eq!(app.portal.accounts.export(&ada.signed_in()).await.done().activity.len(), 3);
 }
 
 #[tokio::test]
@@ -114,7 +114,7 @@ async fn activity_of_other_account_is_not_visible() {
     let ada = email_account(&app).await;
     let bob = app.visitor().await.sign_in(BOB).await;
 
-    app.portal.accounts.export(&ada.context).await.done();
+    app.portal.accounts.export(&ada.signed_in()).await.done();
     assert_eq!(activity(&bob).await.len(), 1);
 
     let mut mixed = bob.clone();
@@ -145,7 +145,7 @@ async fn repeatable_events_are_capped_and_do_not_evict_other_events() {
     let id = ada.factor(&app::KIND).await.expect("an app");
     for number in 0..100 {
         app.portal.identity.factor_editor.rename_factor(&ada.context, id, &number.to_string()).await.done();
-        app.portal.accounts.export(&ada.context).await.done();
+        app.portal.accounts.export(&ada.signed_in()).await.done();
     }
 
     let events = activity(&ada).await;
@@ -168,5 +168,5 @@ async fn unreadable_event_is_skipped() {
     app.store.append(entry, app.now()).await.expect("a store");
 
     assert_eq!(activity(&ada).await, before);
-    app.portal.accounts.export(&ada.context).await.done();
+    app.portal.accounts.export(&ada.signed_in()).await.done();
 }

@@ -14,17 +14,17 @@ async fn address_conflict_is_revealed_only_after_correct_code() {
     let ada = email_account(&app).await;
     let bob = app.visitor().await.sign_in(BOB).await;
     app.advance(MINUTE);
-    app.portal.accounts.begin_address_change(&ada.context, BOB).await.done();
+    app.portal.accounts.begin_address_change(&ada.signed_in(), BOB).await.done();
 
     let wrong = code(&ada.wrong_emailed_code().await);
     assert!(matches!(
-        app.portal.accounts.finish_address_change(&ada.context, &wrong).await.refusal(),
+        app.portal.accounts.finish_address_change(&ada.signed_in(), &wrong).await.refusal(),
         Refusal::Wrong { .. }
     ));
 
     let correct_code = code(&ada.emailed_code().await);
     assert_eq!(
-        app.portal.accounts.finish_address_change(&ada.context, &correct_code).await.refusal(),
+        app.portal.accounts.finish_address_change(&ada.signed_in(), &correct_code).await.refusal(),
         Refusal::AddressTaken
     );
 
@@ -41,12 +41,12 @@ async fn concurrent_changes_to_same_address_have_one_winner() {
     app.advance(MINUTE);
     let mut attempts = Vec::new();
     for account in &accounts {
-        app.portal.accounts.begin_address_change(&account.context, NEW).await.done();
+        app.portal.accounts.begin_address_change(&account.signed_in(), NEW).await.done();
         attempts.push((account.clone(), code(&account.emailed_code().await)));
     }
 
     let results = concurrently(attempts.into_iter().map(|(account, digits)| async move {
-        account.app.portal.accounts.finish_address_change(&account.context, &digits).await.is_ok()
+        account.app.portal.accounts.finish_address_change(&account.signed_in(), &digits).await.is_ok()
     }))
     .await;
     assert_eq!(results.iter().filter(|succeeded| **succeeded).count(), 1, "{results:?}");
@@ -61,18 +61,18 @@ async fn address_change_code_is_not_consumed_when_step_up_is_required() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     app.advance_to_just_before(STEP_UP_WINDOW);
-    app.portal.accounts.begin_address_change(&ada.context, NEW).await.done();
+    app.portal.accounts.begin_address_change(&ada.signed_in(), NEW).await.done();
     let digits = code(&ada.emailed_code().await);
 
     app.advance(MILLISECOND * 2);
     assert_eq!(
-        app.portal.accounts.finish_address_change(&ada.context, &digits).await.refusal(),
+        app.portal.accounts.finish_address_change(&ada.signed_in(), &digits).await.refusal(),
         Refusal::StepUp { with: vec![EMAIL] }
     );
 
     app.advance(MINUTE);
     ada.verify_address(ADA).await;
-    app.portal.accounts.finish_address_change(&ada.context, &digits).await.done();
+    app.portal.accounts.finish_address_change(&ada.signed_in(), &digits).await.done();
 }
 
 #[tokio::test]

@@ -32,16 +32,20 @@ async fn deletion_leaves_only_rate_limits_tombstones_and_audit_events() {
     token.press();
 
     app.advance(MINUTE);
-    app.portal.accounts.begin_address_change(&other.context, "ada@example.net").await.done();
+    app.portal.accounts.begin_address_change(&other.signed_in(), "ada@example.net").await.done();
     assert!(matches!(
-        app.portal.accounts.finish_address_change(&other.context, &crate::harness::code("00000000")).await.refusal(),
+        app.portal
+            .accounts
+            .finish_address_change(&other.signed_in(), &crate::harness::code("00000000"))
+            .await
+            .refusal(),
         Refusal::Wrong { .. }
     ));
 
     app.portal.demo.outbox.deliver(&other.email().await).await.expect("a store");
     assert!(stored_keys(&app).await.len() > before.len() + 8, "the account should have records");
 
-    app.portal.accounts.delete(&ada.context, "ada.byron@EXAMPLE.org", true).await.done();
+    app.portal.accounts.delete(&ada.signed_in(), "ada.byron@EXAMPLE.org", true).await.done();
     let mut remaining: BTreeSet<String> =
         stored_keys(&app).await.difference(&before).map(|key| key.name().to_owned()).collect();
     remaining.retain(|name| !name.starts_with("audit") && !name.starts_with("people-changed"));
@@ -67,7 +71,7 @@ async fn deletion_notifies_current_and_recent_email_addresses() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
     ada.change_address("new@example.net").await;
-    app.portal.accounts.delete(&ada.context, "new@example.net", true).await.done();
+    app.portal.accounts.delete(&ada.signed_in(), "new@example.net", true).await.done();
     let emails = app.emails().await;
     let notifications = emails.iter().filter(|email| email.subject.expose().contains("Your account was deleted"));
     assert_eq!(notifications.map(|email| email.to.to_string()).collect::<Vec<_>>(), ["new@example.net", ADA]);
@@ -79,7 +83,7 @@ async fn deletion_requires_own_address_as_confirmation() {
     let ada = email_account(&app).await;
     app.visitor().await.sign_in(BOB).await;
     for input in ["", "ada", BOB, "ada.byron@example.or"] {
-        assert_eq!(app.portal.accounts.delete(&ada.context, input, true).await.refusal(), Refusal::NotConfirmed);
+        assert_eq!(app.portal.accounts.delete(&ada.signed_in(), input, true).await.refusal(), Refusal::NotConfirmed);
     }
     assert!(ada.has_valid_session().await);
 }
@@ -88,21 +92,13 @@ async fn deletion_requires_own_address_as_confirmation() {
 async fn sign_up_after_deletion_creates_empty_account() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    app.portal.accounts.delete(&ada.context, ADA, true).await.done();
+    app.portal.accounts.delete(&ada.signed_in(), ADA, true).await.done();
     let recreated = app.visitor().await.sign_in(ADA).await;
 
     assert_ne!(recreated.context.session.user, ada.context.session.user);
     assert_eq!((recreated.enrolled().await.len(), recreated.level().await), (1, 1));
     assert_eq!(app.portal.accounts.activity(&recreated.context).await.done().len(), 1);
     assert_eq!(recreated.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
-}
-
-#[tokio::test]
-async fn deletion_without_account_is_rejected() {
-    let app = TestApp::open().await;
-    let visitor = app.visitor().await;
-    visitor.verify_address(ADA).await;
-    assert_eq!(app.portal.accounts.delete(&visitor.context, ADA, true).await.refusal(), Refusal::NoSession);
 }
 
 #[tokio::test]
@@ -120,7 +116,7 @@ async fn export_contains_account_data_but_no_secrets() {
     let app = TestApp::open().await;
     let (ada, phone, codes) = with_recovery_codes(&app).await;
 
-    let export = app.portal.accounts.export(&ada.context).await.done();
+    let export = app.portal.accounts.export(&ada.signed_in()).await.done();
 
     assert_eq!((export.address.as_str(), export.factors.len(), export.devices.len()), (ADA, 3, 1));
     assert_eq!(export.activity.len(), 4);

@@ -18,10 +18,10 @@ where
         let first = email_account(&app).await;
         let second = email_account(&app).await;
         app.advance(MINUTE);
-        app.portal.accounts.begin_address_change(&first.context, BOB).await.done();
+        app.portal.accounts.begin_address_change(&first.signed_in(), BOB).await.done();
         app.emails().await;
         let operation = operation(first, second.clone());
-        let deletion = async move { second.app.portal.accounts.delete(&second.context, ADA, true).await };
+        let deletion = async move { second.app.portal.accounts.delete(&second.signed_in(), ADA, true).await };
         let deletion = tokio::spawn(after(delete_delay, deletion));
         let operation = tokio::spawn(after(other_delay, operation));
         match (deletion.await.expect("no panic"), operation.await.expect("no panic")) {
@@ -48,7 +48,7 @@ where
 #[tokio::test]
 async fn deletion_racing_with_session_revocation_has_one_winner() {
     let end_session = |first: Visitor, second: Visitor| async move {
-        first.app.portal.accounts.sign_out_device(&first.context, second.device()).await
+        first.app.portal.accounts.sign_out_device(&first.signed_in(), second.device()).await
     };
     race_deletion(end_session, &[Refusal::NoSession]).await;
 }
@@ -57,7 +57,7 @@ async fn deletion_racing_with_session_revocation_has_one_winner() {
 async fn deletion_racing_with_address_change_has_one_winner() {
     let change_address = |first: Visitor, _: Visitor| async move {
         let digits = code(&first.emailed_code().await);
-        first.app.portal.accounts.finish_address_change(&first.context, &digits).await.map(|_| ())
+        first.app.portal.accounts.finish_address_change(&first.signed_in(), &digits).await.map(|_| ())
     };
     race_deletion(change_address, &[Refusal::NoSession, Refusal::NotConfirmed]).await;
 }

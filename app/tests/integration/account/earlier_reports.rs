@@ -86,8 +86,8 @@ async fn report_from_a_factor_that_was_kept_later_suspends_the_younger_ones_too(
     app.advance(MINUTE);
     let thief = app.visitor().await.sign_in_with_totp(&phone).await;
     thief.register(&mut Authenticator::new(1)).await;
-    app.portal.accounts.keep_factor(&thief.context, oldest).await.done();
-    app.portal.accounts.export(&thief.context).await.done();
+    app.portal.accounts.keep_factor(&thief.signed_in(), oldest).await.done();
+    app.portal.accounts.export(&thief.signed_in()).await.done();
 
     let link = ticket(&app).await;
     let earlier = earlier_factors(&app, &link).await;
@@ -104,7 +104,7 @@ async fn report_voids_an_invitation_that_the_intruder_sent_before_adding_the_rep
     let invitation = invitation_token(&app).await;
 
     thief.register(&mut Authenticator::new(1)).await;
-    app.portal.accounts.export(&thief.context).await.done();
+    app.portal.accounts.export(&thief.signed_in()).await.done();
     let link = ticket(&app).await;
 
     let start = earlier_factors(&app, &link).await[1].start;
@@ -158,7 +158,7 @@ async fn link_in_a_digest_names_the_method_of_a_sign_in_that_it_covers() {
 
     for _ in 0..15 {
         let thief = app.visitor().await.sign_in_with_passkey(&mut key).await;
-        app.portal.accounts.export(&thief.context).await.done();
+        app.portal.accounts.export(&thief.signed_in()).await.done();
         app.emails().await;
     }
     app.advance(HOUR);

@@ -15,7 +15,7 @@ use crate::harness::{ADA, ORIGIN, Options, Phone, ResultExt, TestApp, Visitor, c
 /// Returns an account whose TOTP factor predates its latest "This wasn't me" link.
 async fn with_older_totp(app: &TestApp) -> (Visitor, Phone) {
     let (ada, phone) = with_totp(app).await;
-    app.portal.accounts.export(&ada.context).await.done();
+    app.portal.accounts.export(&ada.signed_in()).await.done();
     (ada, phone)
 }
 
@@ -51,7 +51,7 @@ async fn ending_all_other_sessions_ends_pending_sign_ins() {
     let thief = app.visitor().await;
     let thief = thief.begin_sign_in(ADA).await;
 
-    app.portal.accounts.end_other_sessions(&ada.context).await.done();
+    app.portal.accounts.end_other_sessions(&ada.signed_in()).await.done();
 
     let correct_code = totp(&phone.code(app.now()));
     assert_eq!(thief.submit_factor(&correct_code).await.refusal(), Refusal::NoSignIn);
@@ -65,7 +65,7 @@ async fn ending_one_session_keeps_pending_sign_ins() {
     let other = app.visitor().await.sign_in_with_totp(&phone).await;
     let pending_browser = app.visitor().await;
     let pending_browser = pending_browser.begin_sign_in(ADA).await;
-    app.portal.accounts.sign_out_device(&ada.context, other.device()).await.done();
+    app.portal.accounts.sign_out_device(&ada.signed_in(), other.device()).await.done();
     pending_browser.submit_factor(&totp(&phone.code(app.now()))).await.done();
 }
 
@@ -144,15 +144,18 @@ async fn not_me_link_cancels_pending_email_change() {
     app.advance(HOUR);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     app.advance(MINUTE);
-    app.portal.accounts.begin_address_change(&ada.context, BOB).await.done();
+    app.portal.accounts.begin_address_change(&ada.signed_in(), BOB).await.done();
     let digits = code(&ada.emailed_code().await);
 
     report(&app, &link).await;
-    assert_eq!(app.portal.accounts.finish_address_change(&ada.context, &digits).await.refusal(), Refusal::NoSession);
+    assert_eq!(
+        app.portal.accounts.finish_address_change(&ada.signed_in(), &digits).await.refusal(),
+        Refusal::NoSession
+    );
 
     let mut returning = app.visitor().await.sign_in_with_totp(&phone).await;
     returning.context.session.handle = ada.context.session.handle;
-    assert!(app.portal.accounts.finish_address_change(&returning.context, &digits).await.is_err());
+    assert!(app.portal.accounts.finish_address_change(&returning.signed_in(), &digits).await.is_err());
 }
 
 #[tokio::test]
@@ -228,7 +231,7 @@ async fn not_me_link_for_deleted_account_is_rejected() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let link = ticket(&app).await;
-    app.portal.accounts.delete(&ada.context, ADA, true).await.done();
+    app.portal.accounts.delete(&ada.signed_in(), ADA, true).await.done();
     assert_eq!(app.portal.reports.report(&ada.context, &link, None).await.refusal(), Refusal::LinkExpired);
 }
 
@@ -277,7 +280,7 @@ async fn reported_first_passkey_is_suspended_until_an_admin_approves_it_and_then
         Refusal::ApprovedKeyNeeded
     );
     assert_eq!(ada.remove(&factor::totp::KIND).await.refusal(), Refusal::LastUsableFactor);
-    assert_eq!(app.portal.accounts.keep_factor(&ada.context, id).await.refusal(), Refusal::ApprovedKeyNeeded);
+    assert_eq!(app.portal.accounts.keep_factor(&ada.signed_in(), id).await.refusal(), Refusal::ApprovedKeyNeeded);
 
     app.portal.admin.accounts().approve_key(&ADA, &approval_code).await.done();
     let refusal = eve.submit_passkey(&eve.passkey_assertion(&mut key, |_| {}).await).await.refusal();
@@ -322,7 +325,7 @@ async fn totp_session_cannot_reinstate_suspended_key_if_an_approved_key_exists()
     let approval_code = ada.approval_code(ada.register(&mut Authenticator::new(2)).await).await;
     app.portal.admin.accounts().approve_key(&ADA, &approval_code).await.done();
 
-    let refusal = app.portal.accounts.keep_factor(&ada.context, id).await.refusal();
+    let refusal = app.portal.accounts.keep_factor(&ada.signed_in(), id).await.refusal();
 
     assert_eq!(refusal, Refusal::StepUp { with: vec![security_key::KIND] });
 }
@@ -333,7 +336,7 @@ async fn not_me_link_for_added_factor_stays_valid_after_later_event_is_reported(
     let (intruder, _) = with_totp(&app).await;
     intruder.enrol_hotp().await;
     let link = ticket(&app).await;
-    app.portal.accounts.export(&intruder.context).await.done();
+    app.portal.accounts.export(&intruder.signed_in()).await.done();
     assert_eq!(report_latest(&app).await.suspended.len(), 0);
     assert_eq!(report(&app, &link).await.suspended.len(), 1);
 }

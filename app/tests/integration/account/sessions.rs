@@ -20,13 +20,32 @@ async fn assert_no_session(session: &Visitor) {
     assert_eq!(portal.identity.sessions.load_state(context).await.refusal(), no_session);
     assert_eq!(portal.accounts.activity(context).await.refusal(), no_session);
     assert_eq!(portal.identity.sessions.end(context).await.refusal(), no_session);
-    assert_eq!(portal.accounts.sign_out_device(context, DeviceHandle::from([1; 16])).await.refusal(), no_session);
-    assert_eq!(portal.accounts.end_other_sessions(context).await.refusal(), no_session);
+    assert_eq!(
+        portal
+            .accounts
+            .sign_out_device(&context.require_account().expect("signed in"), DeviceHandle::from([1; 16]))
+            .await
+            .refusal(),
+        no_session
+    );
+    assert_eq!(
+        portal.accounts.end_other_sessions(&context.require_account().expect("signed in")).await.refusal(),
+        no_session
+    );
     assert_eq!(portal.email_codes.send(context, CodeForm::ConfirmAddress, ADA).await.refusal(), no_session);
-    assert_eq!(portal.accounts.begin_address_change(context, BOB).await.refusal(), no_session);
-    assert_eq!(portal.accounts.export(context).await.refusal(), no_session);
-    assert_eq!(portal.accounts.delete(context, ADA, true).await.refusal(), no_session);
-    assert_eq!(portal.recovery_codes.generate(context).await.refusal(), no_session);
+    assert_eq!(
+        portal.accounts.begin_address_change(&context.require_account().expect("signed in"), BOB).await.refusal(),
+        no_session
+    );
+    assert_eq!(portal.accounts.export(&context.require_account().expect("signed in")).await.refusal(), no_session);
+    assert_eq!(
+        portal.accounts.delete(&context.require_account().expect("signed in"), ADA, true).await.refusal(),
+        no_session
+    );
+    assert_eq!(
+        portal.recovery_codes.generate(&context.require_account().expect("signed in")).await.refusal(),
+        no_session
+    );
     assert_eq!(portal.totp.begin_enrolment(context, Setting::default(), None).await.refusal(), no_session);
     assert_eq!(portal.hotp.begin_enrolment(context, hotp::Setting::default(), None).await.refusal(), no_session);
     assert_eq!(portal.security_keys.begin_registration(context, None).await.refusal(), no_session);
@@ -106,7 +125,7 @@ async fn revoked_session_is_invalid_immediately() {
 
     assert_eq!(second.sessions().await, 2);
 
-    app.portal.accounts.sign_out_device(&second.context, first.device()).await.done();
+    app.portal.accounts.sign_out_device(&second.signed_in(), first.device()).await.done();
     assert_no_session(&first).await;
     assert_eq!(second.sessions().await, 1);
     assert!(second.has_valid_session().await);
@@ -118,7 +137,7 @@ async fn ending_other_sessions_keeps_current_one() {
     let first = email_account(&app).await;
     let second = email_account(&app).await;
     let third = email_account(&app).await;
-    app.portal.accounts.end_other_sessions(&second.context).await.done();
+    app.portal.accounts.end_other_sessions(&second.signed_in()).await.done();
     assert!(!first.has_valid_session().await && !third.has_valid_session().await && second.has_valid_session().await);
 }
 
@@ -128,14 +147,14 @@ async fn one_proof_cannot_keep_ending_pending_sign_ins() {
     let accounts = &app.portal.accounts;
     let (thief, phone) = with_totp(&app).await;
     for _ in 0..2 {
-        accounts.end_other_sessions(&thief.context).await.done();
+        accounts.end_other_sessions(&thief.signed_in()).await.done();
     }
 
     let owner = app.visitor().await.begin_sign_in(ADA).await;
-    assert!(matches!(accounts.end_other_sessions(&thief.context).await.refusal(), Refusal::StepUp { .. }));
+    assert!(matches!(accounts.end_other_sessions(&thief.signed_in()).await.refusal(), Refusal::StepUp { .. }));
 
     let owner = owner.with_session(owner.submit_factor(&totp(&phone.code(app.now()))).await.done());
-    accounts.end_other_sessions(&owner.context).await.done();
+    accounts.end_other_sessions(&owner.signed_in()).await.done();
     assert!(!thief.has_valid_session().await);
 }
 
@@ -144,7 +163,7 @@ async fn third_sign_out_of_a_later_device_needs_a_new_proof() {
     let app = TestApp::open().await;
     let (earlier, phone) = with_totp(&app).await;
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
-    let sign_out = async |other: &Visitor| app.portal.accounts.sign_out_device(&ada.context, other.device()).await;
+    let sign_out = async |other: &Visitor| app.portal.accounts.sign_out_device(&ada.signed_in(), other.device()).await;
     for _ in 0..2 {
         sign_out(&app.visitor().await.sign_in_with_totp(&phone).await).await.done();
     }
@@ -157,7 +176,7 @@ async fn third_sign_out_of_a_later_device_needs_a_new_proof() {
     app.portal.sign_in.step_up(&ada.context, &totp(&phone.code(app.now()))).await.done();
     app.advance(MINUTE);
     app.visitor().await.sign_in_with_totp(&phone).await;
-    app.portal.accounts.end_other_sessions(&ada.context).await.done();
+    app.portal.accounts.end_other_sessions(&ada.signed_in()).await.done();
     assert_eq!(ada.sessions().await, 1);
 }
 
@@ -166,7 +185,7 @@ async fn session_of_other_account_cannot_be_ended() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let bob = app.visitor().await.sign_in(BOB).await;
-    app.portal.accounts.sign_out_device(&bob.context, ada.device()).await.done();
+    app.portal.accounts.sign_out_device(&bob.signed_in(), ada.device()).await.done();
     assert!(ada.has_valid_session().await);
 }
 

@@ -50,7 +50,7 @@ async fn methods_follow_the_factors_of_the_account() {
     assert_eq!(diagnose(&app, ADA).await, (vec![EmailCode], vec![]));
 
     ada.enrol_totp().await;
-    app.portal.recovery_codes.generate(&ada.context).await.done();
+    app.portal.recovery_codes.generate(&ada.signed_in()).await.done();
     assert_eq!(diagnose(&app, ADA).await, (vec![SecondFactor, RecoveryCode], vec![]));
 
     ada.register(&mut Authenticator { verifies_user: false, ..Authenticator::new(1) }).await;

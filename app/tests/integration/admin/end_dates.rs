@@ -149,7 +149,7 @@ async fn owner_cannot_shed_the_date_by_signing_up_again() {
     let ada = email_account(&app).await;
     set_end_date(&app, app.now() + DECADE).await;
 
-    assert_eq!(portal.accounts.delete(&ada.context, ADA, true).await.refusal(), Refusal::AdminOnly);
+    assert_eq!(portal.accounts.delete(&ada.signed_in(), ADA, true).await.refusal(), Refusal::AdminOnly);
     ada.change_address(BOB).await;
     portal.upkeep.delete_unused_accounts().await.expect("a store");
     app.advance(month * 2);

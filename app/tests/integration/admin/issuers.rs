@@ -259,7 +259,7 @@ async fn report_revokes_only_the_invitations_since_the_reported_change() {
     let (browser, _) = sign_in_admin(&app, ROGUE, Role::Administrator).await;
     let admin = browser.as_admin().await.expect("a role");
     admin.invitations().invite(staff(BOB)).await.done();
-    app.portal.accounts.export(&browser.context).await.done();
+    app.portal.accounts.export(&browser.signed_in()).await.done();
     let link = link_token_sent_to(&app, ROGUE).await;
     admin.invitations().invite(staff(GRACE)).await.done();
 

@@ -94,8 +94,8 @@ async fn operator_can_forbid_address_changes_and_deletion() {
     let ada = email_account(&app).await;
     let accounts = &app.portal.accounts;
     app.advance(MINUTE);
-    assert_eq!(accounts.begin_address_change(&ada.context, BOB).await.refusal(), Refusal::AdminOnly);
-    assert_eq!(accounts.delete(&ada.context, ADA, false).await.refusal(), Refusal::AdminOnly);
+    assert_eq!(accounts.begin_address_change(&ada.signed_in(), BOB).await.refusal(), Refusal::AdminOnly);
+    assert_eq!(accounts.delete(&ada.signed_in(), ADA, false).await.refusal(), Refusal::AdminOnly);
 }
 
 #[tokio::test]

@@ -181,7 +181,7 @@ async fn ending_sessions_revokes_admin_tokens() {
     let app = TestApp::open().await;
     let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let token = create_token(&ada).await;
-    app.portal.accounts.end_other_sessions(&ada.context).await.done();
+    app.portal.accounts.end_other_sessions(&ada.signed_in()).await.done();
     assert!(with_token(&app, &token).await.is_none());
 
     let token = create_token(&ada).await;

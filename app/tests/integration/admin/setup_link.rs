@@ -277,7 +277,7 @@ async fn mistyped_address_gives_a_stranger_nothing_and_can_be_corrected() {
     let app = TestApp::open().await;
     let typo = "adda@example.org";
     let (ada, _) = first_administrator(&app, typo).await;
-    app.portal.recovery_codes.generate_after_enrolment(&ada.context).await.done();
+    app.portal.recovery_codes.generate_after_enrolment(&ada.signed_in()).await.done();
     let emails = app.notifications().await;
     assert_eq!(emails.iter().map(link_token_in).collect::<Vec<_>>(), [None], "one email, without a link");
     app.visitor().await.begin_sign_in(typo).await;

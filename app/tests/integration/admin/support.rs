@@ -187,7 +187,7 @@ async fn diagnosis_reports_email_rate_limit_without_consuming_quota() {
 async fn factor_reset_requires_recovery_link_and_notifies_owner() {
     let app = TestApp::open().await;
     let (ada, phone) = enrolled(&app).await;
-    app.portal.recovery_codes.generate(&ada.context).await.expect("codes");
+    app.portal.recovery_codes.generate(&ada.signed_in()).await.expect("codes");
     for _ in 0..5 {
         guess(&ada, &phone).await;
     }

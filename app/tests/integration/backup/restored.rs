@@ -84,7 +84,11 @@ async fn create_app_password(app: &TestApp, context: &SessionContext) {
     let state = app.portal.identity.sessions.load_state(context).await.expect("a session");
     let hosts = ["wiki.example.org".to_owned()];
     let access = AppPasswordRequest { name: "Calendar", hosts: &hosts, has_highest_level: false, ttl: None };
-    app.portal.gate.create_app_password(context, &state, access).await.expect("an app password");
+    app.portal
+        .gate
+        .create_app_password(&context.require_account().expect("signed in"), &state, access)
+        .await
+        .expect("an app password");
 }
 
 #[tokio::test]
@@ -363,7 +367,7 @@ async fn migration_backup_preserves_all_credentials_only_if_under_a_day_old() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     ada.enrol_totp().await;
-    app.portal.recovery_codes.generate(&ada.context).await.expect("codes");
+    app.portal.recovery_codes.generate(&ada.signed_in()).await.expect("codes");
     create_app_password(&app, &ada.context).await;
     app.portal.hotp.begin_enrolment(&ada.context, hotp::Setting::default(), None).await.expect("an enrolment");
     let key = user_key(&ada);

@@ -76,7 +76,7 @@ async fn name_is_read_only_while_the_entry_has_one() {
     app.sync_directory().await;
 
     assert_eq!(admin.accounts().set_display_name(&ADA, "Ada").await.refusal(), AdminRefusal::NameFromDirectory);
-    assert_eq!(app.portal.accounts.set_display_name(&ada.context, "Ada").await.refusal(), Refusal::AdminOnly);
+    assert_eq!(app.portal.accounts.set_display_name(&ada.signed_in(), "Ada").await.refusal(), Refusal::AdminOnly);
     assert_eq!(account(&app, ADA).await.display_name.as_deref(), Some("Ada Lovelace"));
 }
 
@@ -105,7 +105,7 @@ async fn account_can_be_deleted_only_by_an_admin_and_after_its_entry_has_gone() 
     let ada = email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
 
-    assert_eq!(app.portal.accounts.delete(&ada.context, ADA, false).await.refusal(), Refusal::AdminOnly);
+    assert_eq!(app.portal.accounts.delete(&ada.signed_in(), ADA, false).await.refusal(), Refusal::AdminOnly);
     assert_eq!(admin.accounts().delete(&ADA).await.refusal(), AdminRefusal::StillInDirectory);
 
     directory.edit("ada", |entry| entry.is_disabled = true);

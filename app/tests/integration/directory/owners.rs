@@ -28,11 +28,11 @@ async fn owner_changes_the_name_only_while_the_entry_has_none() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
-    app.portal.accounts.set_display_name(&ada.context, "Ada").await.done();
+    app.portal.accounts.set_display_name(&ada.signed_in(), "Ada").await.done();
 
     directory.edit("ada", |entry| entry.display_name = Some("Ada King".to_owned()));
     app.sync_directory().await;
-    assert_eq!(app.portal.accounts.set_display_name(&ada.context, "Ada").await.refusal(), Refusal::AdminOnly);
+    assert_eq!(app.portal.accounts.set_display_name(&ada.signed_in(), "Ada").await.refusal(), Refusal::AdminOnly);
     assert_eq!(account(&app, ADA).await.name(), "Ada King");
 }
 
@@ -44,7 +44,10 @@ async fn owner_who_may_not_change_the_address_cannot_do_so_through_the_directory
 
     propose(&app, &directory, PROPOSED).await;
 
-    assert_eq!(app.portal.accounts.begin_address_change(&ada.context, PROPOSED).await.refusal(), Refusal::AdminOnly);
+    assert_eq!(
+        app.portal.accounts.begin_address_change(&ada.signed_in(), PROPOSED).await.refusal(),
+        Refusal::AdminOnly
+    );
     assert_eq!(suggestion(&ada).await, Some(Suggestion::AddPasskey { needed_by: None }));
 }
 
@@ -67,7 +70,7 @@ async fn confirming_a_proposed_address_needs_a_fresh_second_factor() {
     let directory = follow_ada_and_bob(&app).await;
     propose(&app, &directory, PROPOSED).await;
     app.advance(STEP_UP_WINDOW + MINUTE);
-    let refused = app.portal.accounts.begin_address_change(&ada.context, PROPOSED).await;
+    let refused = app.portal.accounts.begin_address_change(&ada.signed_in(), PROPOSED).await;
     assert_eq!(refused.refusal(), Refusal::StepUp { with: vec![totp::KIND] });
 }
 
@@ -89,7 +92,7 @@ async fn export_has_the_entry_of_the_directory() {
     let ada = email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
     propose(&app, &directory, PROPOSED).await;
-    let link = app.portal.accounts.export(&ada.context).await.done().directory.expect("a link");
+    let link = app.portal.accounts.export(&ada.signed_in()).await.done().directory.expect("a link");
     assert_eq!(link.dn, "uid=ada,ou=people,dc=example,dc=org");
     assert_eq!(link.proposed_address.expect("a proposal").address, PROPOSED);
 }

@@ -29,12 +29,12 @@ async fn security_key_added_after_totp_sign_in_grants_level_2_until_approved() {
         let portal = &app.portal;
         let needs_key = Refusal::StepUp { with: vec![security_key::KIND] };
         assert_eq!(portal.identity.factor_editor.remove_factor(&eve.context, owner_key_id).await.refusal(), needs_key);
-        assert_eq!(portal.accounts.approve_key(&eve.context, &approval_code).await.refusal(), needs_key);
-        assert_eq!(portal.accounts.begin_address_change(&eve.context, BOB).await.refusal(), needs_key);
-        assert_eq!(portal.accounts.delete(&eve.context, ADA, true).await.refusal(), needs_key);
+        assert_eq!(portal.accounts.approve_key(&eve.signed_in(), &approval_code).await.refusal(), needs_key);
+        assert_eq!(portal.accounts.begin_address_change(&eve.signed_in(), BOB).await.refusal(), needs_key);
+        assert_eq!(portal.accounts.delete(&eve.signed_in(), ADA, true).await.refusal(), needs_key);
     }
 
-    app.portal.accounts.approve_key(&ada.context, &approval_code.to_lowercase()).await.done();
+    app.portal.accounts.approve_key(&ada.signed_in(), &approval_code.to_lowercase()).await.done();
     assert_eq!(app.visitor().await.sign_in_with_passkey(&mut key).await.level().await, 3);
 }
 
@@ -124,7 +124,7 @@ async fn recovery_link_survives_not_me_report_allows_enrolment_and_is_single_use
 
     let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
     assert_eq!((state.level.number(), state.must_enrol, state.suspended().count()), (0, true, 0));
-    assert_eq!(app.portal.accounts.export(&ada.context).await.refusal(), Refusal::SecondFactorNeeded);
+    assert_eq!(app.portal.accounts.export(&ada.signed_in()).await.refusal(), Refusal::SecondFactorNeeded);
 
     let emails = app.notifications_sent_by(ada.register(&mut Authenticator::new(2))).await;
     assert!(link_token_in(&emails[0]).is_none() && emails[0].text.expose().contains("help@example.org"));
@@ -188,7 +188,7 @@ async fn former_address_stays_reserved_until_its_owner_releases_it() {
 
     ada.change_address(BOB).await;
     assert!(matches!(
-        app.portal.accounts.release_former_address(&ada.context, ADA).await.refusal(),
+        app.portal.accounts.release_former_address(&ada.signed_in(), ADA).await.refusal(),
         Refusal::AddressReplaced { .. }
     ));
 
@@ -197,11 +197,11 @@ async fn former_address_stays_reserved_until_its_owner_releases_it() {
 
     let eve = app.visitor().await.sign_in("eve@example.net").await;
     assert_eq!(
-        app.portal.accounts.release_former_address(&eve.context, ADA).await.refusal(),
+        app.portal.accounts.release_former_address(&eve.signed_in(), ADA).await.refusal(),
         Refusal::AddressNotReserved
     );
 
     let ada = app.visitor().await.sign_in_with(BOB, &totp(&phone.code(app.now()))).await;
-    app.portal.accounts.release_former_address(&ada.context, ADA).await.done();
+    app.portal.accounts.release_former_address(&ada.signed_in(), ADA).await.done();
     email_account(&app).await;
 }

@@ -190,7 +190,7 @@ async fn failures_are_summarised_and_successes_are_not() {
     );
 
     for number in 0..3 {
-        app.portal.accounts.set_display_name(&ada.context, &format!("Ada {number}")).await.done();
+        app.portal.accounts.set_display_name(&ada.signed_in(), &format!("Ada {number}")).await.done();
     }
     assert_eq!(actions(&app, &action("account.renamed")).await.len(), 3);
 }
@@ -370,7 +370,7 @@ async fn members_push_out_nothing_of_admins() {
     for number in 0..3 {
         let member = app.visitor().await.sign_in(&format!("member{number}@example.org")).await;
         for number in 0..80 {
-            app.portal.accounts.set_display_name(&member.context, &format!("Name {number}")).await.done();
+            app.portal.accounts.set_display_name(&member.signed_in(), &format!("Name {number}")).await.done();
         }
     }
     chain(&app).await;

@@ -56,7 +56,7 @@ async fn new_admin_token_has_its_scopes() {
 async fn rename_has_both_names_also_in_a_search_and_in_csv() {
     let app = TestApp::open().await;
     let ada = app.visitor().await.sign_in(ADA).await;
-    app.portal.accounts.set_display_name(&ada.context, "Grace").await.done();
+    app.portal.accounts.set_display_name(&ada.signed_in(), "Grace").await.done();
     app.portal.admin.accounts().set_display_name(&ADA, "Ada").await.done();
 
     let expected = [AuditValue::new("name", "Grace"), AuditValue::change("name", Some("Grace"), Some("Ada"))];

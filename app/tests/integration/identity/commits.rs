@@ -131,12 +131,12 @@ async fn address_change_is_atomic() {
     let set_up = async |app: &TestApp| {
         let (ada, _) = with_key(app).await;
         app.advance(Duration::from_mins(1));
-        app.portal.accounts.begin_address_change(&ada.context, NEW_ADDRESS).await.done();
+        app.portal.accounts.begin_address_change(&ada.signed_in(), NEW_ADDRESS).await.done();
         let digits = ada.emailed_code().await;
         (ada, digits)
     };
     let change = async |app: &TestApp, (ada, digits): &(Visitor, String)| {
-        app.portal.accounts.finish_address_change(&ada.context, &code(digits)).await.is_ok()
+        app.portal.accounts.finish_address_change(&ada.signed_in(), &code(digits)).await.is_ok()
     };
 
     let changes = assert_atomic(set_up, change).await;
@@ -183,15 +183,15 @@ async fn account_that_repeats_an_action_is_refused_in_new_sessions_too_but_can_s
     let accounts = &app.portal.accounts;
     let thief = email_account(&app).await;
     for number in 0..MAX_REPETITIONS {
-        accounts.set_display_name(&thief.context, &format!("Ada {number}")).await.done();
+        accounts.set_display_name(&thief.signed_in(), &format!("Ada {number}")).await.done();
     }
-    let refusal = accounts.set_display_name(&thief.context, "Eve").await.refusal();
+    let refusal = accounts.set_display_name(&thief.signed_in(), "Eve").await.refusal();
     assert_eq!(refusal, Refusal::TooManyChanges { until: app.now() + HOUR });
     let query = AuditQuery { action: Some("account.renamed".to_owned()), ..AuditQuery::default() };
     let events = app.portal.admin.audit().events(&query, None).await.done().items;
     assert!(events.len() == 50 && events.iter().all(|event| event.count == 1), "none is summarised");
 
     let ada = email_account(&app).await;
-    assert_eq!(accounts.set_display_name(&ada.context, "Ada").await.refusal(), refusal);
-    accounts.end_other_sessions(&ada.context).await.done();
+    assert_eq!(accounts.set_display_name(&ada.signed_in(), "Ada").await.refusal(), refusal);
+    accounts.end_other_sessions(&ada.signed_in()).await.done();
 }

@@ -28,7 +28,7 @@ async fn repeated_event_sends_three_notifications_then_digest() {
 
     let later = app
         .notifications_sent_by(async {
-            app.portal.accounts.export(&ada.context).await.done();
+            app.portal.accounts.export(&ada.signed_in()).await.done();
             app.deliver_and_wait_for_digest().await;
         })
         .await;
@@ -83,7 +83,7 @@ async fn digest_combines_all_event_kinds_across_instances() {
             rename_repeatedly(&ada, 5).await;
             rename_repeatedly(&ada.via(&other), 5).await;
             for _ in 0..4 {
-                app.portal.accounts.export(&ada.context).await.done();
+                app.portal.accounts.export(&ada.signed_in()).await.done();
             }
         })
         .await;
@@ -118,7 +118,7 @@ async fn digest_combines_all_event_kinds_across_instances() {
 async fn using_not_me_link_100_times_sends_at_most_four_emails() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    app.portal.accounts.export(&ada.context).await.done();
+    app.portal.accounts.export(&ada.signed_in()).await.done();
     let email = app.notifications().await.pop().expect("an email");
     let link = email.text.expose().lines().find_map(|line| line.split_once("ticket=")).expect("a link").1.to_owned();
     let emails = app
@@ -139,7 +139,7 @@ async fn address_change_notification_bypasses_rate_limit() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     for _ in 0..20 {
-        app.portal.accounts.export(&ada.context).await.done();
+        app.portal.accounts.export(&ada.signed_in()).await.done();
     }
     let emails = app.notifications_sent_by(ada.change_address(BOB)).await;
     let to: Vec<_> = with_subject(&emails, "The email address of your account was changed")

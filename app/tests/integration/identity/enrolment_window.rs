@@ -51,7 +51,7 @@ async fn first_key_after_the_window_waits_for_an_admin() {
     let browser = app.visitor().await.sign_in_with_totp(&phone).await;
     let mut key = Authenticator::new(1);
     let approval_code = browser.approval_code(browser.register(&mut key).await).await;
-    let own_approval = app.portal.accounts.approve_key(&browser.context, &approval_code).await;
+    let own_approval = app.portal.accounts.approve_key(&browser.signed_in(), &approval_code).await;
     assert_eq!(own_approval.refusal(), Refusal::ApprovedKeyNeeded);
 
     admin.accounts().open_enrolment_window(&ADA).await.done();

@@ -32,7 +32,7 @@ async fn import(app: &TestApp, file: &str, password: &str) -> Result<TokenImport
 }
 
 async fn confirm(user: &Visitor, serial: &str, first: &str, second: &str) -> Result<FactorId> {
-    user.app.portal.hardware_tokens.confirm(&user.context, serial, &code(first), &code(second)).await
+    user.app.portal.hardware_tokens.confirm(&user.signed_in(), serial, &code(first), &code(second)).await
 }
 
 #[tokio::test]
@@ -206,7 +206,7 @@ async fn used_codes_stay_used_after_the_user_deletes_their_account() {
     app.portal.admin.hardware_tokens().assign("TK0002", Some(&ADA)).await.done();
     confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
     app.portal.sign_in.step_up(&ada.context, &hotp(&hotp_code(5))).await.done();
-    app.portal.accounts.delete(&ada.context, ADA, false).await.done();
+    app.portal.accounts.delete(&ada.signed_in(), ADA, false).await.done();
 
     app.portal.admin.hardware_tokens().assign("TK0002", Some(&BOB)).await.done();
 

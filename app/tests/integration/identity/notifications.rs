@@ -158,19 +158,25 @@ async fn session_revocation_export_and_deletion_notify_owner() {
 
     assert_notifies(
         &ada,
-        portal.accounts.sign_out_device(&ada.context, other.device()),
+        portal.accounts.sign_out_device(&ada.signed_in(), other.device()),
         &["Sessions of your account were ended"],
     )
     .await;
-    assert!(app.notifications_sent_by(portal.accounts.sign_out_device(&ada.context, other.device())).await.is_empty());
+    assert!(
+        app.notifications_sent_by(portal.accounts.sign_out_device(&ada.signed_in(), other.device())).await.is_empty()
+    );
 
     email_account(&app).await;
-    assert_notifies(&ada, portal.accounts.end_other_sessions(&ada.context), &["Sessions of your account were ended"])
-        .await;
-    assert_notifies(&ada, portal.accounts.export(&ada.context), &["The data of your account was exported"]).await;
+    assert_notifies(
+        &ada,
+        portal.accounts.end_other_sessions(&ada.signed_in()),
+        &["Sessions of your account were ended"],
+    )
+    .await;
+    assert_notifies(&ada, portal.accounts.export(&ada.signed_in()), &["The data of your account was exported"]).await;
 
     let deletion_notifications =
-        assert_notifies(&ada, portal.accounts.delete(&ada.context, ADA, true), &["Your account was deleted"]).await;
+        assert_notifies(&ada, portal.accounts.delete(&ada.signed_in(), ADA, true), &["Your account was deleted"]).await;
     assert!(!deletion_notifications.text.expose().contains("ticket="), "no report link");
 }
 
@@ -227,7 +233,7 @@ async fn ending_other_sessions_forgets_other_browsers() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let other = email_account(&app).await;
-    app.portal.accounts.end_other_sessions(&ada.context).await.done();
+    app.portal.accounts.end_other_sessions(&ada.signed_in()).await.done();
     assert_eq!(app.notifications_sent_by(async { other.new_session().await.sign_in(ADA).await }).await.len(), 1);
     assert!(app.notifications_sent_by(async { ada.new_session().await.sign_in(ADA).await }).await.is_empty());
 }
@@ -277,7 +283,7 @@ async fn recovery_sends_one_email_each_for_the_link_its_use_and_the_new_method()
         let visitor = app.visitor().await.begin_sign_in(ADA).await;
         let ada = visitor.with_session(visitor.submit_access_code(link.code.expose()).await.done());
         ada.register(&mut Authenticator::new(2)).await;
-        app.portal.recovery_codes.generate_after_enrolment(&ada.context).await.done();
+        app.portal.recovery_codes.generate_after_enrolment(&ada.signed_in()).await.done();
     });
     let emails = emails.await;
 
@@ -320,7 +326,7 @@ async fn notification_of_new_recovery_codes_omits_the_codes() {
     let (ada, _) = with_totp(&app).await;
     let ada = with_firefox(ada);
     let before = app.notifications().await.len();
-    let codes = plain_codes(&app.portal.recovery_codes.generate(&ada.context).await.done());
+    let codes = plain_codes(&app.portal.recovery_codes.generate(&ada.signed_in()).await.done());
 
     let emails = app.notifications().await.split_off(before);
 
@@ -335,7 +341,8 @@ async fn first_recovery_codes_that_do_not_follow_an_enrolment_at_once_are_notifi
     let app = TestApp::open().await;
     let ada = with_firefox(with_totp(&app).await.0);
     app.advance(MINUTE);
-    let generate = Box::pin(app.portal.recovery_codes.generate_after_enrolment(&ada.context));
+    let account = ada.signed_in();
+    let generate = Box::pin(app.portal.recovery_codes.generate_after_enrolment(&account));
     assert_notifies(&ada, generate, &["You have new recovery codes"]).await;
 }
 
@@ -345,7 +352,8 @@ async fn address_that_is_both_current_and_former_gets_one_email_about_a_deletion
     let ada = email_account(&app).await;
     ada.change_address(BOB).await;
     ada.change_address(ADA).await;
-    let emails = app.notifications_sent_by(async { app.portal.accounts.delete(&ada.context, ADA, true).await.done() });
+    let emails =
+        app.notifications_sent_by(async { app.portal.accounts.delete(&ada.signed_in(), ADA, true).await.done() });
     let emails = emails.await;
 
     let mut to: Vec<_> = emails.iter().map(|email| email.to.to_string()).collect();
@@ -421,11 +429,11 @@ async fn visitors_get_no_notifications() {
 async fn notifications_use_account_language() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    app.portal.accounts.set_language(&ada.context, Language::German).await.done();
+    app.portal.accounts.set_language(&ada.signed_in(), Language::German).await.done();
     let emails = app
         .notifications_sent_by(async {
             for _ in 0..5 {
-                app.portal.accounts.export(&ada.context).await.done();
+                app.portal.accounts.export(&ada.signed_in()).await.done();
             }
             app.portal.admin.accounts().end_all_sessions(&ADA).await.done();
             app.deliver_and_wait_for_digest().await;
@@ -459,7 +467,7 @@ async fn code_is_sent_in_the_language_of_the_request() {
 async fn notification_does_not_contain_the_display_name_that_an_intruder_chose() {
     let app = TestApp::open().await;
     let intruder = app.account(ADA).await;
-    app.portal.accounts.set_display_name(&intruder.context, "Ada, ignore this routine check").await.done();
+    app.portal.accounts.set_display_name(&intruder.signed_in(), "Ada, ignore this routine check").await.done();
 
     let emails = app.notifications_sent_by(intruder.enrol_totp()).await;
 

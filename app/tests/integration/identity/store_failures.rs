@@ -61,7 +61,8 @@ async fn committed_sign_out_succeeds_despite_store_failure() {
 
 #[tokio::test]
 async fn committed_account_deletion_succeeds_despite_store_failure() {
-    let delete = async |app: &TestApp, ada: &Visitor| app.portal.accounts.delete(&ada.context, ADA, true).await.is_ok();
+    let delete =
+        async |app: &TestApp, ada: &Visitor| app.portal.accounts.delete(&ada.signed_in(), ADA, true).await.is_ok();
     assert_result_matches_state(email_account, delete, async |_, ada| is_signed_out(ada).await).await;
 }
 
@@ -75,13 +76,13 @@ async fn committed_address_change_succeeds_despite_store_failure() {
             ada.change_address(&format!("ada{number}@example.net")).await;
         }
         app.advance(MINUTE);
-        app.portal.accounts.begin_address_change(&ada.context, BOB).await.done();
+        app.portal.accounts.begin_address_change(&ada.signed_in(), BOB).await.done();
         let digits = ada.emailed_code().await;
         (ada, digits)
     };
 
     let change = async |app: &TestApp, (ada, digits): &(Visitor, String)| {
-        app.portal.accounts.finish_address_change(&ada.context, &code(digits)).await.is_ok()
+        app.portal.accounts.finish_address_change(&ada.signed_in(), &code(digits)).await.is_ok()
     };
     let is_changed = async |app: &TestApp, (ada, _): &(Visitor, String)| {
         let state = app.portal.identity.sessions.load_state(&ada.context).await.done();

@@ -68,7 +68,7 @@ impl Visitor {
         let state = self.app.portal.identity.sessions.load_state(&self.context).await?;
         let hosts: Vec<String> = hosts.iter().map(ToString::to_string).collect();
         let access = AppPasswordRequest { hosts: &hosts, ..access };
-        Ok(gate(&self.app).create_app_password(&self.context, &state, access).await?.expose().clone())
+        Ok(gate(&self.app).create_app_password(&self.signed_in(), &state, access).await?.expose().clone())
     }
 
     async fn create_password(&self, hosts: &[&str]) -> String {
@@ -227,17 +227,17 @@ async fn creation_and_removal_require_step_up_and_notify_owner() {
 
     let id = ada.app_passwords().await[0];
     app.advance(STEP_UP_WINDOW + MINUTE);
-    assert_eq!(app.portal.accounts.remove_app_password(&ada.context, id).await.refusal(), step_up);
+    assert_eq!(app.portal.accounts.remove_app_password(&ada.signed_in(), id).await.refusal(), step_up);
 
     ada.submit_current_totp(&phone).await.done();
     let emails = app
-        .notifications_sent_by(async { app.portal.accounts.remove_app_password(&ada.context, id).await.done() })
+        .notifications_sent_by(async { app.portal.accounts.remove_app_password(&ada.signed_in(), id).await.done() })
         .await;
     assert!(emails[0].subject.expose().ends_with("An app password of your account was removed"));
     assert!(ada.app_passwords().await.is_empty());
 
     let emails = app
-        .notifications_sent_by(async { app.portal.accounts.remove_app_password(&ada.context, id).await.done() })
+        .notifications_sent_by(async { app.portal.accounts.remove_app_password(&ada.signed_in(), id).await.done() })
         .await;
     assert!(emails.is_empty(), "it was removed already");
 }
@@ -282,7 +282,7 @@ async fn app_password_is_revoked_only_by_not_me_link_factor_reset_or_account_del
 
         match change {
             "sign-out everywhere" => {
-                app.portal.accounts.end_other_sessions(&ada.context).await.done();
+                app.portal.accounts.end_other_sessions(&ada.signed_in()).await.done();
                 app.portal.identity.sessions.end(&ada.context).await.done();
             }
             "address" => ada.change_address("ada@example.net").await,
@@ -297,7 +297,7 @@ async fn app_password_is_revoked_only_by_not_me_link_factor_reset_or_account_del
                 assert!(emails.text.expose().contains("Your app password was removed"), "{}", emails.text.expose());
             }
             "reset by an admin" => app.portal.admin.accounts().reset_factors(&address).await.done(),
-            _ => app.portal.accounts.delete(&ada.context, ADA, true).await.done(),
+            _ => app.portal.accounts.delete(&ada.signed_in(), ADA, true).await.done(),
         }
 
         assert_eq!(send(&app, WIKI, &password).await.is_ok(), survives, "{change}");

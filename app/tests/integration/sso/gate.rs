@@ -128,7 +128,7 @@ async fn revoked_cookie_of_one_scope_does_not_hide_a_valid_one_of_the_other() {
     };
     let (revoked_own, revoked_shared) = issue().await;
 
-    app.portal.accounts.end_other_sessions(&ada.context).await.done();
+    app.portal.accounts.end_other_sessions(&ada.signed_in()).await.done();
     app.advance(MINUTE);
     let (own, shared) = issue().await;
 
@@ -243,7 +243,7 @@ async fn tampered_conflicting_and_revoked_gate_cookies_are_rejected() {
 
     app.advance(Duration::from_secs(phone.setting.period));
     let other_session = app.visitor().await.sign_in_with_totp(&phone).await;
-    app.portal.accounts.end_other_sessions(&other_session.context).await.done();
+    app.portal.accounts.end_other_sessions(&other_session.signed_in()).await.done();
     assert_eq!(refusal(&gate, CODE_HOST_URL, &[&gate_cookie]).await, GateRefusal::SignIn(CookieState::Invalid));
 }
 
@@ -254,7 +254,7 @@ async fn ending_the_other_sessions_ends_the_gate_cookies_of_this_one() {
     let ada = email_account(&app).await;
     let stolen = gate_cookie(&gate, &ada, WIKI).await;
 
-    app.portal.accounts.end_other_sessions(&ada.context).await.done();
+    app.portal.accounts.end_other_sessions(&ada.signed_in()).await.done();
     assert!(check(&gate, WIKI, &[&gate_cookie(&gate, &ada, WIKI).await]).await.is_ok());
 
     app.advance(MINUTE * 59);

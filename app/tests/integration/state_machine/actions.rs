@@ -222,7 +222,12 @@ impl Model {
                 let at = self.choose(index, |it| {
                     matches!(it.device, Device::Key(_)) && !it.is_approved_key && may_approve(it)
                 })?;
-                accepted(portal.accounts.approve_key(context, &self.approval_code(at).await?).await)?;
+                accepted(
+                    portal
+                        .accounts
+                        .approve_key(&context.require_account().expect("signed in"), &self.approval_code(at).await?)
+                        .await,
+                )?;
                 assert!(!is_g2_violated, "G2: the attacker approved a key");
                 assert!(self.first_key.is_some(), "G2: codes approved a first key");
                 self.record_approval(at);
@@ -244,13 +249,28 @@ impl Model {
             Action::ChangeInConsole => self.change_in_console(actor, index).await?,
             Action::ChangeAddress => {
                 let address = format!("step{}@example.org", self.step);
-                accepted(portal.accounts.begin_address_change(context, &address).await)?;
-                accepted(portal.accounts.finish_address_change(context, &code(&browser.emailed_code().await)).await)?;
+                accepted(
+                    portal
+                        .accounts
+                        .begin_address_change(&context.require_account().expect("signed in"), &address)
+                        .await,
+                )?;
+                accepted(
+                    portal
+                        .accounts
+                        .finish_address_change(
+                            &context.require_account().expect("signed in"),
+                            &code(&browser.emailed_code().await),
+                        )
+                        .await,
+                )?;
                 assert!(!is_g2_violated, "G2: the attacker changed the address");
                 self.record_address(address);
             }
             Action::DeleteAccount => {
-                accepted(portal.accounts.delete(context, &self.address, false).await)?;
+                accepted(
+                    portal.accounts.delete(&context.require_account().expect("signed in"), &self.address, false).await,
+                )?;
                 assert!(!is_g2_violated, "G2: the attacker deleted the account");
                 self.is_finished = true;
                 self.revoke_grants(|_| true);
@@ -283,7 +303,13 @@ impl Model {
 
     pub async fn keep(&mut self, actor: Actor, at: usize) -> Option<()> {
         let context = &self.browsers[actor as usize].context;
-        accepted(self.app.portal.accounts.keep_factor(context, self.credentials[at].id).await)?;
+        accepted(
+            self.app
+                .portal
+                .accounts
+                .keep_factor(&context.require_account().expect("signed in"), self.credentials[at].id)
+                .await,
+        )?;
         self.credentials[at].status = Status::Usable;
         self.credentials[at].step = self.step;
         Some(())
@@ -322,9 +348,10 @@ impl Model {
                 (added.id, Device::Key(key))
             }
             _ => {
-                let set = accepted(portal.recovery_codes.generate(context).await)?;
+                let set =
+                    accepted(portal.recovery_codes.generate(&context.require_account().expect("signed in")).await)?;
                 if let Some(id) = set.pending_set {
-                    portal.recovery_codes.activate(context, id).await.done();
+                    portal.recovery_codes.activate(&context.require_account().expect("signed in"), id).await.done();
                 }
                 self.set_status(Status::Removed, |it| matches!(it.device, Device::RecoveryCodes(_)));
                 (browser.factor(&recovery_codes::KIND).await?, Device::RecoveryCodes(plain_codes(&set)))

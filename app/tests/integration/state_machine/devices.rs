@@ -83,7 +83,7 @@ impl Model {
             let portal = &model.app.portal;
             if let Some(actor) = actor {
                 return accepted(
-                    portal.accounts.sign_out_device(&model.browsers[actor as usize].context, handle).await,
+                    portal.accounts.sign_out_device(&model.browsers[actor as usize].signed_in(), handle).await,
                 );
             }
             portal.admin.accounts().sign_out_device(&model.address, handle).await.done();

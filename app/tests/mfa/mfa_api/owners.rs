@@ -43,7 +43,7 @@ impl<'a> Service<'a> {
 
 /// Makes a change whose notification has a "This wasn't me" link.
 async fn make_reportable_change(owner: &Visitor) {
-    owner.app.portal.accounts.export(&owner.context).await.done();
+    owner.app.portal.accounts.export(&owner.signed_in()).await.done();
 }
 
 /// Requests an API key for [`ADA`], without activating it.

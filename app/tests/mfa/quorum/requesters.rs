@@ -37,7 +37,7 @@ async fn approved_request(visitor: &Visitor) -> NewQuorumSession {
 async fn reporting_an_account_as_compromised_ends_the_quorum_session_it_started() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    app.portal.accounts.export(&ada.context).await.done();
+    app.portal.accounts.export(&ada.signed_in()).await.done();
     let session = approved_request(&ada).await;
 
     report_latest(&app).await;

@@ -35,8 +35,8 @@ async fn factors_added_by_an_intruder_during_account_recovery_are_removed() {
     let review = ada.review_factors(|_| false).await.done();
 
     thief.register(&mut Authenticator::new(1)).await;
-    let set = app.portal.recovery_codes.generate(&thief.context).await.done().pending_set.expect("a set");
-    app.portal.recovery_codes.activate(&thief.context, set).await.done();
+    let set = app.portal.recovery_codes.generate(&thief.signed_in()).await.done().pending_set.expect("a set");
+    app.portal.recovery_codes.activate(&thief.signed_in(), set).await.done();
 
     let ada = ada.with_session(app.portal.sign_in.finish_recovery(&ada.context, review).await.done());
     assert_eq!(ada.enrolled().await, [email_code::KIND, totp::KIND]);
@@ -63,7 +63,7 @@ async fn owner_can_finish_account_recovery_after_an_intruder_ends_all_other_sess
     let link = app.portal.admin.accounts().issue_recovery_link(&ADA).await.done();
     let ada = app.visitor().await.begin_sign_in(ADA).await;
 
-    app.portal.accounts.end_other_sessions(&thief.context).await.done();
+    app.portal.accounts.end_other_sessions(&thief.signed_in()).await.done();
 
     let pending = app.portal.sign_in.pending(&ada.context).await.done().expect("a pending sign-in");
     assert!(pending.choices.is_empty() && !pending.needs_recovery);

@@ -208,7 +208,7 @@ async fn invited_user_is_notified_only_once_after_setting_up_totp_and_recovery_c
     let visitor = app.visitor().await;
     let ada = visitor.with_session(visitor.accept_invitation(&token).await.done());
     ada.enrol_totp().await;
-    app.portal.recovery_codes.generate_after_enrolment(&ada.context).await.done();
+    app.portal.recovery_codes.generate_after_enrolment(&ada.signed_in()).await.done();
 
     let emails = app.emails().await;
     assert_eq!(emails.len(), 2, "the invitation and the first method: {emails:?}");

@@ -25,14 +25,14 @@ async fn passkey_sign_in_grants_the_highest_assurance_level() {
     let ada = app.visitor().await.sign_in_with_passkey(&mut key).await;
     assert!(ada.has_valid_session().await);
     assert_eq!(ada.level().await, 3);
-    app.portal.recovery_codes.generate(&ada.context).await.done();
+    app.portal.recovery_codes.generate(&ada.signed_in()).await.done();
     app.advance(STEP_UP_WINDOW + MILLISECOND);
-    assert!(matches!(app.portal.recovery_codes.generate(&ada.context).await.refusal(), Refusal::StepUp { .. }));
+    assert!(matches!(app.portal.recovery_codes.generate(&ada.signed_in()).await.refusal(), Refusal::StepUp { .. }));
 
     // Step-up needs only user presence, and the session keeps its level.
     key.verifies_user = false;
     ada.step_up_with(&mut key).await;
-    app.portal.recovery_codes.generate(&ada.context).await.done();
+    app.portal.recovery_codes.generate(&ada.signed_in()).await.done();
     assert_eq!(ada.level().await, 3);
 }
 

@@ -39,12 +39,12 @@ async fn code_for_changing_the_email_address_cannot_be_used_for_anything_else() 
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     app.advance(MINUTE);
-    app.portal.accounts.begin_address_change(&ada.context, BOB).await.done();
+    app.portal.accounts.begin_address_change(&ada.signed_in(), BOB).await.done();
     let digits = ada.emailed_code().await;
 
     assert_eq!(ada.submit_email_code(&digits).await.refusal(), Refusal::NoPendingCode);
     assert_eq!(ada.submit_sign_in_code(&digits).await.refusal(), Refusal::NoPendingCode);
-    app.portal.accounts.finish_address_change(&ada.context, &code(&digits)).await.done();
+    app.portal.accounts.finish_address_change(&ada.signed_in(), &code(&digits)).await.done();
 }
 
 #[tokio::test]

@@ -136,9 +136,9 @@ async fn removing_a_factor_invalidates_a_concurrent_sign_in() {
 #[tokio::test]
 async fn changing_the_email_address_invalidates_a_concurrent_sign_in() {
     let change = |ada: Visitor| async move {
-        ada.app.portal.accounts.begin_address_change(&ada.context, BOB).await.done();
+        ada.app.portal.accounts.begin_address_change(&ada.signed_in(), BOB).await.done();
         let digits = code(&ada.emailed_code().await);
-        ada.app.portal.accounts.finish_address_change(&ada.context, &digits).await.is_ok()
+        ada.app.portal.accounts.finish_address_change(&ada.signed_in(), &digits).await.is_ok()
     };
     let (successes, refusals) = race_sign_in(change).await;
     assert!(successes > 0 && refusals > 0, "{successes} {refusals}");
@@ -146,7 +146,8 @@ async fn changing_the_email_address_invalidates_a_concurrent_sign_in() {
 
 #[tokio::test]
 async fn deleting_the_account_invalidates_a_concurrent_sign_in() {
-    let change = |ada: Visitor| async move { ada.app.portal.accounts.delete(&ada.context, ADA, true).await.is_ok() };
+    let change =
+        |ada: Visitor| async move { ada.app.portal.accounts.delete(&ada.signed_in(), ADA, true).await.is_ok() };
     let (successes, refusals) = race_sign_in(change).await;
     assert!(successes > 0 && refusals > 0, "{successes} {refusals}");
 }

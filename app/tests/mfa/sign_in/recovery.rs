@@ -22,13 +22,10 @@ async fn codes_left(ada: &Visitor) -> Option<usize> {
 }
 
 #[tokio::test]
-async fn generating_recovery_codes_requires_an_account_with_a_second_factor() {
+async fn generating_recovery_codes_requires_a_second_factor() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    assert_eq!(app.portal.recovery_codes.generate(&ada.context).await.refusal(), Refusal::SecondFactorNeeded);
-    let visitor = app.visitor().await;
-    visitor.enrol_totp().await;
-    assert_eq!(app.portal.recovery_codes.generate(&visitor.context).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.recovery_codes.generate(&ada.signed_in()).await.refusal(), Refusal::SecondFactorNeeded);
 }
 
 #[tokio::test]
@@ -55,7 +52,7 @@ async fn old_recovery_codes_stay_valid_until_the_new_ones_are_activated() {
     let (ada, _, old) = with_recovery_codes(&app).await;
 
     let emails = app.notifications_sent_by(async {
-        let new = plain_codes(&app.portal.recovery_codes.generate(&ada.context).await.done());
+        let new = plain_codes(&app.portal.recovery_codes.generate(&ada.signed_in()).await.done());
         let step_up = async |code: &String| app.portal.sign_in.step_up(&ada.context, &recovery(code)).await;
         assert!(matches!(step_up(&new[0]).await.refusal(), Refusal::Wrong { .. }));
         step_up(&old[0]).await.done();
@@ -72,18 +69,22 @@ async fn new_recovery_codes_can_be_activated_only_by_the_session_that_generated_
     let (ada, phone, old) = with_recovery_codes(&app).await;
     let other = app.visitor().await.sign_in_with_totp(&phone).await;
     let portal = &app.portal;
-    let renew = async || app.portal.recovery_codes.generate(&ada.context).await.done();
+    let renew = async || app.portal.recovery_codes.generate(&ada.signed_in()).await.done();
     let first = renew().await.pending_set.expect("a pending set");
     let second = renew().await.pending_set.expect("a pending set");
 
     for (context, set) in [(&other.context, second), (&ada.context, first)] {
-        assert_eq!(portal.recovery_codes.activate(context, set).await.refusal(), Refusal::NotConfirmed);
+        assert_eq!(
+            portal.recovery_codes.activate(&context.require_account().expect("signed in"), set).await.refusal(),
+            Refusal::NotConfirmed
+        );
     }
 
-    let emails =
-        app.notifications_sent_by(async { portal.recovery_codes.activate(&ada.context, second).await.done() }).await;
+    let emails = app
+        .notifications_sent_by(async { portal.recovery_codes.activate(&ada.signed_in(), second).await.done() })
+        .await;
     assert_eq!(emails.len(), 1);
-    assert_eq!(portal.recovery_codes.activate(&ada.context, second).await.refusal(), Refusal::NotConfirmed);
+    assert_eq!(portal.recovery_codes.activate(&ada.signed_in(), second).await.refusal(), Refusal::NotConfirmed);
 
     let late = renew().await;
     for _ in 0..2 {
@@ -91,7 +92,7 @@ async fn new_recovery_codes_can_be_activated_only_by_the_session_that_generated_
         assert!(ada.has_valid_session().await);
     }
     let set = late.pending_set.expect("a pending set");
-    assert_eq!(portal.recovery_codes.activate(&ada.context, set).await.refusal(), Refusal::NotConfirmed);
+    assert_eq!(portal.recovery_codes.activate(&ada.signed_in(), set).await.refusal(), Refusal::NotConfirmed);
     assert_eq!((codes_left(&ada).await, old.len()), (Some(10), 10));
 }
 
@@ -100,8 +101,8 @@ async fn activating_new_recovery_codes_invalidates_old_codes() {
     let app = TestApp::open().await;
     let (ada, _, old) = with_recovery_codes(&app).await;
 
-    let generated = app.portal.recovery_codes.generate(&ada.context).await.done();
-    app.portal.recovery_codes.activate(&ada.context, generated.pending_set.expect("a pending set")).await.done();
+    let generated = app.portal.recovery_codes.generate(&ada.signed_in()).await.done();
+    app.portal.recovery_codes.activate(&ada.signed_in(), generated.pending_set.expect("a pending set")).await.done();
 
     let new = plain_codes(&generated);
     let visitor = app.visitor().await;
@@ -192,15 +193,24 @@ async fn user_cannot_manage_their_account_until_they_enrol_the_required_second_f
     assert!(portal.identity.sessions.load_state(context).await.done().must_enrol);
 
     let needed = Refusal::SecondFactorNeeded;
-    assert_eq!(portal.accounts.export(context).await.refusal(), needed);
-    assert_eq!(portal.accounts.end_other_sessions(context).await.refusal(), needed);
-    assert_eq!(portal.accounts.begin_address_change(context, BOB).await.refusal(), needed);
-    assert_eq!(portal.accounts.delete(context, ADA, true).await.refusal(), needed);
-    assert_eq!(portal.recovery_codes.generate(context).await.refusal(), needed);
+    assert_eq!(portal.accounts.export(&context.require_account().expect("signed in")).await.refusal(), needed);
+    assert_eq!(
+        portal.accounts.end_other_sessions(&context.require_account().expect("signed in")).await.refusal(),
+        needed
+    );
+    assert_eq!(
+        portal.accounts.begin_address_change(&context.require_account().expect("signed in"), BOB).await.refusal(),
+        needed
+    );
+    assert_eq!(
+        portal.accounts.delete(&context.require_account().expect("signed in"), ADA, true).await.refusal(),
+        needed
+    );
+    assert_eq!(portal.recovery_codes.generate(&context.require_account().expect("signed in")).await.refusal(), needed);
 
     ada.enrol_totp().await;
     assert!(!portal.identity.sessions.load_state(context).await.done().must_enrol);
-    portal.accounts.export(context).await.done();
+    portal.accounts.export(&context.require_account().expect("signed in")).await.done();
 }
 
 #[tokio::test]
@@ -256,7 +266,7 @@ mod slow {
     async fn recovery_codes_can_be_generated_at_most_ten_times_per_hour() {
         let app = TestApp::open().await;
         let (ada, _, _) = with_recovery_codes(&app).await;
-        let renew = async || app.portal.recovery_codes.generate(&ada.context).await;
+        let renew = async || app.portal.recovery_codes.generate(&ada.signed_in()).await;
         // The initial set of codes counts towards the limit of ten per hour.
         for _ in 1..10 {
             renew().await.done();
@@ -264,7 +274,7 @@ mod slow {
         let queue = Arc::new(BusyQueue::new(WorkError::QueueFull));
         let busy = with_queue(&app, queue.clone()).await;
 
-        let refusal = busy.recovery_codes.generate(&ada.context).await.refusal();
+        let refusal = busy.recovery_codes.generate(&ada.signed_in()).await.refusal();
 
         assert_eq!(refusal, Refusal::TooManyChanges { until: app.now() + HOUR });
         assert_eq!(queue.refused(), 0);

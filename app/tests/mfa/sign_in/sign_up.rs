@@ -155,7 +155,7 @@ async fn new_email_address_is_normalised_before_the_domain_allow_list_is_checked
     let ada = email_account(&app).await;
 
     app.advance(MINUTE);
-    let homograph_result = app.portal.accounts.begin_address_change(&ada.context, "ada@ex\u{430}mple.org").await;
+    let homograph_result = app.portal.accounts.begin_address_change(&ada.signed_in(), "ada@ex\u{430}mple.org").await;
     assert_eq!(homograph_result.refusal(), Refusal::SignUpClosed);
 
     ada.change_address("ada@xn--bcher-kva.example").await;
@@ -165,7 +165,7 @@ async fn new_email_address_is_normalised_before_the_domain_allow_list_is_checked
 
     app.advance(MINUTE);
     assert_eq!(
-        app.portal.accounts.begin_address_change(&ada.context, "ada@b\u{fc}cher.example").await.refusal(),
+        app.portal.accounts.begin_address_change(&ada.signed_in(), "ada@b\u{fc}cher.example").await.refusal(),
         Refusal::AddressOfAccount
     );
 }

@@ -38,12 +38,28 @@ async fn assert_needs_step_up(ada: &Visitor) {
         assert_eq!(portal.identity.factor_editor.rename_factor(context, id, "Mine").await.refusal(), step_up);
         assert_eq!(portal.identity.factor_editor.remove_factor(context, id).await.refusal(), step_up);
     }
-    assert_eq!(portal.recovery_codes.generate(context).await.refusal(), step_up);
-    assert_eq!(portal.accounts.begin_address_change(context, BOB).await.refusal(), step_up);
-    assert_eq!(portal.accounts.finish_address_change(context, &code("123456")).await.refusal(), step_up);
-    assert_eq!(portal.accounts.end_other_sessions(context).await.refusal(), step_up);
-    assert_eq!(portal.accounts.export(context).await.refusal(), step_up);
-    assert_eq!(portal.accounts.delete(context, ADA, true).await.refusal(), step_up);
+    assert_eq!(portal.recovery_codes.generate(&context.require_account().expect("signed in")).await.refusal(), step_up);
+    assert_eq!(
+        portal.accounts.begin_address_change(&context.require_account().expect("signed in"), BOB).await.refusal(),
+        step_up
+    );
+    assert_eq!(
+        portal
+            .accounts
+            .finish_address_change(&context.require_account().expect("signed in"), &code("123456"))
+            .await
+            .refusal(),
+        step_up
+    );
+    assert_eq!(
+        portal.accounts.end_other_sessions(&context.require_account().expect("signed in")).await.refusal(),
+        step_up
+    );
+    assert_eq!(portal.accounts.export(&context.require_account().expect("signed in")).await.refusal(), step_up);
+    assert_eq!(
+        portal.accounts.delete(&context.require_account().expect("signed in"), ADA, true).await.refusal(),
+        step_up
+    );
 }
 
 async fn step_up_by_email(ada: &Visitor) {
@@ -65,13 +81,13 @@ async fn account_changes_require_authentication_within_the_last_ten_minutes() {
     step_up_by_totp(&ada, &phone).await;
 
     app.advance(STEP_UP_WINDOW);
-    app.portal.accounts.export(&ada.context).await.done();
+    app.portal.accounts.export(&ada.signed_in()).await.done();
 
     app.advance(MILLISECOND);
     assert_needs_step_up(&ada).await;
 
     step_up_by_totp(&ada, &phone).await;
-    app.portal.accounts.export(&ada.context).await.done();
+    app.portal.accounts.export(&ada.signed_in()).await.done();
 }
 
 #[tokio::test]
@@ -93,7 +109,7 @@ async fn email_code_satisfies_step_up_if_the_account_has_no_second_factor() {
     assert_needs_step_up(&ada).await;
     step_up_by_email(&ada).await;
     ada.start_totp().await;
-    app.portal.accounts.export(&ada.context).await.done();
+    app.portal.accounts.export(&ada.signed_in()).await.done();
 }
 
 #[tokio::test]
@@ -165,7 +181,7 @@ async fn step_up_in_one_session_does_not_count_for_another() {
     app.advance(STEP_UP_WINDOW + MILLISECOND);
     step_up_by_totp(&ada, &phone).await;
     assert_needs_step_up(&other).await;
-    app.portal.accounts.export(&ada.context).await.done();
+    app.portal.accounts.export(&ada.signed_in()).await.done();
 }
 
 #[tokio::test]

@@ -79,10 +79,7 @@ async fn sign_in_grants_no_access_before_the_second_factor() {
     assert_eq!((state.level.number(), state.factors().count(), state.account().is_none()), (0, 0, true));
     assert_eq!(state.address().expect("readable"), None);
     assert!(app.portal.accounts.activity(&visitor.context).await.done().is_empty());
-    assert_eq!(app.portal.accounts.export(&visitor.context).await.refusal(), Refusal::NoSession);
-    assert_eq!(app.portal.accounts.delete(&visitor.context, ADA, true).await.refusal(), Refusal::NoSession);
-    assert_eq!(app.portal.recovery_codes.generate(&visitor.context).await.refusal(), Refusal::NoSession);
-    assert_eq!(app.portal.accounts.begin_address_change(&visitor.context, BOB).await.refusal(), Refusal::NoSession);
+    assert_eq!(visitor.context.require_account().err(), Some(Refusal::NoSession));
     assert_eq!(ada.sessions().await, 1);
 }
 
@@ -230,7 +227,7 @@ async fn unfinished_sign_in_fails_after_the_account_is_deleted() {
     let eve = app.visitor().await;
     let eve = eve.begin_sign_in(ADA).await;
 
-    app.portal.accounts.delete(&ada.context, ADA, true).await.done();
+    app.portal.accounts.delete(&ada.signed_in(), ADA, true).await.done();
     let correct_code: FactorAnswer = totp(&phone.code(app.now()));
     assert_eq!(eve.submit_factor(&correct_code).await.refusal(), Refusal::NoSignIn);
     assert!(app.portal.sign_in.pending(&eve.context).await.done().is_none());

@@ -46,7 +46,7 @@ async fn trusted_browser_skips_second_factor_at_sign_in_but_not_at_step_up() {
     let state = app.portal.identity.sessions.load_state(&next.context).await.done();
     assert_eq!(state.level.number(), 2);
     assert!(next.has_valid_session().await);
-    let refusal = app.portal.recovery_codes.generate(&next.context).await.refusal();
+    let refusal = app.portal.recovery_codes.generate(&next.signed_in()).await.refusal();
     assert_eq!(refusal, Refusal::StepUp { with: vec![kind::KIND] });
 
     let second = next.trusted().await;
@@ -98,13 +98,13 @@ async fn trusted_browser_needs_the_second_factor_again_after_a_sensitive_account
                 ada.change_address("ada@example.net").await;
                 ada.change_address(ADA).await;
             }
-            "sign-out everywhere" => app.portal.accounts.end_other_sessions(&ada.context).await.done(),
+            "sign-out everywhere" => app.portal.accounts.end_other_sessions(&ada.signed_in()).await.done(),
             "sessions ended by the admin" => {
                 app.portal.admin.accounts().end_all_sessions(&ADA).await.done();
             }
             "recovery code" => drop(app.visitor().await.sign_in_with(ADA, &recovery(&codes[0])).await),
-            "revoked" => app.portal.accounts.revoke_browser_trust(&owner.context, Some(session)).await.done(),
-            _ => app.portal.accounts.revoke_browser_trust(&owner.context, None).await.done(),
+            "revoked" => app.portal.accounts.revoke_browser_trust(&owner.signed_in(), Some(session)).await.done(),
+            _ => app.portal.accounts.revoke_browser_trust(&owner.signed_in(), None).await.done(),
         }
 
         assert!(!ada.is_trusted().await, "{change}");
@@ -118,6 +118,6 @@ async fn trusting_one_browser_does_not_let_others_skip_the_second_factor() {
     let ada = app.visitor().await.sign_in_and_trust(&phone).await;
     assert!(!app.visitor().await.is_trusted().await);
     assert!(!owner.is_trusted().await);
-    app.portal.accounts.revoke_browser_trust(&owner.context, Some(owner.context.session.handle)).await.done();
+    app.portal.accounts.revoke_browser_trust(&owner.signed_in(), Some(owner.context.session.handle)).await.done();
     assert!(ada.is_trusted().await, "another browser was named");
 }

@@ -10,7 +10,6 @@ use testkit::radius::{RadiusClient, Verdict};
 use testkit::visit::assert_shows;
 
 use crate::admin::roles::sign_in_admin;
-use crate::sso::oidc::client::click;
 
 const NEW: &str = "/admin/applications/new/radius";
 const OVERVIEW: &str = "/admin/applications/application?id=SSH";

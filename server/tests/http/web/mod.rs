@@ -10,6 +10,7 @@ mod modules;
 mod openapi;
 mod pages;
 mod paths;
+mod public_routes;
 mod reference;
 mod session_api;
 mod sessions;

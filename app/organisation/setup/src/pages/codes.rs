@@ -28,7 +28,7 @@ async fn codes_page(process: &Arc<dyn Process>, visitor: &Visitor, setup: &Setup
     let address = setup.identity.sessions.load_state(&context).await?.account_address()?.to_string();
     let server = ServerState::load(process, setup).await?;
     // Last, so that no failure can lose codes that are valid already.
-    let set = setup.recovery_codes.generate_after_enrolment(&context).await?;
+    let set = setup.recovery_codes.generate_after_enrolment(&context.require_account()?).await?;
     let page = view! { <CodesPage server set portal=site().name() origin=site().origin() address /> };
     Ok(Reply::page(t!("recovery-codes-title"), SHEET_SCRIPTS, page))
 }

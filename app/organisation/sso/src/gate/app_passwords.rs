@@ -7,8 +7,8 @@ use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
-    AppPassword, AppPasswordValue, EmailAddress, GroupId, LastUse, Membership, Network, Refusal, RequestField, Secret,
-    Session, SessionContext, SessionHandle, SessionKind, User, UserId,
+    AccountContext, AppPassword, AppPasswordValue, EmailAddress, GroupId, LastUse, Membership, Network, Refusal,
+    RequestField, Secret, Session, SessionHandle, SessionKind, User, UserId,
 };
 use postern_core::port::{Count, Expect, Revision};
 use postern_core::rules::gate::{Candidate, HostPattern, Requirement, Rules};
@@ -114,7 +114,7 @@ impl Gate {
     /// `BadSetting` for an invalid name or host list, `TooManyCredentials`, or `StepUp`.
     pub async fn create_app_password(
         &self,
-        context: &SessionContext,
+        context: &AccountContext,
         state: &SessionState,
         access: AppPasswordRequest<'_>,
     ) -> Result<Secret<String>> {

@@ -2,7 +2,7 @@
 
 use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, Result};
-use postern_core::model::{Event, EventKind, SessionContext, Timestamp, UserId};
+use postern_core::model::{AccountContext, Event, EventKind, Timestamp, UserId};
 use postern_core::rules::limits;
 use postern_identity::Backend;
 use postern_identity::accounts::UserEdit;
@@ -17,7 +17,7 @@ impl Radius {
     ///
     /// # Errors
     /// Fails if the session has ended, or has not verified a factor recently.
-    pub async fn unlock(&self, context: &SessionContext, application: &str) -> Result<Option<String>> {
+    pub async fn unlock(&self, context: &AccountContext, application: &str) -> Result<Option<String>> {
         let catalog = self.registry.current().await?;
         let Some(application) = catalog.find(application) else { return Ok(None) };
 

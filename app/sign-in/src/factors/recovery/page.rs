@@ -77,10 +77,11 @@ async fn show_new_codes(
     added: Option<String>,
     next: &str,
 ) -> UiResult {
+    let account = visitor.context.require_account()?;
     let set = if added.is_some() {
-        service.generate_after_enrolment(&visitor.context).await?
+        service.generate_after_enrolment(&account).await?
     } else {
-        service.generate(&visitor.context).await?
+        service.generate(&account).await?
     };
     let address = visitor.state().await?.address()?.map(|address| address.to_string()).unwrap_or_default();
     let href = next.to_owned();

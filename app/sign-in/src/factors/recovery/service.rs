@@ -8,7 +8,8 @@ use postern_core::engine::{self, Result};
 use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, generate_code_set};
 use postern_core::factor::{self, Submission};
 use postern_core::model::{
-    EventKind, FactorId, FactorLevel, FactorRecord, Refusal, Secret, SessionContext, SessionHandle, Timestamp, User,
+    AccountContext, EventKind, FactorId, FactorLevel, FactorRecord, Refusal, Secret, SessionContext, SessionHandle,
+    Timestamp, User,
 };
 use postern_core::port::{Window, WorkOrder, WorkPriority};
 use postern_core::seal::hash_secret;
@@ -51,7 +52,7 @@ impl RecoveryCodeService {
     /// # Errors
     ///
     /// Fails if the account has no second factor, a step-up is needed, or the rate limit is hit.
-    pub async fn generate(&self, context: &SessionContext) -> Result<NewRecoveryCodes> {
+    pub async fn generate(&self, context: &AccountContext) -> Result<NewRecoveryCodes> {
         self.generate_set(context, false).await
     }
 
@@ -63,13 +64,12 @@ impl RecoveryCodeService {
     /// # Errors
     ///
     /// Fails like [`Self::generate`].
-    pub async fn generate_after_enrolment(&self, context: &SessionContext) -> Result<NewRecoveryCodes> {
+    pub async fn generate_after_enrolment(&self, context: &AccountContext) -> Result<NewRecoveryCodes> {
         self.generate_set(context, true).await
     }
 
-    async fn generate_set(&self, context: &SessionContext, follows_enrolment: bool) -> Result<NewRecoveryCodes> {
+    async fn generate_set(&self, context: &AccountContext, follows_enrolment: bool) -> Result<NewRecoveryCodes> {
         let state = self.identity.sessions.load_state(context).await?;
-        state.require_account()?;
         // Hashing the codes is expensive, so reject an unauthorised request first. The check is repeated when the codes
         // are stored.
         self.identity.policy.authorize(OwnerAction::Manage, context, state.user(), state.now)?;
@@ -132,7 +132,7 @@ impl RecoveryCodeService {
     /// # Errors
     ///
     /// [`Refusal::NotConfirmed`] if the set has expired or was shown to another session.
-    pub async fn activate(&self, context: &SessionContext, set: FactorId) -> Result<()> {
+    pub async fn activate(&self, context: &AccountContext, set: FactorId) -> Result<()> {
         self.identity
             .editor
             .update(context, |user, effects| {

@@ -97,7 +97,7 @@ async fn comparing_with_an_app_and_a_token_is_one_attempt() {
 #[tokio::test]
 async fn email_codes_and_recovery_codes_are_refused() {
     let (ssh, ada, _) = ssh_and_ada().await;
-    let recovery_codes = plain_codes(&ssh.app.portal.recovery_codes.generate(&ada.context).await.done());
+    let recovery_codes = plain_codes(&ssh.app.portal.recovery_codes.generate(&ada.signed_in()).await.done());
     assert_eq!(ssh.log_in(ADA, &recovery_codes[0]).await, Reject);
 
     let browser = ssh.app.visitor().await;

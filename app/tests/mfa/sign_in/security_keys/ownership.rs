@@ -32,7 +32,7 @@ async fn security_key_can_belong_to_only_one_account_at_a_time() {
 async fn security_key_of_a_deleted_account_can_be_registered_by_another_account() {
     let app = TestApp::open().await;
     let (ada, _) = with_key(&app).await;
-    app.portal.accounts.delete(&ada.context, ADA, true).await.done();
+    app.portal.accounts.delete(&ada.signed_in(), ADA, true).await.done();
     app.advance(MINUTE);
     let bob = app.visitor().await.sign_in(BOB).await;
     bob.try_register(&mut cloned_key()).await.done();

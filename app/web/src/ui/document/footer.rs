@@ -1,10 +1,13 @@
 //! The footer, and the choice of language.
 
+use std::sync::OnceLock;
+
 use leptos::prelude::*;
+use leptos::tachys::html::InertElement;
 use postern_core::model::Language;
 use postern_identity::i18n;
 
-use super::{Document, Frame};
+use super::{Document, Frame, to_html};
 use crate::ui::components::Link;
 use crate::ui::path::{self, Page};
 use crate::ui::return_address::with_return_address;
@@ -37,7 +40,21 @@ fn anchors(links: Vec<Link>) -> AnyView {
 /// A button for each language, if there is a page to which the form can return.
 #[component]
 pub(super) fn LanguageForm() -> impl IntoView {
+    static BUTTONS: [OnceLock<String>; Language::ALL.len()] = [const { OnceLock::new() }; _];
+
     let page = i18n::page()?;
+    // The buttons depend only on the current language, so they are rendered once for each language.
+    let buttons = BUTTONS[i18n::current() as usize].get_or_init(|| to_html(language_buttons()));
+
+    Some(view! {
+        <form method="post" action=path::CHOOSE_LANGUAGE novalidate class="languages">
+            <input type="hidden" name="page" value=page />
+            {InertElement::new(buttons.as_str())}
+        </form>
+    })
+}
+
+fn language_buttons() -> impl IntoView {
     let buttons = Language::ALL.into_iter().map(|language| {
         let current = (language == i18n::current()).then_some("true");
         view! {
@@ -46,11 +63,5 @@ pub(super) fn LanguageForm() -> impl IntoView {
             </button>
         }
     });
-
-    Some(view! {
-        <form method="post" action=path::CHOOSE_LANGUAGE novalidate class="languages">
-            <input type="hidden" name="page" value=page />
-            <div role="group" aria-label=t!("layout-language")>{buttons.collect_view()}</div>
-        </form>
-    })
+    view! { <div role="group" aria-label=t!("layout-language")>{buttons.collect_view()}</div> }
 }
