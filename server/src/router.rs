@@ -80,7 +80,7 @@ fn pages(dependencies: &RouterConfig<'_>, site: &Site) -> Router {
     let pages = if site.demo { with_demo(pages, steps, services) } else { pages.merge(steps) };
     pages
         .route_layer(map_request(postern_walkthrough::provide_hooks))
-        .route_layer(from_fn_with_state(site.clone(), page_context))
+        .route_layer(from_fn_with_state((site.clone(), factors.clone()), page_context))
 }
 
 /// Returns the JSON routes of all features that are not turned off.
@@ -138,7 +138,6 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
         Arc::clone(&services.backend),
         services.identity.sessions.clone(),
         services.applications.clone(),
-        dependencies.factors.clone(),
         assets,
         walkthrough_is_home(config),
         move || mail.is_up(),

@@ -78,14 +78,13 @@ impl Pages {
             Arc::clone(&portal.backend),
             portal.identity.sessions.clone(),
             portal.applications.clone(),
-            catalog.clone(),
             Assets::default(),
             false,
             || true,
         );
         let router = postern_sign_in::pages(portal.sign_in.clone(), &catalog)
             .merge(postern_console::pages(&portal.admin, Arc::new(HealthyProcess)))
-            .route_layer(from_fn_with_state(site, page_context));
+            .route_layer(from_fn_with_state((site, catalog), page_context));
         Self {
             router,
             sessions: Arc::new(SessionLoader::new(portal.backend.clone(), portal.identity.sessions.clone())),

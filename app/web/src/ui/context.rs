@@ -7,13 +7,18 @@ use http::request::Parts;
 use leptos::prelude::{Owner, ScopedFuture, provide_context, use_context, with_context};
 
 use super::components::{ChosenFrame, PageToken, ShowsRefusal};
+use super::factor::FactorCatalog;
 use super::path::parameter;
 use super::return_address::ReturnAddress;
 use super::site::Site;
 use super::visitor::{CurrentVisitor, store_flash};
 
 /// Middleware that gives each request its own Leptos context. It must be the outermost layer of all pages and forms.
-pub async fn page_context(State(site): State<Site>, request: Request, next: Next) -> Response {
+pub async fn page_context(
+    State((site, factors)): State<(Site, FactorCatalog)>,
+    request: Request,
+    next: Next,
+) -> Response {
     let (parts, body) = request.into_parts();
 
     // Leptos keeps the current owner in a thread-local. This owner has no parent, so that it cannot inherit the context
@@ -21,6 +26,7 @@ pub async fn page_context(State(site): State<Site>, request: Request, next: Next
     let respond = Owner::default().with(|| {
         provide_context(parts.clone());
         provide_context(CurrentVisitor::default());
+        provide_context(factors);
         provide_site(&site);
 
         ScopedFuture::new(async {

@@ -4,13 +4,13 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 
 use axum::Router;
-use leptos::prelude::AnyView;
+use leptos::prelude::{AnyView, use_context};
 
 use super::components::{IconName, NoteView};
 use super::flash::FlashMessage;
 use super::path::Page;
 use super::refusals::{Wording, describe};
-use super::site::{Site, site};
+use super::site::Site;
 use crate::api::ApiRouter;
 use postern_core::model::{FactorKind, FactorLevel, NextAttempt, Refusal, Timestamp};
 use postern_identity::IdentityServices;
@@ -118,9 +118,9 @@ pub struct ChallengeForm {
 #[derive(Clone)]
 pub struct FactorCatalog(Arc<[Arc<dyn FactorModule>]>);
 
-/// Returns the factor registry of the current [`site`].
+/// Returns the factor registry. Panics outside of [`page_context`](super::page_context).
 pub fn catalog() -> FactorCatalog {
-    site().factors.clone()
+    use_context().expect("the factor catalog")
 }
 
 impl FactorCatalog {

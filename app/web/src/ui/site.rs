@@ -11,7 +11,6 @@ use postern_identity::applications::Registry;
 use postern_identity::i18n::support_contact;
 use postern_identity::sessions::SessionService;
 
-use super::factor::FactorCatalog;
 use super::path::Page;
 use crate::session::{Notes, Submissions};
 
@@ -25,7 +24,6 @@ pub struct SiteData {
     pub(super) applications: Registry,
     pub(super) submissions: Submissions,
     pub(super) is_mail_up: Box<dyn Fn() -> bool + Send + Sync>,
-    pub(super) factors: FactorCatalog,
     /// Short-lived values that pages keep for a session.
     pub notes: Notes,
     /// The URLs of stylesheets, scripts and images.
@@ -44,7 +42,6 @@ impl SiteData {
         backend: Arc<Backend>,
         sessions: Arc<SessionService>,
         applications: Registry,
-        factors: FactorCatalog,
         assets: Assets,
         walkthrough_is_home: bool,
         is_mail_up: impl Fn() -> bool + Send + Sync + 'static,
@@ -52,7 +49,6 @@ impl SiteData {
         Arc::new(Self {
             sessions,
             applications,
-            factors,
             notes: Notes::new(Arc::clone(&backend)),
             submissions: Submissions::new(Arc::clone(&backend)),
             is_mail_up: Box::new(is_mail_up),
