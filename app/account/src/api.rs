@@ -72,7 +72,7 @@ struct FactorResponse {
     ),
 )]
 async fn show(State(sessions): State<Arc<SessionService>>, request: Parts) -> ApiResult<impl IntoResponse> {
-    let context = ActiveSession::extract(&request, StartSession::WithoutCookie).await?.context;
+    let context = ActiveSession::extract(&request, StartSession::IfNoCookie).await?.context;
     let state = sessions.load_state(&context).await?;
     let factors = state.enrolled().map(|factor| FactorResponse {
         kind: factor.kind.to_string(),

@@ -18,7 +18,7 @@ pub fn routes(store: StoreKind) -> Router<IdentityServices> {
     Router::new()
         // If the session has expired, its results are gone. The page then shows an error, rather than starting a new,
         // empty session.
-        .route(RESULTS.path(), get(load_page).layer((Extension(StartSession::WithoutCookie), Extension(store))))
+        .route(RESULTS.path(), get(load_page).layer((Extension(StartSession::IfNoCookie), Extension(store))))
         .merge(form::<RunAttacks>(RESULTS))
 }
 

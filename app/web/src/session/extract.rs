@@ -87,7 +87,7 @@ pub enum StartSession {
     /// The request goes without a session.
     Never,
     /// Only if it has no session cookie, so that a client learns that its session has ended.
-    WithoutCookie,
+    IfNoCookie,
     /// Whether the session is missing or has ended.
     Always,
     /// Always. A network that is over its limit gets a session for this request only, because no neighbour may stop a
@@ -104,7 +104,7 @@ impl ActiveSession {
         let control = SessionControl::extract(request).await?;
         let may_start = || match start {
             StartSession::Never => false,
-            StartSession::WithoutCookie => !control.has_cookie(&request.headers),
+            StartSession::IfNoCookie => !control.has_cookie(&request.headers),
             StartSession::Always | StartSession::OrTransient => true,
         };
 

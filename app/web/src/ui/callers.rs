@@ -71,7 +71,7 @@ impl<S: Sync> FromRequestParts<S> for SignedIn {
     type Rejection = UiError;
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> UiResult<Self> {
-        Ok(Visitor::load(parts, start_policy(parts, StartSession::WithoutCookie)).await?.try_into()?)
+        Ok(Visitor::load(parts, start_policy(parts, StartSession::IfNoCookie)).await?.try_into()?)
     }
 }
 
@@ -109,7 +109,7 @@ impl<S: Sync> FromRequestParts<S> for FactorOwner {
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> UiResult<Self> {
         let visitor = match site().features().walkthrough {
-            Availability::Everyone => Visitor::load(parts, start_policy(parts, StartSession::WithoutCookie)).await,
+            Availability::Everyone => Visitor::load(parts, start_policy(parts, StartSession::IfNoCookie)).await,
             _ => account_or_sign_in(parts, Page::ACCOUNT).await,
         };
         visitor.map(Self)
