@@ -87,11 +87,7 @@ impl Source {
             }
         }
 
-        Script {
-            name: self.name,
-            path: path.to_owned(),
-            needs: needs.iter().map(|name| self::path(name).to_owned()).collect(),
-        }
+        Script::new(self.name, path.to_owned(), needs.iter().map(|name| self::path(name).to_owned()).collect())
     }
 
     /// Returns the original file. It is not embedded, because every browser accepts a compressed one.

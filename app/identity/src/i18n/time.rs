@@ -1,8 +1,9 @@
 //! Dates and durations in the current language and time zone.
 
+use std::sync::OnceLock;
 use std::time::Duration;
 
-use postern_core::model::Timestamp;
+use postern_core::model::{Language, Timestamp};
 
 use super::locale::time_zone;
 
@@ -27,7 +28,13 @@ impl Units {
     }
 
     /// Returns the patterns for scripts that count down: `1 second|{n} seconds|1 minute|{n} minutes`.
-    pub fn script_patterns(self) -> String {
+    pub fn script_patterns(self) -> &'static str {
+        static PATTERNS: [[OnceLock<String>; 2]; Language::ALL.len()] = [const { [const { OnceLock::new() }; 2] }; _];
+
+        PATTERNS[super::current() as usize][self as usize].get_or_init(|| self.translate_patterns())
+    }
+
+    fn translate_patterns(self) -> String {
         let patterns = match self {
             Self::Long => [
                 t!("duration-seconds", count = 1),

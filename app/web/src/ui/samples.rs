@@ -44,7 +44,7 @@ impl Samples {
         let name = name.to_string();
         let here = path.to_string();
         let is_signed_in = self.is_signed_in || here.starts_with(Page::ACCOUNT.path());
-        let script = Script { name: "copy.js", path: "/assets/copy.js".to_owned(), needs: Vec::new() };
+        let script = Script::new("copy.js", "/assets/copy.js".to_owned(), Vec::new());
 
         let html = Owner::default().with(|| {
             provide_context(PageToken("1790000000-AAAAAAAAAAAAAAAAAAAAAA".to_owned()));

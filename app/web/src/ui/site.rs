@@ -1,6 +1,6 @@
 //! What all pages of a portal share: its settings, its assets and the stores behind forms.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use leptos::prelude::use_context;
 use postern_core::engine::Records;
@@ -166,9 +166,16 @@ pub struct Script {
     pub path: String,
     /// The paths of the modules that this one imports, for preloading.
     pub needs: Vec<String>,
+    /// The tags that load the module. They are rendered when the first page needs them.
+    pub(super) tags: OnceLock<String>,
 }
 
 impl Script {
+    /// Describes the module `name`, which is served at `path`.
+    pub const fn new(name: &'static str, path: String, needs: Vec<String>) -> Self {
+        Self { name, path, needs, tags: OnceLock::new() }
+    }
+
     /// The `Content-Type` of every script (RFC 9239 §6).
     pub const CONTENT_TYPE: &str = "text/javascript; charset=utf-8";
 }

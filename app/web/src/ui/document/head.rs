@@ -2,10 +2,23 @@
 
 use leptos::html::meta;
 use leptos::prelude::*;
+use leptos::tachys::html::InertElement;
 
-use super::Document;
+use super::{Document, to_html};
 use crate::ui::path::{self, Page};
 use crate::ui::site::Script;
+
+/// The tags that are the same on every page. As plain text they cost nothing to render.
+const COMMON_METADATA: &str = concat!(
+    r#"<meta charset="utf-8">"#,
+    r#"<meta name="viewport" content="width=device-width, initial-scale=1">"#,
+    r#"<meta name="color-scheme" content="light dark">"#,
+    // Dark Reader makes QR codes unreadable, and the pages have their own dark theme.
+    r#"<meta name="darkreader-lock">"#,
+    r##"<meta name="theme-color" media="(prefers-color-scheme: light)" content="#f4f1ea">"##,
+    r##"<meta name="theme-color" media="(prefers-color-scheme: dark)" content="#131615">"##,
+    r#"<meta name="format-detection" content="telephone=no">"#,
+);
 
 #[component]
 pub(super) fn Head<'a>(document: &'a Document<'a>) -> AnyView {
@@ -21,14 +34,7 @@ pub(super) fn Head<'a>(document: &'a Document<'a>) -> AnyView {
 
     view! {
         <head>
-            <meta charset="utf-8" />
-            <meta name="viewport" content="width=device-width, initial-scale=1" />
-            <meta name="color-scheme" content="light dark" />
-            // Dark Reader makes QR codes unreadable, and the pages have their own dark theme.
-            <meta name="darkreader-lock" />
-            <meta name="theme-color" media="(prefers-color-scheme: light)" content="#f4f1ea" />
-            <meta name="theme-color" media="(prefers-color-scheme: dark)" content="#131615" />
-            <meta name="format-detection" content="telephone=no" />
+            {InertElement::new(COMMON_METADATA)}
             <title>{document.full_title()}</title>
             <meta name="description" content=description.clone() />
             {open_graph("og:title", portal.to_owned())}
@@ -52,9 +58,11 @@ fn open_graph(property: &'static str, content: String) -> AnyView {
 /// Loads a script and preloads its imports, so that all modules arrive together.
 #[expect(clippy::disallowed_methods, reason = "the script element is empty")]
 fn module(script: &Script) -> AnyView {
-    view! {
-        <script type="module" src=script.path.clone()></script>
-        {script.needs.iter().map(|path| view! { <link rel="modulepreload" href=path.clone() /> }).collect_view()}
-    }
-    .into_any()
+    let tags = script.tags.get_or_init(|| {
+        to_html(view! {
+            <script type="module" src=script.path.clone()></script>
+            {script.needs.iter().map(|path| view! { <link rel="modulepreload" href=path.clone() /> }).collect_view()}
+        })
+    });
+    InertElement::new(tags.clone()).into_any()
 }

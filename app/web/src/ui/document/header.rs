@@ -4,9 +4,10 @@
 //! The stylesheet hides one of the two.
 
 use leptos::prelude::*;
+use leptos::tachys::html::InertElement;
 
-use super::Document;
 use super::footer::LanguageForm;
+use super::{Document, to_html};
 use crate::ui::components::{ChosenFrame, Icon, IconName, Link, Mark, PageFrame, Sidebar, SidebarLink, initials};
 use crate::ui::path::{self, Page};
 use crate::ui::return_address::with_return_address;
@@ -35,7 +36,9 @@ pub(super) fn Brand<'a>(document: &'a Document<'a>) -> AnyView {
 #[component]
 pub(super) fn SiteHeader<'a>(document: &'a Document<'a>) -> AnyView {
     let links = document.nav();
-    let list = || view! { <ul>{list_items(&links, document.here)}</ul> };
+    // The row and the menu have the same list, so it is rendered only once.
+    let list = to_html(view! { <ul>{list_items(&links, document.here)}</ul> });
+    let list = || InertElement::new(list.clone());
 
     let row = (!links.is_empty()).then(|| view! { <nav class="nav-row" aria-label=t!("layout-nav")>{list()}</nav> });
     let menu = (!links.is_empty()).then(|| {
