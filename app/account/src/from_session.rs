@@ -87,15 +87,7 @@ impl Accounts {
                 }
                 check_all_chosen(&edit.user, selected, skipped)?;
 
-                let account = admit(
-                    &self.identity.backend,
-                    &self.identity.repository,
-                    tx,
-                    id,
-                    &address,
-                    context.browser.language,
-                )
-                .await?;
+                let account = admit(&self.identity, tx, id, &address, context.browser.language).await?;
                 convert_to_account(&mut edit.user, account, &signed_in_context, device, selected, now);
                 edit.effects.record(&edit.user, &signed_in_context, &email_code::KIND, &creation(&edit.user))?;
 

@@ -8,9 +8,10 @@ use postern_core::model::{
 use postern_core::port::StoreError;
 
 use crate::accounts::records::InvitationTicket;
-use crate::accounts::{UserEdit, UserRepository, address_of, is_invitation_upheld, is_withdrawn, tables, user_names};
+use crate::accounts::{UserEdit, address_of, is_invitation_upheld, is_withdrawn, tables, user_names};
 use crate::audit::{Action, Actor, AuditLog};
 use crate::backend::Backend;
+use crate::services::{IdentityParts, IdentityServices};
 
 /// The path of the link in an invitation.
 pub const INVITATION: &str = "/invitation";
@@ -63,13 +64,13 @@ impl Invitee {
 /// Fails with [`Refusal::SignUpClosed`] unless `sign_up` admits the address, and with [`Refusal::AccountDisabled`] if
 /// it reaches the mailbox of a disabled account. Also fails in an emptied store, which has forgotten such accounts.
 pub async fn admit(
-    backend: &Backend,
-    repository: &UserRepository,
+    identity: &IdentityServices,
     tx: &mut Transaction<'_>,
     id: UserId,
     address: &EmailAddress,
     language: Language,
 ) -> Result<Account> {
+    let IdentityParts { backend, repository, .. } = &**identity;
     if !backend.settings.sign_up.allows(address) {
         return Err(Refusal::SignUpClosed.into());
     }

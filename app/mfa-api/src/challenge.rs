@@ -17,7 +17,7 @@ pub(super) struct Challenge {
     issued_at: Timestamp,
     /// Whether the passkey must check a PIN or biometrics, as one byte.
     requires_verification: bool,
-    /// Keeps apart the challenges of one millisecond.
+    /// Makes two challenges differ even if they are issued in the same millisecond.
     nonce: [u8; 7],
     /// An HMAC-SHA-256, truncated to 128 bits (RFC 2104 §5). Only Postern can compute it, so it also makes the challenge
     /// unpredictable.
@@ -60,7 +60,7 @@ impl Challenge {
     }
 
     pub fn to_bytes(&self) -> Vec<u8> {
-        [&self.fields()[..], &self.tag].concat()
+        [&self.authenticated_bytes()[..], &self.tag].concat()
     }
 
     fn parse(bytes: &[u8]) -> Option<Self> {
@@ -84,7 +84,7 @@ impl Challenge {
     }
 
     /// Returns the bytes that come before the tag.
-    fn fields(&self) -> Vec<u8> {
+    fn authenticated_bytes(&self) -> Vec<u8> {
         [&self.issued_at.as_millis().to_be_bytes()[..], &[u8::from(self.requires_verification)], &self.nonce].concat()
     }
 
@@ -92,7 +92,7 @@ impl Challenge {
         // Suspending the API key changes its generation, which voids its challenges.
         let generation = caller.code_generation().to_be_bytes();
         let parts = [
-            &self.fields()[..],
+            &self.authenticated_bytes()[..],
             caller.api_key.id.as_bytes(),
             &generation,
             rp.id.as_bytes(),

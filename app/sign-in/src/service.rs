@@ -339,17 +339,7 @@ impl SignIn {
             .transact(async |tx| -> Result<_> {
                 let mut edit = self.identity.editor.create(tx, id);
                 let UserEdit { user, effects, .. } = &mut edit;
-                user.account = Some(
-                    admit(
-                        &self.identity.backend,
-                        &self.identity.repository,
-                        tx,
-                        id,
-                        &address,
-                        context.browser.language,
-                    )
-                    .await?,
-                );
+                user.account = Some(admit(&self.identity, tx, id, &address, context.browser.language).await?);
                 user.factors.push(address_factor(&address, self.identity.backend.entropy.id(), now));
 
                 let entry = session_entry(&signed_in_context, device.handle, user.find_by_kind(&EMAIL), now)?;

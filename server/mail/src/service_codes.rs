@@ -47,7 +47,7 @@ impl WaitingCode {
 }
 
 impl Service {
-    fn has_its_share(&self) -> bool {
+    fn is_at_worker_limit(&self) -> bool {
         self.in_delivery.len() >= WORKERS_PER_SERVICE
     }
 }
@@ -66,7 +66,7 @@ impl ServiceCodes {
     /// Takes the first code of the service that occupies the fewest workers, or among equals has the fewest codes
     /// waiting. Call [`end_delivery`](Self::end_delivery) afterwards.
     pub fn start_delivery(&mut self, now: Timestamp) -> Option<(LeasedJob, Email)> {
-        let candidates = self.0.values_mut().filter(|service| !service.has_its_share()).filter_map(|service| {
+        let candidates = self.0.values_mut().filter(|service| !service.is_at_worker_limit()).filter_map(|service| {
             let index = service.waiting.iter().position(|code| code.is_leased(now))?;
             Some((service, index))
         });
@@ -120,6 +120,6 @@ impl ServiceCodes {
 
     /// Returns whether a code waits because its service has its share of the workers.
     pub fn has_blocked(&self) -> bool {
-        self.0.values().any(|service| service.has_its_share() && !service.waiting.is_empty())
+        self.0.values().any(|service| service.is_at_worker_limit() && !service.waiting.is_empty())
     }
 }

@@ -1,4 +1,4 @@
-//! Fair queuing of services' codes, by least attained service.
+//! Orders the waiting email codes of services, so that the service which has queued the fewest codes goes first.
 //!
 //! A code's *turn* is the number of codes that its service has queued since it last had none waiting. The store leases
 //! the most overdue job first, so the turn becomes a due time in the distant past. The code of a service without a
