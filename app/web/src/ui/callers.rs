@@ -88,7 +88,9 @@ impl<S: Sync> OptionalFromRequestParts<S> for SignedIn {
     }
 }
 
-/// Like [`SignedIn`], but an account that still has to enrol a required factor is sent to do that first.
+/// Like [`SignedIn`], but an account that still has to enrol a required factor is sent to do that first. Use it
+/// for the pages that a person reaches through the navigation. The pages and forms that lead to an enrolment, or that
+/// secure or end an account, use `SignedIn`.
 pub struct Enrolled(pub SignedIn);
 
 impl<S: Sync> FromRequestParts<S> for Enrolled {

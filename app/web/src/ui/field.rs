@@ -27,14 +27,15 @@ macro_rules! field {
 
 /// The text of a form field, which is empty if the field is missing. If the form is refused, the text is saved, so that
 /// the page can show it again or a step-up can resume the form. The same holds for a field that is a `Vec<String>`. Only
-/// the first values of a form are saved, so a long list has to be the last parameter.
+/// the first 128 values of a form are saved, so a long list has to be the last parameter.
 ///
 /// Server functions parse the text themselves, so that a typo shows the form again instead of an error page.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(transparent)]
 pub struct Text(Option<Secret<String>>);
 
-/// Like [`Text`], for a code, a ticket or any other secret. It is never saved or shown again.
+/// Like [`Text`], for a code, a ticket or any other secret. It is left out when a refused form is saved, so
+/// no later page can show it again.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(transparent)]
 pub struct SecretText(Text);

@@ -59,7 +59,7 @@ pub trait ServerForm: ServerFn + Serialize + DeserializeOwned + 'static {
     /// Returns the state of the router that serves this form. It takes the place of axum's `State` extractor.
     ///
     /// # Panics
-    /// Panics while another form is running, unless that form has the same type of state.
+    /// Panics if it is called from the function of another form, whose state has a different type.
     fn state() -> Self::State {
         let State(state) = use_context().expect("the route of the form provides its state");
         state
