@@ -1,9 +1,11 @@
 //! `/step-up`: re-authenticates the user before a sensitive change, and then resumes the interrupted form.
 
+use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
 use postern_core::model::{FactorId, FactorKind, FactorLevel, Refusal};
+use postern_core::rules::step_up::MAX_PROOF_AGE;
 use postern_identity::factor_method::FactorAnswer;
 use postern_identity::sessions::{SessionService, SessionState};
 use postern_web::ui::factor::FactorCatalog;
@@ -75,11 +77,19 @@ async fn cancel() -> UiResult {
 
     let origin = ReturnAddress::current().map(|address| address.page());
     let origin = origin.filter(|page| !page.opens_application()).map(|page| page.to_string());
-    // Do not return to a page that itself requires a step-up, such as an admin page, because it would redirect here
-    // again.
-    let form = pending.map(|pending| pending.form).filter(|form| !form.is_page() && !form.page.is_admin());
-    let back = origin.or(form.as_ref().map(RefusedForm::page_url));
+    let form = pending.map(|pending| pending.form).filter(|form| !form.is_page());
+    let state = me.state().await?;
+    let back = origin.or_else(|| page_after_cancelling(&form?, &state));
     Ok(Reply::redirect_to(back.as_deref().unwrap_or(Page::ACCOUNT.path())))
+}
+
+/// Returns the URL of the form's page, unless that page might itself ask for a step-up and so lead here again.
+fn page_after_cancelling(form: &RefusedForm, state: &SessionState) -> Option<String> {
+    if !form.page.is_admin() {
+        return Some(form.page_url());
+    }
+    let proof = assurance::role_proof(state.user(), state.session.handle)?;
+    Some(if state.now > proof.at + MAX_PROOF_AGE { Page::ADMIN.to_string() } else { form.page_url() })
 }
 
 /// Renders the form that asks the user to verify a factor of one of `kinds`. An empty `kinds` allows any factor.
@@ -230,14 +240,16 @@ pub fn challenge_step(form: Option<&RefusedForm>, reason: Option<InsufficientPro
 }
 
 /// Renders a summary of the interrupted action, so that the user sees what the step-up will authorise.
-fn summary_panel(ActionSummary { label, details, is_destructive }: ActionSummary) -> AnyView {
+fn summary_panel(ActionSummary { label, details, consequences, is_destructive }: ActionSummary) -> AnyView {
     let details = details.into_iter().map(|(name, value)| view! { <Fact name>{value}</Fact> }).collect_view();
+    let consequences = consequences.into_iter().map(|sentence| view! { <p>{sentence}</p> }).collect_view();
     view! {
         <div class="panel action-summary">
             <Facts>
                 <Fact name=t!("step-up-action")><strong class=is_destructive.then_some("destructive")>{label}</strong></Fact>
                 {details}
             </Facts>
+            {consequences}
         </div>
     }
     .into_any()

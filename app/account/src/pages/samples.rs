@@ -98,7 +98,7 @@ fn method(id: u8, authenticator: Authenticator, name: &str, used: Option<i64>) -
 }
 
 fn events() -> Vec<Event> {
-    #[expect(clippy::enum_glob_use, reason = "the sample lists the kinds")]
+    #[allow(clippy::enum_glob_use, reason = "the sample lists the kinds")]
     use EventKind::*;
     let kinds = [SignedIn, Reset, Enrolled, CodesRenewed, Unblocked, Passed, Renamed, Removed, Cloned]
         .into_iter()

@@ -5,14 +5,16 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_core::engine::InternalError;
-use postern_core::model::SessionContext;
+use postern_core::model::{Secret, SessionContext};
 use postern_core::port::{Count, Window};
 use postern_core::rules::SESSION_LIFETIME;
+use postern_core::seal::Sealer;
 use postern_identity::Backend;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use sha2::{Digest as _, Sha256};
 
-use super::tables;
+use super::tables::{self, SealedForm};
 
 /// Default TTL of a session note.
 pub(crate) const NOTE_LIFETIME: Duration = Duration::from_mins(10);
@@ -115,6 +117,36 @@ impl Notes {
         self.backend.remove(&key).await
     }
 
+    /// Keeps the whole `body` of a form for 10 minutes, in place of the session's previous one. It is encrypted with a key
+    /// that is derived from `nonce`, so the store and the master key together cannot reveal a secret in it.
+    pub(crate) async fn put_form(
+        &self,
+        context: &SessionContext,
+        nonce: &str,
+        body: &[u8],
+    ) -> Result<(), InternalError> {
+        let key = tables::sealed_form(context.session.handle);
+        let sealed = SealedForm(form_sealer(nonce).seal(&key, body, &*self.backend.entropy));
+        self.backend.put(&key, &sealed, Some(NOTE_LIFETIME)).await
+    }
+
+    /// Removes and returns the body that was [kept](Self::put_form) with `nonce`. Returns `None` if it has expired, or if
+    /// another has replaced it.
+    pub(crate) async fn take_form(
+        &self,
+        context: &SessionContext,
+        nonce: &str,
+    ) -> Result<Option<Vec<u8>>, InternalError> {
+        let key = tables::sealed_form(context.session.handle);
+        let sealed = self.backend.get(&key).await?;
+        let Some(body) = sealed.and_then(|SealedForm(sealed)| form_sealer(nonce).open(&key, &sealed).ok()) else {
+            return Ok(None);
+        };
+
+        self.backend.remove(&key).await?;
+        Ok(Some(body.to_vec()))
+    }
+
     /// Makes a session the demo's administrator for an hour. The sample company must exist, because its creation marks
     /// the store as a demo's.
     pub async fn admit_as_demo_administrator(&self, context: &SessionContext) -> Result<(), InternalError> {
@@ -125,4 +157,9 @@ impl Notes {
     pub async fn is_demo_administrator(&self, context: &SessionContext) -> Result<bool, InternalError> {
         Ok(self.backend.settings.is_demo && self.get::<bool>(context, DEMO_NOTE).await?.is_some())
     }
+}
+
+fn form_sealer(nonce: &str) -> Sealer {
+    let key = Sha256::new_with_prefix(b"postern sealed form v1").chain_update(nonce).finalize();
+    Sealer::with_key(&Secret::new(key.into()))
 }

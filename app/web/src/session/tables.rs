@@ -45,6 +45,16 @@ pub(super) fn note<T>(session: SessionHandle, page: impl Display) -> RecordKey<T
     RecordKey::new(session, format_args!("note/{page}"), 48 * KIB)
 }
 
+/// The body of the console form that waits for an assertion, encrypted with a key that only its browser has.
+#[derive(Serialize, Deserialize)]
+pub(super) struct SealedForm(#[serde(with = "serde_bytes")] pub Vec<u8>);
+
+/// A session has one such body at a time.
+pub(super) fn sealed_form(session: SessionHandle) -> RecordKey<SealedForm> {
+    // Room for the largest upload of 4.5 MiB, which URL encoding can make three times as long.
+    RecordKey::new(session, "sealed-form", 14 * KIB * KIB)
+}
+
 /// The window of a session's notes of one kind.
 pub(super) fn notes(session: SessionHandle, kind: &str) -> Key {
     Key::new(session, format_args!("notes/{kind}"))

@@ -21,7 +21,6 @@ use postern_core::metrics;
 use postern_core::model::Refusal;
 
 use super::browser_nonce::NonceCookie;
-use super::error_page::ErrorPage;
 use super::field::decode;
 use super::flash::FormRefusal;
 use super::multipart::{self, FileKind};
@@ -105,7 +104,8 @@ impl<F: ServerForm> FormRoute<F> {
         self
     }
 
-    /// Lets the form start a session. Without this option, a browser whose session has ended gets 401.
+    /// Lets the form start a session. Without this option, a browser whose session has ended gets 401, or is sent to sign
+    /// in if the form is only for accounts.
     ///
     /// Such a form works however long its page was open, because it also accepts an expired submission token. It must
     /// therefore need nothing from the session, and be harmless if it is repeated.
@@ -114,8 +114,8 @@ impl<F: ServerForm> FormRoute<F> {
         self
     }
 
-    /// Accepts a file. Render the form with `multipart=true`, and add its path to those for which the server reads large
-    /// bodies.
+    /// Accepts a file. Render the form with `multipart=true`, and add its path to the console's `UPLOAD_PATHS`, so
+    /// that the server reads a large body.
     pub const fn upload(mut self, kind: FileKind) -> Self {
         self.options.file = Some(kind);
         self
@@ -123,7 +123,7 @@ impl<F: ServerForm> FormRoute<F> {
 
     /// Describes the form on the step-up page. Only a form with a summary is resumed after a step-up.
     ///
-    /// `summarize` gets an extractor of its choice, and the fields of the form apart from its secrets.
+    /// `summarize` gets an extractor of its choice and the fields of the form. It must not show a secret.
     pub fn summary<Caller, Summary>(
         mut self,
         summarize: impl Fn(Caller, F) -> Summary + Copy + Send + Sync + 'static,
@@ -179,8 +179,8 @@ where
         form.submit(parts, body).boxed()
     };
 
-    // Every form may keep the opener, because only the portal's own pages can post it.
-    Router::new().route(&path, post(submit).layer(map_response(keep_opener)).merge(redirect.with_state(())))
+    // A sign-in in a popup needs `window.opener`. Every form may keep that, because only the portal's own pages can post it.
+    Router::new().route(&path, redirect.with_state(()).merge(post(submit).layer(map_response(keep_opener))))
 }
 
 impl FormOptions {
@@ -235,11 +235,10 @@ impl FormOptions {
 
         match shown_nonce() {
             Some(_) if options.summarize.is_some() => {
-                let Some(saved) = PendingStepUp::take(&visitor, &self.path).await? else {
-                    let page = ErrorPage::AlreadySubmitted.reply(StatusCode::CONFLICT, &visitor.site, &self.path);
-                    return Ok(page.into_response());
+                body = match PendingStepUp::take(&visitor, &self.path).await? {
+                    Ok(saved) => saved,
+                    Err(reply) => return Ok(reply.into_response()),
                 };
-                body = saved;
                 provide_context(FormBody(body.clone()));
             }
             // After a wrong code, the step-up page must show the same action, whatever other tabs have submitted.
@@ -254,8 +253,12 @@ impl FormOptions {
         if let Some(refusal) = response.extensions_mut().remove::<FormRefusal>() {
             let saved = (options.without_secrets)(&body).unwrap_or_default();
             let mut form = RefusedForm::new(&self.path, options.page, &body, &saved);
-            if matches!(refusal, FormRefusal::Shared(Refusal::StepUp { .. })) {
-                form.summary = options.summarize(&form).await?;
+            if let FormRefusal::Shared(Refusal::StepUp { with }) = refusal {
+                // Most changes in the console need an assertion each time. A form with a file or a long list could never
+                // be saved if it had to be filled in again afterwards.
+                form.is_sealed = !form.has_all_fields && options.page.is_admin();
+                form.summary = options.summarize(&form, &body).await?;
+                return Ok(PendingStepUp::begin(&visitor, form, with, &body).await?.into_response());
             }
             return Ok(handle_refusal(&visitor, form, refusal).await?.into_response());
         }
@@ -269,18 +272,23 @@ impl FormOptions {
 }
 
 impl FormPage {
-    /// Returns `None` if the form has no summary, has too many values to describe it in full, or names something that
-    /// does not exist or that the session cannot see.
-    async fn summarize(&self, form: &RefusedForm) -> Result<Option<ActionSummary>, InternalError> {
-        if form.may_lack_values() {
-            return Ok(None);
-        }
+    /// Returns `None` if the form has no summary, was not saved with all of its values, or names something that does
+    /// not exist or that the session cannot see.
+    async fn summarize(&self, form: &RefusedForm, body: &[u8]) -> Result<Option<ActionSummary>, InternalError> {
+        let Some(summarize) = &self.summarize else { return Ok(None) };
 
-        let summary = self.summarize.as_ref().and_then(|summarize| summarize(form.echoed_body().as_bytes()));
+        // The summary describes what will be resumed.
+        let summary = match form {
+            RefusedForm { is_sealed: true, .. } => summarize(body),
+            _ if form.may_lack_values() => None,
+            _ => summarize(form.echoed_body().as_bytes()),
+        };
         let Some(summary) = summary else { return Ok(None) };
+
         match summary.await {
+            Ok(summary) => Ok(Some(if form.is_sealed { summary.abridged() } else { summary })),
             Err(UiError::Internal(error)) => Err(error),
-            summary => Ok(summary.ok()),
+            Err(_) => Ok(None),
         }
     }
 }

@@ -2,15 +2,18 @@
 //! browser that submitted it, not to the session.
 
 use axum::body::Bytes;
+use data_encoding::BASE64URL_NOPAD;
 use http::StatusCode;
 use leptos::prelude::{provide_context, use_context};
 use postern_core::engine::InternalError;
 use postern_core::model::{FactorId, FactorKind, Refusal};
 use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
 
 use super::browser_nonce::{NonceCookie, is_nonce};
 use super::components::{STEP_UP_FIELD, ShownStepUp};
-use super::flash::{FlashContent, FlashMessage, FormRefusal};
+use super::error_page::ErrorPage;
+use super::flash::{FlashContent, FlashMessage, FormRefusal, Outcome};
 use super::form_route::FormBody;
 use super::path::{Page, parameter};
 use super::refused_form::RefusedForm;
@@ -37,10 +40,7 @@ pub async fn handle_refusal(
     let back = Reply::redirect(page).with_query(&form.query);
 
     match refusal {
-        FormRefusal::Shared(Refusal::StepUp { with }) => {
-            PendingStepUp::begin(visitor, form, with).await?;
-            Ok(Reply::redirect(Page::STEP_UP))
-        }
+        FormRefusal::Shared(Refusal::StepUp { with }) => PendingStepUp::begin(visitor, form, with, b"").await,
         // The signed-in session has ended; the next request shows the signed-out page.
         FormRefusal::Shared(Refusal::NoSession) if visitor.context.is_signed_in() => Ok(back),
         // The user signed out in another tab, so this session is now anonymous.
@@ -72,18 +72,35 @@ pub struct PendingStepUp {
     /// The factor that has completed the step-up, on the page that describes the form.
     #[serde(default)]
     verified_with: Option<FactorId>,
+    /// Only the browser keeps this, because it is also the key of a [sealed](RefusedForm::is_sealed) body.
+    #[serde(skip)]
     nonce: String,
+    #[serde(default)]
+    nonce_hash: String,
     /// The name of the note that holds this value.
     note: String,
 }
 
 impl PendingStepUp {
-    /// Saves a form for this browser, in place of its earlier one.
-    async fn begin(visitor: &Visitor, form: RefusedForm, accepted_kinds: Vec<FactorKind>) -> Result<(), InternalError> {
+    /// Saves a form for this browser, in place of its earlier one, and redirects to the step-up. `body` is only needed if
+    /// the form is to be [sealed](RefusedForm::is_sealed).
+    pub(super) async fn begin(
+        visitor: &Visitor,
+        form: RefusedForm,
+        accepted_kinds: Vec<FactorKind>,
+        body: &[u8],
+    ) -> Result<Reply, InternalError> {
+        let notes = &visitor.site.notes;
         let nonce = visitor.issue_nonce(NonceCookie::STEP_UP);
-        let has_room = visitor.site.notes.reserve(&visitor.context, NOTE, MAX_FORMS).await?;
-        let note = if has_room { own_note(&nonce) } else { NOTE.to_owned() };
-        Self { form, accepted_kinds, verified_with: None, nonce, note }.save(visitor).await
+        if form.is_sealed && form.can_be_resumed() {
+            notes.put_form(&visitor.context, &nonce, body).await?;
+        }
+
+        let nonce_hash = hash(&nonce);
+        let has_room = notes.reserve(&visitor.context, NOTE, MAX_FORMS).await?;
+        let note = if has_room { own_note(&nonce_hash) } else { NOTE.to_owned() };
+        Self { form, accepted_kinds, verified_with: None, nonce, nonce_hash, note }.save(visitor).await?;
+        Ok(Reply::redirect(Page::STEP_UP))
     }
 
     /// Returns the form that the page which sent this request has [shown](Self::mark_as_shown), or else the one that
@@ -95,10 +112,11 @@ impl PendingStepUp {
         let nonce = shown_nonce().or_else(|| NonceCookie::STEP_UP.read(visitor.site.is_https()));
         let Some(nonce) = nonce else { return Ok(None) };
 
-        for note in [own_note(&nonce), NOTE.to_owned()] {
+        let nonce_hash = hash(&nonce);
+        for note in [own_note(&nonce_hash), NOTE.to_owned()] {
             let found: Option<Self> = visitor.site.notes.get(&visitor.context, note).await?;
-            if let Some(pending) = found.filter(|pending| pending.nonce == nonce) {
-                return Ok(Some(pending));
+            if let Some(pending) = found.filter(|pending| pending.nonce_hash == nonce_hash) {
+                return Ok(Some(Self { nonce, ..pending }));
             }
         }
         Ok(None)
@@ -140,19 +158,28 @@ impl PendingStepUp {
     }
 
     /// Returns the body of the form at `path` that this request [resumes](Self::resume), and provides its
-    /// [`StepUpFactor`]. Only one request gets them, also among concurrent ones.
-    pub(super) async fn take(visitor: &Visitor, path: &str) -> Result<Option<Bytes>, InternalError> {
-        let pending = Self::load(visitor).await?.filter(|pending| pending.form.path == path);
-        let Some(pending @ Self { verified_with: Some(factor), .. }) = pending else { return Ok(None) };
+    /// [`StepUpFactor`]. Only one request gets them, also among concurrent ones. The others get a reply that says why not.
+    pub(super) async fn take(visitor: &Visitor, path: &str) -> Result<Result<Bytes, Reply>, InternalError> {
+        let notes = &visitor.site.notes;
+        let conflict = || ErrorPage::AlreadySubmitted.reply(StatusCode::CONFLICT, &visitor.site, path);
 
-        let is_first = visitor.site.notes.reserve(&visitor.context, &own_note(&pending.nonce), 1).await?;
+        let pending = Self::load(visitor).await?.filter(|pending| pending.form.path == path);
+        let Some(pending @ Self { verified_with: Some(factor), .. }) = pending else { return Ok(Err(conflict())) };
+        let is_first = notes.reserve(&visitor.context, &own_note(&pending.nonce_hash), 1).await?;
         if !is_first {
-            return Ok(None);
+            return Ok(Err(conflict()));
         }
+
+        let body = if pending.form.is_sealed {
+            notes.take_form(&visitor.context, &pending.nonce).await?.map(Bytes::from)
+        } else {
+            Some(pending.form.echoed_body().into())
+        };
         pending.delete(visitor).await?;
 
         provide_context(StepUpFactor(factor));
-        Ok(Some(pending.form.echoed_body().into()))
+        // Another tab may have replaced a sealed body with its own.
+        Ok(body.ok_or_else(|| Reply::done(Outcome::FormExpired, Page::ACCOUNT)))
     }
 
     async fn save(&self, visitor: &Visitor) -> Result<(), InternalError> {
@@ -165,6 +192,9 @@ impl PendingStepUp {
         if NonceCookie::STEP_UP.read(https).is_some_and(|nonce| nonce == self.nonce) {
             NonceCookie::STEP_UP.remove(&visitor.control, https);
         }
+        if self.form.is_sealed {
+            visitor.site.notes.take_form(&visitor.context, &self.nonce).await?;
+        }
         visitor.site.notes.delete(&visitor.context, &self.note).await
     }
 }
@@ -175,6 +205,10 @@ pub(super) fn shown_nonce() -> Option<String> {
     parameter(&body, STEP_UP_FIELD).filter(|nonce| is_nonce(nonce))
 }
 
-fn own_note(nonce: &str) -> String {
-    format!("{NOTE}/{nonce}")
+fn own_note(nonce_hash: &str) -> String {
+    format!("{NOTE}/{nonce_hash}")
+}
+
+fn hash(nonce: &str) -> String {
+    BASE64URL_NOPAD.encode(&Sha256::digest(nonce))
 }

@@ -16,6 +16,9 @@ pub struct RefusedForm {
     pub path: String,
     /// Whether `echoed` holds every submitted field in full, so that the form can be resumed.
     pub has_all_fields: bool,
+    /// Whether the body is kept apart, because `echoed` lacks some of it. Only the console's forms are kept like this.
+    #[serde(default)]
+    pub is_sealed: bool,
     /// The page that shows the form.
     pub page: Page,
     /// The query string with which `page` shows what the form is about. Empty if it needs none.
@@ -43,6 +46,7 @@ impl RefusedForm {
         Self {
             path: path.to_owned(),
             has_all_fields: has_only_echoed_fields && truncated == submitted,
+            is_sealed: false,
             page,
             query,
             echoed: truncated,
@@ -52,7 +56,15 @@ impl RefusedForm {
 
     /// Stands in for a form when it is a page that needs the step-up.
     pub fn for_page(page: Page, echoed: EchoedFields) -> Self {
-        Self { path: page.to_string(), has_all_fields: false, page, query: String::new(), echoed, summary: None }
+        Self {
+            path: page.to_string(),
+            has_all_fields: false,
+            is_sealed: false,
+            page,
+            query: String::new(),
+            echoed,
+            summary: None,
+        }
     }
 
     /// Returns the URL of the page that has the form.
@@ -77,7 +89,7 @@ impl RefusedForm {
 
     /// Returns whether the form was saved and can be described in full.
     pub const fn can_be_resumed(&self) -> bool {
-        self.has_all_fields && self.summary.is_some()
+        (self.has_all_fields || self.is_sealed) && self.summary.is_some()
     }
 
     /// Returns the body with which the form is resumed.
@@ -94,6 +106,9 @@ pub struct ActionSummary {
     pub label: String,
     /// The names and values of what the form acts on.
     pub details: Vec<(String, String)>,
+    /// Sentences that say what the action will lead to.
+    #[serde(default)]
+    pub consequences: Vec<String>,
     /// Whether the action is shown as dangerous.
     pub is_destructive: bool,
 }
@@ -101,7 +116,7 @@ pub struct ActionSummary {
 impl ActionSummary {
     /// Creates a summary without details. `label` is already translated.
     pub const fn new(label: String) -> Self {
-        Self { label, details: Vec::new(), is_destructive: false }
+        Self { label, details: Vec::new(), consequences: Vec::new(), is_destructive: false }
     }
 
     /// Describes the enrolment of a factor.
@@ -119,6 +134,23 @@ impl ActionSummary {
         let value = value.to_string();
         if !value.trim().is_empty() {
             self.details.push((name, value));
+        }
+        self
+    }
+
+    /// Adds a sentence that says what the action will lead to.
+    pub fn consequence(mut self, sentence: String) -> Self {
+        self.consequences.push(sentence);
+        self
+    }
+
+    /// Shortens long values, so that the summary of a form of any size fits into a session note.
+    pub(super) fn abridged(mut self) -> Self {
+        const MAX_VALUE_BYTES: usize = 1024;
+
+        for (_, value) in self.details.iter_mut().filter(|(_, value)| value.len() > MAX_VALUE_BYTES) {
+            value.truncate(value.floor_char_boundary(MAX_VALUE_BYTES));
+            value.push('…');
         }
         self
     }
