@@ -2,11 +2,15 @@
 import type { Locator, Page } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
+import { t } from "./i18n.ts";
+import { texts } from "./texts.ts";
 
 /** Values by field name: a text or an option, the values of the checkboxes or the radio button to check, or a file. */
 export type Fields = Record<string, string | string[] | { file: string }>;
 
 export class Admin extends BasePage {
+  private answersStepUp = true;
+
   constructor(page: Page, monitor: Monitor) {
     super(page, monitor, "/admin");
   }
@@ -43,6 +47,28 @@ export class Admin extends BasePage {
 
   button(name: string | RegExp, within: Locator = this.main) {
     return within.getByRole("button", { name, exact: true });
+  }
+
+  /** Also verifies the administrator's passkey, if a form asks for it. */
+  override async navigate(leave: () => Promise<unknown>) {
+    await super.navigate(leave);
+    if (this.answersStepUp && (await this.page.locator(".action-summary").count()) > 0) await this.verifyPasskey();
+  }
+
+  /** Does `steps`, and stops at the page that asks for the passkey. */
+  async untilStepUp(steps: () => Promise<unknown>) {
+    this.answersStepUp = false;
+    await steps();
+    this.answersStepUp = true;
+  }
+
+  /** Answers the step-up that the page shows. */
+  async verifyPasskey() {
+    await super.navigate(() => this.touchPasskey());
+  }
+
+  protected async touchPasskey() {
+    await this.page.getByRole("button", { name: t(texts.useKey) }).click();
   }
 
   async go(path: string) {

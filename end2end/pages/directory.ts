@@ -2,6 +2,7 @@
 import { type Page, expect } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
+import { texts } from "./texts.ts";
 
 export class Directory extends BasePage {
   constructor(page: Page, monitor: Monitor) {
@@ -27,6 +28,8 @@ export class Directory extends BasePage {
   /** Presses a button that starts a run, and waits for its end. Until then, the page reloads itself and has no buttons. */
   async run(button: string) {
     await this.press(button);
+    // A run that changes accounts asks for the administrator's passkey.
+    if (await this.page.locator(".action-summary").count()) await this.press(texts.useKey);
     await expect(this.main.getByRole("button", { name: "Run now" })).toBeVisible();
   }
 }

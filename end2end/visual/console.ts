@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Locator, type Page, expect } from "@playwright/test";
+import { type Locator, type Page, type Route, expect } from "@playwright/test";
 import { Admin } from "../pages/admin.ts";
 import { BRUNO, CARMEN, type Company, type Employee, LAPTOP, ZOE, test as base } from "./company.ts";
 
@@ -93,14 +93,27 @@ export class AdminConsole extends Admin {
     await this.page.context().addCookies(await page.context().cookies());
   }
 
-  /** Answers a step-up in the administrator's browser, which has her passkey. Returns the page with the result. */
-  async verifyPasskey() {
+  /** The console's browser may lack scripts, so the administrator's browser makes the assertion, and this one submits it. */
+  protected override async touchPasskey() {
     const { page, stepUp } = this.administrator;
     await page.context().addCookies(await this.page.context().cookies());
     await stepUp.open();
-    await stepUp.touch();
-    await this.page.context().addCookies(await page.context().cookies());
-    return page;
+
+    const answer = await new Promise<string>((resolve, reject) => {
+      const intercept = async (route: Route) => {
+        await route.fulfill({ status: 204 });
+        resolve(new URLSearchParams(route.request().postData() ?? "").get("answer") ?? "");
+      };
+      page
+        .route("**/forms/step-up/security-key", intercept, { times: 1 })
+        .then(() => stepUp.attemptTouch())
+        .catch(reject);
+    });
+
+    await this.page.locator('input[name="answer"]').evaluate((input: HTMLInputElement, value) => {
+      input.value = value;
+      input.form?.submit();
+    }, answer);
   }
 
   /** Does `steps` from the overview, and checks the number of their clicks. Form fields do not count. */

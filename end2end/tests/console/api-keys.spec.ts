@@ -15,8 +15,7 @@ test("suspend an API key, hand it over and resume it", { tag: "@slow" }, async (
 
   await admin.task(async () => {
     await admin.click(admin.section("MFA API keys"));
-    await admin.click(admin.link(`Suspend: ${prefix}`));
-    await admin.click(admin.button("Suspend"));
+    await admin.click(admin.button(`Suspend: ${prefix}`));
   });
   await expect(admin.rows).toHaveText([/bruno@example.org.*0.*Never.*Suspended/]);
 
@@ -27,13 +26,11 @@ test("suspend an API key, hand it over and resume it", { tag: "@slow" }, async (
     await admin.main.getByRole("radio", { name: /Ada Okafor/ }).check();
     await admin.click(admin.button("Hand over"));
   });
-  await admin.verifyPasskey();
-  await admin.go("/api-keys");
   await expect(admin.rows).toHaveText([/ada@example.org.*Suspended/]);
 
-  await admin.click(admin.link(`Resume: ${prefix}`));
+  await admin.untilStepUp(() => admin.click(admin.button(`Resume: ${prefix}`)));
   await expect(admin.main).toContainText("A former owner knows the secret");
-  await admin.click(admin.button("Resume"));
+  await admin.verifyPasskey();
   await expect(admin.rows).toHaveText([/Active/]);
 });
 

@@ -100,7 +100,6 @@ test("replace a client secret without a failed sign-in", { tag: "@slow" }, async
   await admin.task(async () => {
     await admin.click(admin.section("Applications"));
     await admin.click(admin.link("Forge"));
-    await admin.click(admin.link("Replace secret"));
     await admin.click(admin.button("Replace secret"));
   });
 
@@ -110,7 +109,6 @@ test("replace a client secret without a failed sign-in", { tag: "@slow" }, async
   await admin.click(admin.link("Done"));
   await expect(admin.main).toContainText("No request was refused");
 
-  await admin.click(admin.link("Remove previous secret"));
   await admin.click(admin.button("Remove previous secret"));
   await expect(admin.main).toContainText("The previous secret was removed.");
   expect(await signInWith(secret)).toBe(200);
@@ -158,7 +156,7 @@ test("choose the groups that an application receives", { tag: "@slow" }, async (
 
   await admin.main.getByRole("checkbox", { name: "Stop sending All people" }).check();
   await ofStaff.fill("editor");
-  await ofStaff.press("Enter");
+  await admin.navigate(() => ofStaff.press("Enter"));
   await expect(ofEveryone).toHaveCount(0);
   await expect(ofStaff).toHaveValue("editor");
 });

@@ -53,7 +53,7 @@ test(
     await expect(admin.link("Issue recovery link")).toBeVisible();
     await admin.button("More").click();
     await admin.link("Open enrolment window").click();
-    await admin.button("Open enrolment window").click();
+    await admin.click(admin.button("Open enrolment window"));
     await expect(admin.main).toContainText("The enrolment window of Carmen Ruiz is open.");
 
     const carmen = await company.newBrowser(CARMEN);

@@ -44,7 +44,7 @@ test("a set-up link leads through three steps to the console's checklist, once",
   await late.setup.expectHeading("You need a valid set-up link");
 });
 
-test("a new portal's administrator gets Grafana's settings and its admin role in four clicks", async ({
+test("a new portal's administrator gets Grafana's settings and its admin role in four clicks and one touch", async ({
   visitor,
   portal,
   monitor,
@@ -60,6 +60,7 @@ test("a new portal's administrator gets Grafana's settings and its admin role in
   await main.getByLabel("Address", { exact: true }).click();
   await page.keyboard.insertText(grafana);
   await main.getByRole("button", { name: "Add application" }).click();
+  await stepUp.touch();
 
   await expect(main).toContainText("People in grafana-admins administer Grafana.");
   const settings = await page.locator("#step-1").innerText();

@@ -15,6 +15,7 @@ import { freePort } from "../../fixtures/process.ts";
 import { Caddy, Nginx, type ReverseProxy } from "../../fixtures/reverse-proxy.ts";
 import { KINDS, SecurityKey } from "../../fixtures/security-key.ts";
 import { toolPath } from "../../fixtures/tools.ts";
+import { t } from "../../pages/i18n.ts";
 import { SetupPage } from "../../pages/setup.ts";
 import { SignIn } from "../../pages/sign-in.ts";
 import { texts } from "../../pages/texts.ts";
@@ -135,6 +136,7 @@ async function addApplication(page: Page, origin: string, application: Applicati
   await main.getByLabel("Hosts").fill(application.host);
   await main.getByRole("checkbox", { name: "Everyone with an account" }).check();
   await main.getByRole("button", { name: "Add application" }).click();
+  await page.getByRole("button", { name: t(texts.useKey) }).click();
   await expect(main).toContainText(`${application.name} was added.`);
 }
 
@@ -305,6 +307,7 @@ withMachine(
     await page.getByRole("button", { name: "Send invitation" }).click();
     await expect(page.getByLabel("User name for")).toHaveValue("mia.berg");
     await page.getByRole("button", { name: "Send invitation" }).click();
+    await page.getByRole("button", { name: t(texts.useKey) }).click();
 
     const mia = await browser.newPage();
     await SecurityKey.plugIn(mia, KINDS["a synced passkey"]);

@@ -274,7 +274,7 @@ test.describe("with scripts", () => {
       await toggle(page.getByRole("checkbox", { name: "Select Ada Lovelace" }));
       await enter(admin, button("Add to group"));
       await type(page.getByRole("combobox", { name: "Group" }), "staff");
-      await enter(admin, button("Add to group"));
+      await admin.untilStepUp(() => enter(admin, button("Add to group")));
       await enter(admin, button(texts.useKey));
       await admin.expectMessage("added to staff");
 

@@ -143,14 +143,14 @@ export const applicationsScenarios: Record<string, ConsoleScenario> = {
     await (await admin.company.newBrowser(admin.administrator.person)).page.goto(`/oidc/authorize?${query}`);
     await admin.follow("/applications/application");
     await checkpoint("console-application-openid");
-    await admin.follow("/applications/replace-secret");
+    await admin.untilStepUp(() => admin.submit("applications/replace-secret"));
     await checkpoint("console-application-replace-secret");
-    await admin.submit("applications/replace-secret");
+    await admin.verifyPasskey();
     await admin.go("/applications/application?id=Forge&tab=connection");
     await checkpoint("console-application-two-secrets");
-    await admin.follow("/applications/remove-secret");
+    await admin.untilStepUp(() => admin.submit("applications/remove-previous-secret"));
     await checkpoint("console-application-remove-secret");
-    await admin.submit("applications/remove-previous-secret");
+    await admin.verifyPasskey();
     await admin.follow("/applications/settings");
     await admin.submit("applications/change", { backchannel_logout_uri: "/logout" });
     await checkpoint("console-application-settings-refused");

@@ -79,9 +79,9 @@ export const groupsScenarios: Record<string, ConsoleScenario> = {
     await checkpoint("console-api-key-email-codes");
     await admin.submit("api-keys/email-codes", { name: "Shop", per_day: "500" });
     await admin.go("/api-keys?search=shop");
-    await admin.follow("/api-keys/suspend");
+    await admin.untilStepUp(() => admin.submit("api-keys/suspend"));
     await checkpoint("console-api-key-suspend");
-    await admin.submit("api-keys/suspend");
+    await admin.verifyPasskey();
     await checkpoint("console-api-keys");
   },
 
@@ -92,9 +92,8 @@ export const groupsScenarios: Record<string, ConsoleScenario> = {
     await admin.submit("api-tokens/create", { name: "Personnel system" });
     await checkpoint("console-api-token-no-scope");
     await admin.submit("api-tokens/create", { scope: ["accounts:read", "accounts:support"] });
-    const created = await admin.verifyPasskey();
-    await expect(created.locator("#secret")).toBeVisible();
-    await checkpoint("console-api-token-created", created);
+    await expect(admin.secret).toBeVisible();
+    await checkpoint("console-api-token-created");
     await admin.go("/api-tokens");
     await checkpoint("console-api-tokens");
     await admin.follow("/api-tokens/revoke");

@@ -40,9 +40,9 @@ export const overviewScenarios: Record<string, ConsoleScenario> = {
 
     await adminConsole.open();
     await checkpoint("console-overview-after-a-year");
-    await adminConsole.follow("/applications/rotate-keys");
+    await adminConsole.untilStepUp(() => adminConsole.submit("applications/rotate-keys"));
     await checkpoint("console-rotate-keys");
-    await adminConsole.submit("applications/rotate-keys");
+    await adminConsole.verifyPasskey();
     await checkpoint("console-keys-rotated");
     await adminConsole.follow("/people?status=invitation-expired");
     await checkpoint("console-people-expired");

@@ -27,9 +27,10 @@ export const peopleScenarios: Record<string, ConsoleScenario> = {
     await admin.go("/people/change?action=add-group&all=yes");
     await admin.submit("people/change");
     await checkpoint("group missing");
-    await admin.submit("people/change", { to: "sales" });
+    await admin.untilStepUp(() => admin.submit("people/change", { to: "sales" }));
     await checkpoint("passkey for a role");
-    await checkpoint("results", await admin.verifyPasskey());
+    await admin.verifyPasskey();
+    await checkpoint("results");
     await admin.go("/people/change?action=disable&all=yes&search=ar");
     await checkpoint("confirm disabling");
     await admin.go("/people/change?action=remind&all=yes");

@@ -242,9 +242,6 @@ pub async fn new_recovery_codes(browser: &mut Browser) -> Vec<String> {
 pub async fn verify_key(browser: &mut Browser, key: &mut Authenticator, interrupted: TestResponse) -> TestResponse {
     assert_eq!(interrupted.location().as_deref(), Some("/step-up"), "{interrupted:?}");
 
-    let challenge = browser.follow(interrupted).await;
-    let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
-    let answer = key.get(&options, &browser.origin, |_| {}).to_string();
-    let response = browser.post(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
+    let response = browser.answer_step_up(key).await;
     browser.follow(response).await
 }

@@ -8,9 +8,10 @@ use std::sync::{Arc, Mutex, OnceLock, Weak};
 use axum::body::{Body, to_bytes};
 use axum::extract::ConnectInfo;
 use axum::{Router, http};
+use postern_testing::Authenticator;
 use reqwest::header::{HOST, ORIGIN, REFERER};
 use reqwest::{Method, RequestBuilder};
-use serde_json::Value;
+use serde_json::{Value, json};
 use tower::ServiceExt as _;
 
 use crate::openapi::OpenApi;
@@ -27,6 +28,9 @@ pub struct Browser {
     /// Whether to send the headers that only browsers send: `Origin`, `Sec-Fetch-Site`, `Referer`.
     sends_browser_headers: bool,
     pub cookies: BTreeMap<String, String>,
+    /// If set, the browser verifies this passkey whenever a form of the console asks for it, as an administrator would,
+    /// and returns the answer of the resumed form.
+    pub console_passkey: Option<Authenticator>,
     /// The cached OpenAPI document, shared between clones.
     openapi: Arc<OnceLock<Arc<OpenApi>>>,
 }
@@ -40,6 +44,7 @@ impl Browser {
             origin: origin.to_owned(),
             sends_browser_headers: true,
             cookies: BTreeMap::new(),
+            console_passkey: None,
             openapi: Arc::default(),
         }
     }
@@ -100,7 +105,22 @@ impl Browser {
 
     /// Sends a request and stores the response's cookies.
     pub async fn send(&mut self, request: RequestBuilder) -> TestResponse {
-        self.execute(request.build().expect("a request")).await
+        let response = self.execute(request.build().expect("a request")).await;
+
+        let asks_for_passkey =
+            response.path.starts_with("/forms/admin/") && response.location().is_some_and(|url| url == "/step-up");
+        match self.console_passkey.clone().filter(|_| asks_for_passkey) {
+            Some(mut passkey) => Box::pin(self.answer_step_up(&mut passkey)).await,
+            None => response,
+        }
+    }
+
+    /// Verifies `passkey` on the step-up page, and returns the answer of the form that has waited for it.
+    pub async fn answer_step_up(&mut self, passkey: &mut Authenticator) -> TestResponse {
+        let challenge = self.get("/step-up").await;
+        let options = self.api_post("/security-keys/authentication", json!({})).await.expect(200);
+        let answer = passkey.get(&options, &self.origin, |_| {}).to_string();
+        self.post(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await
     }
 
     pub async fn execute(&mut self, request: reqwest::Request) -> TestResponse {

@@ -96,11 +96,31 @@ impl<'a> Transaction<'a> {
     ///
     /// # Errors
     /// An error of `attempt` is returned at once, and nothing is committed. Also fails like [`commit`](Self::commit).
-    pub async fn run<T, E: From<InternalError>>(mut self, attempt: impl TransactionBody<T, E>) -> Result<T, E> {
+    pub fn run<T, E: From<InternalError>>(
+        self,
+        attempt: impl TransactionBody<T, E>,
+    ) -> impl Future<Output = Result<T, E>> {
+        self.run_if(attempt, || Ok(()))
+    }
+
+    /// Like [`run`](Self::run), but commits only if `check` still agrees after the attempt.
+    ///
+    /// # Errors
+    /// Also returns the error of `check`.
+    pub async fn run_if<T, E: From<InternalError>>(
+        mut self,
+        attempt: impl TransactionBody<T, E>,
+        check: impl Fn() -> Result<(), E>,
+    ) -> Result<T, E> {
         loop {
             // An attempt can hold several records. Boxing it keeps the futures of all callers small.
             let value = Box::pin(attempt.clone()(&mut self)).await?;
-            if self.is_rolled_back || self.commit().await?.is_done() {
+            if self.is_rolled_back {
+                return Ok(value);
+            }
+
+            check()?;
+            if self.commit().await?.is_done() {
                 return Ok(value);
             }
         }

@@ -120,11 +120,6 @@ impl<'a> UserEdit<'a> {
         }
     }
 
-    /// Returns whether the account has a role, or had one before this edit.
-    pub fn involves_role(&self) -> bool {
-        self.before.role.is_some() || self.user.role().is_some()
-    }
-
     /// Counts a session's audited actions against the rate limit of its account, which a new session does not reset.
     pub(super) fn count_actions(&mut self) -> Result<(), Refusal> {
         let Some((handle, _)) = self.session else { return Ok(()) };

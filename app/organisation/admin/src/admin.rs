@@ -1,11 +1,14 @@
 //! Who is calling the use cases, and the checks of their permissions.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use postern_core::assurance;
-use postern_core::engine::{InternalError, Transaction};
+use postern_core::engine::{InternalError, Transaction, TransactionBody};
 use postern_core::factor::security_key;
-use postern_core::model::{FactorId, FactorLevel, Issuer, Network, Permission, Refusal, SessionContext, User, UserId};
+use postern_core::model::{
+    FactorId, FactorLevel, Issuer, Network, Permission, Refusal, Role, SessionContext, User, UserId,
+};
 use postern_identity::Backend;
 use postern_identity::accounts::{AccountEditor, UserEdit, tables};
 use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
@@ -13,14 +16,14 @@ use strum::VariantArray as _;
 
 use super::attempt::Attempt;
 use crate::account_action::AccountAction;
-use crate::error::{AdminRefusal, Result};
+use crate::error::{AdminError, AdminRefusal, Result};
 
 /// Who is calling the use cases, and what they may do.
 pub(crate) struct Identity {
     pub actor: Actor,
     pub permissions: Vec<Permission>,
     pub network: Option<Network>,
-    /// Whether changes need a step-up first.
+    /// Whether the passkey was verified more than 10 minutes ago, so that the changes of a help desk need a step-up first.
     pub is_stale: bool,
     /// The console passkey that proved the session.
     pub key: Option<FactorId>,
@@ -49,6 +52,8 @@ pub struct Admin {
     pub(crate) attempt: Arc<Attempt>,
     /// Whether the session's console passkey was verified for this request alone.
     pub(crate) has_own_assertion: bool,
+    /// Whether the request has used a permission that the help desk lacks. The services of one request share it.
+    exceeds_help_desk: Arc<AtomicBool>,
     backend: Arc<Backend>,
     editor: Arc<AccountEditor>,
     audit: AuditLog,
@@ -56,7 +61,15 @@ pub struct Admin {
 
 impl Admin {
     pub(crate) fn new(identity: Identity, backend: Arc<Backend>, editor: Arc<AccountEditor>, audit: AuditLog) -> Self {
-        Self { identity: Arc::new(identity), attempt: Arc::default(), has_own_assertion: false, backend, editor, audit }
+        Self {
+            identity: Arc::new(identity),
+            attempt: Arc::default(),
+            has_own_assertion: false,
+            exceeds_help_desk: Arc::default(),
+            backend,
+            editor,
+            audit,
+        }
     }
 
     pub fn actor(&self) -> &Actor {
@@ -68,22 +81,49 @@ impl Admin {
         self.identity.actor.kind == ActorKind::CommandLine
     }
 
-    /// Returns whether the admin has a permission, even if using it needs a step-up.
+    /// Returns whether the admin has a permission, for deciding what to offer. A change that depends on the answer must
+    /// call [`Self::require`] or [`Self::use_if_held`] instead.
     pub fn has(&self, permission: Permission) -> bool {
         self.identity.permissions.contains(&permission)
     }
 
-    /// Checks that the admin may use a permission now.
+    /// Like [`Self::has`], for a change that goes ahead only because of this permission. It records that the request has
+    /// used the permission, so call it only once it is certain that the change needs it.
+    pub(crate) fn use_if_held(&self, permission: Permission) -> bool {
+        let has_permission = self.has(permission);
+        if has_permission && permission.is_write() && !help_desk_has(permission) {
+            self.exceeds_help_desk.store(true, Ordering::Relaxed);
+        }
+        has_permission
+    }
+
+    /// Checks that the admin may use a permission.
+    ///
+    /// What the help desk can do needs a passkey that was verified in the last 10 minutes. Any other change needs
+    /// [an assertion of its own](Self::require_assertion_if_needed), which is only asked for once the change is about to be
+    /// committed. So nobody verifies a passkey for a preview, or for invalid input.
     ///
     /// # Errors
     ///
-    /// `Forbidden`, or a step-up if the permission allows changes and the session is not fresh.
+    /// `Forbidden`, or a step-up if the help desk has this permission for changes and the session is not fresh.
     pub fn require(&self, permission: Permission) -> Result<(), AdminRefusal> {
-        match (self.has(permission), permission.is_write() && self.identity.is_stale) {
-            (false, _) => Err(self.refuse(AdminRefusal::Forbidden, permission.scope())),
-            (true, true) => Err(step_up()),
-            (true, false) => Ok(()),
+        if !self.use_if_held(permission) {
+            return Err(self.refuse(AdminRefusal::Forbidden, permission.scope()));
         }
+        if permission.is_write() && help_desk_has(permission) { self.require_fresh_session() } else { Ok(()) }
+    }
+
+    /// Checks a permission for something that is too harmless to need an assertion, such as testing the connection to a
+    /// directory. It needs a fresh session, like the changes of the help desk.
+    pub(crate) fn require_without_assertion(&self, permission: Permission) -> Result<(), AdminRefusal> {
+        if !self.has(permission) {
+            return Err(self.refuse(AdminRefusal::Forbidden, permission.scope()));
+        }
+        self.require_fresh_session()
+    }
+
+    fn require_fresh_session(&self) -> Result<(), AdminRefusal> {
+        if self.identity.is_stale && !self.has_own_assertion { Err(step_up()) } else { Ok(()) }
     }
 
     /// Checks that the admin may change this account in any way.
@@ -120,20 +160,38 @@ impl Admin {
     /// Checks that a session has verified its console passkey for this request alone. A recent proof is not enough,
     /// because a copy of its cookie has that too. Admins without a session have no cookie to steal.
     pub(crate) fn require_assertion(&self) -> Result<(), AdminRefusal> {
-        if self.identity.session.is_some() && !self.has_own_assertion { Err(step_up()) } else { Ok(()) }
+        if self.has_only_a_cookie() { Err(step_up()) } else { Ok(()) }
     }
 
-    /// Checks that the admin may commit an edit: every change to an account with a role
-    /// [needs an assertion](Self::require_assertion).
-    pub(crate) fn check_change(&self, edit: &UserEdit<'_>) -> Result<(), AdminRefusal> {
-        if edit.involves_role() { self.require_assertion() } else { Ok(()) }
+    /// Returns whether this is a session that has not verified its console passkey for this request.
+    pub(crate) fn has_only_a_cookie(&self) -> bool {
+        self.identity.session.is_some() && !self.has_own_assertion
     }
 
-    /// Adds the admin's change of an account to the transaction. Use cases save accounts through this function, so that
-    /// none forgets [the check](Self::check_change). It comes last, so that nobody verifies a passkey for invalid input.
+    /// Checks that a request which has used a permission that the help desk lacks [has an assertion](Self::require_assertion).
+    ///
+    /// [`Self::transact`] and [`Self::save`] call this, so a use case has to call it only if it writes in another way.
+    pub(crate) fn require_assertion_if_needed(&self) -> Result<(), AdminRefusal> {
+        if self.exceeds_help_desk.load(Ordering::Relaxed) { self.require_assertion() } else { Ok(()) }
+    }
+
+    /// Runs a change of this admin as a transaction, which is only committed with [the assertion](Self::require_assertion_if_needed)
+    /// that its permissions call for.
+    pub(crate) fn transact<T>(&self, change: impl TransactionBody<T, AdminError>) -> impl Future<Output = Result<T>> {
+        self.backend.begin().run_if(change, || Ok(self.require_assertion_if_needed()?))
+    }
+
+    /// Adds the admin's change of an account to the transaction. It asks for the assertion already here, so that a use case
+    /// does not spend a rate limit on a change that has to wait.
     pub(crate) async fn save(&self, tx: &mut Transaction<'_>, edit: UserEdit<'_>) -> Result<()> {
-        self.check_change(&edit)?;
+        self.require_assertion_if_needed()?;
         Ok(Box::pin(self.editor.save(tx, edit)).await?)
+    }
+
+    /// Returns this admin for a trial whose transaction is dropped. A trial needs neither an assertion nor a fresh
+    /// session, but the permissions that it uses still count for the request.
+    pub(crate) fn for_trial(&self) -> Self {
+        Self { has_own_assertion: true, ..self.clone() }
     }
 
     /// Records that the admin has tried something that they may not do. `missing` says what they lack.
@@ -185,6 +243,10 @@ impl Admin {
         let event = self.audit.event(action, self.identity.actor.clone(), self.identity.network);
         AuditEvent { level: self.identity.key.map(|_| FactorLevel::Key.number()), ..event }
     }
+}
+
+fn help_desk_has(permission: Permission) -> bool {
+    Role::HelpDesk.permissions().contains(&permission)
 }
 
 pub(crate) fn step_up() -> AdminRefusal {

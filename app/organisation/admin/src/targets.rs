@@ -136,8 +136,7 @@ impl Targets {
         id: UserId,
         change: impl Fn(&mut UserEdit<'_>) -> Result<Change> + Sync,
     ) -> Result<()> {
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let mut edit = self.edit(tx, id).await?;
                 let change = change(&mut edit)?;
@@ -149,13 +148,14 @@ impl Targets {
 
     /// Begins a change to an account that the admin may change. The commit fails if they lose their role meanwhile.
     pub async fn edit(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
-        let edit = self.edit_to_disable(tx, id).await?;
+        let edit = self.edit_for_disabling(tx, id).await?;
         self.admin.check_target(&edit.user)?;
         Ok(edit)
     }
 
-    /// Like [`Self::edit`], but checks only that the admin [may disable](Admin::check_may_disable) the account.
-    pub(crate) async fn edit_to_disable(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
+    /// Like [`Self::edit`], for disabling an account. That is the one change which an admin token may make to an account with
+    /// a role, so this checks only that the admin [may disable](Admin::check_may_disable) it.
+    pub(crate) async fn edit_for_disabling(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
         self.admin.authorise_again(tx).await?;
         let edit = self.shared.editor.edit(tx, id).await?.ok_or(AdminRefusal::NoAccount)?;
         self.admin.check_may_disable(&edit.user)?;

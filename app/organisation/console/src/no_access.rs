@@ -17,8 +17,7 @@ use crate::prelude::*;
 /// Middleware that replaces a refused page. Somebody who is no admin is asked to sign in or to verify a passkey, or is
 /// told what they lack. Forms never reach it, because their route leads back to their page.
 ///
-/// A page with a form calls `Admin::require` first, so that a step-up comes before the form is filled in, and returns to
-/// the same URL.
+/// A page with a form calls `Admin::require` first. If that asks for a step-up, the browser returns to the same URL.
 pub async fn explain_refusal(uri: Uri, response: Response) -> UiResult<Response> {
     let refusal = response.extensions().get().and_then(FormRefusal::decode::<AdminRefusal>);
     let Some(refusal) = refusal else { return Ok(response) };

@@ -36,9 +36,6 @@ postern_web::pages! {
     APPLICATION_ICON = "/admin/applications/icon";
     APPLICATION_SETTINGS = "/admin/applications/settings";
     CHECK_ACCESS = "/admin/applications/check";
-    REPLACE_SECRET = "/admin/applications/replace-secret";
-    REMOVE_SECRET = "/admin/applications/remove-secret";
-    ROTATE_SIGNING_KEYS = "/admin/applications/rotate-keys";
     DELETE_APPLICATION = "/admin/applications/delete";
     PATH_RULE = "/admin/applications/rule";
     /// Shows whom a change to the access rules of an application affects.
@@ -49,8 +46,6 @@ postern_web::pages! {
     TAKE_BACK_TOKEN = "/admin/hardware-tokens/take-back";
     DELETE_TOKEN = "/admin/hardware-tokens/delete";
     API_KEYS = "/admin/api-keys";
-    SUSPEND_API_KEY = "/admin/api-keys/suspend";
-    RESUME_API_KEY = "/admin/api-keys/resume";
     HAND_OVER_API_KEY = "/admin/api-keys/hand-over";
     API_KEY_EMAIL_CODES = "/admin/api-keys/email-codes";
     SETTINGS = "/admin/settings";
@@ -60,6 +55,9 @@ postern_web::pages! {
     DIRECTORY = "/admin/directory";
     LINK_ENTRY = "/admin/directory/link";
 }
+
+/// The form that replaces a secret. Its answer is built from the tabs that have its button, so they cannot import it.
+pub const REPLACE_SECRET: &str = "/forms/admin/applications/replace-secret";
 
 /// The guide to which a page links, by its path in `docs/` and an optional anchor.
 pub(crate) const GUIDE_OF_PAGE: &[(Page, &str)] = &[
@@ -79,8 +77,6 @@ pub(crate) const GUIDE_OF_PAGE: &[(Page, &str)] = &[
     (NEW_RADIUS_APPLICATION, "administer/radius"),
     (PATH_RULE, "administer/access#add-a-path-rule"),
     (APPLICATION_ICON, "administer/branding#give-an-application-an-icon"),
-    (REPLACE_SECRET, "administer/openid-connect#replace-a-client-secret"),
-    (ROTATE_SIGNING_KEYS, "administer/openid-connect#rotate-the-signing-keys"),
     (AUDIT, "administer/audit-log"),
     (DIRECTORY, "administer/directory"),
     (HARDWARE_TOKENS, "administer/hardware-tokens"),

@@ -99,7 +99,7 @@ async fn report_from_a_factor_that_was_kept_later_suspends_the_younger_ones_too(
 async fn report_voids_an_invitation_that_the_intruder_sent_before_adding_the_reported_factor() {
     let app = TestApp::open().await;
     let (thief, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
-    let invitations = thief.as_admin().await.expect("an admin").invitations();
+    let invitations = thief.as_admin_with_assertion().await.invitations();
     invitations.invite(Invitee::new(address(BOB), Language::English)).await.done();
     let invitation = invitation_token(&app).await;
 
@@ -172,7 +172,7 @@ async fn recovery_stops_what_was_issued_since_a_disowned_method_but_not_since_a_
     for (is_disowned, is_removed_meanwhile) in [(false, false), (true, false), (true, true)] {
         let app = TestApp::open().await;
         let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
-        let invitations = ada.as_admin().await.expect("an admin").invitations();
+        let invitations = ada.as_admin_with_assertion().await.invitations();
         let issue = async |invitee| {
             invitations.invite(Invitee::new(address(invitee), Language::English)).await.done();
             let invitation = invitation_token(&app).await;

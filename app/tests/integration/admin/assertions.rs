@@ -8,7 +8,9 @@ use strum::VariantArray as _;
 use super::roles::with_scopes;
 use crate::harness::accounts::BOB;
 use crate::harness::{ADA, ResultExt, TestApp, address, sign_in_admin};
+use crate::identity::user_names::portal_with_domains;
 
+const COLLEAGUE: &str = "carol@example.org";
 const EVE: &str = "eve@elsewhere.test";
 
 #[tokio::test]
@@ -43,13 +45,45 @@ async fn every_change_to_an_account_with_a_role_needs_an_assertion() {
 }
 
 #[tokio::test]
-async fn account_without_a_role_needs_an_assertion_only_for_its_address() {
+async fn invitation_needs_an_assertion_if_the_help_desk_could_not_send_it() {
+    let app = portal_with_domains(&["example.org"]).await;
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
+    let by_cookie = async || ada.as_admin().await.expect("an admin").invitations();
+    let invitee = |text| Invitee::new(address(text), Language::English);
+
+    let in_group = Invitee { groups: vec!["finance".parse().expect("a group")], ..invitee(COLLEAGUE) };
+    let with_user_name = Invitee { user_name: "cfo".parse().ok(), ..invitee(COLLEAGUE) };
+    for invitee in [invitee(EVE), in_group, with_user_name] {
+        assert!(by_cookie().await.invite(invitee).await.map(drop).refusal().is_step_up());
+    }
+
+    // The whole list waits, although the help desk could invite its first address.
+    assert!(
+        by_cookie().await.invite_all(vec![invitee(COLLEAGUE), invitee(EVE)]).await.map(drop).refusal().is_step_up()
+    );
+    assert_eq!(app.portal.admin.inspection().account(&COLLEAGUE).await.map(drop).refusal(), AdminRefusal::NoAccount);
+
+    by_cookie().await.invite(invitee(COLLEAGUE)).await.done();
+    // The help desk cannot revoke the invitation of an administrator.
+    assert!(by_cookie().await.revoke(&address(COLLEAGUE)).await.refusal().is_step_up());
+}
+
+#[tokio::test]
+async fn cookie_of_an_administrator_unlocks_an_account_no_more_often_than_the_help_desk() {
     let app = TestApp::open().await;
-    let by_cookie = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin().await.expect("an admin");
+    let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
+    let by_cookie = ada.as_admin().await.expect("an admin").accounts();
     app.account(BOB).await;
 
-    assert!(by_cookie.accounts().set_address(&BOB, &address(EVE)).await.refusal().is_step_up());
-    by_cookie.accounts().disable(&BOB).await.done();
+    let mut results = Vec::new();
+    for _ in 0..20 {
+        results
+            .push(by_cookie.unblock(&BOB).await.map_err(|error| error.into_refusal().expect("a refusal").is_step_up()));
+    }
+    results.dedup();
+    assert_eq!(results, [Ok(()), Err(true)]);
+
+    ada.as_admin_with_assertion().await.accounts().unblock(&BOB).await.done();
 }
 
 #[tokio::test]
@@ -81,14 +115,14 @@ async fn token_can_disable_an_account_with_a_role_and_do_nothing_else_to_it() {
 }
 
 #[tokio::test]
-async fn import_skips_an_invited_person_with_a_role() {
+async fn import_by_a_token_skips_an_invited_person_with_a_role() {
     let app = TestApp::open().await;
-    let by_cookie = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin().await.expect("an admin");
+    let by_token = with_scopes(&sign_in_admin(&app, ADA, Role::Administrator).await.0, Permission::VARIANTS).await;
     let invitee = |text| Invitee::new(address(text), Language::English);
     app.portal.admin.invitations().invite(invitee(BOB)).await.done();
     app.portal.admin.accounts().grant_role(&BOB, Role::Auditor, None).await.done();
 
-    let report = by_cookie.invitations().invite_all(vec![invitee(BOB), invitee(EVE)]).await.done();
+    let report = by_token.invitations().invite_all(vec![invitee(BOB), invitee(EVE)]).await.done();
 
     assert_eq!(report.skipped.len(), 1);
     app.portal.admin.inspection().account(&EVE).await.done();

@@ -1,12 +1,12 @@
 //! Actions on several people, and reminders.
 
 use postern_admin::{AccountAction, AccountQuery, AdminRefusal, Field, MAX_BULK, Reminder, Selection, Skip};
-use postern_core::model::{GroupName, Language, Refusal, UserId};
+use postern_core::model::{GroupName, Language, Refusal, Role, UserId};
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
 
 use crate::harness::accounts::{BOB, HOUR, email_account, invitation_token, with_totp};
-use crate::harness::{ADA, ResultExt, TestApp};
+use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
 
 async fn id_of(app: &TestApp, address: &str) -> UserId {
     app.portal.admin.inspection().account(&address).await.done().id.parse().expect("an id")
@@ -166,6 +166,42 @@ async fn eleventh_reminder_in_a_day_is_refused() {
 
     let refusal = admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal();
     assert_eq!(refusal, AdminRefusal::TooManyEmails { until: app.now() + HOUR * 24 });
+}
+
+#[tokio::test]
+async fn reminder_that_waits_for_the_passkey_does_not_count_towards_the_limit() {
+    let app = TestApp::open().await;
+    email_account(&app).await;
+    app.portal.admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done();
+    let (administrator, _) = sign_in_admin(&app, BOB, Role::Administrator).await;
+
+    for _ in 0..10 {
+        let email = administrator.as_admin().await.expect("an admin").email();
+        assert!(email.remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal().is_step_up());
+    }
+
+    administrator.as_admin_with_assertion().await.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.done();
+}
+
+#[tokio::test]
+async fn nobody_gets_an_invitation_again_before_the_passkey_that_one_of_them_needs() {
+    const CAROL: &str = "carol@example.org";
+    let app = TestApp::open().await;
+    let (help_desk, _) = sign_in_admin(&app, "help@example.org", Role::HelpDesk).await;
+    let (administrator, _) = sign_in_admin(&app, "root@example.org", Role::Administrator).await;
+    for address in [ADA, CAROL] {
+        let invitee = Invitee::new(address.parse().expect("an address"), Language::English);
+        help_desk.as_admin().await.expect("an admin").invitations().invite(invitee).await.done();
+    }
+    let people = [id_of(&app, ADA).await, id_of(&app, CAROL).await];
+    app.portal.admin.accounts().set_address(&CAROL, &"carol@elsewhere.test".parse().expect("an address")).await.done();
+    let sent = app.emails().await.len();
+
+    let admin = administrator.as_admin().await.expect("an admin");
+    let result = admin.people().apply_bulk_action(AccountAction::ResendInvitation, None, &people).await;
+
+    assert!(result.refusal().is_step_up());
+    assert_eq!(app.emails().await.len(), sent);
 }
 
 mod slow {

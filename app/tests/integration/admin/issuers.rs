@@ -157,7 +157,7 @@ async fn invitations_and_recovery_links_end_with_the_token_that_issued_them() {
         let admin = &app.portal.admin;
         with_totp(&app).await;
         let (browser, _) = sign_in_admin(&app, ROGUE, Role::Administrator).await;
-        let owner = browser.as_admin().await.expect("a role");
+        let owner = browser.as_admin_with_assertion().await;
         let thief = with_scopes(&browser, PERSONNEL).await;
         let token = thief.caller().actor().token.as_ref().expect("a token").id;
         let key = browser.factor(&security_key::KIND).await.expect("a key");
@@ -257,7 +257,7 @@ async fn invitation_outlasts_the_expiry_of_its_token_and_the_revocation_of_anoth
 async fn report_revokes_only_the_invitations_since_the_reported_change() {
     let app = TestApp::open().await;
     let (browser, _) = sign_in_admin(&app, ROGUE, Role::Administrator).await;
-    let admin = browser.as_admin().await.expect("a role");
+    let admin = browser.as_admin_with_assertion().await;
     admin.invitations().invite(staff(BOB)).await.done();
     app.portal.accounts.export(&browser.signed_in()).await.done();
     let link = link_token_sent_to(&app, ROGUE).await;

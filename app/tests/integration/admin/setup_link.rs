@@ -81,7 +81,7 @@ async fn link_creates_an_administrator_whose_role_works_at_once_on_a_closed_port
     let app =
         TestApp::with(Settings { sign_up: SignUp::Closed, require_second_factor: true, ..Settings::default() }).await;
     let (ada, mut key) = first_administrator(&app, "ada@elsewhere.test").await;
-    let console = ada.as_admin().await.expect("a role that works");
+    let console = ada.as_admin_with_assertion().await;
     console.invitations().invite(Invitee::new(BOB.parse().expect("an address"), Language::English)).await.done();
 
     let account = app.portal.admin.inspection().account(&"ada@elsewhere.test").await.done();

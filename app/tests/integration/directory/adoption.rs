@@ -144,7 +144,7 @@ async fn help_desk_reads_the_status_but_neither_runs_nor_unlinks() {
 #[tokio::test]
 async fn administrator_who_loses_the_role_during_a_run_confirms_nothing() {
     let app = TestApp::open().await;
-    let administrator = sign_in_admin(&app, CAROL, Role::Administrator).await.0.as_admin().await.expect("an admin");
+    let administrator = sign_in_admin(&app, CAROL, Role::Administrator).await.0.as_admin_with_assertion().await;
     connect(&app).add(FakeDirectory::entry("ada", ADA, &[]));
     let digest = app.sync_directory().await.digest.expect("a digest");
     let run = administrator.directory().begin_run(DirectoryRequest::Confirm(digest)).await.done();
@@ -193,7 +193,7 @@ async fn first_run_with_nothing_but_a_conflict_is_confirmed_by_resolving_it() {
 #[tokio::test]
 async fn plan_that_was_confirmed_in_the_console_must_be_printed_again_when_it_recurs() {
     let app = TestApp::open().await;
-    let administrator = sign_in_admin(&app, CAROL, Role::Administrator).await.0.as_admin().await.expect("an admin");
+    let administrator = sign_in_admin(&app, CAROL, Role::Administrator).await.0.as_admin_with_assertion().await;
     let directory = follow_ada_and_bob(&app).await;
     let entries = [directory.remove("ada"), directory.remove("bob")];
     let digest = app.sync_directory().await.digest.expect("a digest");

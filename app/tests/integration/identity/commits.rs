@@ -85,7 +85,7 @@ async fn import_token(app: &TestApp) {
 async fn busy_administrator(app: &TestApp) {
     let (ada, _) = sign_in_admin(app, ADA, Role::Administrator).await;
     let invitee = Invitee::new(BOB.parse().expect("an address"), Language::English);
-    ada.as_admin().await.expect("a role").invitations().invite(invitee).await.done();
+    ada.as_admin_with_assertion().await.invitations().invite(invitee).await.done();
     import_token(app).await;
     app.portal.admin.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
     app.portal
@@ -115,7 +115,7 @@ async fn sign_up_is_atomic() {
 #[tokio::test]
 async fn invitation_is_atomic() {
     let set_up =
-        async |app: &TestApp| sign_in_admin(app, ADA, Role::Administrator).await.0.as_admin().await.expect("a role");
+        async |app: &TestApp| sign_in_admin(app, ADA, Role::Administrator).await.0.as_admin_with_assertion().await;
     let invite = async |_: &TestApp, admin: &postern_admin::Administration| {
         admin.invitations().invite(Invitee::new(BOB.parse().expect("an address"), Language::English)).await.is_ok()
     };

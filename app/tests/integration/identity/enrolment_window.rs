@@ -121,7 +121,7 @@ async fn only_joining_a_group_that_needs_level_3_opens_the_window() {
 async fn only_administrators_open_a_window() {
     for (role, expected) in [(Role::Administrator, 3), (Role::HelpDesk, 2)] {
         let (app, phone) = after_the_window().await;
-        let admin = sign_in_admin(&app, BOB, role).await.0.as_admin().await.expect("an admin");
+        let admin = sign_in_admin(&app, BOB, role).await.0.as_admin_with_assertion().await;
 
         let opened = admin.accounts().open_enrolment_window(&ADA).await;
 

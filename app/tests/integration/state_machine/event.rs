@@ -106,6 +106,8 @@ pub enum TheftEvent {
     StealsCookie,
     /// The thief steals the cookie of the owner as an administrator, and posts the console's forms about colleagues.
     AttacksColleagues,
+    /// The thief uses the fresh cookie of an administrator to get an account of his own, which her report would not end.
+    InvitesHimself,
     /// The owner does what the newest email and its pages say.
     OwnerEvicts,
 }
@@ -273,9 +275,10 @@ const ACTIONS: [(Action, u32); 25] = [
 ];
 
 /// A thief needs several steps within 10 minutes, so this threat has fewer other events.
-const THEFT: [(Event, u32, bool); 23] = [
+const THEFT: [(Event, u32, bool); 24] = [
     (Event::Theft(TheftEvent::StealsCookie), 10, true),
     (Event::Theft(TheftEvent::AttacksColleagues), 3, true),
+    (Event::Theft(TheftEvent::InvitesHimself), 3, true),
     (Event::Theft(TheftEvent::OwnerEvicts), 5, true),
     (Event::Act(Actor::Attacker, Action::AddKey), 8, true),
     (Event::Act(Actor::Attacker, Action::AddTotp), 4, true),

@@ -27,6 +27,11 @@ impl Model {
                 self.steal_fresh_cookie();
                 self.attack_colleagues().await?;
             }
+            TheftEvent::InvitesHimself => {
+                self.grant_role(index).await?;
+                self.steal_fresh_cookie();
+                self.invite_thief().await?;
+            }
             TheftEvent::OwnerEvicts => self.evict_thief(index).await?,
         }
         Some(())
@@ -74,6 +79,19 @@ impl Model {
             assert!(after == Some(before), "G7: a cookie changed the account of {victim} by {field:?}");
             assert!(page.redirects_to("/step-up"), "G7: {form} did not ask for the passkey");
         }
+        Some(())
+    }
+
+    async fn invite_thief(&mut self) -> Option<()> {
+        const THIEF: &str = "thief@elsewhere.test";
+        self.browsers[1].as_admin().await.ok()?;
+
+        let fields = [("address", THIEF), ("username", "cfo"), ("groups", "finance")];
+        let page = self.post(Attacker, "/forms/admin/invitations/invite", &fields).await;
+
+        let account = self.app.portal.admin.inspection().account(&THIEF).await;
+        assert!(account.is_err(), "G7: a cookie invited the thief into a group");
+        assert!(page.redirects_to("/step-up"), "G7: the invitation did not ask for the passkey");
         Some(())
     }
 

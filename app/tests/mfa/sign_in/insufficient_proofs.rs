@@ -9,7 +9,7 @@ use crate::harness::{ADA, CookieJar, ORIGIN, Pages, ResultExt, TestApp, sign_in_
 
 #[tokio::test]
 async fn step_up_page_says_when_a_passkey_is_not_approved_for_the_admin_console() {
-    const FORM: &str = "/forms/admin/person/role";
+    const FORM: &str = "/forms/admin/groups/create";
 
     let app = TestApp::open().await;
     let (ada, key) = sign_in_admin(&app, ADA, Role::Administrator).await;
@@ -19,7 +19,7 @@ async fn step_up_page_says_when_a_passkey_is_not_approved_for_the_admin_console(
 
     let pages = Pages::new(&app);
     let jar = &mut CookieJar::default();
-    assert!(pages.post(&ada, jar, FORM, &[("id", ADA), ("role", "auditor")]).await.redirects_to("/step-up"));
+    assert!(pages.post(&ada, jar, FORM, &[("name", "staff")]).await.redirects_to("/step-up"));
     assert!(!pages.get(&ada, jar, "/step-up").await.contains("is not a console passkey"));
 
     for (mut key, is_confirmed) in [(spare, false), (key, true)] {

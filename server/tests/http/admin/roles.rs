@@ -44,11 +44,15 @@ pub fn admin_key() -> Authenticator {
     Authenticator { increments_counter: false, ..Authenticator::new(1) }
 }
 
-/// Creates Ada's account with a role, and returns a browser that her key has proved.
+/// Creates Ada's account with a role, and returns a browser that her key has proved. She verifies the key again whenever
+/// a form asks for it.
 pub async fn sign_in_admin(app: &TestApp, role: Option<Role>) -> Browser {
-    sign_in_admin_with_key(app, role).await.0
+    let (mut browser, key) = sign_in_admin_with_key(app, role).await;
+    browser.console_passkey = Some(key);
+    browser
 }
 
+/// Like [`sign_in_admin`], for a test that answers the step-up page itself.
 pub async fn sign_in_admin_with_key(app: &TestApp, role: Option<Role>) -> (Browser, Authenticator) {
     let mut browser = signed_in(app, ADA).await;
     let mut key = admin_key();
@@ -87,7 +91,9 @@ pub async fn submit_with_key(
     action: &str,
     inputs: Fields<'_>,
 ) -> TestResponse {
+    let passkey = browser.console_passkey.take();
     let interrupted = browser.post(page, action, inputs).await;
+    browser.console_passkey = passkey;
     verify_key(browser, &mut admin_key(), interrupted).await
 }
 
@@ -96,8 +102,8 @@ pub async fn create_token(browser: &mut Browser, role: Role) -> String {
     let mut fields = vec![("name", "Everything"), ("days", "30")];
     fields.extend(role.permissions().iter().copied().map(Permission::scope).map(|scope| ("scope", scope)));
 
-    let interrupted = browser.post_form("/forms/admin/api-tokens/create", &fields).await;
-    verify_key(browser, &mut admin_key(), interrupted).await.texts("#secret").pop().expect("a token")
+    browser.console_passkey = Some(admin_key());
+    browser.post_form("/forms/admin/api-tokens/create", &fields).await.texts("#secret").pop().expect("a token")
 }
 
 /// Submits a form, and returns whether it got past authorisation.

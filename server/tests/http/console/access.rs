@@ -4,7 +4,6 @@ use postern_admin::{GroupFields, Reason};
 use postern_core::model::{EnrolmentWindow, Language, Role};
 use postern_identity::admission::Invitee;
 use postern_identity::applications::ApplicationFields;
-use postern_testing::Authenticator;
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
 use testkit::account::{ADA, GRACE, signed_in};
@@ -12,8 +11,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use url::form_urlencoded::Serializer;
 
-use crate::admin::roles::sign_in_admin_with_key;
-use crate::sign_in::step_up::STALE_SECS;
+use crate::admin::roles::sign_in_admin;
 use crate::sso::gate::flow;
 
 const REVIEW: &str = "/admin/applications/review";
@@ -25,7 +23,6 @@ const CHANGED_MEANWHILE: &str = "changed since you opened this page";
 struct Console {
     app: TestApp,
     browser: Browser,
-    key: Authenticator,
     id: String,
     _rules: NamedTempFile,
 }
@@ -38,7 +35,7 @@ impl Console {
     async fn with_role(role: Role) -> Self {
         let (app, rules) = flow::open(Backend::Embedded, &[]).await;
         signed_in(&app, GRACE).await;
-        let (browser, key) = sign_in_admin_with_key(&app, Some(role)).await;
+        let browser = sign_in_admin(&app, Some(role)).await;
         let admin = &app.services().admin;
         for name in ["staff", "it"] {
             admin.groups().create(&GroupFields { name: Some(name.into()), description: None }).await.expect("a group");
@@ -48,7 +45,7 @@ impl Console {
         }
         let notes = json!({ "name": "Notes", "hosts": ["notes.example.org"], "who": ["group:staff"], "level": 1 });
         let id = admin.applications().register(&fields(notes)).await.expect("an application").id;
-        Self { app, browser, key, id, _rules: rules }
+        Self { app, browser, id, _rules: rules }
     }
 
     /// Changes the application as another administrator would.
@@ -375,19 +372,17 @@ async fn draft_follows_its_rule_and_never_replaces_another() {
 }
 
 #[tokio::test]
-async fn step_up_returns_to_the_review_with_its_date() {
+async fn step_up_names_the_date_and_then_saves_it() {
     let mut console = Console::open().await;
+    let mut passkey = console.browser.console_passkey.take().expect("a passkey");
     let review = console.review_overview(&[("level", "3")]).await;
-    console.app.advance(STALE_SECS);
-    let challenge = console.save(&review, &[("date", "2099-03-22")]).await;
 
+    let challenge = console.save(&review, &[("date", "2099-03-22")]).await;
+    assert!(challenge.texts(".action-summary").concat().contains("2099-03-22"), "{}", challenge.text());
     assert_eq!(console.settings().await["level"], 1);
 
-    let Console { browser, key, .. } = &mut console;
-    let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
-    let answer = key.get(&options, &browser.origin, |_| {}).to_string();
-    let review = browser.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
-    assert_says(&console.save(&review, &[]).await, "Notes needs a passkey from 22 March 2099.");
+    let response = console.browser.answer_step_up(&mut passkey).await;
+    assert_says(&console.browser.follow(response).await, "Notes needs a passkey from 22 March 2099.");
 }
 
 #[tokio::test]

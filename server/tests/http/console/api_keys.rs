@@ -2,10 +2,10 @@
 
 use postern_core::model::Role::{Administrator, HelpDesk};
 use postern_identity::audit::Actor;
-use testkit::account::{ADA, GRACE, signed_in, verify_key};
+use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 
-use crate::admin::roles::{admin_key, sign_in_admin};
+use crate::admin::roles::sign_in_admin;
 
 const HAND_OVER: &str = "/forms/admin/api-keys/hand-over";
 
@@ -44,7 +44,6 @@ async fn refused_hand_over_returns_to_the_form_of_its_key() {
     assert!(refused.text().contains("Choose an active person"), "{}", refused.text());
     assert!(refused.form(HAND_OVER).contains(&("id".to_owned(), key.clone())));
 
-    let interrupted = browser.post_form(HAND_OVER, &[("id", &key), ("account", ADA)]).await;
-    verify_key(&mut browser, &mut admin_key(), interrupted).await;
+    browser.post_form(HAND_OVER, &[("id", &key), ("account", ADA)]).await;
     assert_eq!(app.services().admin.api_keys().get(&key).await.expect("a key").owner, ADA);
 }

@@ -95,14 +95,12 @@ async fn application_is_added_changed_and_deleted_with_audit_events() {
     assert_eq!(tokens.header["alg"], "ES256");
 
     app.advance(1);
-    let question = follow(&mut browser, &page, "replace-secret").await;
-    let values = browser.post(&question, REPLACE_SECRET, &[]).await;
+    let values = browser.post(&page, REPLACE_SECRET, &[]).await;
     let new = pasted(&app, &values);
     old.renew(&tokens).await;
     let page = follow(&mut browser, &values, "application").await;
-    assert!(page.texts(&link_to("replace-secret")).is_empty(), "an application has at most two secrets");
-    let question = follow(&mut browser, &page, "remove-secret").await;
-    assert_shows(&browser.submit(&question, REMOVE_PREVIOUS_SECRET, &[]).await, "The previous secret was removed.");
+    assert!(!page.has_form(REPLACE_SECRET), "an application has at most two secrets");
+    assert_shows(&browser.submit(&page, REMOVE_PREVIOUS_SECRET, &[]).await, "The previous secret was removed.");
     assert_error(&old.refresh(&tokens.refresh).await, 401, "invalid_client");
     let tokens = new.renew(&tokens).await;
 
@@ -141,7 +139,7 @@ async fn refused_form_keeps_its_values_and_marks_the_field() {
 
     let page = browser.submit(&page, ADD_OPENID, &[("name", "App")]).await;
     assert_eq!(pasted(&app, &page).secret, "");
-    assert!(page.texts(&link_to("replace-secret")).is_empty());
+    assert!(!page.has_form(REPLACE_SECRET));
     assert_shows(&page, "Nobody is allowed.");
 
     let saved = app.services().admin.applications().get("App").await.expect("an application").application;
@@ -379,7 +377,7 @@ async fn other_roles_get_no_controls_and_only_auditors_see_events() {
 
         Client::register(&app, settings("Wiki")).await;
         let page = open(&mut browser, "application", &[("id", "Wiki")]).await;
-        assert!(["delete", "replace-secret"].iter().all(|target| page.texts(&link_to(target)).is_empty()));
+        assert!(page.texts(&link_to("delete")).is_empty() && !page.has_form(REPLACE_SECRET));
         assert!(!follow(&mut browser, &page, "settings").await.has_form(CHANGE));
 
         let activity = click(&mut browser, &page, "a[href$='tab=activity']").await;
@@ -524,26 +522,12 @@ async fn scopes_and_refresh_lifetime_are_set_and_survive_other_changes() {
 
 #[tokio::test]
 async fn step_up_describes_a_new_application_in_words() {
-    let (app, mut browser) = console().await;
+    let (_app, mut browser) = console().await;
+    browser.console_passkey = None;
     let form = browser.open(NEW_OPENID).await;
-    app.advance(STALE_SECS);
     let fields = [("name", "Wiki"), ("redirect_uris", CALLBACK), ("level", "2")];
     let summary = browser.submit(&form, ADD_OPENID, &fields).await.texts(".action-summary").concat();
     assert!(summary.contains("Nobody") && summary.contains("Second factor"), "{summary}");
-}
-
-#[tokio::test]
-async fn step_up_has_no_summary_if_it_could_name_only_some_of_the_groups() {
-    let (app, mut browser) = console().await;
-    app.advance(STALE_SECS);
-    let mut fields = vec![("name", "Wiki"), ("redirect_uris", CALLBACK), ("level", "2")];
-    fields.extend([("group", "staff"); 128]);
-
-    let interrupted = browser.post_form(ADD_OPENID, &fields).await;
-    let challenge = browser.follow(interrupted).await;
-
-    assert!(challenge.has_form("/forms/step-up/security-key"));
-    assert_eq!(challenge.texts(".action-summary").concat(), "");
 }
 
 #[tokio::test]
@@ -622,8 +606,7 @@ async fn steps_of_a_recipe_have_the_secret_only_while_it_is_new() {
     let later = open(&mut browser, "application", &[("id", "Grafana"), ("tab", "connection")]).await;
     assert!(lacks_secret(&later));
 
-    let question = follow(&mut browser, &later, "replace-secret").await;
-    assert!(!lacks_secret(&browser.post(&question, REPLACE_SECRET, &[]).await));
+    assert!(!lacks_secret(&browser.post(&later, REPLACE_SECRET, &[]).await));
 }
 
 #[tokio::test]

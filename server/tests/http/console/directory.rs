@@ -4,14 +4,13 @@ use postern_admin::DirectoryRequest;
 use postern_core::model::Role;
 use postern_directory::{Entry, ReadError, ReadErrorKind};
 use postern_identity::people::LifecycleState;
-use postern_testing::Authenticator;
-use testkit::account::{ADA, GRACE, signed_in, verify_key};
+use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::fake_directory::{FakeDirectory, entry};
 use testkit::wait;
 
-use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key};
+use crate::admin::roles::{sign_in_admin, submit_with_key};
 use crate::sign_in::step_up::STALE_SECS;
 
 const PAGE: &str = "/admin/directory";
@@ -27,16 +26,15 @@ struct DirectoryConsole {
     app: TestApp,
     directory: FakeDirectory,
     browser: Browser,
-    key: Authenticator,
 }
 
 impl DirectoryConsole {
     async fn open(role: Role, entries: impl IntoIterator<Item = Entry>) -> Self {
         let app = TestApp::open(Backend::Embedded).await;
-        let (browser, key) = sign_in_admin_with_key(&app, Some(role)).await;
+        let browser = sign_in_admin(&app, Some(role)).await;
         let directory = FakeDirectory::connect(&app.services().directory, &["staff"]);
         directory.set_entries(entries);
-        Self { app, directory, browser, key }
+        Self { app, directory, browser }
     }
 
     /// Like [`Self::open`], for an administrator who has confirmed the first run.
@@ -265,8 +263,7 @@ async fn conflict_is_resolved_on_a_page_that_names_entry_and_account() {
     let question = portal.browser.open(&url).await;
     assert_says(&question, &ada.dn);
     assert_says(&question, "(ada.byron)");
-    let interrupted = portal.browser.post(&question, LINK, &[]).await;
-    verify_key(&mut portal.browser, &mut portal.key, interrupted).await;
+    submit_with_key(&mut portal.browser, &question, LINK, &[]).await;
     assert!(portal.needs_attention().await.is_empty());
     assert_eq!(portal.browser.open(&url).await.path, PAGE);
 
@@ -303,6 +300,7 @@ async fn step_up_names_the_action_and_its_target() {
     let preview = portal.run("preview").await;
     let url = preview.attribute("a[href^='/admin/directory/link']", "href").expect("a link");
     let question = portal.browser.open(&url).await;
+    portal.browser.console_passkey = None;
     portal.app.advance(STALE_SECS);
 
     let server = "ldaps://ldap.example.com";

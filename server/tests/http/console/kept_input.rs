@@ -162,3 +162,56 @@ async fn restored_tab_says_that_nobody_was_invited() {
     let restored = browser.get(&asked.location().expect("a redirect")).await;
     assert!(restored.body.contains("Nobody is invited"), "{restored:?}");
 }
+
+#[tokio::test]
+async fn large_import_waits_for_the_passkey_and_needs_one_touch() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let (mut browser, mut key) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
+    let file = format!("email,groups\n{JOSE},finance{}zoe@example.org,finance", "\n".repeat(100_000));
+
+    let preview = browser.post_form("/forms/admin/invitations/preview", &[("file", &file)]).await;
+    app.advance(STALE_SECS);
+    let interrupted = browser.post(&preview, "/forms/admin/invitations/import", &[]).await;
+    let summary = browser.get("/step-up").await.texts(".action-summary dd");
+    assert_eq!(summary, ["Send 2 invitations", "jose@example.org, zoe@example.org", "finance"]);
+
+    verify_key(&mut browser, &mut key, interrupted).await;
+    assert_eq!(app.services().admin.groups().list().await.expect("a store")[0].members, 2);
+}
+
+#[tokio::test]
+async fn seed_waits_for_the_passkey_unseen_and_a_second_tab_does_not_take_its_place_silently() {
+    const ADD: &str = "/forms/admin/hardware-tokens/add";
+    let app = TestApp::open(Backend::Embedded).await;
+    let (mut browser, mut key) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
+    let seeds = ["41", "42"].map(|byte| byte.repeat(20));
+    let token = |serial, seed| [("serial", serial), ("seed", seed), ("encoding", "hex"), ("kind", "hotp")];
+
+    browser.post_form(ADD, &token("FIRST", &seeds[0])).await;
+    let mut first_tab = browser.clone();
+    browser.post_form(ADD, &token("SECOND", &seeds[1])).await;
+    assert!(!browser.get("/step-up").await.body.contains(&seeds[1]));
+
+    let response = first_tab.answer_step_up(&mut key).await;
+    let message = first_tab.follow(response).await.flash_message().expect("a message");
+    assert!(message.contains("Your request has expired."), "{message}");
+
+    browser.set_session_id(first_tab.session_id());
+    let response = browser.answer_step_up(&mut key).await;
+    let list = browser.follow(response).await.text();
+    assert!(list.contains("Token SECOND was added.") && !list.contains("FIRST"), "{list}");
+}
+
+#[tokio::test]
+async fn cancelled_step_up_returns_to_the_console() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let (mut browser, _) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
+
+    // Some pages of the console ask a stale session for the passkey, so that session returns to the overview.
+    for (secs, expected) in [(0, "/admin/groups/new"), (STALE_SECS, "/admin")] {
+        app.advance(secs);
+        let interrupted = browser.post_form("/forms/admin/groups/create", &[("name", "sales")]).await;
+        let challenge = browser.follow(interrupted).await;
+        assert_eq!(browser.submit(&challenge, "/forms/step-up/cancel", &[]).await.path, expected);
+    }
+}

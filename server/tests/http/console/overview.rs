@@ -89,13 +89,6 @@ async fn figures_agree_with_the_lists_that_they_link_to() {
     }
 }
 
-/// Follows the link of the first problem, and submits the form to which it leads.
-async fn resolve_first_problem(browser: &mut Browser, form: &str) {
-    let href = browser.open("/admin").await.attribute(".overview .item a", "href").expect("a link");
-    let question = browser.open(&href).await;
-    browser.submit(&question, form, &[]).await;
-}
-
 #[tokio::test]
 async fn previous_secret_needs_attention_until_it_is_removed() {
     let app = TestApp::open(Backend::Embedded).await;
@@ -104,7 +97,9 @@ async fn previous_secret_needs_attention_until_it_is_removed() {
     let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     assert_eq!(problems(&mut browser).await, ["1 application’s previous secret still works", SINGLE_ADMINISTRATOR]);
 
-    resolve_first_problem(&mut browser, "/forms/admin/applications/remove-previous-secret").await;
+    let href = browser.open("/admin").await.attribute(".overview .item a", "href").expect("a link");
+    let application = browser.open(&href).await;
+    browser.submit(&application, "/forms/admin/applications/remove-previous-secret", &[]).await;
     assert_eq!(problems(&mut browser).await, [SINGLE_ADMINISTRATOR]);
 }
 
@@ -119,7 +114,8 @@ async fn year_old_signing_keys_need_attention_until_they_are_rotated() {
     register_application(&app, "Wiki", false).await;
     assert_eq!(problems(&mut browser).await, ["The signing keys are over a year old", SINGLE_ADMINISTRATOR]);
 
-    resolve_first_problem(&mut browser, "/forms/admin/applications/rotate-keys").await;
+    let overview = browser.open("/admin").await;
+    browser.submit(&overview, "/forms/admin/applications/rotate-keys", &[]).await;
     assert_eq!(problems(&mut browser).await, [SINGLE_ADMINISTRATOR]);
 }
 

@@ -58,15 +58,13 @@ async fn secret_is_replaced_and_the_previous_one_removed() {
     let (_app, mut browser) = console().await;
     let first = add_ssh(&mut browser).await.texts("#secret");
     let page = browser.open(OVERVIEW).await;
-    let question = click(&mut browser, &page, "main a[href*='replace-secret']").await;
-    let values = browser.post(&question, "/forms/admin/applications/replace-secret", &[]).await;
+    let values = browser.post(&page, "/forms/admin/applications/replace-secret", &[]).await;
     let second = values.texts("#secret");
     assert_ne!(first, second);
     assert!(values.texts("#pam-line")[0].contains(&second[0]));
 
     let page = browser.open(OVERVIEW).await;
-    let question = click(&mut browser, &page, "main a[href*='remove-secret']").await;
-    let page = browser.submit(&question, "/forms/admin/applications/remove-previous-secret", &[]).await;
+    let page = browser.submit(&page, "/forms/admin/applications/remove-previous-secret", &[]).await;
     assert_shows(&page, "The previous secret was removed.");
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
-use postern_admin::GroupFields;
+use postern_admin::{AuditQuery, GroupFields};
 use postern_core::model::Language;
 use postern_core::model::Role::{self, Administrator, Auditor, HelpDesk};
 use postern_identity::admission::Invitee;
@@ -18,7 +18,8 @@ use url::form_urlencoded::{Serializer, parse};
 
 use super::api_keys::create_key;
 use crate::admin::roles::{
-    ALL, AUDIT, Fields, MANAGE, REDIRECT_URI, SUPPORT, create_token, may_submit, register_application, sign_in_admin,
+    ALL, AUDIT, Fields, MANAGE, REDIRECT_URI, SUPPORT, admin_key, create_token, may_submit, register_application,
+    sign_in_admin,
 };
 use crate::sso::gate::flow;
 
@@ -73,16 +74,11 @@ const PAGES: &[(&str, &[Role])] = &[
     ("/applications/new/radius", MANAGE),
     ("/applications/new/recipe?id=nextcloud", MANAGE),
     ("/applications/new/reverse-proxy", MANAGE),
-    ("/applications/replace-secret?id=Wiki", MANAGE),
-    ("/applications/remove-secret?id=Wiki", MANAGE),
-    ("/applications/rotate-keys", MANAGE),
     ("/applications/icon?id=Wiki", MANAGE),
     ("/applications/delete?id=Wiki", MANAGE),
     ("/applications/rule?id=Notes", MANAGE),
     ("/applications/review?{draft}", MANAGE),
     ("/api-keys", ALL),
-    ("/api-keys/suspend?id={key}", MANAGE),
-    ("/api-keys/resume?id={key}", MANAGE),
     ("/api-keys/email-codes?id={key}", MANAGE),
     ("/api-keys/hand-over?id={key}", MANAGE),
     ("/settings", ALL),
@@ -113,7 +109,12 @@ const FORMS: &[(&str, Fields<'_>, &[Role])] = &[
     ("hardware-tokens/import", &[("file", "TK2,3132333435363738393031323334353637383931")], MANAGE),
     (
         "hardware-tokens/add",
-        &[("serial", "TK3"), ("seed", "3132333435363738393031323334353637383932"), ("encoding", "hex")],
+        &[
+            ("serial", "TK3"),
+            ("seed", "3132333435363738393031323334353637383932"),
+            ("encoding", "hex"),
+            ("kind", "hotp"),
+        ],
         MANAGE,
     ),
     ("hardware-tokens/assign", &[("serial", "TK1"), ("account", "grace.hopper")], SUPPORT),
@@ -132,8 +133,12 @@ const FORMS: &[(&str, Fields<'_>, &[Role])] = &[
     ("applications/add-openid", &[("name", "Chat"), ("redirect_uris", REDIRECT_URI), ("level", "2")], MANAGE),
     ("applications/add-proxy", &[("name", "Mail"), ("hosts", "mail.example.org"), ("level", "2")], MANAGE),
     ("applications/add-radius", &[("name", "SSH"), ("radius_clients", "192.0.2.7"), ("level", "2")], MANAGE),
-    ("applications/change", &[("id", "Wiki"), ("name", "Wiki"), ("redirect_uris", REDIRECT_URI)], MANAGE),
-    ("applications/groups", &[("id", "Wiki"), ("new_group", "*"), ("new_name", "user")], MANAGE),
+    ("applications/groups", &[("id", "Wiki"), ("new_group", "staff"), ("new_name", "user")], MANAGE),
+    (
+        "applications/change",
+        &[("id", "Wiki"), ("name", "Wiki"), ("redirect_uris", REDIRECT_URI), ("allowed_scope", "groups")],
+        MANAGE,
+    ),
     ("applications/replace-secret", &[("id", "Wiki")], MANAGE),
     ("applications/remove-previous-secret", &[("id", "Wiki")], MANAGE),
     ("applications/rotate-keys", &[], MANAGE),
@@ -175,7 +180,7 @@ const PERSON_FORMS: &[(&str, (&str, &str), &[Role])] = &[
     ("change", ("action", "enable"), MANAGE),
     ("remove-end-date", ("end_date", ""), MANAGE),
     ("details", ("address", "other@example.org"), MANAGE),
-    ("groups", ("group", "staff"), MANAGE),
+    ("groups", ("group", "sales"), MANAGE),
     ("role", ("role", "auditor"), MANAGE),
     ("change", ("action", "revoke-role"), MANAGE),
     ("change", ("action", "delete"), MANAGE),
@@ -302,6 +307,69 @@ async fn assert_pages_and_forms_follow(role: Option<Role>) {
 #[tokio::test]
 async fn pages_and_forms_allow_the_help_desk_exactly_its_part() {
     assert_pages_and_forms_follow(Some(HelpDesk)).await;
+}
+
+/// Submits a form with nothing but the administrator's fresh cookie. If it asks for her passkey, checks that nothing has
+/// changed so far, and that one touch completes it. Returns whether it has asked.
+async fn asks_for_passkey(portal: &mut PopulatedConsole, path: &str, fields: Fields<'_>) -> bool {
+    let audit = portal.app.services().admin.audit();
+    let newest_event = async || audit.events(&AuditQuery::default(), None).await.expect("a store").items[0].id.clone();
+    let before = newest_event().await;
+
+    let response = portal.browser.post_form(&format!("/forms/admin/{path}"), fields).await;
+    let has_changed = newest_event().await != before;
+    if response.location().is_none_or(|url| url != "/step-up") {
+        return false;
+    }
+    assert!(!has_changed, "{path} {fields:?} has made a change before it asked");
+
+    // These two forms name a run and an entry that do not exist. The directory's tests resume them with real ones.
+    if ["directory/confirm", "directory/link"].contains(&path) {
+        return true;
+    }
+    let summary = portal.browser.get("/step-up").await.texts(".action-summary");
+    assert_eq!(summary.len(), 1, "{path} {fields:?} is not described");
+    let response = portal.browser.answer_step_up(&mut admin_key()).await;
+    assert_eq!(response.path, format!("/forms/admin/{path}"), "{fields:?} is not resumed");
+    assert_ne!(response.location().as_deref(), Some("/step-up"), "{path} {fields:?} asks twice");
+    true
+}
+
+#[tokio::test]
+async fn administrator_needs_her_passkey_for_exactly_the_changes_that_the_help_desk_cannot_make() {
+    let mut portal = PopulatedConsole::open(Some(Administrator)).await;
+    portal.browser.console_passkey = None;
+    let id = portal.app.services().admin.inspection().account(&GRACE).await.expect("an account").id;
+
+    let forms = FORMS.iter().map(|(path, fields, roles)| ((*path).to_owned(), fields.to_vec(), *roles));
+    let person_forms =
+        PERSON_FORMS.iter().map(|(form, field, roles)| (format!("person/{form}"), vec![("id", &*id), *field], *roles));
+
+    let mut exceptions = Vec::new();
+    for (path, fields, roles) in forms.chain(person_forms) {
+        let values: Vec<_> = fields.iter().map(|(name, value)| (*name, portal.fill_in(value))).collect();
+        let fields: Vec<_> = values.iter().map(|(name, value)| (*name, value.as_str())).collect();
+        if asks_for_passkey(&mut portal, &path, &fields).await != (roles == MANAGE) {
+            exceptions.push(path);
+        }
+        // Verifying a passkey is rate limited.
+        portal.app.advance(10);
+    }
+
+    let expected = [
+        // Without the digest of a preview, an import only shows the preview, which changes nothing.
+        "invitations/import",
+        "invitations/preview",
+        // The input of these two forms is invalid, and is refused before the passkey is asked for.
+        "release-address",
+        "applications/access",
+        // Testing the connection and hiding the checklist are harmless.
+        "directory/run",
+        "hide-checklist",
+        // A token needs the passkey in every role.
+        "api-tokens/create",
+    ];
+    assert_eq!(exceptions, expected);
 }
 
 #[tokio::test]

@@ -3,13 +3,12 @@
 use postern_admin::{AccountView, DirectoryRequest, DisabledBy};
 use postern_core::model::Role;
 use postern_directory::Entry;
-use postern_testing::Authenticator;
-use testkit::account::{GRACE, Owner, verify_key};
+use testkit::account::{GRACE, Owner};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::fake_directory::{FakeDirectory, entry};
 
-use crate::admin::roles::{sign_in_admin_with_key, submit_with_key};
+use crate::admin::roles::{sign_in_admin, submit_with_key};
 
 const PAGE: &str = "/admin/people/person?id=grace.hopper";
 const CHANGE: &str = "/forms/admin/person/change";
@@ -19,7 +18,6 @@ struct SyncedPersonConsole {
     app: TestApp,
     directory: FakeDirectory,
     administrator: Browser,
-    key: Authenticator,
     grace: Owner,
 }
 
@@ -28,9 +26,9 @@ impl SyncedPersonConsole {
     async fn open() -> Self {
         let app = TestApp::open(Backend::Embedded).await;
         let grace = Owner::sign_up(&app, GRACE).await;
-        let (administrator, key) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
+        let administrator = sign_in_admin(&app, Some(Role::Administrator)).await;
         let directory = FakeDirectory::connect(&app.services().directory, &["staff"]);
-        let portal = Self { app, directory, administrator, key, grace };
+        let portal = Self { app, directory, administrator, grace };
         portal.sync([graces_entry()]).await;
         portal
     }
@@ -122,8 +120,7 @@ async fn returned_leaver_with_a_role_needs_attention_and_is_enabled_after_a_warn
 
     let question = portal.ask("enable").await.expect("a link");
     assert!(question.text().contains("This account has a role"), "{}", question.text());
-    let interrupted = portal.administrator.post(&question, CHANGE, &[]).await;
-    let page = verify_key(&mut portal.administrator, &mut portal.key, interrupted).await;
+    let page = submit_with_key(&mut portal.administrator, &question, CHANGE, &[]).await;
 
     assert!(page.text().contains("Grace Hopper was enabled."), "{}", page.text());
     assert_eq!(portal.account().await.disabled_by, []);

@@ -33,15 +33,15 @@ async fn needs_sign_in(visitor: &mut Browser, (path, method): &Route) -> bool {
 
     let response = if method == "GET" { visitor.get(path).await } else { visitor.post_form(path, &[]).await };
     assert!(response.status < 500, "{method} {path}: {response:?}");
-    match response.location() {
-        // The forms of the sign-in itself lead there too, but with another message.
-        Some(location) if location == "/sign-in" && method == "POST" => {
-            let message = visitor.follow(response).await.flash_message();
-            message.is_some_and(|message| message.contains("Your session has ended."))
-        }
-        Some(location) => location.starts_with("/sign-in"),
-        None => false,
+    if response.location().is_none() {
+        return false;
     }
+
+    // The forms of the sign-in itself lead to its page too, but without a return address and with another message.
+    let is_sent_on = method == "GET" || response.location().is_some_and(|url| url.starts_with("/sign-in?return="));
+    let page = visitor.follow(response).await;
+    page.path.starts_with("/sign-in")
+        && (is_sent_on || page.flash_message().is_some_and(|message| message.contains("Your session has ended.")))
 }
 
 /// Removes the routes that answer a visitor of `app` from `routes`, and lists them.

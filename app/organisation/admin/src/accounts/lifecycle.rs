@@ -27,10 +27,9 @@ impl AccountService {
     pub async fn disable(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_leaver(AccountAction::Disable, account).await?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
-                let mut edit = self.targets.edit_to_disable(tx, id).await?;
+                let mut edit = self.targets.edit_for_disabling(tx, id).await?;
                 self.require_successor(tx, &edit).await?;
                 assurance::disable(&mut edit.user, tx.now);
                 self.shared.api_keys.suspend_keys(tx, id, &edit.user, Suspension::Disabled).await?;
@@ -50,8 +49,7 @@ impl AccountService {
     pub async fn enable(&self, account: AccountRef<'_>) -> Result<LifecycleState> {
         let id = self.targets.find_for(AccountAction::Enable, account).await?.id;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let mut edit = self.targets.edit(tx, id).await?;
                 self.check_may_enable(&edit).await?;
@@ -83,8 +81,7 @@ impl AccountService {
     pub async fn set_end_date(&self, account: AccountRef<'_>, ends_at: Option<Timestamp>) -> Result<LifecycleState> {
         let id = self.targets.find_for(AccountAction::SetEndDate, account).await?.id;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let now = tx.now;
                 let mut edit = self.targets.edit(tx, id).await?;
@@ -147,15 +144,13 @@ impl AccountService {
     pub async fn delete(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_leaver(AccountAction::Delete, account).await?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let mut edit = self.targets.edit(tx, id).await?;
                 self.require_successor(tx, &edit).await?;
                 if account_mut(&mut edit.user)?.source_entry().is_some_and(SourceEntry::is_enabled) {
                     return Err(AdminRefusal::StillInDirectory.into());
                 }
-                self.admin.check_change(&edit)?;
 
                 edit.effects.notify_of_admin(&edit.user, &AccountChange::Deleted)?;
                 let reason = DeletionReason::Requested { releases_address: false };

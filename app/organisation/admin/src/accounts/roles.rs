@@ -24,8 +24,7 @@ impl AccountService {
         let id = self.targets.find_for(AccountAction::GrantRole, account).await?.id;
         self.admin.require_person()?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let mut edit = self.targets.edit(tx, id).await?;
                 if role != Role::Administrator {
@@ -73,8 +72,7 @@ impl AccountService {
     pub async fn revoke_role(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_for(AccountAction::RevokeRole, account).await?.id;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let mut edit = self.targets.edit(tx, id).await?;
                 self.require_successor(tx, &edit).await?;

@@ -26,7 +26,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::account_action::AccountAction;
-use crate::admin::Admin;
+use crate::admin::{Admin, step_up};
 use crate::administration::{Administration, Dependencies};
 use crate::email::EmailService;
 use crate::error::{AdminRefusal, Result};
@@ -93,10 +93,20 @@ impl AccountService {
     }
 
     fn unlock(&self, edit: &mut UserEdit<'_>) -> Result<Change> {
-        if !self.admin.has(ManageAccounts) {
+        // Only an administrator can unlock an account more often than the help desk, and her cookie alone is not enough.
+        let is_administrator = self.admin.has(ManageAccounts);
+        if !is_administrator || self.admin.has_only_a_cookie() {
             let unlocks = &mut account_mut(&mut edit.user)?.help_desk_unlocks;
-            let refuse = |until| self.admin.refuse(AdminRefusal::TooManyUnlocks { until }, ManageAccounts.scope());
-            unlocks.count(self.shared.backend.now()).map_err(refuse)?;
+            match unlocks.count(self.shared.backend.now()) {
+                Ok(()) => {}
+                Err(_) if is_administrator => return Err(step_up().into()),
+                Err(until) => {
+                    return Err(self
+                        .admin
+                        .refuse(AdminRefusal::TooManyUnlocks { until }, ManageAccounts.scope())
+                        .into());
+                }
+            }
         }
 
         self.reset_attempts(edit);
@@ -222,8 +232,7 @@ impl AccountService {
         let found = self.targets.find_for(AccountAction::RecoveryLink, account).await?;
 
         let link = self
-            .shared
-            .backend
+            .admin
             .transact(async |tx| -> Result<_> {
                 let issuer = self.admin.issue(tx).await?;
                 let link = RecoveryLink { nonce: self.shared.backend.entropy.id(), issued_at: tx.now, issuer };
@@ -295,8 +304,7 @@ impl AccountService {
     ) -> Result<()> {
         let id = self.targets.find_for(AccountAction::SetAddress, account).await?.id;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let mut edit = self.targets.edit(tx, id).await?;
                 if let Some(name) = name {
@@ -304,8 +312,8 @@ impl AccountService {
                     record_change(&mut edit, change)?;
                 }
 
-                // With a recovery link, a new address takes any account over.
-                self.admin.require_assertion()?;
+                // Before an invitation to the new address counts against its rate limit.
+                self.admin.require_assertion_if_needed()?;
 
                 let UserEdit { user, effects, .. } = &mut edit;
                 if !has_address(user, new)? {
@@ -354,8 +362,7 @@ impl AccountService {
     pub async fn release_address(&self, address: &EmailAddress) -> Result<()> {
         self.admin.require(ManageAccounts)?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let owner =
                     self.shared.repository.address_owner(tx, address).await?.ok_or(Refusal::AddressNotReserved)?;
@@ -363,7 +370,6 @@ impl AccountService {
                 self.admin.check_own_account(AccountAction::SetAddress, owner)?;
                 if let Some(edit) = self.shared.editor.edit(tx, owner).await? {
                     self.admin.check_target(&edit.user)?;
-                    self.admin.check_change(&edit)?;
                 }
 
                 self.shared.audit.stage(tx, self.admin.event(Action::AddressReleased).address(address))?;

@@ -80,8 +80,7 @@ impl AdminTokenService {
         let value = AdminTokenValue(AppPasswordValue::new(id, entropy.id(), entropy.id()));
         let scopes: Vec<_> = Permission::VARIANTS.iter().copied().filter(|scope| new.scopes.contains(scope)).collect();
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let mut edit = self.shared.editor.edit(tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
                 // The session may have been ended since it was authorised, and the token must not outlive that.
@@ -106,6 +105,8 @@ impl AdminTokenService {
                     AuditValue::new("id", &value.0.id.to_string()),
                 ]);
 
+                // A token outlives the session, so every role needs an assertion to create one.
+                self.admin.require_assertion()?;
                 self.admin.save(tx, edit).await?;
                 Ok(value.to_text())
             })

@@ -108,8 +108,7 @@ impl ApiKeyService {
     pub async fn suspend(&self, handle: &str) -> Result<()> {
         self.admin.require(ManageApplications)?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let mut api_key = self.load(tx, handle).await?;
                 if !api_key.needs_admin_to_resume() {
@@ -129,8 +128,7 @@ impl ApiKeyService {
     pub async fn resume(&self, handle: &str) -> Result<()> {
         self.admin.require(ManageApplications)?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let mut api_key = self.load(tx, handle).await?;
                 if !api_key.is_suspended() {
@@ -163,8 +161,7 @@ impl ApiKeyService {
         self.admin.require(ManageApplications)?;
         let permission = EmailPermission::new(service, per_day).map_err(AdminRefusal::EmailPermission)?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let mut api_key = self.load(tx, handle).await?;
                 // The rotation has taken the permission from this key, so a change here would have no effect.
@@ -199,8 +196,7 @@ impl ApiKeyService {
     pub async fn hand_over(&self, handle: &str, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_target(ManageApplications, account).await?.id;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let mut api_key = self.load(tx, handle).await?;
                 let mut edit = self.targets.edit(tx, id).await?;

@@ -132,8 +132,7 @@ impl ApplicationService {
             (fields.hosts.is_none() && fields.public != Some(true)).then(|| self.new_client_secret())
         };
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let catalog = self.shared.registry.read(tx).await?;
                 if catalog.applications().filter(|other| other.source == Source::Store).count() >= MAX_APPLICATIONS {
@@ -218,8 +217,7 @@ impl ApplicationService {
     ) -> Result<ApplicationChange> {
         self.admin.require(ManageApplications)?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let catalog = self.shared.registry.read(tx).await?;
                 let current = find_stored(&catalog, application)?;
@@ -259,8 +257,7 @@ impl ApplicationService {
         let image = file.map(IconImage::new).transpose().map_err(AdminRefusal::InvalidIcon)?;
         let icon_id = image.is_some().then(|| HEXLOWER.encode(&self.shared.backend.entropy.id::<[u8; 16]>()));
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let catalog = self.shared.registry.read(tx).await?;
                 let current = find_stored(&catalog, application)?;
@@ -331,8 +328,7 @@ impl ApplicationService {
     ) -> Result<(Application, T)> {
         self.admin.require(ManageApplications)?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let catalog = self.shared.registry.read(tx).await?;
                 let mut changed = find_stored(&catalog, application)?.clone();
@@ -354,8 +350,7 @@ impl ApplicationService {
     pub async fn remove(&self, application: &str) -> Result<()> {
         self.admin.require(ManageApplications)?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
                 let catalog = self.shared.registry.read(tx).await?;
@@ -376,6 +371,7 @@ impl ApplicationService {
     /// Fails if the admin may not manage applications.
     pub async fn rotate_signing_keys(&self, drop_old: bool) -> Result<Timestamp> {
         self.admin.require(ManageApplications)?;
+        self.admin.require_assertion_if_needed()?;
         Ok(self.shared.provider.rotate_keys(drop_old, self.admin.event(Action::SigningKeysRotated)).await?)
     }
 

@@ -66,20 +66,12 @@ impl Applier {
     }
 
     async fn create_mapped_group(&self, name: &GroupName) -> Result<()> {
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 self.groups.stage_groups(tx, slice::from_ref(name)).await?;
                 Ok(())
             })
             .await
-    }
-
-    /// Checks that the admin may let an entry decide about this account, which includes enabling it. A run
-    /// goes on in the background, so it must ask for the assertion before it begins.
-    pub(super) fn check_may_link(&self, user: &User) -> Result<(), AdminRefusal> {
-        self.admin.check_target(user)?;
-        if user.role().is_some() { self.admin.require_assertion() } else { Ok(()) }
     }
 
     /// Applies a change. Returns why it could not, if the reason is this account's alone.
@@ -110,8 +102,7 @@ impl Applier {
     }
 
     async fn commit_directory_change(&self, change: &Change<'_>, invites: bool) -> Result<()> {
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let groups = self.groups.stage_groups(tx, &change.after.groups).await?;
                 let mut edit = match change.account {
@@ -150,8 +141,7 @@ impl Applier {
         let account = person.account.as_ref().or(person.address.as_ref()).ok_or(AdminRefusal::NoAccount)?;
         let id = self.targets.find_id(account).await?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 // A leaver keeps their name until somebody else gets it.
                 if !is_dropped
@@ -213,7 +203,7 @@ impl Applier {
         let followed = followed.map(|entry| entry.with_groups(groups.names(&entry.groups)));
         let is_adoptable = match change.account {
             Some(planned) if change.kind() == ChangeKind::Adopt => {
-                self.check_may_link(user)?;
+                self.admin.check_target(user)?;
                 let has_same_address = address_of(user)?.is_some_and(|it| it.normalized() == planned.address);
                 let needs_resolution = user.role().is_some() || has_unverified_address(user);
                 has_same_address && (change.is_resolution || !needs_resolution)

@@ -64,13 +64,14 @@ impl EmailService {
         let id = self.targets.find_for(AccountAction::Remind, account).await?.id;
         let catalog = self.shared.registry.current().await?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let mut edit = self.targets.edit(tx, id).await?;
                 self.check_reminder(&edit.user, reminder)?;
                 let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
 
+                // A reminder that has to wait for the passkey must not count towards the mailbox's limit.
+                self.admin.require_assertion_if_needed()?;
                 if !tx.is_retry() {
                     self.count_email_to(&address).await?;
                 }

@@ -99,8 +99,7 @@ impl EmailService {
     }
 
     async fn commit_event(&self, event: AuditEvent) -> Result<()> {
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
                 self.shared.audit.stage(tx, event.clone())?;

@@ -54,8 +54,7 @@ impl GroupService {
         let action = if change.join.is_empty() { AccountAction::RemoveGroup } else { AccountAction::AddGroup };
         let id = self.targets.find_for(action, account).await?.id;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let StagedGroups { created, all, .. } = self.stage_groups(tx, change.create).await?;
                 let Some(edit) = self.edit_memberships(tx, id, change, &all).await? else {
@@ -81,12 +80,7 @@ impl GroupService {
         let change = MembershipChange { create: group, join: group, leave: &[] };
         let Some(edit) = self.edit_memberships(tx, id, change, &staged.all).await? else { return Ok(staged.all) };
 
-        // "Me" in a recipe needs no assertion: the new group opens only the application that the admin is adding.
-        if self.admin.actor().id == Some(id) && !staged.created.is_empty() {
-            self.shared.editor.save(tx, edit).await?;
-        } else {
-            self.admin.save(tx, edit).await?;
-        }
+        self.admin.save(tx, edit).await?;
         Ok(staged.all)
     }
 

@@ -98,8 +98,7 @@ impl GroupService {
         let name = fields.name()?.ok_or(AdminRefusal::Invalid(Field::Name))?;
         let group = Group { id: self.shared.backend.entropy.id(), name, description: fields.description(None)? };
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
                 let catalog = self.shared.registry.read(tx).await?;
@@ -116,8 +115,7 @@ impl GroupService {
     pub async fn change(&self, group: &GroupName, fields: &GroupFields) -> Result<GroupView> {
         self.admin.require(ManageAccounts)?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
                 let catalog = self.shared.registry.read(tx).await?;
@@ -157,8 +155,7 @@ impl GroupService {
     pub async fn delete(&self, group: &GroupName) -> Result<GroupView> {
         self.admin.require(ManageAccounts)?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
                 let catalog = self.shared.registry.read(tx).await?;

@@ -69,15 +69,21 @@ impl HardwareTokenService {
     ///
     /// `InvalidFile` with the problems of the file.
     pub async fn import(&self, file: Secret<String>, password: Secret<String>) -> Result<TokenImportReport> {
+        self.add_tokens(self.read_file(file, password).await?).await
+    }
+
+    /// Reads the tokens of a file as [`Self::import`] does, and changes nothing.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidFile` with the problems of the file.
+    pub async fn read_file(&self, file: Secret<String>, password: Secret<String>) -> Result<SeedFile> {
         self.admin.require(ManageAccounts)?;
         let language = i18n::current();
         let now = self.shared.backend.now();
         let read = move || i18n::with_language(language, || read_seed_file(file.expose(), password.expose(), now));
         let order = WorkOrder::new(WorkPriority::Creation, Network::LOCAL);
-        self.add_tokens(
-            self.shared.backend.blocking_pool.execute(order, read).await?.map_err(AdminRefusal::invalid_file)?,
-        )
-        .await
+        Ok(self.shared.backend.blocking_pool.execute(order, read).await?.map_err(AdminRefusal::invalid_file)?)
     }
 
     /// Adds tokens to the inventory. Nothing is written unless all of them are valid. Known tokens are left as they
@@ -126,6 +132,9 @@ impl HardwareTokenService {
             return Err(AdminRefusal::invalid_file(problems).into());
         }
 
+        if !new_tokens.is_empty() {
+            self.admin.require_assertion_if_needed()?;
+        }
         for token in new_tokens {
             self.add_token(token).await?;
             report.imported += 1;
@@ -196,8 +205,7 @@ impl HardwareTokenService {
     ) -> Result<()> {
         let key = tables::token(serial);
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
                 let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
@@ -255,8 +263,7 @@ impl HardwareTokenService {
         self.admin.require(ManageAccounts)?;
         let key = tables::token(serial);
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
                 let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;

@@ -104,7 +104,8 @@ impl InvitationService {
     ///
     /// As [`Self::import`].
     pub async fn preview_import(&self, csv: &str, groups: &[GroupName], language: Language) -> Result<ImportPreview> {
-        let ImportPlan { trials, mut report, digest, .. } = self.try_import(csv, groups, language, None).await?;
+        let ImportPlan { trials, mut report, digest, .. } =
+            self.for_trial().try_import(csv, groups, language, None).await?;
         let mut people = Vec::new();
         for (_, planned) in trials {
             report.add(&planned.invitation, &planned.earlier_groups);
@@ -163,8 +164,7 @@ impl InvitationService {
             }
             first_places.extend(keys.into_iter().flatten().map(|key| (key, place.clone())));
 
-            // A trial, whose transaction is dropped.
-            match self.stage_invitation(&mut self.shared.backend.begin(), &invitee, earlier_groups).await {
+            match self.try_invitation(&invitee, earlier_groups).await {
                 Ok(staged) if staged.is_repetition => report.already_invited += 1,
                 Ok(staged) => {
                     let planned = emails_per_mailbox.entry(address.without_subaddress()).or_default();
@@ -178,8 +178,8 @@ impl InvitationService {
                     report.have_account += 1;
                     report.skipped.push(FileProblem::new(&address.to_string(), t!("import-skipped-has-account")));
                 }
-                // A change to an account with a role needs a passkey. An upload cannot wait for one, and a token has none.
-                Err(AdminError::Refused(refusal)) if refusal.is_step_up() || refusal == AdminRefusal::NotWithToken => {
+                // An admin token may not change an account that has a role.
+                Err(AdminError::Refused(AdminRefusal::NotWithToken)) => {
                     report.have_account += 1;
                     report.skipped.push(FileProblem::new(&address.to_string(), t!("import-skipped-has-role")));
                 }

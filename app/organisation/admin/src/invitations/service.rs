@@ -116,9 +116,7 @@ impl InvitationService {
                 continue;
             }
 
-            let trial =
-                self.stage_invitation(&mut self.shared.backend.begin(), invitee, EarlierGroups::KeepUnlessGiven).await;
-            let invitation = match trial {
+            let invitation = match self.try_invitation(invitee, EarlierGroups::KeepUnlessGiven).await {
                 Ok(planned) if UserName::is_random(&planned.invitation.user_name) => planned.invitation,
                 // Sending the invitation reports the refusal.
                 Ok(_) | Err(AdminError::Refused(_)) => continue,
@@ -142,8 +140,7 @@ impl InvitationService {
     pub async fn resend(&self, address: &EmailAddress) -> Result<Invitation> {
         self.admin.require(SupportAccounts)?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let resent_by = self.admin.issue(tx).await?;
                 let (mut edit, invitation) = self.edit_invitation(tx, address).await?;
@@ -172,12 +169,11 @@ impl InvitationService {
     pub async fn revoke(&self, address: &EmailAddress) -> Result<()> {
         self.admin.require(SupportAccounts)?;
 
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
                 let (mut edit, _) = self.edit_invitation(tx, address).await?;
-                if has_administrators_grants(&edit.user) && !self.admin.has(ManageAccounts) {
+                if has_administrators_grants(&edit.user) && !self.admin.use_if_held(ManageAccounts) {
                     return Err(self
                         .admin
                         .refuse(AdminRefusal::AdministratorsInvitation, ManageAccounts.scope())
@@ -219,7 +215,7 @@ impl InvitationService {
     }
 
     fn check_may_invite(&self, address: &EmailAddress) -> Result<(), AdminRefusal> {
-        if is_outside(&self.shared.backend, address) && !self.admin.has(ManageAccounts) {
+        if is_outside(&self.shared.backend, address) && !self.admin.use_if_held(ManageAccounts) {
             return Err(self.admin.refuse(AdminRefusal::OutsideAddress, ManageAccounts.scope()));
         }
         Ok(())
@@ -230,8 +226,7 @@ impl InvitationService {
         invitee: &Invitee,
         earlier_groups: EarlierGroups,
     ) -> Result<PlannedInvitation> {
-        self.shared
-            .backend
+        self.admin
             .transact(async |tx| {
                 let staged = self.stage_invitation(tx, invitee, earlier_groups).await?;
                 if !tx.is_retry() {
@@ -242,7 +237,20 @@ impl InvitationService {
             .await
     }
 
-    pub(super) async fn stage_invitation(
+    /// Returns what an invitation would do, and changes nothing.
+    pub(super) async fn try_invitation(
+        &self,
+        invitee: &Invitee,
+        earlier_groups: EarlierGroups,
+    ) -> Result<PlannedInvitation> {
+        self.for_trial().stage_invitation(&mut self.shared.backend.begin(), invitee, earlier_groups).await
+    }
+
+    pub(super) fn for_trial(&self) -> Self {
+        Self { admin: self.admin.for_trial(), ..self.clone() }
+    }
+
+    async fn stage_invitation(
         &self,
         tx: &mut Transaction<'_>,
         invitee: &Invitee,
@@ -264,7 +272,7 @@ impl InvitationService {
         let new_end_date = invitee.ends_at.filter(|ends_at| Some(*ends_at) != earlier.ends_at);
         let is_from_administrator = self.admin.has(ManageAccounts);
 
-        let invitation = if is_from_administrator || !has_administrators_grants(&edit.user) {
+        let invitation = if !has_administrators_grants(&edit.user) || self.admin.use_if_held(ManageAccounts) {
             self.check_may_invite(&invitee.address)?;
             if earlier_groups == EarlierGroups::Replace || !groups.ids.is_empty() {
                 replace_groups(account_mut(&mut edit.user)?, &groups.ids)?;

@@ -154,7 +154,7 @@ impl OverviewService {
     ///
     /// Fails if the admin may not manage accounts.
     pub async fn hide_checklist(&self) -> Result<()> {
-        self.admin.require(ManageAccounts)?;
+        self.admin.require_without_assertion(ManageAccounts)?;
         self.shared.backend.put(&tables::checklist_hidden(), &(), None).await?;
         Ok(())
     }

@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use itertools::Itertools;
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::{ManageAccounts, ManageRoles, ReadAccounts};
-use postern_core::model::{Group, GroupName, User, UserId};
+use postern_core::model::{Group, GroupName, Permission, User, UserId};
 use postern_identity::accounts::{FoundAccount, address_of};
 
 use super::service::PeopleService;
@@ -16,6 +16,7 @@ use crate::error::{AdminError, AdminRefusal, Result};
 use crate::field::Field;
 use crate::inspection::AccountQuery;
 use crate::invitations::has_administrators_grants;
+use crate::privileges::is_outside;
 use crate::views::NamedPerson;
 
 /// The most people whom one request changes. A form has the id of each, and a flash message a result.
@@ -127,16 +128,21 @@ impl PeopleService {
         let accounts = self.load_accounts(&ids).await?;
 
         // One assertion covers the whole action, so it is asked for before anybody is changed.
-        let mut affected = accounts.values().filter(|found| self.predict_skip(action, group.as_ref(), found).is_none());
-        if action != AccountAction::Remind && affected.any(|found| found.user.role().is_some()) {
-            self.admin.require_assertion()?;
+        for found in accounts.values().filter(|found| self.predict_skip(action, group.as_ref(), found).is_none()) {
+            if let Some(permission) = further_permission(action, &found.user) {
+                self.admin.require(permission)?;
+            }
+            if action == AccountAction::ResendInvitation && self.is_invited_from_outside(&found.user)? {
+                self.admin.use_if_held(ManageAccounts);
+            }
         }
+        self.admin.require_assertion_if_needed()?;
 
         let mut results = BulkResults::new();
         for id in ids {
             let skip = match self.apply_to_person(action, group.as_ref(), accounts.get(&id)).await {
                 Ok(skip) => skip,
-                Err(AdminError::Refused(refusal)) => Some(Skip::Refused(refusal)),
+                Err(AdminError::Refused(refusal)) if !refusal.is_step_up() => Some(Skip::Refused(refusal)),
                 Err(error) => return Err(error),
             };
             results.push((id, skip));
@@ -205,12 +211,17 @@ impl PeopleService {
 
     /// Predicts that the use case will refuse this admin. Unlike the use case, it records no refusal.
     fn forbidden(&self, action: AccountAction, user: &User) -> Option<Skip> {
-        if user.role().is_some() && !self.admin.has(ManageRoles) {
-            return Some(Skip::HasRole);
+        match further_permission(action, user).filter(|permission| !self.admin.has(*permission))? {
+            ManageRoles => Some(Skip::HasRole),
+            _ => Some(Skip::Refused(AdminRefusal::AdministratorsInvitation)),
         }
-        let revokes = action == AccountAction::RevokeInvitation && user.invitation().is_some_and(|it| !it.is_revoked);
-        let is_forbidden = revokes && has_administrators_grants(user) && !self.admin.has(ManageAccounts);
-        is_forbidden.then_some(Skip::Refused(AdminRefusal::AdministratorsInvitation))
+    }
+
+    /// Returns whether only an administrator may send this invitation again, because the help desk has issued it and its
+    /// address is no longer one of the organisation's.
+    fn is_invited_from_outside(&self, user: &User) -> Result<bool, InternalError> {
+        let is_from_help_desk = user.invitation().is_some_and(|invitation| !invitation.is_from_administrator);
+        Ok(is_from_help_desk && address_of(user)?.is_some_and(|address| is_outside(&self.shared.backend, &address)))
     }
 
     async fn existing_group(&self, name: Option<&GroupName>) -> Result<Option<Group>> {
@@ -231,4 +242,13 @@ fn distinct(ids: &[UserId]) -> Result<Vec<UserId>, AdminRefusal> {
         return Err(AdminRefusal::Invalid(Field::Person));
     }
     Ok(ids.iter().copied().unique().collect())
+}
+
+/// Returns the permission that an action on this account needs besides its own, if any.
+fn further_permission(action: AccountAction, user: &User) -> Option<Permission> {
+    if user.role().is_some() {
+        return Some(ManageRoles);
+    }
+    let revokes = action == AccountAction::RevokeInvitation && user.invitation().is_some_and(|it| !it.is_revoked);
+    (revokes && has_administrators_grants(user)).then_some(ManageAccounts)
 }

@@ -238,7 +238,6 @@ console-problem-previous-secret =
         [one] { $number } Anwendung hat noch ein gültiges bisheriges Secret
        *[other] { $number } Anwendungen haben noch ein gültiges bisheriges Secret
     }
-    .remove = Bisheriges Secret von { $name } entfernen
     .show = { $name } anzeigen
 console-problem-signing-keys = Die Signaturschlüssel sind über ein Jahr alt
     .text = Sie signieren ID-Tokens seit dem { $day }. Ein Administrator sollte sie rotieren.
@@ -1306,14 +1305,11 @@ console-app-done = Fertig
 console-app-replace-secret = Secret ersetzen
     .both = Sie erhalten ein neues Secret. Das bisherige gilt weiter, sodass keine Anmeldung fehlschlägt.
     .then = Tragen Sie das neue Secret in der Anwendung ein und entfernen Sie dann hier das bisherige.
-console-app-replace-secret-question = Secret von { $name } ersetzen?
 console-app-secret-replaced = { $name } hat ein neues Secret. Das bisherige gilt, bis Sie es entfernen.
 console-app-remove-secret = Bisheriges Secret entfernen
     .done = Das bisherige Secret wurde entfernt.
-console-app-remove-secret-question = Bisheriges Secret von { $name } entfernen?
 console-app-remove-secret-text = Es wird sofort ungültig. Falls { $name } es noch verwendet, kann sich dort niemand anmelden, bis das neue eingetragen ist.
 console-rotate-keys = Signaturschlüssel rotieren
-    .question = Signaturschlüssel rotieren?
     .new = Neue Schlüssel werden jetzt veröffentlicht und signieren ID-Tokens nach 24 Stunden.
     .old = Niemand wird abgemeldet.
     .pinned = Wenn Sie einen öffentlichen Schlüssel in eine Anwendung eingefügt haben, ersetzen Sie ihn dort, sobald die neuen Schlüssel signieren.
@@ -1541,6 +1537,7 @@ console-access-remind = { $count ->
    *[other] E-Mail an die { $number } Personen senden, die nicht bereit sind
     }
 console-access-remind-first = E-Mail an die ersten { $count } Personen senden, die nicht bereit sind
+console-access-reminders = E-Mail an die Personen senden, die nicht bereit sind
 console-access-enrol = Ersten Passkey in den nächsten { $days } Tagen ohne Freigabe annehmen
     .hint = Auch wer Codes per Phishing erbeutet, könnte einen hinzufügen. Ohne diese Option geben Sie jeden ersten Passkey frei, sobald die Stufe gilt.
 console-access-announced = { $level ->
@@ -1879,11 +1876,9 @@ console-key-email = E-Mail-Codes
     .use = E-Mails heute: { $sent } von { $limit }
     .sent = E-Mails heute: { $sent }
 console-suspend-key = Aussetzen
-    .question = Diesen API-Schlüssel aussetzen?
     .text = Der Dienst kann seine Benutzer nicht mehr prüfen, bis ein Administrator den Schlüssel wieder freigibt oder die Person, der er gehört, sich anmeldet und ihn ersetzt.
     .done = Der API-Schlüssel { $name } wurde ausgesetzt.
 console-resume-key = Freigeben
-    .question = Diesen API-Schlüssel wieder freigeben?
     .text = Der Schlüssel funktioniert sofort wieder, für alle, die sein Secret kennen.
     .former-address = Die Adresse dieses Schlüssels ist nicht mehr mit dem Konto des Inhabers verknüpft. Er funktioniert deshalb weiter, wenn das Konto deaktiviert wird. Übergeben Sie ihn zuerst.
     .former-owner = Ein früherer Inhaber kennt das Secret. Sicherer ist es, wenn ein neuer Inhaber den Schlüssel ersetzt. Das geht auch, während er ausgesetzt ist.

@@ -240,7 +240,6 @@ console-problem-previous-secret =
         [one] { $number } application’s previous secret still works
        *[other] { $number } applications’ previous secrets still work
     }
-    .remove = Remove the previous secret of { $name }
     .show = Show { $name }
 console-problem-signing-keys = The signing keys are over a year old
     .text = They have signed ID tokens since { $day }. An administrator should rotate them.
@@ -1308,14 +1307,11 @@ console-app-done = Done
 console-app-replace-secret = Replace secret
     .both = You get a new secret. The current one keeps working, so no sign-in fails.
     .then = Enter the new secret in the application, then remove the previous one here.
-console-app-replace-secret-question = Replace the secret of { $name }?
 console-app-secret-replaced = { $name } has a new secret. The previous one works until you remove it.
 console-app-remove-secret = Remove previous secret
     .done = The previous secret was removed.
-console-app-remove-secret-question = Remove the previous secret of { $name }?
 console-app-remove-secret-text = It stops working at once. If { $name } still uses it, nobody can sign in there until it has the new one.
 console-rotate-keys = Rotate signing keys
-    .question = Rotate the signing keys?
     .new = New keys are published now, and begin to sign ID tokens in 24 hours.
     .old = Nobody is signed out.
     .pinned = If you have pasted a public key into an application, replace it there when the new keys begin to sign.
@@ -1543,6 +1539,7 @@ console-access-remind = { $count ->
    *[other] Email the { $number } people who are not ready
     }
 console-access-remind-first = Email the first { $count } people who are not ready
+console-access-reminders = Email the people who are not ready
 console-access-enrol = Accept their first passkey without approval for the next { $days } days
     .hint = Somebody who phishes their codes could add one too. Without this option, you approve each first passkey once the level applies.
 console-access-announced = { $level ->
@@ -1881,11 +1878,9 @@ console-key-email = Email codes
     .use = Emails today: { $sent } of { $limit }
     .sent = Emails today: { $sent }
 console-suspend-key = Suspend
-    .question = Suspend this API key?
     .text = The service can no longer verify its users until an administrator resumes the key, or its owner signs in and replaces it.
     .done = The API key { $name } was suspended.
 console-resume-key = Resume
-    .question = Resume this API key?
     .text = The key works again at once, for everyone who knows its secret.
     .former-address = This key’s address is no longer linked to its owner’s account, so disabling that account will not stop the key. Hand the key over first.
     .former-owner = A former owner knows the secret. It is safer if a new owner replaces the key. They can do that while it is suspended.

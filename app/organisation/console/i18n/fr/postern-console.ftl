@@ -239,7 +239,6 @@ console-problem-previous-secret =
         [one] { $number } application a un ancien secret encore valide
        *[other] { $number } applications ont un ancien secret encore valide
     }
-    .remove = Supprimer l’ancien secret de { $name }
     .show = Afficher { $name }
 console-problem-signing-keys = Les clés de signature ont plus d’un an
     .text = Elles signent les jetons d’identité depuis le { $day }. Un administrateur devrait les renouveler.
@@ -1307,14 +1306,11 @@ console-app-done = Terminé
 console-app-replace-secret = Remplacer le secret
     .both = Vous obtenez un nouveau secret. L’actuel reste valable, donc aucune connexion n’échoue.
     .then = Saisissez le nouveau secret dans l’application, puis supprimez ici l’ancien.
-console-app-replace-secret-question = Remplacer le secret de { $name } ?
 console-app-secret-replaced = { $name } a un nouveau secret. L’ancien reste valable jusqu’à sa suppression.
 console-app-remove-secret = Supprimer l’ancien secret
     .done = L’ancien secret a été supprimé.
-console-app-remove-secret-question = Supprimer l’ancien secret de { $name } ?
 console-app-remove-secret-text = Il cesse aussitôt de fonctionner. Si { $name } l’utilise encore, personne ne pourra s’y connecter avant la saisie du nouveau.
 console-rotate-keys = Renouveler les clés de signature
-    .question = Renouveler les clés de signature ?
     .new = De nouvelles clés sont publiées maintenant et signeront les jetons d’identité dans 24 heures.
     .old = Personne n’est déconnecté.
     .pinned = Si vous avez collé une clé publique dans une application, remplacez-la dès que les nouvelles clés signent.
@@ -1542,6 +1538,7 @@ console-access-remind = { $count ->
    *[other] Écrire aux { $number } personnes qui ne sont pas prêtes
     }
 console-access-remind-first = Écrire aux { $count } premières personnes qui ne sont pas prêtes
+console-access-reminders = Écrire aux personnes qui ne sont pas prêtes
 console-access-enrol = Accepter leur première clé d’accès sans approbation pendant les { $days } prochains jours
     .hint = Quiconque obtient leurs codes par hameçonnage pourrait aussi en ajouter une. Sans cette option, dès que le niveau s’applique, vous approuvez chaque première clé.
 console-access-announced = { $level ->
@@ -1880,11 +1877,9 @@ console-key-email = Codes par e-mail
     .use = E-mails aujourd’hui : { $sent } sur { $limit }
     .sent = E-mails aujourd’hui : { $sent }
 console-suspend-key = Suspendre
-    .question = Suspendre cette clé d’API ?
     .text = Le service ne peut plus vérifier ses utilisateurs jusqu’à ce qu’un administrateur réactive la clé, ou que son propriétaire se connecte et la remplace.
     .done = La clé d’API { $name } a été suspendue.
 console-resume-key = Réactiver
-    .question = Réactiver cette clé d’API ?
     .text = La clé fonctionne de nouveau immédiatement, pour toute personne qui connaît son secret.
     .former-address = L’adresse de cette clé n’est plus liée au compte de son propriétaire. Désactiver ce compte ne suspendra donc pas la clé. Transférez-la d’abord.
     .former-owner = Un ancien propriétaire connaît le secret. Il est plus sûr qu’un nouveau propriétaire remplace la clé, ce qui est possible pendant sa suspension.

@@ -7,6 +7,7 @@ use postern_core::model::SuspensionCause::{Admin, Deletion, ForgottenAddress, Re
 use postern_identity::i18n;
 
 use super::description::{action_link, email_use, key_name, last_use};
+use super::suspension::{resume_button, suspend_button};
 use crate::components::{
     Chips, Column, Filters, NavLink, Place, Search, Status, Table, cursor_pager, empty_state, hint_line, linked,
     no_results, person_url, url,
@@ -117,8 +118,8 @@ fn status(status: ApiKeyStatus) -> AnyView {
 
 fn row_actions(key: &ApiKeyView) -> AnyView {
     let email = || action_link(key, paths::API_KEY_EMAIL_CODES, t!("console-key-email"));
-    let suspend = || action_link(key, paths::SUSPEND_API_KEY, t!("console-suspend-key"));
-    let resume = || action_link(key, paths::RESUME_API_KEY, t!("console-resume-key"));
+    let suspend = || suspend_button(key);
+    let resume = || resume_button(key);
     let hand_over = || action_link(key, paths::HAND_OVER_API_KEY, t!("console-hand-over-key"));
 
     let links = match key.status {

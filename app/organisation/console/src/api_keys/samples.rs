@@ -6,7 +6,7 @@ use postern_core::model::Role::{Administrator, Auditor};
 use postern_core::model::{EmailPermission, SuspensionCause};
 use postern_web::ui::samples::Samples;
 
-use super::{email_codes, hand_over, list, suspension};
+use super::{email_codes, hand_over, list};
 use crate::paths;
 use crate::sample_data::{Pages, api_key, summary};
 
@@ -36,8 +36,6 @@ pub fn samples(samples: &mut Samples) {
         });
     }
 
-    pages.add("key-suspend", paths::SUSPEND_API_KEY, &|frame| suspension::suspend_view(frame, api_key()));
-    pages.add("key-resume", paths::RESUME_API_KEY, &|frame| suspension::resume_view(frame, suspended.clone()));
     pages.add("key-email-codes", paths::API_KEY_EMAIL_CODES, &|frame| email_codes::view(frame, sending.clone()));
     pages.add("key-hand-over", paths::HAND_OVER_API_KEY, &|frame| {
         let people = AccountPage { items: vec![summary()], next: None, total: 1 };

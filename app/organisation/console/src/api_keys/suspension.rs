@@ -1,35 +1,30 @@
 //! Suspending a key, and resuming it.
 
 use postern_admin::{ApiKeyStatus, ApiKeyView};
-use postern_core::model::Permission::ManageApplications;
 use postern_core::model::SuspensionCause::{Deletion, ForgottenAddress, Report};
 
-use super::description::{key_summary, summarize_change};
-use crate::components::{Form, warning_banner};
+use super::description::summarize_change;
 use crate::prelude::*;
 
 const LIST: Page = paths::API_KEYS;
-const SUSPEND: Page = paths::SUSPEND_API_KEY;
-const RESUME: Page = paths::RESUME_API_KEY;
 
 pub fn routes() -> Router<Console> {
     Router::new()
-        .route(SUSPEND.path(), get(load_suspend))
-        .route(RESUME.path(), get(load_resume))
         .merge(form::<SuspendKey>(LIST).summary(summarize_suspend))
         .merge(form::<ResumeKey>(LIST).summary(summarize_resume))
 }
 
-async fn load_suspend(admin: Administration, frame: Frame) -> UiResult {
-    admin.caller().require(ManageApplications)?;
-    let key = admin.api_keys().get(&requested_id()).await?;
-    Ok(page_reply(t!("console-suspend-key", "question"), suspend_view(frame, key)))
+pub fn suspend_button(key: &ApiKeyView) -> AnyView {
+    button(SuspendKey::PATH, (field!(SuspendKey.id), key.handle.clone()), t!("console-suspend-key"), key)
 }
 
-async fn load_resume(admin: Administration, frame: Frame) -> UiResult {
-    admin.caller().require(ManageApplications)?;
-    let key = admin.api_keys().get(&requested_id()).await?;
-    Ok(page_reply(t!("console-resume-key", "question"), resume_view(frame, key)))
+pub fn resume_button(key: &ApiKeyView) -> AnyView {
+    button(ResumeKey::PATH, (field!(ResumeKey.id), key.handle.clone()), t!("console-resume-key"), key)
+}
+
+fn button(action: &'static str, id: (&'static str, String), label: String, key: &ApiKeyView) -> AnyView {
+    let described = t!("console-action-on", action = label.as_str(), name = key.label());
+    view! { <ButtonForm once=true action hidden=vec![id] label described kind=Kind::Quiet /> }.into_any()
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/suspend", protocol = HtmlForm<Console>)]
@@ -43,7 +38,8 @@ async fn suspend_key(id: Text) -> UiResult {
 }
 
 async fn summarize_suspend(admin: Administration, form: SuspendKey) -> UiResult<ActionSummary> {
-    Ok(summarize_change(&admin, &form.id, t!("console-suspend-key")).await?.destructive())
+    let summary = summarize_change(&admin, &form.id, t!("console-suspend-key")).await?;
+    Ok(summary.consequence(t!("console-suspend-key", "text")).destructive())
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/resume", protocol = HtmlForm<Console>)]
@@ -57,25 +53,7 @@ async fn resume_key(id: Text) -> UiResult {
 }
 
 async fn summarize_resume(admin: Administration, form: ResumeKey) -> UiResult<ActionSummary> {
-    summarize_change(&admin, &form.id, t!("console-resume-key")).await
-}
-
-pub fn suspend_view(frame: Frame, key: ApiKeyView) -> AnyView {
-    let summary = key_summary(&key, frame.now);
-    let hidden = vec![(field!(SuspendKey.id), key.handle)];
-
-    view! {
-        <ConsolePage frame title=t!("console-suspend-key", "question")>
-            <Form action=SuspendKey::PATH hidden label=t!("console-suspend-key") kind=Kind::Danger cancel=LIST.path()>
-                {summary}
-                <p>{t!("console-suspend-key", "text")}</p>
-            </Form>
-        </ConsolePage>
-    }
-    .into_any()
-}
-
-pub fn resume_view(frame: Frame, key: ApiKeyView) -> AnyView {
+    let key = admin.api_keys().get(form.id.text()).await?;
     let warning = if key.status == ApiKeyStatus::Suspended(ForgottenAddress) {
         Some(t!("console-resume-key", "former-address"))
     } else if key.is_handed_over || key.status == ApiKeyStatus::Suspended(Deletion) {
@@ -83,19 +61,7 @@ pub fn resume_view(frame: Frame, key: ApiKeyView) -> AnyView {
     } else {
         (key.status == ApiKeyStatus::Suspended(Report)).then(|| t!("console-resume-key", "reported"))
     };
-    let warning = warning.map(warning_banner);
-    let summary = key_summary(&key, frame.now);
-    let hidden = vec![(field!(ResumeKey.id), key.handle)];
-    let label = t!("console-resume-key");
 
-    view! {
-        <ConsolePage frame title=t!("console-resume-key", "question")>
-            <Form action=ResumeKey::PATH hidden label cancel=LIST.path()>
-                {summary}
-                <p>{t!("console-resume-key", "text")}</p>
-                {warning}
-            </Form>
-        </ConsolePage>
-    }
-    .into_any()
+    let summary = summarize_change(&admin, &form.id, t!("console-resume-key")).await?;
+    Ok(warning.into_iter().fold(summary.consequence(t!("console-resume-key", "text")), ActionSummary::consequence))
 }

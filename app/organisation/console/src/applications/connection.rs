@@ -11,7 +11,7 @@ use postern_identity::applications::{RemoteUser, Scope};
 use postern_sso::oidc::path;
 use strum::IntoEnumIterator as _;
 
-use super::page::{Tab, replace_secret_link, warnings};
+use super::page::{Tab, replace_secret_button, warnings};
 use super::proxies::{Proxy, ProxyFile};
 use super::radius;
 use super::recipe::AppliedRecipe;
@@ -107,10 +107,10 @@ pub fn scopes(allowed: Option<&[String]>) -> AnyView {
 fn secret(frame: &Frame, application: &ApplicationView) -> AnyView {
     let is_public = application.settings.public == Some(true);
     let text = if is_public { t!("console-app-secret", "none") } else { t!("console-app-secret", "hidden") };
-    let replace = replace_secret_link(frame, application);
+    let replace = replace_secret_button(frame, application);
     let is_shared = application.connection == ConnectionKind::Radius;
     let label = if is_shared { t!("console-radius-secret") } else { t!("console-app-secret") };
-    view! { <div>{hint_line(label)}<p class="inline-links">{text}{replace}</p></div> }.into_any()
+    view! { <div>{hint_line(label)}<div class="inline-links">{text}{replace}</div></div> }.into_any()
 }
 
 fn endpoints(issuer: &str) -> AnyView {

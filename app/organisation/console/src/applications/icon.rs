@@ -10,11 +10,10 @@ use crate::prelude::*;
 
 const PAGE: Page = paths::APPLICATION_ICON;
 
-/// A step-up cannot keep a file, so the upload has no summary. The page is shown again instead.
 pub fn routes() -> Router<Console> {
     Router::new()
         .route(PAGE.path(), get(load_page))
-        .merge(form::<UploadIcon>(PAGE).upload(FileKind::Binary))
+        .merge(form::<UploadIcon>(PAGE).upload(FileKind::Binary).summary(summarize_upload_icon))
         .merge(form::<RemoveIcon>(paths::APPLICATION).summary(summarize_remove_icon))
 }
 
@@ -35,6 +34,10 @@ pub(crate) async fn upload_icon(id: Text, file: SecretText) -> UiResult {
     let file = file.bytes().unwrap_or_default();
     admin.applications().set_icon(id.text(), Some(file)).await?;
     Ok(done(paths::APPLICATION, t!("console-app-icon", "saved")).for_id(id.text()))
+}
+
+async fn summarize_upload_icon(admin: Administration, form: UploadIcon) -> UiResult<ActionSummary> {
+    summarize(&admin, t!("console-app-icon", "upload"), &form.id).await
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove-icon", protocol = HtmlForm<Console>)]

@@ -27,6 +27,7 @@ mod new;
 mod new_from_recipe;
 mod page;
 mod people;
+mod previous_secret;
 mod proxies;
 mod radius;
 mod recipe;
@@ -36,7 +37,7 @@ mod samples;
 mod secrets;
 mod sent_groups;
 mod settings;
-mod signing_keys;
+pub mod signing_keys;
 mod tabs;
 
 #[cfg(debug_assertions)]
@@ -60,6 +61,7 @@ pub fn routes() -> Router<Console> {
         .merge(settings::routes())
         .merge(icon::routes())
         .merge(secrets::routes())
+        .merge(previous_secret::routes())
         .merge(signing_keys::routes())
         .merge(delete::routes())
 }

@@ -7,7 +7,8 @@ use postern_identity::i18n::SLOT;
 use postern_web::ui::Site;
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 
-use crate::components::{Banner, Menu, NavLink, application_url, id_url, quiet_link, text_banner, time_or_never, url};
+use super::previous_secret;
+use crate::components::{Banner, Menu, NavLink, application_url, id_url, text_banner, time_or_never, url};
 use crate::prelude::*;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, IntoStaticStr)]
@@ -58,14 +59,16 @@ pub fn can_change(frame: &Frame, application: &ApplicationView) -> bool {
     frame.has(ManageApplications) && application.source == Source::Store
 }
 
-/// Returns the link to replacing the secret, if the admin can do that now.
-pub fn replace_secret_link(frame: &Frame, application: &ApplicationView) -> Option<AnyView> {
+/// Returns the button that replaces the secret, if the admin can do that now.
+pub fn replace_secret_button(frame: &Frame, application: &ApplicationView) -> Option<AnyView> {
     let can_replace = application.settings.public != Some(true)
         && can_change(frame, application)
         && !application.warnings.contains(&Warning::PreviousSecret);
-    let href = id_url(paths::REPLACE_SECRET, &application.id);
-
-    can_replace.then(|| quiet_link(t!("console-app-replace-secret"), href))
+    let hidden = vec![("id", application.id.clone())];
+    let label = t!("console-app-replace-secret");
+    can_replace.then(|| {
+        view! { <ButtonForm once=true action=paths::REPLACE_SECRET hidden label kind=Kind::Quiet /> }.into_any()
+    })
 }
 
 /// Returns the breadcrumb of a page below that of an application.
@@ -170,12 +173,12 @@ fn actions(frame: &Frame, profile: &ApplicationProfile) -> AnyView {
     view! { <ButtonLink label=t!("console-app-check") href=check kind=Kind::Outlined />{open}{more} }.into_any()
 }
 
-/// Returns a banner for each warning. That about the previous secret leads to removing it.
+/// Returns a banner for each warning. That about the previous secret offers to remove it.
 pub fn warnings(frame: &Frame, application: &ApplicationView) -> AnyView {
     let banner = |warning: &Warning| {
         let text = warning.describe();
         let remove = (*warning == Warning::PreviousSecret && can_change(frame, application))
-            .then(|| quiet_link(t!("console-app-remove-secret"), id_url(paths::REMOVE_SECRET, &application.id)));
+            .then(|| previous_secret::remove_button(&application.id));
         let action = remove.into_any();
         view! { <Banner tone=Tone::Warning action>{text}</Banner> }
     };

@@ -5,7 +5,7 @@ use postern_admin::{ApplicationProfile, ApplicationView, ConnectionSettings};
 use postern_core::model::Secret;
 use postern_identity::applications::{InvalidField, RecipeChoice, is_local_url};
 
-use super::page::{Tab, can_change, replace_secret_link};
+use super::page::{Tab, can_change, replace_secret_button};
 use super::sent_groups::{PanelOptions, groups_panel};
 use crate::components::{Banner, Panel, section_link, verbatim};
 use crate::prelude::*;
@@ -94,8 +94,8 @@ impl<'a> AppliedRecipe<'a> {
     }
 
     fn missing_secret(&self, frame: &Frame, text: String) -> AnyView {
-        let link = replace_secret_link(frame, self.application());
-        view! { <p class="inline-links">{text}{link}</p> }.into_any()
+        let link = replace_secret_button(frame, self.application());
+        view! { <div class="inline-links">{text}{link}</div> }.into_any()
     }
 
     fn last_step(&self, frame: &Frame) -> AnyView {

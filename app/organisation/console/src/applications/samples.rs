@@ -20,7 +20,7 @@ use super::page::{self, Tab};
 use super::proxies::{Proxy, ProxyFile};
 use super::recipe::AppliedRecipe;
 use super::refusals::RefusedRequest;
-use super::{choice, delete, icon, new, new_from_recipe, people, secrets, sent_groups, settings, signing_keys, tabs};
+use super::{choice, delete, icon, new, new_from_recipe, people, secrets, sent_groups, settings, tabs};
 use crate::audit::sample_entries;
 use crate::prelude::*;
 use crate::sample_data::{Pages, ada, frame};
@@ -46,9 +46,6 @@ pub fn samples(samples: &mut Samples) {
     pages.add("application-new-radius", paths::NEW_RADIUS_APPLICATION, &|frame| new::radius_view(frame, Vec::new()));
 
     pages.add("application-check", paths::CHECK_ACCESS, &|frame| check::view(frame, check()));
-    pages.add("application-replace-secret", paths::REPLACE_SECRET, &|frame| secrets::replace_view(frame, &forge()));
-    pages.add("application-remove-secret", paths::REMOVE_SECRET, &|frame| secrets::remove_view(frame, &forge()));
-    pages.add("application-rotate-keys", paths::ROTATE_SIGNING_KEYS, &signing_keys::view);
     pages.add("application-icon", paths::APPLICATION_ICON, &|frame| icon::view(frame, &forge(), true));
     pages.add("application-delete", paths::DELETE_APPLICATION, &|frame| delete::view(frame, &forge(), admitted()));
 

@@ -53,7 +53,6 @@ impl Action {
 #[server(prefix = "/forms", endpoint = "admin/directory/run", protocol = HtmlForm<Console>)]
 async fn start_run(action: Text) -> UiResult {
     let admin: Administration = extract_with_state(&StartRun::state()).await?;
-    admin.caller().require(ManageAccounts)?;
     start(&admin, Action::parse(action.text())?.request()).await
 }
 

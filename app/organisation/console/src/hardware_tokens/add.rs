@@ -3,6 +3,7 @@
 use postern_admin::AdminRefusal;
 use postern_core::model::Permission::ManageAccounts;
 use postern_identity::hardware_tokens::{SeedEncoding, SeedFields, SeedFile};
+use postern_identity::i18n;
 use postern_identity::import::FileProblem;
 
 use crate::IMPORT_SUMMARY_LIMIT;
@@ -14,13 +15,12 @@ const LIST: Page = paths::HARDWARE_TOKENS;
 const IMPORT: Page = paths::IMPORT_TOKENS;
 const NEW: Page = paths::NEW_TOKEN;
 
-/// The forms have no summary for a step-up, which must not keep their secrets. The page is shown again instead.
 pub fn routes() -> Router<Console> {
     Router::new()
         .route(IMPORT.path(), get(load_import))
         .route(NEW.path(), get(load_new))
-        .merge(form::<Import>(IMPORT).upload(FileKind::Text))
-        .merge(form::<Add>(NEW))
+        .merge(form::<Import>(IMPORT).upload(FileKind::Text).summary(summarize_import))
+        .merge(form::<Add>(NEW).summary(summarize_add))
 }
 
 async fn load_import(admin: Administration, frame: Frame) -> UiResult {
@@ -40,6 +40,16 @@ pub(crate) async fn import(file: SecretText, password: SecretText) -> UiResult {
     let password = password.text().to_owned().into();
     let report = admin.hardware_tokens().import(file, password).await?;
     Ok(done(LIST, report.describe(IMPORT_SUMMARY_LIMIT)))
+}
+
+async fn summarize_import(admin: Administration, form: Import) -> UiResult<ActionSummary> {
+    let [file, password] = [&form.file, &form.password].map(|field| field.text().to_owned().into());
+    let file = admin.hardware_tokens().read_file(file, password).await?;
+    let serials: Vec<_> = file.tokens.iter().map(|token| token.serial.as_str()).collect();
+
+    Ok(ActionSummary::new(t!("console-import-tokens", "submit"))
+        .detail(t!("console-hardware-tokens"), i18n::number(serials.len()))
+        .detail(t!("console-token-serial"), serials.join(", ")))
 }
 
 /// `kind` is `hotp`, or `totp-` and the period.
@@ -75,6 +85,10 @@ async fn add(serial: Text, seed: SecretText, encoding: Text, kind: Text, algorit
         t!("console-add-token", "done", serial = serial)
     };
     Ok(done(LIST, outcome))
+}
+
+async fn summarize_add(_: SignedIn, form: Add) -> UiResult<ActionSummary> {
+    Ok(ActionSummary::new(t!("console-add-token")).detail(t!("console-token-serial"), form.serial.text()))
 }
 
 pub fn import_view(frame: Frame) -> AnyView {

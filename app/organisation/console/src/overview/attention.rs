@@ -12,8 +12,9 @@ use strum::VariantArray as _;
 
 use super::Report;
 use super::figures::{add_administrator_url, people_url};
+use crate::applications::signing_keys;
 use crate::components::{
-    Item, Items, NavLink, Panel, application_url, empty_state, guide_url, id_url, names_in_sentence, person_url, url,
+    Item, Items, NavLink, Panel, application_url, empty_state, guide_url, names_in_sentence, person_url, url,
 };
 use crate::directory::health_problem;
 use crate::prelude::*;
@@ -48,14 +49,14 @@ pub fn panel(frame: &Frame, report: &Report) -> AnyView {
         last_run.and_then(directory_conflicts),
         not_enrolled(frame, &report.overview),
         expired_invitations(frame, &report.overview.expired_invitations),
-        previous_secrets(frame, &report.overview.previous_secrets),
-        report.overview.old_signing_keys_since.map(|since| old_signing_keys(frame, since)),
-        single_administrator(frame, &report.overview.administrators),
+        previous_secrets(&report.overview.previous_secrets),
     ];
 
     let problems =
         checks_with(Severity::Problem).chain(checks_with(Severity::Advice)).chain(tasks.into_iter().flatten());
-    let items: Vec<_> = problems.map(item).collect();
+    let mut items: Vec<_> = problems.map(item).collect();
+    items.extend(report.overview.old_signing_keys_since.map(|since| old_signing_keys(frame, since)));
+    items.extend(single_administrator(frame, &report.overview.administrators).map(item));
 
     let title = t!("console-attention");
     if items.is_empty() {
@@ -230,14 +231,9 @@ fn expired_invitations(frame: &Frame, expired: &StatusMatches<String>) -> Option
 }
 
 /// Leads to the first of the applications, because each needs a decision of its own.
-fn previous_secrets(frame: &Frame, applications: &[(String, String)]) -> Option<Problem> {
+fn previous_secrets(applications: &[(String, String)]) -> Option<Problem> {
     let (id, name) = applications.first()?;
-    let action = if frame.has(Permission::ManageApplications) {
-        let href = id_url(paths::REMOVE_SECRET, id);
-        NavLink::new(t!("console-problem-previous-secret", "remove", name = name.as_str()), href)
-    } else {
-        NavLink::new(t!("console-problem-previous-secret", "show", name = name.as_str()), application_url(id))
-    };
+    let action = NavLink::new(t!("console-problem-previous-secret", "show", name = name.as_str()), application_url(id));
 
     let count = applications.len();
     let names: Vec<_> = applications.iter().take(MAX_NAMED_ENTRIES).map(|(_, name)| name.clone()).collect();
@@ -245,16 +241,13 @@ fn previous_secrets(frame: &Frame, applications: &[(String, String)]) -> Option<
     warning_about(IconName::Key, title, &names, count, action)
 }
 
-fn old_signing_keys(frame: &Frame, since: Timestamp) -> Problem {
+/// This item has a button instead of a link, because there is no page for the keys.
+fn old_signing_keys(frame: &Frame, since: Timestamp) -> AnyView {
+    let title = t!("console-problem-signing-keys").into_any();
     let text = t!("console-problem-signing-keys", "text", day = i18n::time::day(since));
-    let action = NavLink::new(t!("console-rotate-keys"), paths::ROTATE_SIGNING_KEYS.path());
-
-    Problem {
-        icon: IconName::Key,
-        tone: Tone::Warning,
-        message: Message::new(t!("console-problem-signing-keys"), text),
-        action: frame.has(Permission::ManageApplications).then_some(action),
-    }
+    let button = frame.has(Permission::ManageApplications).then(signing_keys::rotate_button);
+    let facts = view! { <p>{text}</p>{button} }.into_any();
+    view! { <Item icon=IconName::Key tone=Tone::Warning title facts /> }.into_any()
 }
 
 fn single_administrator(frame: &Frame, administrators: &Administrators) -> Option<Problem> {

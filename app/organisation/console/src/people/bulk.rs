@@ -82,7 +82,7 @@ fn parse_group(action: AccountAction, name: &str) -> Result<Option<GroupName>, A
     (action.needs_group() && !name.is_empty()).then(|| parse(name, Field::To)).transpose()
 }
 
-/// `people` has ids separated by spaces, so that the largest selection can wait for a step-up. `page` is the rest of the
+/// `people` has ids separated by spaces. `page` is the rest of the
 /// confirmation's query string, and `next` the cursor of the people who did not fit on it.
 #[server(prefix = "/forms", endpoint = "admin/people/change", protocol = HtmlForm<Console>)]
 async fn change_people(action: Text, to: Text, people: Text, page: Text, next: Text) -> UiResult {

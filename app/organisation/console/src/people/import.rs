@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use itertools::Itertools as _;
 use postern_admin::{
     AdminError, AdminRefusal, GroupView, ImportPreview, InvitationReport, PlannedInvitation, first_entries,
     parse_groups,
@@ -25,12 +26,11 @@ const MAX_ROWS: usize = 1_000;
 
 const EXAMPLE: &str = "email,name,groups\nada@example.org,Ada King,staff;it\nben@example.org,Ben Cole,staff";
 
-/// The forms have no summary for a step-up, which cannot keep a file. The page is shown again instead.
 pub fn routes() -> Router<Console> {
     Router::new()
         .route(PAGE.path(), get(load_page))
         .merge(form::<Preview>(PAGE).upload(FileKind::Text))
-        .merge(form::<Import>(PAGE).upload(FileKind::Text))
+        .merge(form::<Import>(PAGE).upload(FileKind::Text).summary(summarize))
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> UiResult {
@@ -61,6 +61,17 @@ pub(crate) async fn import(file: SecretText, digest: Text, #[server(default)] gr
             Err(error) => return Err(error.into()),
         };
     show_preview(&console, &admin, file.text(), &groups, refusal.into()).await
+}
+
+async fn summarize(admin: Administration, form: Import) -> UiResult<ActionSummary> {
+    let groups = parse_groups(&form.groups.join(","), &[])?;
+    let people = admin.invitations().preview_import(form.file.text(), &groups, i18n::current()).await?.people;
+    let addresses = people.iter().map(|person| &person.invitation.address.ascii_address).join(", ");
+    let groups = people.iter().flat_map(|person| &person.invitation.groups).sorted().dedup().join(", ");
+
+    Ok(ActionSummary::new(t_count!("console-import", "send", count = people.len()))
+        .detail(t!("console-email-address"), addresses)
+        .detail(t!("console-groups"), groups))
 }
 
 async fn show_preview(

@@ -83,7 +83,7 @@ async fn invite(
     Ok(done(paths::PEOPLE, message).with_query("status=invited&sort=newest"))
 }
 
-/// Pairs addresses with user names. A step-up drops empty fields, after which no name can be matched to its address.
+/// Pairs addresses with user names, unless their numbers differ.
 fn confirmed_names<'a>(addresses: &'a Text, names: &'a [String]) -> Vec<(&'a str, &'a String)> {
     let addresses = addresses.text().split_whitespace();
     if addresses.clone().count() == names.len() { addresses.zip(names).collect() } else { Vec::new() }
@@ -128,10 +128,12 @@ fn describe(invitation: Invitation) -> String {
 }
 
 async fn summarize(_: SignedIn, form: Invite) -> UiResult<ActionSummary> {
+    // The label has the number, because a long list of addresses is abridged.
+    let count = form.address.text().matches('@').count();
     let confirmed = confirmed_names(&form.named_addresses, &form.user_names);
     let names: Vec<String> = confirmed.iter().map(|(address, name)| format!("{name} ({address})")).collect();
 
-    Ok(ActionSummary::new(t!("console-invite", "button"))
+    Ok(ActionSummary::new(t_count!("console-import", "send", count = count))
         .detail(t!("console-email-address"), form.address.text())
         .detail(t!("console-name"), form.name.text())
         .detail(t!("account-user-name"), form.username.text())

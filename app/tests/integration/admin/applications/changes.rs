@@ -39,7 +39,7 @@ async fn every_role_reads_and_previews_and_only_administrators_change() {
         member(&app, CAROL, &[]).await;
         app.portal.admin.groups().create(&named("staff")).await.done();
         add(&app, json!({})).await.done();
-        let admin = sign_in_admin(&app, ADA, role).await.0.as_admin().await.expect("an admin");
+        let admin = sign_in_admin(&app, ADA, role).await.0.as_admin_with_assertion().await;
         let stricter = fields(json!({ "level": 2 }));
         admin.groups().list().await.done();
         admin.applications().list().await.done();
@@ -70,7 +70,7 @@ async fn every_role_reads_and_previews_and_only_administrators_change() {
 #[tokio::test]
 async fn only_the_command_line_names_a_local_logout_uri() {
     let app = portal().await;
-    let admin = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin().await.expect("an admin");
+    let admin = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin_with_assertion().await;
     let forge = |uri: &str| {
         fields(json!({ "name": "Forge", "redirect_uris": ["https://example.org/"], "backchannel_logout_uri": uri }))
     };

@@ -50,8 +50,7 @@ impl DirectoryRun {
 
     async fn commit_confirmation(&self, changes: usize) -> Result<()> {
         let DirectoryService { admin, shared, .. } = &self.service;
-        shared
-            .backend
+        admin
             .transact(async |tx| {
                 admin.authorise_again(tx).await?;
                 self.active.stage_confirmation(tx).await?;

@@ -73,13 +73,21 @@ impl DirectoryService {
     /// `NoDirectory`, or `DirectoryBusy` during another run. Fails if the admin may not manage accounts, or may not
     /// change the account that is to be linked.
     pub async fn begin_run(&self, request: DirectoryRequest) -> Result<DirectoryRun> {
-        self.admin.require(ManageAccounts)?;
+        match request {
+            DirectoryRequest::Test | DirectoryRequest::Preview => {
+                self.admin.require_without_assertion(ManageAccounts)?;
+            }
+            _ => self.admin.require(ManageAccounts)?,
+        }
         self.shared.directory.settings().ok_or(AdminRefusal::NoDirectory)?;
         if let DirectoryRequest::Link { address, .. } = &request
             && let Some(found) = self.shared.repository.find_by_address(address, self.shared.backend.now()).await?
         {
-            self.as_admin.check_may_link(&found.user)?;
+            self.admin.check_target(&found.user)?;
         }
+
+        // The run goes on in the background, so it has to ask for the assertion before it begins.
+        self.admin.require_assertion_if_needed()?;
         let active = self.shared.directory.begin(request.kind(), self.admin.actor().name.clone()).await?;
         Ok(DirectoryRun { service: self.clone(), request, active: active.ok_or(AdminRefusal::DirectoryBusy)? })
     }

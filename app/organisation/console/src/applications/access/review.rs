@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_admin::{AdminError, AdminRefusal, ChangeReport, LevelStart, ReviewedChange};
 use postern_core::model::Permission::ManageApplications;
-use postern_identity::applications::InvalidField;
+use postern_identity::applications::{InvalidField, PathRuleFields};
 use postern_identity::i18n;
 use postern_web::ui::flash::{FlashContent, truncate_fields};
 use postern_web::ui::{RefusedForm, handle_refusal};
@@ -12,8 +12,9 @@ use postern_web::ui::{RefusedForm, handle_refusal};
 use super::draft::{ChangeKind, Draft};
 use super::effects::Review;
 use super::fields::enrolment_field;
-use super::words::announcement;
+use super::words::{announcement, who_names};
 use super::{back_to, editor, effects, load_draft};
+use crate::applications::fields::yes_if_checked;
 use crate::applications::page::{can_change, parents};
 use crate::components::{Checkbox, EmptyState, Form, Panel, RadioCard, application_url};
 use crate::prelude::*;
@@ -27,7 +28,7 @@ const ON_DATE: &str = "date";
 const NOW: &str = "now";
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<SaveAccess>(paths::APPLICATIONS))
+    Router::new().route(PAGE.path(), get(load_page)).merge(form::<SaveAccess>(paths::APPLICATIONS).summary(summarize))
 }
 
 /// The title of the page, and the button that agrees.
@@ -177,7 +178,6 @@ fn remind_field(frame: &Frame, review: &Review) -> Option<AnyView> {
     Some(view! { <Checkbox name label checked /> }.into_any())
 }
 
-/// Has no summary for a step-up, which returns to the review instead: the draft is in its URL.
 #[server(prefix = "/forms", endpoint = "admin/applications/access", protocol = HtmlForm<Console>)]
 async fn save_access(draft: Text, digest: Text, start: Text, date: Text, remind: Text, enrol: Text) -> UiResult {
     let admin: Administration = extract_with_state(&SaveAccess::state()).await?;
@@ -213,15 +213,40 @@ async fn save_access(draft: Text, digest: Text, start: Text, date: Text, remind:
         Err(AdminError::Refused(refusal @ (AdminRefusal::Forbidden | AdminRefusal::NoApplication))) => {
             return Err(refusal.into());
         }
-        Err(AdminError::Refused(refusal)) => refusal,
+        Err(AdminError::Refused(refusal)) if !refusal.is_step_up() => refusal,
         Err(error) => return Err(error.into()),
     };
 
-    // A draft can be longer than an echoed field, so it returns in the URL, also after a step-up.
+    // A draft can be longer than an echoed field, so it returns in the URL.
     let echoed = echo(&draft.version);
     let form =
         RefusedForm { path: SaveAccess::PATH.to_owned(), query: draft.query(), ..RefusedForm::for_page(PAGE, echoed) };
     Ok(handle_refusal(&extract().await?, form, refusal.into()).await?)
+}
+
+async fn summarize(admin: Administration, form: SaveAccess) -> UiResult<ActionSummary> {
+    let draft = Draft::parse(form.draft.text()).ok_or(UiError::BadRequest)?;
+    let application = admin.applications().get(&draft.id).await?.application;
+    let review = Review::load(&admin, &draft, &application).await?;
+    let Question { title, label, kind } = review.question();
+    let after = &review.after;
+
+    let mut summary = ActionSummary::new(label).detail(t!("console-app"), &after.name);
+    if matches!(draft.change, ChangeKind::Application | ChangeKind::Rule) {
+        let is_edited = |rule: &&PathRuleFields| draft.change == ChangeKind::Rule && rule.path == draft.path.trim();
+        let rule = after.settings.paths.iter().flatten().find(is_edited);
+        let level = rule.and_then(|rule| rule.level).unwrap_or(after.level);
+        summary =
+            summary.detail(t!("console-who"), who_names(after, rule).join(", ")).detail(t!("console-level"), level);
+    }
+
+    let date = if form.start.text() == ON_DATE { form.date.text() } else { "" };
+    summary = summary
+        .detail(t!("console-access-on-date"), date)
+        .detail(t!("console-access-reminders"), yes_if_checked(&form.remind))
+        .detail(t!("console-open-enrolment"), yes_if_checked(&form.enrol))
+        .consequence(title);
+    Ok(if kind == Kind::Danger { summary.destructive() } else { summary })
 }
 
 /// Saves a draft if it still does what the review with this `digest` has shown.

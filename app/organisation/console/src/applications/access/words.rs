@@ -28,15 +28,17 @@ pub fn domain_label(domain: &str) -> String {
     t!("console-access-domain", domain = domain)
 }
 
-/// Shows whom an application admits, or one of its path rules.
-pub fn who_tags(application: &ApplicationView, rule: Option<&PathRuleFields>) -> AnyView {
+/// Names whom an application admits, or one of its path rules.
+pub fn who_names(application: &ApplicationView, rule: Option<&PathRuleFields>) -> Vec<String> {
     let own_who = application.settings.who.as_deref().unwrap_or_default();
     let who = rule.and_then(|rule| rule.who.as_deref()).unwrap_or(own_who);
-    if who.is_empty() {
-        return t!("console-access-nobody").into_any();
-    }
-    let names: Vec<String> = who.iter().map(|entry| entry_label(application, entry)).collect();
-    view! { <Tags names /> }.into_any()
+    who.iter().map(|entry| entry_label(application, entry)).collect()
+}
+
+/// Shows the [`who_names`] as tags.
+pub fn who_tags(application: &ApplicationView, rule: Option<&PathRuleFields>) -> AnyView {
+    let names = who_names(application, rule);
+    if names.is_empty() { t!("console-access-nobody").into_any() } else { view! { <Tags names /> }.into_any() }
 }
 
 /// Formats a freshness exactly.
