@@ -20,8 +20,9 @@ use postern_core::model::{AccountContext, Refusal, SessionContext};
 use postern_core::rules::Availability;
 use postern_identity::sessions::SessionState;
 
+use super::error::UiError;
 use super::path::Page;
-use super::reply::{UiError, UiResult, sign_in_url};
+use super::reply::{UiResult, sign_in_url};
 use super::site::site;
 use super::visitor::Visitor;
 use crate::session::{ActiveSession, SessionControl, StartSession};

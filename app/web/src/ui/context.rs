@@ -3,13 +3,10 @@
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
-use http::request::Parts;
-use leptos::prelude::{Owner, ScopedFuture, provide_context, use_context, with_context};
+use leptos::prelude::{Owner, ScopedFuture, provide_context};
 
-use super::components::{ChosenFrame, PageToken, ShowsRefusal};
 use super::factor::FactorCatalog;
-use super::path::parameter;
-use super::return_address::ReturnAddress;
+use super::request::provide_site;
 use super::site::Site;
 use super::visitor::{CurrentVisitor, store_flash};
 
@@ -36,25 +33,4 @@ pub async fn page_context(
         })
     });
     respond.await
-}
-
-/// Provides the context that every document needs, including an error page that is rendered outside of a route.
-pub(super) fn provide_site(site: &Site) {
-    provide_context(PageToken(site.submissions.new_token().as_str().to_owned()));
-    provide_context(ShowsRefusal::default());
-    provide_context(ChosenFrame::default());
-    provide_context(site.clone());
-    if let Some(address) = with_context(|parts: &Parts| ReturnAddress::from_query(site, parts.uri.query()?)).flatten() {
-        address.set_current();
-    }
-}
-
-/// Returns the URI and headers of the current request. Panics outside of [`page_context`].
-pub fn request_parts() -> Parts {
-    use_context().expect("a request")
-}
-
-/// Returns a query parameter of the page that is being rendered.
-pub fn query(name: &str) -> Option<String> {
-    with_context(|parts: &Parts| parameter(parts.uri.query()?, name))?
 }

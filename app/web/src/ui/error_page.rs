@@ -1,5 +1,7 @@
 //! Pages that explain why a request failed, with a link to continue.
 
+use axum::Extension;
+use axum::response::{IntoResponse, Redirect, Response};
 use http::{StatusCode, header};
 use leptos::prelude::*;
 use postern_core::engine::UseCaseError;
@@ -9,10 +11,13 @@ use postern_identity::i18n::{Message, SLOT, time};
 
 use super::components::{ButtonForm, ButtonLink, CardPage, Emblem, Heading, IconName, Kind, embed};
 use super::document::render_document;
-use super::path::{BEGIN_SESSION, Page};
+use super::error::UiError;
+use super::flash::FormRefusal;
+use super::path::{self, BEGIN_SESSION, Page};
 use super::reply::Reply;
+use super::request::request_parts;
 use super::return_address::{ReturnAddress, return_application};
-use super::site::Site;
+use super::site::{Site, site};
 use crate::api::{InternalErrorKind, InternalErrorReport};
 
 /// A failure that gets a whole page instead of a flash message.
@@ -170,6 +175,32 @@ impl ErrorPage {
                 None => link(t!("error-home"), Page::OVERVIEW.path()),
             },
         }
+    }
+}
+
+/// A refusal travels on as a response extension, so that the route of a form or a layer around a page can explain it.
+impl IntoResponse for UiError {
+    fn into_response(self) -> Response {
+        let site = site();
+        let uri = request_parts().uri;
+        let target = path::target(&uri);
+
+        let reply = match self {
+            Self::BadRequest => ErrorPage::BadRequest.reply(StatusCode::BAD_REQUEST, &site, target),
+            Self::SessionExpired => ErrorPage::SessionExpired.reply(StatusCode::UNAUTHORIZED, &site, target),
+            Self::SignedOut => ErrorPage::SignedOut.reply(StatusCode::UNAUTHORIZED, &site, target),
+            Self::Redirect(url) => return Redirect::to(&url).into_response(),
+            // There is no session in which a form could store this refusal.
+            Self::Refused(FormRefusal::Shared(refusal @ Refusal::TooManySessions { .. })) => {
+                error_reply(&refusal.into(), &site, target)
+            }
+            Self::Refused(refusal @ FormRefusal::Shared(Refusal::NoSession)) => {
+                return (Extension(refusal), Reply::redirect(Page::SIGN_IN)).into_response();
+            }
+            Self::Refused(refusal) => return (StatusCode::FORBIDDEN, Extension(refusal)).into_response(),
+            Self::Internal(error) => error_reply(&error.into(), &site, target),
+        };
+        reply.into_response()
     }
 }
 

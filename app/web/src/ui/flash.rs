@@ -11,6 +11,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use super::components::NoteView;
+use super::path::Page;
 use super::refusals::{Wording, describe};
 
 /// The result of a successful form submission, shown as a flash message.
@@ -69,6 +70,13 @@ impl Outcome {
     const fn is_page_state(self) -> bool {
         matches!(self, Self::AnotherAddress | Self::CodeSentIfKnown | Self::OtherAppVerified)
     }
+}
+
+/// A response extension that says where a redirect leads, and which message to store for that page.
+#[derive(Clone)]
+pub(super) struct NextPage {
+    pub page: Page,
+    pub flash: Option<FlashMessage>,
 }
 
 /// What a form leaves for the page to which it redirects.

@@ -21,14 +21,16 @@ use postern_core::metrics;
 use postern_core::model::Refusal;
 
 use super::browser_nonce::NonceCookie;
+use super::error::UiError;
 use super::field::decode;
-use super::flash::FormRefusal;
+use super::flash::{FormRefusal, NextPage};
 use super::multipart::{self, FileKind};
 use super::opener::keep_opener;
 use super::path::Page;
 use super::pending_step_up::{PendingStepUp, handle_refusal, shown_nonce};
 use super::refused_form::{ActionSummary, RefusedForm};
-use super::reply::{NextPage, UiError, UiResult};
+use super::reply::UiResult;
+use super::request::FormBody;
 use super::return_address::ReturnAddress;
 use super::server_form::{ServerForm, action, call_server_fn, extract_with_state};
 use super::site::site;
@@ -36,10 +38,6 @@ use super::submission::submit_once;
 use super::visitor::{Visitor, store_flash};
 use crate::api::media_type;
 use crate::session::{ActiveSession, LazySession, ReportsChange, StartSession};
-
-/// The URL-encoded body of the form that is being submitted, as Leptos context.
-#[derive(Clone)]
-pub struct FormBody(pub Bytes);
 
 /// Returns the route of the server function `F`, to be added with [`Router::merge`]. If the function returns a refusal,
 /// the browser goes back to `page`, which finds the refusal and the entered values in its flash message.

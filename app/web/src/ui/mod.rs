@@ -8,7 +8,8 @@
 //! | `context`, `opener` | middleware |
 //! | `server_form`, `field`, `multipart` | the server function of a form, and its fields |
 //! | `form_route`, `submission` | the route of a form, which runs each submission only once |
-//! | `reply` | pages, redirects and errors |
+//! | `request` | what views can read about the request |
+//! | `reply`, `error` | pages, redirects and errors |
 //! | `site`, `page`, `path` | the site and its map |
 //! | `flash`, `page_cookie` | what a form passes to the next page |
 //! | `refused_form`, `pending_step_up`, `browser_nonce` | a form that waits for a step-up, and whose it is |
@@ -27,6 +28,7 @@ pub mod components;
 mod context;
 mod destination;
 mod document;
+mod error;
 mod error_page;
 pub mod factor;
 mod field;
@@ -42,6 +44,7 @@ mod pending_step_up;
 pub mod refusals;
 mod refused_form;
 mod reply;
+mod request;
 mod return_address;
 #[cfg(debug_assertions)]
 pub mod samples;
@@ -54,19 +57,21 @@ mod visitor;
 
 pub use callers::{ApiKeyOwner, Enrolled, FactorOwner, Learner, PresentedSession, QuorumCreator, SignedIn};
 pub use components::TOKEN_FIELD;
-pub use context::{page_context, query, request_parts};
+pub use context::page_context;
 pub use destination::{ApplicationRequest, Destination, PendingAuthorization, PendingId};
 pub use document::{OrganisationName, render_document, tools};
+pub use error::UiError;
 pub use error_page::{ErrorPage, error_reply};
 pub use field::{SecretText, Text};
 pub use flash::FlashRefusal;
-pub use form_route::{FormBody, FormRoute, form, sessionless_form};
+pub use form_route::{FormRoute, form, sessionless_form};
 pub use multipart::{FileKind, decode_text};
 pub use notice::{Follow, Notice, SignedInAs, demo_needs_link, demo_not_shared, other_host};
 pub use opener::{KeepOpener, keep_opener};
 pub use pending_step_up::{PendingStepUp, StepUpFactor, handle_refusal};
 pub use refused_form::{ActionSummary, RefusedForm};
-pub use reply::{Reply, UiError, UiResult, sign_in_first};
+pub use reply::{Reply, UiResult, sign_in_first};
+pub use request::{FormBody, query, request_parts};
 pub use return_address::{
     ReturnAddress, ReturnApplication, next_page, pending_authorization, return_application, returning_to,
     with_return_address,
@@ -86,11 +91,11 @@ pub mod prelude {
     pub use leptos::server_fn::ServerFn;
 
     pub use super::components::*;
-    pub use super::context::query;
     pub use super::factor::{FactorLabel, catalog};
     pub use super::flash::{FlashMessage, Outcome};
     pub use super::path::Page;
     pub use super::refusals::{DefaultWording, Wording, describe};
+    pub use super::request::query;
     pub use super::site::{contact, site};
     pub use super::{
         ActionSummary, Enrolled, FactorOwner, FileKind, HtmlForm, Reply, SecretText, ServerForm, SignedIn, Text,

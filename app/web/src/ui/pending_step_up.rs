@@ -14,10 +14,10 @@ use super::browser_nonce::{NonceCookie, is_nonce};
 use super::components::{STEP_UP_FIELD, ShownStepUp};
 use super::error_page::ErrorPage;
 use super::flash::{FlashContent, FlashMessage, FormRefusal, Outcome};
-use super::form_route::FormBody;
 use super::path::{Page, parameter};
 use super::refused_form::RefusedForm;
 use super::reply::Reply;
+use super::request::FormBody;
 use super::return_address::with_return_address;
 use super::visitor::Visitor;
 

@@ -1,26 +1,19 @@
 //! What pages and server functions return.
 
-use std::convert::Infallible;
-
 use axum::Extension;
-use axum::extract::rejection::{ExtensionRejection, PathRejection};
-use axum::response::{IntoResponse, Redirect, Response};
+use axum::response::{IntoResponse, Response};
 use http::{HeaderName, HeaderValue, StatusCode, header};
-use leptos::prelude::{FromServerFnError, IntoAny, ServerFnErrorErr};
-use leptos::server_fn::codec::JsonEncoding;
-use postern_core::engine::{InternalError, UseCaseError};
-use postern_core::model::Refusal;
-use serde::{Deserialize, Serialize};
+use leptos::prelude::IntoAny;
+use serde::Serialize;
 
-use super::context::request_parts;
 use super::destination::Destination;
 use super::document::current_document;
-use super::error_page::{ErrorPage, error_reply};
-use super::flash::{FlashMessage, FlashRefusal, FormRefusal, Outcome};
-use super::path::{self, Page, id_query};
+use super::error::UiError;
+use super::flash::{FlashMessage, NextPage, Outcome};
+use super::path::{Page, id_query};
 use super::return_address::{ReturnAddress, with_return_address};
 use super::site::{Site, site};
-use crate::session::{NoSession, address_cookie};
+use crate::session::address_cookie;
 
 const HTML: &str = "text/html; charset=utf-8";
 
@@ -33,13 +26,6 @@ pub type UiResult<T = Reply> = Result<T, UiError>;
 pub struct Reply {
     response: http::Response<String>,
     next: Option<NextPage>,
-}
-
-/// A response extension that says where a redirect leads, and which message to store for that page.
-#[derive(Clone)]
-pub(super) struct NextPage {
-    pub page: Page,
-    pub flash: Option<FlashMessage>,
 }
 
 impl Reply {
@@ -152,107 +138,4 @@ pub(super) fn sign_in_url(site: &Site, page: Page, query: &str) -> String {
         if query.is_empty() { Destination::Page(page) } else { Destination::PageWithQuery(page, query.to_owned()) };
     let address = ReturnAddress::new(site, destination);
     address.map_or_else(|_| Page::SIGN_IN.to_string(), |address| address.append_to(Page::SIGN_IN.path()))
-}
-
-/// The error of a page, a server function or an extractor. `#[server]` requires the serde traits, but the error is never
-/// serialised.
-#[derive(Debug, Serialize, Deserialize)]
-pub enum UiError {
-    /// The request cannot be parsed.
-    BadRequest,
-    /// The browser has no session, or the session of a visitor has expired.
-    SessionExpired,
-    /// The session of an account has expired or was revoked.
-    SignedOut,
-    /// The caller has to do something else first, at this URL.
-    Redirect(String),
-    /// A use case has refused the request. A form shows the reason on its page.
-    #[serde(skip)]
-    Refused(FormRefusal),
-    /// A failure whose cause is logged. The user sees only an error page.
-    #[serde(skip)]
-    Internal(InternalError),
-}
-
-/// A refusal travels on as a response extension, so that the route of a form or a layer around a page can explain it.
-impl IntoResponse for UiError {
-    fn into_response(self) -> Response {
-        let site = site();
-        let uri = request_parts().uri;
-        let target = path::target(&uri);
-
-        let reply = match self {
-            Self::BadRequest => ErrorPage::BadRequest.reply(StatusCode::BAD_REQUEST, &site, target),
-            Self::SessionExpired => ErrorPage::SessionExpired.reply(StatusCode::UNAUTHORIZED, &site, target),
-            Self::SignedOut => ErrorPage::SignedOut.reply(StatusCode::UNAUTHORIZED, &site, target),
-            Self::Redirect(url) => return Redirect::to(&url).into_response(),
-            // There is no session in which a form could store this refusal.
-            Self::Refused(FormRefusal::Shared(refusal @ Refusal::TooManySessions { .. })) => {
-                error_reply(&refusal.into(), &site, target)
-            }
-            Self::Refused(refusal @ FormRefusal::Shared(Refusal::NoSession)) => {
-                return (Extension(refusal), Reply::redirect(Page::SIGN_IN)).into_response();
-            }
-            Self::Refused(refusal) => return (StatusCode::FORBIDDEN, Extension(refusal)).into_response(),
-            Self::Internal(error) => error_reply(&error.into(), &site, target),
-        };
-        reply.into_response()
-    }
-}
-
-impl From<NoSession> for UiError {
-    fn from(reason: NoSession) -> Self {
-        match reason {
-            NoSession::Missing => Self::SessionExpired,
-            NoSession::SignedOut => Self::SignedOut,
-            NoSession::Failed(error) => error.into(),
-        }
-    }
-}
-
-impl<R: FlashRefusal> From<R> for UiError {
-    fn from(refusal: R) -> Self {
-        Self::Refused(refusal.into())
-    }
-}
-
-impl<R: FlashRefusal> From<UseCaseError<R>> for UiError {
-    fn from(error: UseCaseError<R>) -> Self {
-        match error {
-            UseCaseError::Refused(refusal) => refusal.into(),
-            UseCaseError::InternalError(error) => error.into(),
-        }
-    }
-}
-
-impl From<InternalError> for UiError {
-    fn from(error: InternalError) -> Self {
-        Self::Internal(error)
-    }
-}
-
-impl FromServerFnError for UiError {
-    type Encoder = JsonEncoding;
-
-    fn from_server_fn_error(_: ServerFnErrorErr) -> Self {
-        Self::BadRequest
-    }
-}
-
-impl From<PathRejection> for UiError {
-    fn from(_: PathRejection) -> Self {
-        Self::BadRequest
-    }
-}
-
-impl From<ExtensionRejection> for UiError {
-    fn from(_: ExtensionRejection) -> Self {
-        Self::BadRequest
-    }
-}
-
-impl From<Infallible> for UiError {
-    fn from(never: Infallible) -> Self {
-        match never {}
-    }
 }

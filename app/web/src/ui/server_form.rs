@@ -15,9 +15,10 @@ use leptos::server_fn::{Protocol, ServerFn};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::context::request_parts;
+use super::error::UiError;
 use super::field::decode;
-use super::reply::{Reply, UiError, UiResult};
+use super::reply::{Reply, UiResult};
+use super::request::request_parts;
 
 /// The protocol of a `#[server]` function that an HTML form posts to. `S` is the router state that the function needs.
 pub struct HtmlForm<S = ()>(PhantomData<S>);

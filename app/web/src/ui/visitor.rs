@@ -14,9 +14,9 @@ use postern_identity::i18n;
 use postern_identity::sessions::SessionState;
 
 use super::browser_nonce::NonceCookie;
-use super::flash::FlashMessage;
+use super::error::UiError;
+use super::flash::{FlashMessage, NextPage};
 use super::path::Page;
-use super::reply::{NextPage, UiError, UiResult};
 use super::site::{Site, site};
 use crate::session::{ActiveSession, SessionControl, StartSession, browser};
 
@@ -45,7 +45,7 @@ pub struct Visitor {
 
 impl Visitor {
     /// Resumes or starts the session, unless an earlier extractor of this request has done so.
-    pub(super) async fn load(parts: &Parts, start: StartSession) -> UiResult<Self> {
+    pub(super) async fn load(parts: &Parts, start: StartSession) -> Result<Self, UiError> {
         match Self::current() {
             Some(visitor) => Ok(visitor),
             None => Ok(Self::from_session(Box::pin(ActiveSession::extract(parts, start)).await?)),
@@ -73,7 +73,7 @@ impl Visitor {
     ///
     /// # Errors
     /// Fails with a redirect to the page that offers the factors.
-    pub fn require_enrolment(&self) -> UiResult<()> {
+    pub fn require_enrolment(&self) -> Result<(), UiError> {
         if self.loaded.as_ref().is_some_and(|state| state.must_enrol) {
             return Err(UiError::Redirect(Page::ADD_FACTOR.to_string()));
         }

@@ -13,8 +13,8 @@ use postern_core::rules::Features;
 
 use self::shell::Shell;
 use super::components::{ChosenFrame, Link, PageFrame, ShowsRefusal};
-use super::context::provide_site;
 use super::path::{self, Page};
+use super::request::provide_site;
 use super::return_address::{FRAGMENT_SCRIPT, ReturnAddress};
 use super::site::{Assets, Script, Site, site};
 use super::visitor::Visitor;
