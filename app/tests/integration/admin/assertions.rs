@@ -64,8 +64,12 @@ async fn invitation_needs_an_assertion_if_the_help_desk_could_not_send_it() {
     assert_eq!(app.portal.admin.inspection().account(&COLLEAGUE).await.map(drop).refusal(), AdminRefusal::NoAccount);
 
     by_cookie().await.invite(invitee(COLLEAGUE)).await.done();
-    // The help desk cannot revoke the invitation of an administrator.
-    assert!(by_cookie().await.revoke(&address(COLLEAGUE)).await.refusal().is_step_up());
+    let (help_desk, _) = sign_in_admin(&app, "help@example.org", Role::HelpDesk).await;
+    help_desk.as_admin().await.expect("an admin").invitations().revoke(&address(COLLEAGUE)).await.done();
+
+    // The help desk cannot revoke an invitation that has needed an administrator.
+    ada.as_admin_with_assertion().await.invitations().invite(invitee(EVE)).await.done();
+    assert!(by_cookie().await.revoke(&address(EVE)).await.refusal().is_step_up());
 }
 
 #[tokio::test]

@@ -154,11 +154,13 @@ async fn invitation_link_with_a_malformed_or_unrelated_token_is_rejected() {
 #[tokio::test]
 async fn invitation_email_says_who_wrote_its_personal_note() {
     let app = TestApp::open().await;
-    invite(&app, &administrator(&app).await).await;
+    let invitee = Invitee::new(ADA.parse().expect("an address"), Language::English);
+    let administrator = sign_in_admin(&app, INVITER, Role::Administrator).await.0.as_admin_with_assertion().await;
+    let groups = vec!["staff".parse().expect("a group")];
+    administrator.invitations().invite(Invitee { groups, ..invitee.clone() }).await.done();
     let help_desk = sign_in_admin(&app, BOB, Role::HelpDesk).await.0.as_admin().await.expect("a role");
     app.take_emails().await;
 
-    let invitee = Invitee::new(ADA.parse().expect("an address"), Language::English);
     help_desk.invitations().invite(Invitee { note: Some("Call me.".to_owned()), ..invitee }).await.done();
 
     let email = app.take_email().await;

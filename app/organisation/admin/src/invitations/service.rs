@@ -270,9 +270,16 @@ impl InvitationService {
 
         let earlier = account.clone();
         let new_end_date = invitee.ends_at.filter(|ends_at| Some(*ends_at) != earlier.ends_at);
-        let is_from_administrator = self.admin.has(ManageAccounts);
 
-        let invitation = if !has_administrators_grants(&edit.user) || self.admin.use_if_held(ManageAccounts) {
+        // The help desk cannot change an administrator's invitation. So one that her cookie alone could have sent does not
+        // count as hers.
+        let has_grants = has_administrators_grants(&edit.user);
+        let needs_administrator =
+            has_grants || invitee.needs_administrator() || is_outside(&self.shared.backend, &invitee.address);
+        let is_from_administrator =
+            self.admin.has(ManageAccounts) && (needs_administrator || self.admin.identity.session.is_none());
+
+        let invitation = if !has_grants || self.admin.use_if_held(ManageAccounts) {
             self.check_may_invite(&invitee.address)?;
             if earlier_groups == EarlierGroups::Replace || !groups.ids.is_empty() {
                 replace_groups(account_mut(&mut edit.user)?, &groups.ids)?;

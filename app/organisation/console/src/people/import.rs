@@ -65,13 +65,17 @@ pub(crate) async fn import(file: SecretText, digest: Text, #[server(default)] gr
 
 async fn summarize(admin: Administration, form: Import) -> UiResult<ActionSummary> {
     let groups = parse_groups(&form.groups.join(","), &[])?;
-    let people = admin.invitations().preview_import(form.file.text(), &groups, i18n::current()).await?.people;
+    let ImportPreview { people, report, .. } =
+        admin.invitations().preview_import(form.file.text(), &groups, i18n::current()).await?;
     let addresses = people.iter().map(|person| &person.invitation.address.ascii_address).join(", ");
     let groups = people.iter().flat_map(|person| &person.invitation.groups).sorted().dedup().join(", ");
 
-    Ok(ActionSummary::new(t_count!("console-import", "send", count = people.len()))
+    let summary = ActionSummary::new(t_count!("console-import", "send", count = people.len()))
         .detail(t!("console-email-address"), addresses)
-        .detail(t!("console-groups"), groups))
+        .detail(t!("console-groups"), groups);
+
+    // A long list of addresses is abridged, so the outside ones are named again.
+    Ok(report.external_warning(IMPORT_SUMMARY_LIMIT).into_iter().fold(summary, ActionSummary::consequence))
 }
 
 async fn show_preview(
