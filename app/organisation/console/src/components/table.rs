@@ -237,7 +237,7 @@ pub fn applied_filter(label: String, href: String) -> AnyView {
 
 /// What the button of a [`Menu`] looks like.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Trigger {
+pub enum MenuButton {
     #[default]
     Button,
     Chip,
@@ -250,7 +250,7 @@ pub enum Trigger {
 pub fn Menu(
     #[prop(into)] id: String,
     #[prop(into)] label: String,
-    #[prop(optional)] trigger: Trigger,
+    #[prop(optional)] trigger: MenuButton,
     #[prop(optional)] icon: Option<IconName>,
     #[prop(optional)] links: Vec<NavLink>,
     #[prop(optional)] children: Option<Children>,
@@ -258,9 +258,9 @@ pub fn Menu(
     let text =
         || view! { {icon.map(|name| view! { <Icon name /> })}{label.clone()}<Icon name=IconName::ChevronDown /> };
     let (class, described, content) = match trigger {
-        Trigger::Button => (Kind::Outlined.class(), None, text().into_any()),
-        Trigger::Chip => ("chip", None, text().into_any()),
-        Trigger::Dots => ("icon-button", Some(label), view! { <Icon name=IconName::Ellipsis /> }.into_any()),
+        MenuButton::Button => (Kind::Outlined.class(), None, text().into_any()),
+        MenuButton::Chip => ("chip", None, text().into_any()),
+        MenuButton::Dots => ("icon-button", Some(label), view! { <Icon name=IconName::Ellipsis /> }.into_any()),
     };
     view! {
         <button type="button" class=class popovertarget=id.clone() aria-label=described>{content}</button>

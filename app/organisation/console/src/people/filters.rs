@@ -7,7 +7,7 @@ use strum::IntoEnumIterator as _;
 
 use super::export;
 use super::list_query::ListQuery;
-use crate::components::{Chips, Filters, Menu, NavLink, PeopleSearch, Trigger, account_status_name, applied_filter};
+use crate::components::{Chips, Filters, Menu, MenuButton, NavLink, PeopleSearch, account_status_name, applied_filter};
 use crate::prelude::*;
 
 /// How many groups a menu lists. The page of each group leads to the list too.
@@ -100,7 +100,7 @@ fn applied_filters(query: &ListQuery, second: &[NavLink], rare: &[NavLink], leve
 
 fn wide_menus(groups: Vec<NavLink>, levels: Vec<NavLink>, statuses: Vec<NavLink>) -> AnyView {
     let menu = |id: &'static str, label: String, links: Vec<NavLink>| {
-        (!links.is_empty()).then(|| view! { <Menu id label trigger=Trigger::Chip links /> }.into_any())
+        (!links.is_empty()).then(|| view! { <Menu id label trigger=MenuButton::Chip links /> }.into_any())
     };
     view! {
         <div class="filter-menus">
@@ -122,7 +122,7 @@ fn narrow_menu(query: &ListQuery, statuses: Vec<NavLink>, levels: Vec<NavLink>, 
     let parts = [part(t!("console-level"), levels), part(t!("console-group"), groups), part("CSV".into(), file)];
     view! {
         <div class="when-narrow">
-            <Menu id="filters" label=t!("console-more") trigger=Trigger::Chip links=statuses>{parts}</Menu>
+            <Menu id="filters" label=t!("console-more") trigger=MenuButton::Chip links=statuses>{parts}</Menu>
         </div>
     }
     .into_any()
@@ -138,7 +138,7 @@ pub fn sort_bar(query: &ListQuery, total: usize) -> AnyView {
     view! {
         <div class="sort-bar">
             <p>{t_count!("console-people-total", count = total)}</p>
-            <Menu id="orders" label=order_label(current) trigger=Trigger::Chip links />
+            <Menu id="orders" label=order_label(current) trigger=MenuButton::Chip links />
         </div>
     }
     .into_any()

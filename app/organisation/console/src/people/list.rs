@@ -12,8 +12,8 @@ use super::filters::{filters, sort_bar};
 use super::list_query::ListQuery;
 use super::selection::{self, Preselection};
 use crate::components::{
-    AccountStatusBadge, Column, Direction, EmptyState, Menu, NavLink, Pager, Place, Status, Table, TickedPeople,
-    Trigger, VIEW_FIELD, account_link, add_link, empty_state, isolated, names_in_cell, person_url, text_banner,
+    AccountStatusBadge, Column, Direction, EmptyState, Menu, MenuButton, NavLink, Pager, Place, Status, Table,
+    TickedPeople, VIEW_FIELD, account_link, add_link, empty_state, isolated, names_in_cell, person_url, text_banner,
 };
 use crate::email::last_email_status;
 use crate::end_date::last_moment;
@@ -188,7 +188,7 @@ fn row_menu(query: &ListQuery, person: &ListedPerson) -> AnyView {
         NavLink::new(label(*action), href)
     }));
     let label = t!("console-people-actions-for", name = account.name());
-    view! { <Menu id=format!("actions-{}", account.id) label trigger=Trigger::Dots links /> }.into_any()
+    view! { <Menu id=format!("actions-{}", account.id) label trigger=MenuButton::Dots links /> }.into_any()
 }
 
 fn pager(query: &ListQuery, list: &PeopleList) -> AnyView {
