@@ -3,7 +3,7 @@
 
 use postern_core::model::pasted_text::MAX_PASTED_CHARS;
 use postern_core::model::{AccessCode, Hint};
-use postern_identity::i18n::{Message, support_contact};
+use postern_identity::i18n::support_contact;
 use postern_web::ui::prelude::*;
 
 use super::challenge::Challenge;

@@ -2,9 +2,9 @@
 
 use postern_core::engine::UseCaseError;
 use postern_core::factor::{Factor, recovery_codes, security_key};
-use postern_core::model::{AccessCode, FactorKind, FactorLevel, NextAttempt, Refusal, Timestamp};
+use postern_core::model::{AccessCode, FactorLevel, NextAttempt};
 use postern_identity::factor_method::{Choice, FactorAnswer};
-use postern_identity::i18n::{Message, support_contact};
+use postern_identity::i18n::support_contact;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog, FactorModule};
 use postern_web::ui::prelude::*;
 

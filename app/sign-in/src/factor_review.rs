@@ -1,9 +1,7 @@
 //! The step of account recovery in which the owner reviews the account's factors and marks those that are lost or not theirs.
 
 use postern_core::assurance::FactorReview;
-use postern_core::model::{FactorId, Refusal, Timestamp};
 use postern_identity::email::FactorSummary;
-use postern_identity::i18n::Message;
 use postern_web::ui::prelude::*;
 
 use super::service::{FactorsToReview, SignIn};

@@ -1,6 +1,5 @@
 //! `/sign-in/help`: what to do if signing in does not work.
 
-use postern_identity::i18n::Message;
 use postern_web::ui::prelude::*;
 
 use crate::SignIn;

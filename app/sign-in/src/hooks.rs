@@ -2,7 +2,7 @@
 //! dependency cycle.
 
 use async_trait::async_trait;
-use postern_core::model::{FactorId, FactorKind, SessionContext, Timestamp};
+use postern_core::model::SessionContext;
 use postern_identity::hardware_tokens::TokenState;
 use postern_web::ui::prelude::*;
 

@@ -2,13 +2,11 @@
 
 use postern_core::assurance;
 use postern_core::factor::{email_code, security_key};
-use postern_core::model::{FactorId, FactorKind, FactorLevel, Proof};
+use postern_core::model::{FactorLevel, Proof};
 use postern_core::rules::step_up::MAX_PROOF_AGE;
-use postern_identity::i18n::Message;
-use postern_identity::sessions::SessionState;
 use postern_web::ui::path::console_passkey_url;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{Destination, PendingStepUp, RefusedForm, ReturnAddress, Site};
+use postern_web::ui::{Destination, PendingStepUp, RefusedForm, ReturnAddress};
 
 /// The reason why a user who has just verified a factor must verify again before a sensitive action.
 pub enum InsufficientProof {

@@ -1,7 +1,7 @@
 //! `/recover`: starts an account recovery, either from a recovery link or with a temporary access code.
 
 use postern_core::engine::UseCaseError;
-use postern_core::model::{EmailAddress, Refusal, Timestamp};
+use postern_core::model::EmailAddress;
 use postern_web::ui::prelude::*;
 
 use super::page::{SignInWording, code_requested};

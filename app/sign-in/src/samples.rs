@@ -4,8 +4,7 @@ use std::time::Duration;
 
 use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
 use postern_core::model::{
-    AddressError, ChangeNumber, FactorId, FactorKind, FactorRecord, KeyResponseError, NextAttempt, Refusal, Secret,
-    SendLimit, User,
+    AddressError, ChangeNumber, FactorRecord, KeyResponseError, NextAttempt, Secret, SendLimit, User,
 };
 use postern_identity::email::FactorSummary;
 use postern_identity::factor_method::{Choice, Delivery, SentCode};

@@ -2,7 +2,6 @@
 //! server.
 
 use postern_core::factor::{email_code, security_key};
-use postern_core::model::FactorKind;
 use postern_core::rules::limits;
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;

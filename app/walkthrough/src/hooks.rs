@@ -3,7 +3,7 @@
 
 use async_trait::async_trait;
 use axum::extract::Request;
-use postern_core::model::{FactorId, FactorKind, SessionContext, Timestamp};
+use postern_core::model::SessionContext;
 use postern_identity::hardware_tokens::TokenState;
 use postern_sign_in::hooks::{DemoKeyPanel, WalkthroughHooks};
 use postern_web::ui::prelude::*;

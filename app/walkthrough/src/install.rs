@@ -1,7 +1,5 @@
 //! `/install` (demo only): lists the commands to build and install Postern and to create the first administrator.
 
-use postern_identity::IdentityServices;
-use postern_identity::i18n::SLOT;
 use postern_web::ui::prelude::*;
 
 pub fn routes() -> Router<IdentityServices> {

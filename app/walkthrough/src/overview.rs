@@ -1,8 +1,6 @@
 //! `/try`: the overview of the walkthrough's steps. The front page `/` either shows this overview or redirects to
 //! sign-in.
 
-use postern_identity::IdentityServices;
-use postern_identity::i18n::SLOT;
 use postern_web::ui::Learner;
 use postern_web::ui::prelude::*;
 

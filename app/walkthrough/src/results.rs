@@ -1,8 +1,5 @@
 //! `/try/results`: the walkthrough's last page, which shows the attack results for each method.
 
-use postern_identity::IdentityServices;
-use postern_identity::i18n::Message;
-use postern_identity::sessions::SessionState;
 use postern_web::ui::Learner;
 use postern_web::ui::prelude::*;
 

@@ -1,7 +1,6 @@
 //! The card on the results page that shows what data a visitor's session holds, where it is stored and when it expires.
 
 use postern_core::factor::email_code::Purpose;
-use postern_identity::sessions::SessionState;
 use postern_sign_in::factors::email::EmailCodes;
 use postern_web::ui::prelude::*;
 

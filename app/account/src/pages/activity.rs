@@ -1,6 +1,6 @@
 //! `/account/activity`: the recent events of an account.
 
-use postern_core::model::{Event, EventKind, Timestamp, summarize};
+use postern_core::model::{Event, EventKind, summarize};
 use postern_identity::i18n::event_source;
 use postern_web::ui::activity::{describe_activity, is_suspicious};
 use postern_web::ui::factor::FactorCatalog;

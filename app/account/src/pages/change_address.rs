@@ -1,9 +1,7 @@
 //! `/account/address`: asks for a new email address, then for the code that was sent to it.
 
 use postern_core::factor::email_code::Purpose;
-use postern_core::model::Timestamp;
 use postern_identity::email::CodeForm;
-use postern_identity::i18n::Message;
 use postern_sign_in::factors::email::EmailCode;
 use postern_sign_in::factors::email::cards::{AddressCard, AddressForm, CodeEntryCard, SentCodeView};
 use postern_web::ui::prelude::*;

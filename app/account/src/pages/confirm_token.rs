@@ -1,9 +1,8 @@
 //! `/account/hardware-token`: confirms a hardware token that an admin has assigned.
 
 use postern_core::engine::{InternalError, UseCaseError};
-use postern_core::model::{Hint, Refusal, Timestamp};
+use postern_core::model::Hint;
 use postern_identity::hardware_tokens::{HardwareTokens, TokenState};
-use postern_identity::i18n::Message;
 use postern_sign_in::factors::recovery::after_setup;
 use postern_sign_in::hooks::hooks;
 use postern_web::ui::path::id_query;

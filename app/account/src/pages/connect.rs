@@ -1,10 +1,7 @@
 //! `/account/connect`: how to connect to an application that uses RADIUS, and what stands in the way.
 
 use postern_core::factor::email_code;
-use postern_core::model::Refusal;
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
-use postern_identity::i18n::Message;
-use postern_identity::sessions::SessionState;
 use postern_web::ui::path::id_query;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};

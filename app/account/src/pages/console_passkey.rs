@@ -2,9 +2,7 @@
 
 use postern_core::assurance;
 use postern_core::factor::security_key::{self, AuthenticationResponse};
-use postern_core::model::{FactorId, FactorRecord, KeyResponseError, Refusal, Timestamp};
-use postern_identity::i18n::Message;
-use postern_identity::sessions::SessionState;
+use postern_core::model::{FactorRecord, KeyResponseError};
 use postern_sign_in::factors::webauthn::{CeremonyForm, NoScriptNote, ScriptNotes};
 use postern_web::ui::prelude::*;
 

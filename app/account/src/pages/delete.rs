@@ -1,7 +1,5 @@
 //! `/account/delete`: deletes the account after the user confirms by entering their email address.
 
-use postern_core::model::Timestamp;
-use postern_identity::i18n::Message;
 use postern_web::ui::prelude::*;
 
 use super::flash::redirect_if_factor_missing;

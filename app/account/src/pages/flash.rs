@@ -1,8 +1,7 @@
 //! The flash messages of the account pages.
 
 use postern_core::engine::UseCaseError;
-use postern_core::model::{FactorId, Refusal, Timestamp};
-use postern_identity::i18n::{Message, time};
+use postern_identity::i18n::time;
 use postern_web::ui::ReturnAddress;
 use postern_web::ui::path::NEW_RECOVERY_CODES;
 use postern_web::ui::prelude::*;

@@ -2,8 +2,7 @@
 //! scanners follow links.
 
 use postern_core::engine::UseCaseError;
-use postern_core::model::Refusal;
-use postern_identity::i18n::{self, time};
+use postern_identity::i18n::time;
 use postern_sign_in::InvitationOffer;
 use postern_web::ui::prelude::*;
 

@@ -1,6 +1,5 @@
 //! Badges and facts for the rows of the security, activity and profile pages.
 
-use postern_core::model::Timestamp;
 use postern_web::ui::prelude::*;
 
 pub(super) fn badge(text: String) -> AnyView {

@@ -6,7 +6,7 @@
 use postern_core::assurance;
 use postern_core::assurance::OwnerAction;
 use postern_core::factor::{hotp, recovery_codes, security_key};
-use postern_core::model::{FactorKind, FactorLevel, Refusal, Timestamp};
+use postern_core::model::FactorLevel;
 use postern_identity::i18n::support_contact;
 use postern_sso::oidc::Device;
 use postern_web::ui::prelude::*;

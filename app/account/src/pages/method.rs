@@ -2,9 +2,7 @@
 
 use postern_core::assurance;
 use postern_core::factor::{hotp, is_second_factor, security_key, totp};
-use postern_core::model::{FactorLevel, FactorRecord, Timestamp};
-use postern_identity::i18n::Message;
-use postern_identity::sessions::SessionState;
+use postern_core::model::{FactorLevel, FactorRecord};
 use postern_web::ui::activity::{method_added, method_used};
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;

@@ -1,8 +1,6 @@
 //! `/account/profile`: name, email address, export and deletion.
 
 use postern_core::assurance::OwnerAction;
-use postern_core::model::Timestamp;
-use postern_identity::i18n::SLOT;
 use postern_web::ui::prelude::*;
 
 use super::change_address::SendCode;

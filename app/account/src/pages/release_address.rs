@@ -1,6 +1,5 @@
 //! `/account/release-address`: allows a new account with a former address of this one.
 
-use postern_core::model::Timestamp;
 use postern_web::ui::prelude::*;
 
 use super::flash::AccountOutcome;

@@ -2,9 +2,7 @@
 
 use postern_core::assurance;
 use postern_core::factor::is_second_factor;
-use postern_core::model::{FactorId, FactorLevel, FactorRecord, Refusal};
-use postern_identity::i18n::Message;
-use postern_identity::sessions::SessionState;
+use postern_core::model::{FactorLevel, FactorRecord};
 use postern_web::ui::prelude::*;
 
 use super::flash::{AccountOutcome, redirect_if_factor_missing, starting_page};

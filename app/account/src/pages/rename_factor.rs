@@ -1,7 +1,6 @@
 //! `/account/rename`: asks for the new name of a factor.
 
 use postern_core::factor::is_second_factor;
-use postern_core::model::{FactorId, Refusal, Timestamp};
 use postern_web::ui::prelude::*;
 
 use super::flash::AccountOutcome;

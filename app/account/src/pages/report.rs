@@ -3,12 +3,12 @@
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::metrics;
 use postern_core::model::typed_text::defang;
-use postern_core::model::{ChangeNumber, Refusal, SessionContext};
+use postern_core::model::{ChangeNumber, SessionContext};
 use postern_identity::email::{EarlierFactor, FactorSummary, ReportEffects};
-use postern_identity::i18n::{Message, time};
+use postern_identity::i18n::time;
 use postern_web::ui::activity::describe_event;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{Destination, ReturnAddress, Site};
+use postern_web::ui::{Destination, ReturnAddress};
 
 use crate::AccountPages;
 use crate::paths;

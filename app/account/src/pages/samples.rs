@@ -5,8 +5,8 @@ use std::time::Duration;
 use postern_core::factor::{email_code, hotp, security_key, totp};
 use postern_core::model::{
     AddressError, AdminToken, AdminTokenValue, AppPassword, AppPasswordValue, BrowserName, ChangeNumber, Event,
-    EventKind, EventSource, FactorKind, FactorRecord, KeyResponseError, LastUse, NextAttempt, Permission,
-    RadiusRefusal, Refusal, RequestField, Secret, SendLimit, Timestamp, TrustedBrowser, User,
+    EventKind, EventSource, FactorRecord, KeyResponseError, LastUse, NextAttempt, Permission, RadiusRefusal,
+    RequestField, Secret, SendLimit, TrustedBrowser, User,
 };
 use postern_core::rules::Features;
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict, UpcomingLevel};

@@ -6,12 +6,9 @@
 use postern_core::engine::UseCaseError;
 use postern_core::factor::email_code::{self, Purpose};
 use postern_core::factor::security_key;
-use postern_core::model::{FactorId, Refusal, Timestamp};
 use postern_core::rules::{Availability, SESSION_LIFETIME};
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::Choice;
-use postern_identity::i18n::Message;
-use postern_identity::sessions::SessionState;
 use postern_sign_in::ChallengeTarget;
 use postern_sign_in::factors::email::FormTarget;
 use postern_sign_in::factors::email::cards::{AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView};

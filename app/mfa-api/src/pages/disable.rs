@@ -4,10 +4,8 @@ use std::sync::Arc;
 
 use postern_core::engine::none_if_refused;
 use postern_core::factor::email_code::Purpose;
-use postern_core::model::{ApiKeyId, ApiKeyRecord, Timestamp};
-use postern_identity::IdentityServices;
+use postern_core::model::{ApiKeyId, ApiKeyRecord};
 use postern_identity::email::CodeForm;
-use postern_identity::i18n::SLOT;
 use postern_sign_in::factors::email::FormTarget;
 use postern_sign_in::factors::email::cards::{CodeEntryCard, SentCodeView};
 use postern_sign_in::factors::email::{self, EmailCodes, code_forms};

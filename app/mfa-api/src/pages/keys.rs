@@ -2,10 +2,8 @@
 
 use postern_core::engine::none_if_refused;
 use postern_core::factor::email_code::{self, Purpose};
-use postern_core::model::{EmailAddress, Refusal, Timestamp, UserId};
-use postern_identity::IdentityServices;
+use postern_core::model::{EmailAddress, UserId};
 use postern_identity::email::CodeForm;
-use postern_identity::i18n::Message;
 use postern_sign_in::factors::email::FormTarget;
 use postern_sign_in::factors::email::cards::{AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView};
 use postern_sign_in::factors::email::{self, EmailCodes};

@@ -1,7 +1,6 @@
 //! `/clients/rotate`: the API key rotation page. Requires both the old and the new API secret.
 
 use postern_core::engine::none_if_refused;
-use postern_core::model::Timestamp;
 use postern_web::ui::prelude::*;
 
 use super::shared::{BackToKeys, CredentialFields, SCRIPTS, credential_inputs, refusal_note};

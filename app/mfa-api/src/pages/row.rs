@@ -1,9 +1,8 @@
 //! A row in the owner's list of API keys, with its expandable details and their forms.
 
-use postern_core::model::{ApiKeyRecord, ApiKeyState, SuspensionCause, Timestamp, Usage, UserId};
-use postern_identity::i18n::{SLOT, number};
+use postern_core::model::{ApiKeyRecord, ApiKeyState, SuspensionCause, Usage, UserId};
+use postern_identity::i18n::number;
 use postern_web::ui::ApiKeyOwner;
-use postern_web::ui::Site;
 use postern_web::ui::prelude::*;
 
 use super::secret::Activate;

@@ -2,7 +2,7 @@
 
 use postern_core::model::{
     Activation, AddressError, ApiKeyRecord, ChangeNumber, EmailPermission, Issuer, NextAttempt, OutgoingRotation,
-    Refusal, SendLimit, SuspensionCause, Timestamp, Usage,
+    SendLimit, SuspensionCause, Usage,
 };
 use postern_sign_in::factors::email::EmailCode;
 use postern_sign_in::factors::email::cards::{AddressForm, AddressWording, SentCodeView};

@@ -1,6 +1,6 @@
 //! The forms that create or activate an API key. Their response is the only page that shows the API secret.
 
-use postern_core::model::{ApiKey, Timestamp};
+use postern_core::model::ApiKey;
 use postern_web::reference::FirstCalls;
 use postern_web::ui::ApiKeyOwner;
 use postern_web::ui::prelude::*;

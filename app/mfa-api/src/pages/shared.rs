@@ -1,7 +1,7 @@
 //! Messages and form fields shared by the API key pages.
 
-use postern_core::model::{ApiKey, ApiKeyRecord, EmailAddress, Refusal, Timestamp};
-use postern_identity::i18n::{CountdownMessage, Message};
+use postern_core::model::{ApiKey, ApiKeyRecord, EmailAddress};
+use postern_identity::i18n::CountdownMessage;
 use postern_web::ui::path::API_REFERENCE;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};

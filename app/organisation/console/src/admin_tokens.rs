@@ -1,14 +1,10 @@
 //! `/admin/api-tokens`: the admin's own tokens for the admin API.
 
-use postern_admin::{AdminRefusal, Field, NewAdminToken, parse};
+use postern_admin::NewAdminToken;
 use postern_core::model::{AdminToken, Permission};
 use postern_web::ui::path::API_REFERENCE;
 use strum::VariantArray as _;
 
-use crate::components::{
-    Checkbox, Column, EmptyState, Fieldset, Form, Panel, Place, Select, Table, Tags, add_link, id_url, section_link,
-    warning_banner,
-};
 use crate::prelude::*;
 
 const LIST: Page = Page::ADMIN_TOKENS;

@@ -1,7 +1,7 @@
 //! What became of a person's last email, and the forms that send a test email.
 
-use postern_admin::{EmailStatus, Field, LastEmail, parse};
-use postern_core::model::{EmailAddress, EmailKind, Permission, Timestamp};
+use postern_admin::{EmailStatus, LastEmail};
+use postern_core::model::{EmailAddress, EmailKind, Permission};
 use postern_identity::i18n::time;
 
 use super::components::{Form, Section, Status, time_or_never};

@@ -1,9 +1,5 @@
 //! How the console asks for and shows the end date of an account.
 
-use postern_admin::AdminRefusal;
-use postern_core::model::Timestamp;
-use postern_identity::i18n;
-
 use crate::prelude::*;
 
 /// Returns the last moment of access, which falls on the day that the admin has entered. `ends_at` is RFC 3339.

@@ -2,10 +2,7 @@
 
 use axum::response::{IntoResponse as _, Response};
 use http::{StatusCode, Uri};
-use postern_admin::{AdminRefusal, has_console_passkey};
-use postern_core::model::Refusal;
-use postern_identity::i18n::Message;
-use postern_identity::sessions::SessionState;
+use postern_admin::has_console_passkey;
 use postern_web::api::ToProblem as _;
 use postern_web::ui::flash::FormRefusal;
 use postern_web::ui::path::OPEN_DEMO_CONSOLE;

@@ -2,15 +2,14 @@
 
 use itertools::Itertools;
 use postern_admin::MailStatus;
-use postern_core::model::{Permission, Timestamp};
+use postern_core::model::Permission;
 use postern_core::port::{MailServer, StoreStatus};
 use postern_core::rules::{AllowListEntry, Availability, SignUp};
-use postern_identity::i18n::{self, time};
+use postern_identity::i18n::time;
 use postern_identity::settings::Settings;
 
 use super::email::{server_reply, test_email_section};
 use super::health::Health;
-use crate::components::{Columns, Panel, Section, Status, verbatim};
 use crate::directory;
 use crate::prelude::*;
 

@@ -1,8 +1,7 @@
 //! Components that several quorum pages share.
 
 use http::StatusCode;
-use postern_core::model::{EmailAddress, Timestamp};
-use postern_identity::i18n::Message;
+use postern_core::model::EmailAddress;
 use postern_web::ui::prelude::*;
 
 use crate::error::QuorumRefusal;

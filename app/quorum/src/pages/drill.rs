@@ -4,8 +4,7 @@
 use axum::extract::Path;
 use http::StatusCode;
 use postern_core::engine::{self, none_if_refused};
-use postern_core::model::{DrillId, Refusal, Timestamp};
-use postern_identity::i18n::{Message, SLOT};
+use postern_core::model::DrillId;
 use postern_web::session::Creator;
 use postern_web::ui::page_cookie::public_flash;
 use postern_web::ui::prelude::*;

@@ -6,8 +6,8 @@ use std::str::FromStr;
 use axum::Extension;
 use axum::extract::Path;
 use http::StatusCode;
-use postern_core::model::{Network, Timestamp};
-use postern_identity::i18n::{CountdownMessage, Message};
+use postern_core::model::Network;
+use postern_identity::i18n::CountdownMessage;
 use postern_web::session::Creator;
 use postern_web::ui::prelude::*;
 

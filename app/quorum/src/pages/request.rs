@@ -2,7 +2,6 @@
 
 use http::StatusCode;
 use postern_core::model::EmailAddress;
-use postern_identity::i18n::SLOT;
 use postern_web::ui::QuorumCreator;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,6 @@
 //! Test fixtures that render the quorum pages in each state.
 
-use postern_core::model::{EmailAddress, Secret, Timestamp};
-use postern_identity::i18n::Message;
+use postern_core::model::{EmailAddress, Secret};
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use axum::extract::Path;
 use postern_core::engine::none_if_refused;
-use postern_core::model::{QuorumId, Secret, Timestamp};
-use postern_identity::i18n::{CountdownMessage, Message, SLOT, time};
+use postern_core::model::{QuorumId, Secret};
+use postern_identity::i18n::{CountdownMessage, time};
 use postern_web::ui::page_cookie::{page_cookie, public_flash};
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};

@@ -1,6 +1,6 @@
 //! Displays newly created shares, one card each. Each card prints on a separate page.
 
-use postern_core::model::{Secret, Timestamp};
+use postern_core::model::Secret;
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 

@@ -10,10 +10,9 @@ mod templates;
 use controls::{MessageArea, SecretForm, Select, VaultButton};
 use dialogs::{AddDialog, CameraDialog, EntryDialog, ImportExportDialog, RelinkDialog, UnlockDialog};
 use postern_core::factor::security_key;
-use postern_core::model::Timestamp;
 use postern_core::rules::Availability;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{Destination, ReturnAddress, Site, render_document};
+use postern_web::ui::{Destination, ReturnAddress, render_document};
 use templates::{NoteTemplates, RowTemplate};
 
 use super::service::Vaults;

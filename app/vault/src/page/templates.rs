@@ -1,7 +1,7 @@
 //! HTML `<template>` elements for entry rows and status messages, instantiated in JavaScript.
 
 use postern_core::factor::security_key;
-use postern_identity::i18n::{Message, time};
+use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 
 /// Badge text for entries in the legacy open2fa format.

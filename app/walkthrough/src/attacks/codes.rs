@@ -2,7 +2,7 @@
 
 use postern_core::engine::Result;
 use postern_core::factor::{Submission, Verdict};
-use postern_core::model::{FactorKind, FactorState, Refusal, Timestamp};
+use postern_core::model::FactorState;
 use postern_web::ui::prelude::*;
 
 use super::outcome::AttackOutcome;

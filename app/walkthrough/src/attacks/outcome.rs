@@ -3,8 +3,7 @@
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::security_key::{Assertion, KeyVerificationError};
 use postern_core::factor::{email_code, security_key};
-use postern_core::model::{FactorKind, KeyResponseError, Refusal};
-use postern_identity::i18n::Message;
+use postern_core::model::KeyResponseError;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 

@@ -7,7 +7,7 @@ use postern_core::engine::ceremony::{self, CeremonyKind};
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::email_code::{self, Purpose};
 use postern_core::factor::security_key::{self, AuthenticationResponse};
-use postern_core::model::{FactorRecord, Refusal, Timestamp};
+use postern_core::model::FactorRecord;
 use postern_sign_in::factors::email::EmailCodes;
 use postern_web::ui::prelude::*;
 

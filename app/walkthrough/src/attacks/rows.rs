@@ -2,9 +2,6 @@
 
 use data_encoding::HEXLOWER;
 use postern_core::factor::security_key::AuthenticationResponse;
-use postern_core::model::{FactorKind, Refusal};
-use postern_identity::IdentityServices;
-use postern_identity::i18n::Message;
 use postern_web::ui::prelude::*;
 
 use super::outcome::{Attack, AttackOutcome, FAKE_SITE};

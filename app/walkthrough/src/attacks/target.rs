@@ -5,9 +5,7 @@ use std::sync::Arc;
 
 use postern_core::engine::Result;
 use postern_core::factor::{email_code, security_key};
-use postern_core::model::{FactorKind, Refusal, Timestamp};
-use postern_identity::sessions::SessionState;
-use postern_identity::{Backend, IdentityServices};
+use postern_identity::Backend;
 use postern_sign_in::factors::email::EmailCodes;
 use postern_sign_in::factors::webauthn::SecurityKeys;
 use postern_web::ui::prelude::*;

@@ -1,7 +1,5 @@
 //! The layout of every step, with the navigation rail (sidebar).
 
-use postern_identity::i18n::SLOT;
-use postern_identity::sessions::SessionState;
 use postern_web::ui::prelude::*;
 
 use super::door::Door;

@@ -2,8 +2,6 @@
 //! session.
 
 use postern_core::rules::SESSION_LIFETIME;
-use postern_identity::i18n::SLOT;
-use postern_identity::sessions::SessionState;
 use postern_web::ui::path::{END_SESSION, SIGN_OUT};
 use postern_web::ui::prelude::*;
 

@@ -1,9 +1,8 @@
 //! The walkthrough's four steps, a session's progress through them, and the "next step" button.
 
 use postern_core::factor::{email_code, hotp, security_key, totp};
-use postern_core::model::{FactorKind, FactorRecord, Timestamp};
+use postern_core::model::FactorRecord;
 use postern_core::rules::level::{EMAIL_CODE, PASSKEY, SECOND_FACTOR};
-use postern_identity::sessions::SessionState;
 use postern_web::ui::prelude::*;
 
 use crate::paths;

@@ -89,6 +89,10 @@ pub mod prelude {
     pub use axum::{Extension, Router};
     pub use leptos::prelude::*;
     pub use leptos::server_fn::ServerFn;
+    pub use postern_core::model::{FactorId, FactorKind, Refusal, Timestamp};
+    pub use postern_identity::IdentityServices;
+    pub use postern_identity::i18n::{self, Message, SLOT};
+    pub use postern_identity::sessions::SessionState;
 
     pub use super::components::*;
     pub use super::factor::{FactorLabel, catalog};
@@ -96,7 +100,7 @@ pub mod prelude {
     pub use super::path::Page;
     pub use super::refusals::{DefaultWording, Wording, describe};
     pub use super::request::query;
-    pub use super::site::{contact, site};
+    pub use super::site::{Site, contact, site};
     pub use super::{
         ActionSummary, Enrolled, FactorOwner, FileKind, HtmlForm, Reply, SecretText, ServerForm, SignedIn, Text,
         UiError, UiResult, Visitor, action, extract, extract_with_state, form, keep_opener, sessionless_form,

@@ -1,7 +1,6 @@
 //! The security page's sections on devices, trusted browsers, app passwords and admin tokens, and their forms.
 
-use postern_core::model::{AdminToken, AppPassword, DeviceHandle, Timestamp, TrustedBrowser};
-use postern_identity::i18n::SLOT;
+use postern_core::model::{AdminToken, AppPassword, DeviceHandle, TrustedBrowser};
 use postern_sso::gate::Gate;
 use postern_sso::oidc::Device;
 use postern_web::ui::activity::{browser_heading, browser_icon, method_used};

@@ -4,7 +4,7 @@ use postern_core::assurance;
 use postern_core::engine::UseCaseError;
 use postern_core::factor::hotp;
 use postern_core::factor::security_key::{self, AuthenticationResponse};
-use postern_core::model::{FactorLevel, Refusal, Timestamp};
+use postern_core::model::FactorLevel;
 use postern_identity::i18n::support_contact;
 use postern_sign_in::IDENTIFICATION_OPTIONS;
 use postern_sign_in::factors::webauthn::CeremonyForm;

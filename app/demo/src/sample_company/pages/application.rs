@@ -3,7 +3,6 @@
 use postern_core::engine::none_if_refused;
 use postern_core::model::UserId;
 use postern_core::rules::level;
-use postern_identity::i18n::{self, Message};
 use postern_sso::oidc::{Claims, acr, with_query};
 use postern_web::ui::prelude::*;
 use serde_json::Value;

@@ -1,6 +1,5 @@
 //! The two ways into the sample company.
 
-use postern_identity::i18n::Message;
 use postern_web::ui::prelude::*;
 
 use super::entry::{OpenConsole, SignInAsEmployee};

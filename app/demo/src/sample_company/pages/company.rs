@@ -1,6 +1,5 @@
 //! `/sample-company`: describes the company, with the two entry forms and a link to the reset.
 
-use postern_core::model::Timestamp;
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 

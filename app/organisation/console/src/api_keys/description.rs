@@ -1,11 +1,7 @@
 //! How lists and confirmations describe a key.
 
 use postern_admin::{ApiKeyStatus, ApiKeyView};
-use postern_core::model::Permission::ManageApplications;
-use postern_core::model::Timestamp;
-use postern_identity::i18n::{self, SLOT};
 
-use crate::components::{Item, Items, Section, id_url, in_one_line, section_link, time_or_never};
 use crate::prelude::*;
 
 /// Renders the name, followed by what the owner cannot choose.

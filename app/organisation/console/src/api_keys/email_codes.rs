@@ -1,12 +1,9 @@
 //! Allowing a key to send email codes.
 
-use postern_admin::{AdminRefusal, ApiKeyView};
+use postern_admin::ApiKeyView;
 use postern_core::model::EmailPermissionError::{Name, PerDay};
-use postern_core::model::Permission::ManageApplications;
-use postern_web::ui::Site;
 
 use super::description::{key_summary, summarize_change};
-use crate::components::Form;
 use crate::prelude::*;
 
 const PAGE: Page = paths::API_KEY_EMAIL_CODES;

@@ -1,10 +1,8 @@
 //! Handing a key to another account.
 
-use postern_admin::{AccountPage, AdminRefusal, ApiKeyView};
-use postern_core::model::Permission::ManageApplications;
+use postern_admin::{AccountPage, ApiKeyView};
 
 use super::description::{key_summary, summarize_change};
-use crate::components::{Bullets, Filters, Form, Panel, PersonPicker, Search, find_people, warning_banner};
 use crate::describe_chosen_account;
 use crate::prelude::*;
 

@@ -2,16 +2,10 @@
 
 use postern_admin::{ApiKeyFilter, ApiKeyStatus, ApiKeyView};
 use postern_core::engine::Paged;
-use postern_core::model::Permission::ManageApplications;
 use postern_core::model::SuspensionCause::{Admin, Deletion, ForgottenAddress, Report};
-use postern_identity::i18n;
 
 use super::description::{action_link, email_use, key_name, last_use};
 use super::suspension::{resume_button, suspend_button};
-use crate::components::{
-    Chips, Column, Filters, NavLink, Place, Search, Status, Table, cursor_pager, empty_state, hint_line, linked,
-    no_results, person_url, url,
-};
 use crate::prelude::*;
 
 const PAGE: Page = paths::API_KEYS;

@@ -9,7 +9,6 @@ use postern_admin::ReviewFormat;
 use postern_core::model::Permission::ReadAuditLog;
 use serde::Deserialize;
 
-use crate::components::{application_url, id_url};
 use crate::download::download;
 use crate::prelude::*;
 

@@ -6,9 +6,6 @@ use postern_identity::people::LifecycleState;
 use postern_sso::oidc::Claims;
 
 use super::page::{address, parents};
-use crate::components::{
-    Banner, Columns, Hidden, Panel, PeopleSearch, PersonPicker, describe_verdict, find_people, person_url, quiet_link,
-};
 use crate::prelude::*;
 
 const PAGE: Page = paths::CHECK_ACCESS;

@@ -1,9 +1,7 @@
 //! `/admin/applications/new`: chooses a recipe, or how an application without one connects.
 
 use postern_admin::recipes::Recipe;
-use postern_core::model::Permission::ManageApplications;
 
-use crate::components::{Item, Section, hint_line, id_url};
 use crate::prelude::*;
 
 const PAGE: Page = paths::NEW_APPLICATION;

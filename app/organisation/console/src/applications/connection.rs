@@ -6,7 +6,6 @@ use itertools::Itertools;
 use postern_admin::{
     ApplicationProfile, ApplicationView, ConnectionKind, ConnectionSettings, PortalAddress, RefusalView,
 };
-use postern_core::model::Timestamp;
 use postern_identity::applications::{RemoteUser, Scope};
 use postern_sso::oidc::path;
 use strum::IntoEnumIterator as _;
@@ -15,9 +14,6 @@ use super::page::{Tab, replace_secret_button, warnings};
 use super::proxies::{Proxy, ProxyFile};
 use super::radius;
 use super::recipe::AppliedRecipe;
-use crate::components::{
-    Bullets, Chips, Columns, Filters, NavLink, Panel, Section, hint_line, quiet_link, warning_banner,
-};
 use crate::prelude::*;
 
 /// For how long after its last request an application counts as connected.

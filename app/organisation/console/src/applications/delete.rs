@@ -1,11 +1,9 @@
 //! `/admin/applications/delete`: says whom deleting an application affects, and deletes it.
 
 use postern_admin::{AdmittedPeople, ApplicationView, ConnectionKind};
-use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::Source;
 
 use super::page::{Tab, parents, summarize};
-use crate::components::{Bullets, Form, Section, Tags, application_url, quiet_link};
 use crate::prelude::*;
 
 const PAGE: Page = paths::DELETE_APPLICATION;

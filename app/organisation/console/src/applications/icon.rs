@@ -1,11 +1,9 @@
 //! `/admin/applications/icon`: uploading and removing the icon of an application.
 
 use postern_admin::ApplicationView;
-use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{IconImage, Source};
 
 use super::page::{Tab, parents, summarize};
-use crate::components::{FileField, Form, application_url};
 use crate::prelude::*;
 
 const PAGE: Page = paths::APPLICATION_ICON;

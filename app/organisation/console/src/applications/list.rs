@@ -1,16 +1,11 @@
 //! `/admin/applications`: the list.
 
 use postern_admin::{ApplicationView, ConnectionKind};
-use postern_core::model::Permission::ManageApplications;
 use postern_identity::search::fold;
 
 use super::access::who_tags;
 use super::access_review::review_link;
 use super::page::{address, kind_name, source_name};
-use crate::components::{
-    Chips, Column, EmptyState, Filters, NavLink, Place, Search, add_link, application_link, isolated, no_results,
-    paged_table, requested_offset, time_or_never, url,
-};
 use crate::prelude::*;
 
 const PAGE: Page = paths::APPLICATIONS;

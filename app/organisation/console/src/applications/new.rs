@@ -1,15 +1,13 @@
 //! The forms below `/admin/applications/new` that add an application without a recipe.
 
 use itertools::Itertools;
-use postern_admin::{ApplicationAdmins, ApplicationCredentials, ConnectionSettings, Field, GroupView, parse};
-use postern_core::model::Permission::ManageApplications;
+use postern_admin::{ApplicationAdmins, ApplicationCredentials, ConnectionSettings, GroupView};
 use postern_identity::applications::ApplicationFields;
 
 use super::access::{initial_fields, initial_radius_fields, parse_initial_fields};
 use super::fields::{Fields, entries, host_entries, yes_if_checked};
 use super::page::Tab;
 use super::secrets::show_credentials;
-use crate::components::{Fieldset, Form, NavLink, RadioCard, warning_banner};
 use crate::prelude::*;
 
 const CHOICE: Page = paths::NEW_APPLICATION;

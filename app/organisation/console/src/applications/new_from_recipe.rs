@@ -1,14 +1,12 @@
 //! `/admin/applications/new/recipe`: adds an application with a recipe.
 
 use postern_admin::recipes::Recipe;
-use postern_admin::{AdminRefusal, ApplicationAdmins, Field, GroupView, parse};
-use postern_core::model::Permission::ManageApplications;
+use postern_admin::{ApplicationAdmins, GroupView};
 use postern_identity::applications::{ApplicationFields, InvalidField, RecipeChoice};
 
 use super::access::{initial_fields, parse_initial_fields};
 use super::fields::{Fields, yes_if_checked};
 use super::new::{add_form, form_view, register_and_show_secret, summarize};
-use crate::components::{Hidden, Select, hint_line};
 use crate::prelude::*;
 
 const PAGE: Page = paths::NEW_RECIPE_APPLICATION;

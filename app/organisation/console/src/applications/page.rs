@@ -1,14 +1,10 @@
 //! The header and the tabs of an application's page.
 
 use postern_admin::{ApplicationProfile, ApplicationView, ConnectionKind};
-use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{Source, Warning};
-use postern_identity::i18n::SLOT;
-use postern_web::ui::Site;
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 
 use super::previous_secret;
-use crate::components::{Banner, Menu, NavLink, application_url, id_url, text_banner, time_or_never, url};
 use crate::prelude::*;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, IntoStaticStr)]

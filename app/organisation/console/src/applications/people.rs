@@ -5,10 +5,6 @@ use postern_identity::people::AccountStatus;
 
 use super::access_review::review_link;
 use super::page::Tab;
-use crate::components::{
-    AccessStatus, Column, EmptyState, Filters, Place, Search, Status, Table, account_status_name, cursor_pager,
-    describe_verdict, hint_line, isolated, named_link, no_results, range_summary, url,
-};
 use crate::prelude::*;
 
 pub fn people_tab(frame: &Frame, application: &ApplicationView, search: &str, people: AdmittedPeople) -> AnyView {

@@ -7,7 +7,6 @@ use postern_identity::applications::{InvalidField, RecipeChoice, is_local_url};
 
 use super::page::{Tab, can_change, replace_secret_button};
 use super::sent_groups::{PanelOptions, groups_panel};
-use crate::components::{Banner, Panel, section_link, verbatim};
 use crate::prelude::*;
 
 /// A recipe as it applies to one application.

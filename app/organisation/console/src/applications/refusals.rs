@@ -1,10 +1,8 @@
 //! An application's last refusals, with their reasons.
 
 use postern_admin::{NamedPerson, RefusalView};
-use postern_core::model::Timestamp;
 use postern_core::rules::level;
 
-use crate::components::{Items, Panel, empty_line, person_mention, section_link, time_or_never};
 use crate::prelude::*;
 
 pub struct RefusedRequest {

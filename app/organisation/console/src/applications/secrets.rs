@@ -7,7 +7,6 @@ use super::connection::{client_values, copy, recipe_tab, scopes};
 use super::page::{self, Tab, summarize};
 use super::radius;
 use super::recipe::AppliedRecipe;
-use crate::components::{NavLink, Panel, application_url, text_banner, warning_banner};
 use crate::prelude::*;
 
 pub fn routes() -> Router<Console> {

@@ -1,15 +1,12 @@
 //! The panel of the groups that an application receives, and its form.
 
 use itertools::Itertools;
-use postern_admin::{AdminRefusal, ApplicationView, ConnectionKind};
-use postern_core::model::Permission::ManageApplications;
+use postern_admin::{ApplicationView, ConnectionKind};
 use postern_identity::applications::{ApplicationFields, GroupAttribute, InvalidField, SentGroup, SentGroups};
-use postern_identity::i18n::SLOT;
 use strum::IntoEnumIterator as _;
 
 use super::baseline::Baseline;
 use super::page::{Tab, can_change};
-use crate::components::{Checkbox, Hidden, Panel, Select, Tags, hint_line, warning_banner};
 use crate::prelude::*;
 
 pub fn routes() -> Router<Console> {

@@ -2,15 +2,13 @@
 
 use std::iter;
 
-use postern_admin::{AdminRefusal, ApplicationView, ConnectionKind};
-use postern_core::model::Permission::ManageApplications;
+use postern_admin::{ApplicationView, ConnectionKind};
 use postern_identity::applications::{ApplicationFields, InvalidField, RemoteUser, Source};
 
 use super::baseline::Baseline;
 use super::fields::{Fields, after_last_use, entries, host_entries, remote_user_label, words, yes_if_checked};
 use super::new::client_type;
 use super::page::{self, Tab, can_change, summarize};
-use crate::components::{Form, Panel, fact_list, hint_line, isolated, text_banner};
 use crate::prelude::*;
 
 const PAGE: Page = paths::APPLICATION_SETTINGS;

@@ -12,7 +12,6 @@ use super::recipe::AppliedRecipe;
 use super::refusals::{RefusedRequest, load_refusals, refusals_panel};
 use super::sent_groups::{PanelOptions, groups_panel};
 use crate::audit::event_list;
-use crate::components::{Columns, Panel, quiet_link, url};
 use crate::prelude::*;
 
 const PAGE: Page = paths::APPLICATION;

@@ -2,14 +2,11 @@
 
 use jiff::ToSpan as _;
 use jiff::civil::Date;
-use postern_admin::{AdminRefusal, AuditChoices, AuditQuery, Field};
-use postern_core::model::Timestamp;
-use postern_identity::i18n;
+use postern_admin::{AuditChoices, AuditQuery};
 use serde::Deserialize;
 use strum::{EnumIter, EnumString, IntoEnumIterator as _, IntoStaticStr};
 
 use super::category::Category;
-use crate::components::{quiet_link, url};
 use crate::prelude::*;
 
 /// The id of the form, which the buttons of the export submit too.

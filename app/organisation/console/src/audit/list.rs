@@ -1,14 +1,13 @@
 //! Audit events as rows of translated sentences, grouped by day.
 
 use postern_admin::AuditEntry;
-use postern_core::model::{EmailAddress, Timestamp};
+use postern_core::model::EmailAddress;
 use postern_identity::audit::AuditValue;
-use postern_identity::i18n::{self, time};
+use postern_identity::i18n::time;
 
 use super::category::mark;
 use super::quorum;
 use super::sentence::sentence;
-use crate::components::{empty_state, url};
 use crate::end_date::last_moment;
 use crate::prelude::*;
 

@@ -13,7 +13,7 @@ use axum::response::Response;
 use axum::routing::get;
 use http::StatusCode;
 use postern_core::engine::Paged;
-use postern_core::model::{Permission, Timestamp};
+use postern_core::model::Permission;
 
 pub use category::Category;
 pub use list::event_list;
@@ -22,11 +22,9 @@ pub use samples::{sample_entries, samples};
 
 use self::filters::{AuditFilters, FORM_ID, filter_form};
 use super::download::download;
-use crate::components::{Menu, NavLink, Pager, no_results};
 use crate::prelude::*;
-use postern_admin::{AdminRefusal, AuditChoices, AuditEntry, ExportQuery, PAGE_SIZE, export_response};
+use postern_admin::{AuditChoices, AuditEntry, ExportQuery, PAGE_SIZE, export_response};
 use postern_identity::audit::time_of_id;
-use postern_identity::i18n;
 
 const PAGE: Page = paths::AUDIT;
 const EXPORT: &str = "/admin/audit/export";

@@ -1,7 +1,6 @@
 //! The values of a quorum's events. Strangers can choose their texts, so each is set apart from the console's words.
 
 use postern_identity::audit::AuditEvent;
-use postern_identity::i18n::SLOT;
 use postern_web::ui::prelude::*;
 
 /// Returns the purpose of the quorum followed by its prefix, or `None` if the event has no purpose.

@@ -5,10 +5,9 @@
 
 use postern_admin::AuditEntry;
 use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
-use postern_core::model::{AccessCode, EmailAddress, FactorKind};
+use postern_core::model::{AccessCode, EmailAddress};
 use postern_identity::audit::detail::{SAMPLE_RESET, is_expiry, parse_new_level, parse_renaming};
 use postern_identity::audit::{Action, ActorKind, AuditEvent};
-use postern_identity::i18n::{self, SLOT};
 use postern_web::ui::prelude::*;
 
 use super::quorum;

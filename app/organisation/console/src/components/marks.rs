@@ -1,8 +1,6 @@
 //! Small things that stand in a line of text or in a cell.
 
 use postern_admin::{AccountSummary, NamedPerson};
-use postern_core::model::Timestamp;
-use postern_identity::i18n;
 use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_web::ui::prelude::*;
 

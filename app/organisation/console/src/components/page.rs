@@ -2,7 +2,6 @@
 
 use postern_admin::AdminRefusal;
 use postern_core::model::Permission;
-use postern_identity::i18n::{self, Message};
 use postern_web::ui::prelude::*;
 
 use super::marks::count_mark;

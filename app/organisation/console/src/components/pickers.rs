@@ -1,7 +1,6 @@
 //! Fields for choosing groups and people.
 
 use postern_admin::{AccountPage, AccountQuery, AccountSummary, Administration, GroupView, Result};
-use postern_identity::i18n;
 use postern_identity::people::{AccountOrder, LifecycleState};
 use postern_web::ui::prelude::*;
 

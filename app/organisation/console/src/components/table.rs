@@ -1,7 +1,6 @@
 //! Lists: the filters above a table, the table, and the pager below it.
 
 use postern_admin::PAGE_SIZE;
-use postern_identity::i18n;
 use postern_web::ui::prelude::*;
 use strum::IntoStaticStr;
 

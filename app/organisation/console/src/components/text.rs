@@ -1,6 +1,5 @@
 //! Lines of text.
 
-use postern_identity::i18n;
 use postern_web::ui::prelude::*;
 
 /// Lists the first `names` of `total`, and counts the others: `Ada, Grace and 3 others`.

@@ -1,7 +1,6 @@
 //! The forms that start a run: test, preview, run now, and the confirmation of what waits.
 
-use postern_admin::{AdminRefusal, DirectoryRequest, Field};
-use postern_core::model::Permission::ManageAccounts;
+use postern_admin::DirectoryRequest;
 use postern_directory::{Health, Hold, Outcome, Report, Run, RunKind};
 use strum::{EnumIter, EnumString, IntoEnumIterator as _, IntoStaticStr};
 

@@ -1,14 +1,11 @@
 //! The changes of the latest report: those that wait for a confirmation, and those that need none.
 
-use postern_core::model::Permission::ManageAccounts;
 use postern_directory::{ChangeCounts, ChangeKind, Hold, PlannedChange, Report};
-use postern_identity::i18n;
 
 use super::actions::confirmation_button;
 use super::counts::count_in_words;
 use super::lists::{collapsible, omitted, person_item, unlisted};
 use super::notices::{banner, hold_reason};
-use crate::components::{Panel, count_mark, distinguished_name, empty_line, in_one_line};
 use crate::prelude::*;
 
 pub fn waiting_panel(frame: &Frame, report: &Report, invites: bool) -> Option<AnyView> {

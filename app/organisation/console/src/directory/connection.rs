@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use postern_core::model::Timestamp;
 use postern_directory::{DirectoryStatus, ReadSummary, RunKind};
-use postern_identity::i18n::{self, time};
+use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 
 use super::history::recently_requested;

@@ -1,11 +1,9 @@
 //! What the latest report says about single entries: conflicts, proposed addresses, and what was skipped.
 
-use postern_core::model::Permission::ManageAccounts;
 use postern_directory::{Conflict, ConflictKind, EntryProblem, Proposal, Report};
 
 use super::link::link_url;
 use super::lists::{MAX_OPEN_ITEMS, collapsible, omitted, person_item};
-use crate::components::{Items, Panel, count_mark, distinguished_name, section_link, url};
 use crate::prelude::*;
 
 pub fn conflicts_panel(frame: &Frame, report: &Report) -> Option<AnyView> {

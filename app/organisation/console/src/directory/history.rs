@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use postern_core::model::Timestamp;
 use postern_directory::{DirectoryStatus, Outcome, Run, RunKind};
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;

@@ -1,12 +1,9 @@
 //! Resolves a conflict: an entry gets the account with its address, or a new one.
 
-use postern_admin::{AccountSummary, AdminRefusal, DirectoryRequest, Field, parse};
-use postern_core::model::Permission::ManageAccounts;
+use postern_admin::{AccountSummary, DirectoryRequest};
 use postern_directory::Conflict;
-use postern_identity::i18n;
 
 use super::actions::start;
-use crate::components::{Form, distinguished_name, fact_list, isolated, linked, person_url, url, warning_banner};
 use crate::prelude::*;
 
 const PAGE: Page = paths::LINK_ENTRY;

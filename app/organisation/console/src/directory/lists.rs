@@ -1,7 +1,6 @@
 //! The lists of people in a report.
 
 use postern_directory::Person;
-use postern_identity::i18n::SLOT;
 use postern_web::ui::prelude::*;
 
 use crate::components::{Item, Items, person_url, verbatim};

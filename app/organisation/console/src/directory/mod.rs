@@ -16,7 +16,6 @@ use http::header;
 
 pub(super) use notices::health_problem;
 
-use crate::components::{Columns, EmptyState, Panel, Section};
 use crate::prelude::*;
 use postern_directory::{DirectoryStatus, Progress, Report, RunKind};
 

@@ -1,8 +1,6 @@
 //! What the page says first: the directory's health, how the last run has ended, and the progress of the current one.
 
-use postern_core::model::Timestamp;
 use postern_directory::{DirectoryStatus, Health, Hold, Outcome, Progress, Run, RunKind};
-use postern_identity::i18n::{self, Message};
 use postern_web::ui::prelude::*;
 
 use super::Directory;

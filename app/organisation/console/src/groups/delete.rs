@@ -1,10 +1,8 @@
 //! Deleting a group.
 
 use postern_admin::{AccountSummary, GroupDetails, GroupView};
-use postern_core::model::Permission::ManageAccounts;
 
 use super::{application_list, explain_in_file, members_of, parents, requested_group};
-use crate::components::{Form, Panel, account_link, group_url, quiet_suffix, url, warning_banner};
 use crate::prelude::*;
 
 const PAGE: Page = paths::DELETE_GROUP;

@@ -1,14 +1,8 @@
 //! A group, with its members and the applications that it opens.
 
 use postern_admin::{AccountPage, AccountSummary, GroupApplication, GroupDetails, GroupView};
-use postern_core::model::Permission::ManageAccounts;
 
 use super::{application_list, members_of, requested_group};
-use crate::components::{
-    AccountStatusBadge, Column, Columns, Filters, Panel, Place, Search, Table, account_link, cursor_pager,
-    directory_badge, distinguished_name, empty_line, empty_state, hint_line, id_url, isolated, no_results, quiet_link,
-    url,
-};
 use crate::prelude::*;
 
 const PAGE: Page = paths::GROUP;

@@ -1,10 +1,8 @@
 //! Creating a group, and changing its name or description.
 
-use postern_admin::{AdminRefusal, Field, GroupDetails, GroupFields};
-use postern_core::model::Permission::ManageAccounts;
+use postern_admin::{GroupDetails, GroupFields};
 
 use super::{explain_in_file, parents, requested_group};
-use crate::components::{Form, group_url, text_banner, warning_banner};
 use crate::prelude::*;
 
 const NEW: Page = paths::NEW_GROUP;

@@ -1,13 +1,8 @@
 //! The list of groups.
 
 use postern_admin::GroupView;
-use postern_core::model::Permission::ManageAccounts;
 use postern_identity::search::fold;
 
-use crate::components::{
-    Column, Filters, Place, Search, add_link, directory_badge, empty_state, group_url, names_in_cell, no_results,
-    paged_table, requested_offset, url,
-};
 use crate::prelude::*;
 
 const PAGE: Page = paths::GROUPS;

@@ -1,12 +1,8 @@
 //! Choosing people to add to a group. The bulk action of the list of people then confirms and adds them.
 
 use postern_admin::{AccountPage, AccountSummary, GroupDetails};
-use postern_core::model::Permission::ManageAccounts;
 
 use super::{parents, requested_group};
-use crate::components::{
-    Filters, Hidden, PERSON_FIELD, Panel, PeopleSearch, PersonPicker, TickedPeople, cancel_link, find_people, group_url,
-};
 use crate::prelude::*;
 use crate::query_string;
 

@@ -7,7 +7,6 @@ use postern_web::ui::samples::Samples;
 
 use super::details::Members;
 use super::{delete, details, edit, list, members};
-use crate::components::{GroupPicker, TickedPeople};
 use crate::prelude::*;
 use crate::sample_data::{Pages, group, link, summary};
 

@@ -4,7 +4,6 @@ mod markdown;
 
 use http::StatusCode;
 
-use crate::components::NavLink;
 use crate::no_access::refused_view;
 use crate::prelude::*;
 

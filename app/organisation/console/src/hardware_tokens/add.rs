@@ -1,13 +1,9 @@
 //! Adding tokens to the inventory: from a key file, or one at a time.
 
-use postern_admin::AdminRefusal;
-use postern_core::model::Permission::ManageAccounts;
 use postern_identity::hardware_tokens::{SeedEncoding, SeedFields, SeedFile};
-use postern_identity::i18n;
 use postern_identity::import::FileProblem;
 
 use crate::IMPORT_SUMMARY_LIMIT;
-use crate::components::{FileField, Form, Select};
 use crate::prelude::*;
 use crate::refusal::invalid_setting;
 

@@ -1,10 +1,8 @@
 //! Assigning a token to a person. The URL can name the token (`id`) or the person (`person`).
 
-use postern_admin::{AccountPage, AdminRefusal, Field, InventoryToken, TokenFilter};
+use postern_admin::{AccountPage, InventoryToken, TokenFilter};
 use postern_core::engine::Paged;
-use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 
-use crate::components::{EmptyState, Filters, Form, PeopleSearch, PersonPicker, Select, find_people, url};
 use crate::describe_chosen_account;
 use crate::prelude::*;
 

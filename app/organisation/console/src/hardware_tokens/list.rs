@@ -2,12 +2,7 @@
 
 use postern_admin::{InventoryToken, TokenFilter};
 use postern_core::engine::Paged;
-use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 
-use crate::components::{
-    Chips, Column, EmptyState, Filters, NavLink, Place, Search, Status, Table, cursor_pager, id_url, no_results,
-    person_link, section_link, url,
-};
 use crate::prelude::*;
 
 const PAGE: Page = paths::HARDWARE_TOKENS;

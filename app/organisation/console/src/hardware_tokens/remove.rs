@@ -1,9 +1,7 @@
 //! Taking a token back from its assignee, and deleting one from the inventory.
 
 use postern_admin::TokenAssignee;
-use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 
-use crate::components::{Form, person_link, quiet_suffix, url, warning_banner};
 use crate::prelude::*;
 use crate::{describe_chosen_account, require_to_change};
 

@@ -4,18 +4,14 @@ use std::time::Duration;
 
 use postern_admin::checks::{Check, Severity};
 use postern_admin::{AccountSummary, Administrators, Overview};
-use postern_core::model::{Permission, Timestamp};
+use postern_core::model::Permission;
 use postern_directory::EntryProblemKind;
-use postern_identity::i18n::{self, Message};
 use postern_identity::people::{StatusFilter, StatusMatches};
 use strum::VariantArray as _;
 
 use super::Report;
 use super::figures::{add_administrator_url, people_url};
 use crate::applications::signing_keys;
-use crate::components::{
-    Item, Items, NavLink, Panel, application_url, empty_state, guide_url, names_in_sentence, person_url, url,
-};
 use crate::directory::health_problem;
 use crate::prelude::*;
 

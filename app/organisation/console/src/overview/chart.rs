@@ -1,8 +1,7 @@
 //! Sign-ins and failed attempts by day, as a bar chart or as a table.
 
-use postern_core::model::Timestamp;
 use postern_identity::audit::DailyCounts;
-use postern_identity::i18n::{self, time};
+use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 
 use crate::components::{Column, Panel, Place, Table, empty_state, url};

@@ -4,7 +4,6 @@ use postern_core::model::Permission;
 
 use super::Report;
 use super::figures::add_administrator_url;
-use crate::components::linked;
 use crate::prelude::*;
 
 struct Step {

@@ -4,12 +4,10 @@ use postern_admin::Overview;
 use postern_core::model::Permission;
 use postern_core::rules::level;
 use postern_identity::audit::DailyCounts;
-use postern_identity::i18n;
 use postern_identity::people::{Coverage, StatusFilter};
 
 use super::chart;
 use crate::audit::Category;
-use crate::components::{Panel, Share, ShareBar, empty_state, linked, url};
 use crate::prelude::*;
 
 struct Figure {

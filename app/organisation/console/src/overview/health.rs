@@ -1,7 +1,6 @@
 //! The state of the store, the mail server, the audit log and the backups.
 
 use postern_admin::checks::Check;
-use postern_core::model::Timestamp;
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 

@@ -15,7 +15,6 @@ use postern_core::port::StoreMemory;
 
 use super::directory::Directory;
 use super::health::Health;
-use crate::components::add_link;
 use crate::prelude::*;
 
 const PAGE: Page = Page::ADMIN;

@@ -1,18 +1,14 @@
 //! Confirms an action on several people. Its form posts the ids of those whom the page names, so nobody is changed who
 //! has begun to match the list's filters since.
 
-use postern_admin::{
-    AccountAction, AdminError, AdminRefusal, ApiKeyView, BulkEntry, BulkPreview, Field, GroupView, Selection, parse,
-};
+use postern_admin::{AccountAction, AdminError, ApiKeyView, BulkEntry, BulkPreview, GroupView, Selection};
 use postern_core::model::{GroupName, UserId};
-use postern_identity::i18n;
 use postern_web::ui::path::parameter;
 use url::form_urlencoded;
 
 use super::bulk_result::{self, BulkReport};
 use super::list_query::ListQuery;
 use crate::api_keys::stopping_services;
-use crate::components::{EmptyState, Form, Panel, Section, Select, hint_line, person_details, ticked_ids};
 use crate::person::actions::{bulk_texts, button_kind, label, skip_reason};
 use crate::prelude::*;
 use crate::query_string;

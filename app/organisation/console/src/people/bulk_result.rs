@@ -1,11 +1,9 @@
 //! What an action has done to each of several people.
 
-use postern_admin::{AccountAction, BulkEntry, BulkResults, Field, parse};
-use postern_identity::i18n::Message;
+use postern_admin::{AccountAction, BulkEntry, BulkResults};
 use serde::{Deserialize, Serialize};
 
 use super::list_query::ListQuery;
-use crate::components::{Column, Panel, Place, Status, Table, isolated, person_link};
 use crate::person::actions::{BulkTexts, bulk_texts, label, skip_reason};
 use crate::prelude::*;
 use crate::query_string;

@@ -7,7 +7,6 @@ use strum::IntoEnumIterator as _;
 
 use super::export;
 use super::list_query::ListQuery;
-use crate::components::{Chips, Filters, Menu, MenuButton, NavLink, PeopleSearch, account_status_name, applied_filter};
 use crate::prelude::*;
 
 /// How many groups a menu lists. The page of each group leads to the list too.

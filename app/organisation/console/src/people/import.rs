@@ -4,18 +4,11 @@ use std::collections::BTreeMap;
 
 use itertools::Itertools as _;
 use postern_admin::{
-    AdminError, AdminRefusal, GroupView, ImportPreview, InvitationReport, PlannedInvitation, first_entries,
-    parse_groups,
+    AdminError, GroupView, ImportPreview, InvitationReport, PlannedInvitation, first_entries, parse_groups,
 };
 use postern_core::model::GroupName;
-use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
-use postern_identity::i18n;
 
 use crate::IMPORT_SUMMARY_LIMIT;
-use crate::components::{
-    Bullets, Column, Columns, FileField, GroupPicker, NavLink, Panel, Place, Section, Table, Tags, cancel_link,
-    hint_line, hint_suffix, isolated, warning_banner,
-};
 use crate::end_date::last_moment;
 use crate::prelude::*;
 

@@ -3,14 +3,11 @@
 //! If somebody would get a random user name, the form comes back with a proposal, which the administrator confirms by
 //! submitting it again.
 
-use postern_admin::{AdminRefusal, Field, GroupView, Invitation, InviteeFields, parse};
-use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
-use postern_core::model::{EmailAddress, Language, Refusal, UserName};
+use postern_admin::{GroupView, Invitation, InviteeFields};
+use postern_core::model::{EmailAddress, Language, UserName};
 use postern_identity::admission::Invitee;
-use postern_identity::i18n;
 
 use crate::IMPORT_SUMMARY_LIMIT;
-use crate::components::{Columns, Form, GroupPicker, Hidden, Section, Select, warning_banner};
 use crate::end_date::{end_date_field, last_moment};
 use crate::prelude::*;
 

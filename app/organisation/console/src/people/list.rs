@@ -1,9 +1,8 @@
 //! The list of people.
 
 use postern_admin::{EmailStatus, GroupView, ListedPerson, PeopleList};
-use postern_core::model::Permission::{ManageRoles, SupportAccounts};
-use postern_core::model::Timestamp;
-use postern_identity::i18n::{self, time};
+use postern_core::model::Permission::ManageRoles;
+use postern_identity::i18n::time;
 use postern_identity::people::{AccountOrder, AccountSort, LifecycleState};
 use postern_web::ui::path::parameter;
 
@@ -11,10 +10,6 @@ use super::export;
 use super::filters::{filters, sort_bar};
 use super::list_query::ListQuery;
 use super::selection::{self, Preselection};
-use crate::components::{
-    AccountStatusBadge, Column, Direction, EmptyState, Menu, MenuButton, NavLink, Pager, Place, Status, Table,
-    TickedPeople, VIEW_FIELD, account_link, add_link, empty_state, isolated, names_in_cell, person_url, text_banner,
-};
 use crate::email::last_email_status;
 use crate::end_date::last_moment;
 use crate::person::actions::label;

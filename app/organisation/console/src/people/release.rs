@@ -1,9 +1,5 @@
 //! Releases an address that is reserved for a former account.
 
-use postern_admin::{Field, parse};
-use postern_core::model::Permission::ManageAccounts;
-
-use crate::components::Form;
 use crate::prelude::*;
 
 const PAGE: Page = paths::RELEASE_ADDRESS;

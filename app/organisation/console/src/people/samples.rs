@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use postern_admin::{
-    AccountAction, AccountSummary, AdminRefusal, BulkEntry, BulkPreview, EmailStatus, GroupView, ImportPreview,
-    Invitation, InvitationReport, LastEmail, ListedPerson, NamedPerson, PeopleList, PlannedInvitation, Skip,
+    AccountAction, AccountSummary, BulkEntry, BulkPreview, EmailStatus, GroupView, ImportPreview, Invitation,
+    InvitationReport, LastEmail, ListedPerson, NamedPerson, PeopleList, PlannedInvitation, Skip,
 };
 use postern_core::model::{EmailKind, Role};
 use postern_identity::import::{FileProblem, invalid};
@@ -15,7 +15,6 @@ use super::bulk::{self, Proposal};
 use super::list_query::ListQuery;
 use super::selection::Preselection;
 use super::{bulk_result, import, invite, list, release};
-use crate::components::TickedPeople;
 use crate::prelude::*;
 use crate::sample_data::{Pages, address, group, summary};
 

@@ -2,11 +2,9 @@
 //! confirmation. The stylesheet shows the bar and counts the checkboxes.
 
 use postern_admin::{AccountAction, AccountSummary, ListedPerson, PeopleList};
-use postern_identity::i18n::{self, SLOT};
 use postern_identity::people::StatusFilter;
 
 use super::list_query::ListQuery;
-use crate::components::{Hidden, Menu, NavLink, PERSON_FIELD, TickedPeople};
 use crate::person::actions::label;
 use crate::prelude::*;
 

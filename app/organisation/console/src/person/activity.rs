@@ -7,7 +7,6 @@ use postern_web::ui::activity::{describe_activity, is_suspicious};
 use postern_web::ui::factor::FactorCatalog;
 
 use super::context::PersonContext;
-use crate::components::{Panel, Section, empty_line, in_one_line, quiet_link, section_link, url};
 use crate::prelude::*;
 
 /// How many events the overview lists.

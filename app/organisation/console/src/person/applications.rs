@@ -4,10 +4,6 @@ use postern_identity::applications::{AccessVerdict, ApplicationAccess};
 use postern_identity::i18n::time;
 
 use super::context::PersonContext;
-use crate::components::{
-    AccessStatus, Column, Hidden, Panel, Place, Status, Table, application_link, describe_verdict, empty_line,
-    empty_state, quiet_link, section_link, text_banner,
-};
 use crate::prelude::*;
 
 /// How many applications the overview lists.

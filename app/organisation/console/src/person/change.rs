@@ -4,7 +4,6 @@ use postern_admin::{AccountAction, AccountOperation};
 
 use super::actions::{button_kind, describe_item, is_offered, label, report};
 use super::context::{PersonContext, changed, summarize};
-use crate::components::{NavLink, url};
 use crate::prelude::*;
 use crate::require_to_change;
 

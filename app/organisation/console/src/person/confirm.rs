@@ -1,6 +1,6 @@
 //! The page that asks before a change to a person, and says what it would do to them.
 
-use postern_admin::{AccountAction, AdminRefusal, ApiKeyView, Field, parse};
+use postern_admin::{AccountAction, ApiKeyView};
 use postern_directory::LinkStatus;
 
 use super::actions::{button_kind, is_offered, label, question};
@@ -8,7 +8,6 @@ use super::change::{self, ChangePerson};
 use super::consequences::{Question, lost_vaults};
 use super::context::{PersonContext, Subpage};
 use crate::api_keys::stopping_services;
-use crate::components::{Bullets, Form, Panel, cancel_link, warning_banner};
 use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_CONFIRM;

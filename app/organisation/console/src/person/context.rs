@@ -1,13 +1,12 @@
 //! The person whom a page is about, as its admin may see and change them.
 
 use itertools::Itertools;
-use postern_admin::{AccountAction, AccountView, AdminRefusal, DisabledBy, FactorView, Person, Reason};
+use postern_admin::{AccountAction, AccountView, DisabledBy, FactorView, Person, Reason};
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{DisplayAddress, Permission};
 use postern_directory::LinkView;
 use postern_web::ui::activity::{method_added, method_used};
 
-use crate::components::{Form, NavLink, id_url, isolated, person_url, url};
 use crate::prelude::*;
 use crate::{describe_account, require_to_change};
 

@@ -1,13 +1,11 @@
 //! Changes a person's name and email address.
 
-use postern_admin::{AccountAction, AdminRefusal, Field, parse};
-use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
-use postern_core::model::{Refusal, RequestField};
+use postern_admin::AccountAction;
+use postern_core::model::RequestField;
 use postern_identity::people::LifecycleState;
 
 use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, summarize};
-use crate::components::{Hidden, Panel, hint_line};
 use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_DETAILS;

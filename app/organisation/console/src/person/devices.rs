@@ -1,7 +1,6 @@
 //! Where a person is signed in, and what else acts in their name.
 
 use postern_admin::{AccountAction, AdminTokenView};
-use postern_identity::i18n::SLOT;
 use postern_sso::oidc::Device;
 use postern_web::ui::prelude::*;
 

@@ -2,14 +2,11 @@
 //! an incomplete date as an empty one.
 
 use postern_admin::{AccountAction, parse_end_date};
-use postern_core::model::Permission::SupportAccounts;
-use postern_core::model::Timestamp;
-use postern_identity::i18n::{self, time};
+use postern_identity::i18n::time;
 use postern_identity::people::LifecycleState;
 
 use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, summarize};
-use crate::components::Form;
 use crate::end_date::{end_date_field, last_moment};
 use crate::prelude::*;
 

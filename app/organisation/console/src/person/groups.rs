@@ -1,12 +1,10 @@
 //! Changes a person's groups.
 
 use itertools::Itertools;
-use postern_admin::{AdminRefusal, Field, GroupView, parse};
+use postern_admin::GroupView;
 use postern_core::model::GroupName;
-use postern_core::model::Permission::ManageAccounts;
 
 use super::context::{PersonContext, Subpage, changed, summarize};
-use crate::components::{GroupPicker, Hidden};
 use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_GROUPS;

@@ -1,7 +1,6 @@
 //! Approves a person's passkey by its approval code, which no page of the console shows.
 
 use postern_admin::AccountAction;
-use postern_core::model::Permission::SupportAccounts;
 
 use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, is_key, summarize};

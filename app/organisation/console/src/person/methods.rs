@@ -2,13 +2,11 @@
 
 use postern_admin::{AccountAction, FactorView};
 use postern_core::factor::{hotp, totp};
-use postern_core::model::Permission::SupportAccounts;
 use postern_identity::people::LifecycleState;
 
 use super::actions::label;
 use super::change;
 use super::context::{PersonContext, factor_name, is_key, is_recovery_codes};
-use crate::components::{Item, Panel, item_list, quiet_link, url};
 use crate::prelude::*;
 
 pub fn panel(context: &PersonContext) -> AnyView {

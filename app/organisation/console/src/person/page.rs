@@ -1,9 +1,8 @@
 //! A person's page: its header, its tabs and the overview.
 
 use postern_admin::AccountAction;
-use postern_core::model::Permission::{ManageAccounts, ManageRoles, SupportAccounts};
+use postern_core::model::Permission::ManageRoles;
 use postern_core::model::UserName;
-use postern_identity::i18n::{self, SLOT};
 use postern_identity::people::LifecycleState;
 use postern_web::ui::factor::FactorCatalog;
 
@@ -11,10 +10,6 @@ use super::actions::MENU;
 use super::applications::{self, CheckedUrl};
 use super::context::PersonContext;
 use super::{activity, change, devices, directory, end_date, key, methods, recovery, role, status};
-use crate::components::{
-    AccountStatusBadge, Chips, Columns, Menu, NavLink, Section, directory_badge, empty_line, fact_list, group_url,
-    hint_line, in_one_line, section_link, time_or_never,
-};
 use crate::email::last_email_section;
 use crate::end_date::last_moment;
 use crate::prelude::*;

@@ -1,14 +1,12 @@
 //! Helps somebody who has lost a device: removes what was on it, and issues a recovery link.
 
-use postern_admin::{AccountAction, FactorView, Field, IssuedRecoveryLink, parse};
-use postern_core::model::Permission::SupportAccounts;
+use postern_admin::{AccountAction, FactorView, IssuedRecoveryLink};
 use postern_core::rules::limits::RECOVERY_LINK_LIFETIME;
 use postern_identity::people::LifecycleState;
 
 use super::actions::label;
 use super::consequences::lost_vaults;
 use super::context::{PersonContext, Subpage, factor_name, summarize};
-use crate::components::{Checkbox, Panel, hint_line, warning_banner};
 use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_RECOVERY;

@@ -1,13 +1,11 @@
 //! Grants a role to a person. It takes the approval code of their passkey, which no page of the console shows.
 
-use postern_admin::{AccountAction, Field, parse};
+use postern_admin::AccountAction;
 use postern_core::model::Permission::ManageRoles;
 use postern_core::model::Role;
-use postern_identity::i18n;
 
 use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, summarize};
-use crate::components::{Fieldset, RadioCard};
 use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_ROLE;

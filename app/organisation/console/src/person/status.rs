@@ -2,7 +2,6 @@
 
 use itertools::Itertools;
 use postern_admin::{AccountAction, DisabledBy, Reason, SignInMethod};
-use postern_core::model::Permission::ManageAccounts;
 use postern_core::model::{FAILURES_FOR_LOCKOUT, SendLimit};
 use postern_core::rules::limits;
 use postern_directory::LinkStatus;
@@ -11,7 +10,6 @@ use postern_identity::i18n::time;
 use super::context::{PersonContext, factor_name, is_key};
 use super::key::offers_approval;
 use super::{change, end_date};
-use crate::components::{Banner, Bullets, quiet_link};
 use crate::end_date::last_moment;
 use crate::prelude::*;
 

@@ -1,6 +1,6 @@
 //! `/setup`: the first step, which asks for a name, an email address and a user name.
 
-use postern_core::model::{Refusal, RequestField, Timestamp};
+use postern_core::model::RequestField;
 use postern_sign_in::factors::webauthn::NoScriptNote;
 use postern_web::ui::prelude::*;
 

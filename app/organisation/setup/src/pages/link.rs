@@ -3,9 +3,8 @@
 
 use http::request::Parts;
 use postern_core::engine::{InternalError, none_if_refused};
-use postern_core::model::{Secret, Timestamp};
+use postern_core::model::Secret;
 use postern_web::session::cookies::HostCookie;
-use postern_web::ui::Site;
 use postern_web::ui::prelude::*;
 
 use crate::link::LINK_LIFETIME;

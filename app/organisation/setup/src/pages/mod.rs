@@ -13,7 +13,6 @@ use std::sync::Arc;
 
 use postern_admin::status_api::Process;
 use postern_core::model::RequestField;
-use postern_identity::i18n::Message;
 use postern_web::ui::prelude::*;
 
 use super::service::Setup;

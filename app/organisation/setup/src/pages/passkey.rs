@@ -8,11 +8,11 @@ use http::StatusCode;
 use http::request::Parts;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::security_key::{CreationChallengeResponse, RegistrationResponse};
-use postern_core::model::{KeyResponseError, Refusal, Timestamp};
+use postern_core::model::KeyResponseError;
 use postern_sign_in::factors::webauthn::{CeremonyForm, NoScriptNote, ScriptNotes};
 use postern_web::session::{ActiveSession, NoSession, StartSession};
 use postern_web::ui::prelude::*;
-use postern_web::ui::{Site, error_reply, path};
+use postern_web::ui::{error_reply, path};
 
 use super::SetupPages;
 use super::draft::Draft;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_core::model::{KeyResponseError, Refusal};
+use postern_core::model::KeyResponseError;
 use postern_sign_in::factors::recovery::NewRecoveryCodes;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};

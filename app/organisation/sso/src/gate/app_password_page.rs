@@ -2,9 +2,8 @@
 
 use std::time::Duration;
 
-use postern_core::model::{Refusal, RequestField, Secret, Timestamp};
+use postern_core::model::{RequestField, Secret};
 use postern_identity::accounts::checked_name;
-use postern_identity::i18n::Message;
 use postern_web::ui::prelude::*;
 
 use super::app_passwords::AppPasswordRequest;

@@ -7,15 +7,14 @@ use std::time::Duration;
 use http::{HeaderMap, StatusCode};
 use postern_core::assurance;
 use postern_core::factor::email_code;
-use postern_core::model::{FactorLevel, Refusal, SessionContext};
+use postern_core::model::{FactorLevel, SessionContext};
 use postern_core::rules::gate::{Method, Shortfall, Target, Unmatched};
 use postern_identity::applications::Application;
 use postern_identity::i18n::support_contact;
-use postern_identity::sessions::SessionState;
 use postern_web::session::{Notes, cookies};
 use postern_web::ui::prelude::*;
 use postern_web::ui::{
-    ApplicationRequest, Destination, Follow, Notice, RefusedForm, ReturnAddress, SignedInAs, Site, handle_refusal,
+    ApplicationRequest, Destination, Follow, Notice, RefusedForm, ReturnAddress, SignedInAs, handle_refusal,
     request_parts, return_application,
 };
 

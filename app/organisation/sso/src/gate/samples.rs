@@ -1,6 +1,6 @@
 //! Test fixtures that render the pages of app passwords in each state.
 
-use postern_core::model::{Refusal, RequestField, Secret};
+use postern_core::model::{RequestField, Secret};
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use postern_core::engine::InternalError;
 use postern_core::model::Network;
 use postern_identity::applications::OpenIdApplication;
-use postern_identity::sessions::SessionState;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{SignOutPage, after_sign_out, request_parts};
 

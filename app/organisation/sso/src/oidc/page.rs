@@ -6,17 +6,15 @@ use axum::body::Bytes;
 use axum::response::{IntoResponse as _, Redirect};
 use axum::routing::{MethodRouter, post};
 use http::{HeaderMap, StatusCode, header};
-use postern_core::model::{Secret, Timestamp};
+use postern_core::model::Secret;
 use postern_core::rules::gate::Shortfall;
 use postern_identity::applications::{OpenIdApplication, Scope, Scopes};
 use postern_identity::i18n::{support_contact, time};
-use postern_identity::sessions::SessionState;
 use postern_web::api::media_type;
 use postern_web::ui::path::{self, MAX_URL_LEN};
 use postern_web::ui::prelude::*;
 use postern_web::ui::{
-    Destination, Follow, Notice, PendingAuthorization, PendingId, ReturnAddress, Site, pending_authorization,
-    request_parts,
+    Destination, Follow, Notice, PendingAuthorization, PendingId, ReturnAddress, pending_authorization, request_parts,
 };
 use url::form_urlencoded;
 

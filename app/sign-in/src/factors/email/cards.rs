@@ -2,10 +2,8 @@
 
 use std::fmt::Display;
 
-use postern_core::model::{Hint, NextAttempt, Refusal, Timestamp};
+use postern_core::model::{Hint, NextAttempt};
 use postern_identity::factor_method::{Delivery, SentCode};
-use postern_identity::i18n::{Message, SLOT};
-use postern_web::ui::Site;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest};
 use postern_web::ui::prelude::*;
 

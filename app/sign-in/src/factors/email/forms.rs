@@ -1,7 +1,6 @@
 //! The forms that verify an email address, which several pages share.
 
 use postern_core::factor::email_code::KIND;
-use postern_identity::IdentityServices;
 use postern_identity::email::CodeForm;
 use postern_web::ui::ApiKeyOwner;
 use postern_web::ui::prelude::*;

@@ -7,10 +7,8 @@ mod service;
 
 use postern_core::factor::hotp::{Hotp, Setting};
 use postern_core::factor::{Factor, FactorWrapper};
-use postern_identity::IdentityServices;
 use postern_identity::factor_method::FactorMethod;
 use postern_web::api::ApiRouter;
-use postern_web::ui::Site;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use postern_web::ui::prelude::*;
 

@@ -1,8 +1,7 @@
 //! `/account/resync`: resynchronises the hardware token of an account with two consecutive codes (RFC 4226 §7.4).
 
 use postern_core::factor::hotp::{KIND, Setting};
-use postern_core::model::{NextAttempt, Timestamp};
-use postern_identity::IdentityServices;
+use postern_core::model::NextAttempt;
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 

@@ -1,9 +1,6 @@
 //! `/account/add/app` and `/account/add/token`: the pages on which a user scans a QR code and enters the first code.
 
 use postern_core::factor::{hotp, totp};
-use postern_core::model::{FactorKind, Refusal};
-use postern_identity::IdentityServices;
-use postern_identity::i18n::Message;
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 

@@ -1,7 +1,6 @@
 //! The form that asks for a TOTP or HOTP code during sign-in or step-up.
 
 use postern_core::factor::oath::Algorithm;
-use postern_identity::i18n::Message;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest};
 use postern_web::ui::prelude::*;
 

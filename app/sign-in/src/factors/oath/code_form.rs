@@ -1,8 +1,7 @@
 //! The form that checks a TOTP or HOTP code outside a sign-in. The first correct code confirms an enrolment.
 
 use postern_core::factor::Submission;
-use postern_core::model::FactorKind;
-use postern_identity::{IdentityServices, Passed};
+use postern_identity::Passed;
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 

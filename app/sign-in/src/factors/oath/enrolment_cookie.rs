@@ -6,9 +6,8 @@
 use http::request::Parts;
 use postern_core::engine::Result;
 use postern_core::factor::hotp;
-use postern_core::model::{FactorId, SessionContext};
+use postern_core::model::SessionContext;
 use postern_core::rules::limits;
-use postern_identity::sessions::SessionState;
 use postern_web::session::SessionControl;
 use postern_web::session::cookies::HostCookie;
 use postern_web::ui::prelude::*;

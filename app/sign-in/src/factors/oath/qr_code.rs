@@ -2,7 +2,6 @@
 
 use postern_core::factor::hotp;
 use postern_core::factor::otpauth::Provisioning;
-use postern_core::model::FactorKind;
 use postern_web::ui::prelude::*;
 
 /// Renders the `otpauth:` URI for an authenticator app to scan.

@@ -11,8 +11,7 @@ use postern_core::factor::{Factor, FactorWrapper};
 use postern_core::model::Hint;
 use postern_core::model::pasted_text::MAX_PASTED_CHARS;
 use postern_identity::factor_method::FactorMethod;
-use postern_identity::i18n::Message;
-use postern_identity::{IdentityServices, Passed, VerificationRequest};
+use postern_identity::{Passed, VerificationRequest};
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use postern_web::ui::prelude::*;
 

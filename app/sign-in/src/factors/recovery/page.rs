@@ -1,7 +1,6 @@
 //! The page that shows newly generated recovery codes, only once. An account gets codes when it first enrols a second
 //! factor, and can replace them on the security page.
 
-use postern_core::model::{FactorId, Refusal};
 use postern_core::{assurance, metrics};
 use postern_web::ui::path::console_passkey_url;
 use postern_web::ui::prelude::*;

@@ -6,10 +6,8 @@ mod service;
 use postern_core::factor::totp::{Setting, Totp};
 use postern_core::factor::{Factor, FactorWrapper};
 use postern_core::rules::limits;
-use postern_identity::IdentityServices;
 use postern_identity::factor_method::FactorMethod;
 use postern_web::api::ApiRouter;
-use postern_web::ui::Site;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use postern_web::ui::prelude::*;
 

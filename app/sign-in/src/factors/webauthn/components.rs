@@ -1,9 +1,6 @@
 //! WebAuthn forms and status messages, which `public/security-key.js` and `public/passkeys.js` control in the browser.
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::model::{Refusal, Timestamp};
-use postern_identity::i18n::Message;
-use postern_web::ui::Site;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest};
 use postern_web::ui::prelude::*;
 

@@ -1,7 +1,6 @@
 //! `/phone` (demo mode only): a simulated authenticator app.
 
 use postern_core::factor::{hotp, totp};
-use postern_core::model::Refusal;
 use postern_sign_in::factors::webauthn::parse_id;
 use postern_web::ui::prelude::*;
 

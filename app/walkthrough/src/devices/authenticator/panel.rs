@@ -2,8 +2,6 @@
 
 use std::sync::Arc;
 
-use postern_core::model::FactorKind;
-use postern_web::ui::Site;
 use postern_web::ui::prelude::*;
 
 use super::service::{DemoCode, MovingFactor};

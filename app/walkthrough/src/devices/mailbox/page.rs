@@ -5,7 +5,6 @@ use std::cmp::Reverse;
 
 use postern_core::model::Email;
 use postern_identity::email::DemoOutbox;
-use postern_identity::i18n::SLOT;
 use postern_web::ui::prelude::*;
 
 pub fn routes() -> Router<DemoOutbox> {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use postern_core::model::{Email, Timestamp};
+use postern_core::model::Email;
 use postern_web::ui::prelude::*;
 
 /// The emails that this session requested, newest first. Demo mode provides them as Leptos context.

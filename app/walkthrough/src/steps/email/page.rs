@@ -3,10 +3,8 @@
 use data_encoding::HEXLOWER;
 use postern_core::engine::UseCaseError;
 use postern_core::factor::email_code::{KIND, Purpose};
-use postern_core::model::{EmailAddress, Refusal, Timestamp};
-use postern_identity::IdentityServices;
+use postern_core::model::EmailAddress;
 use postern_identity::email::CodeForm;
-use postern_identity::sessions::SessionState;
 use postern_sign_in::factors::email::FormTarget;
 use postern_sign_in::factors::email::cards::{
     AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView, change_address_button,

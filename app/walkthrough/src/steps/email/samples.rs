@@ -1,7 +1,7 @@
 //! Renders the `/email-code` page with fixture data, for snapshot tests.
 
 use postern_core::factor::email_code::KIND;
-use postern_core::model::{AddressError, EmailAddress, NextAttempt, Refusal, SendLimit};
+use postern_core::model::{AddressError, EmailAddress, NextAttempt, SendLimit};
 use postern_sign_in::factors::email::EmailCode;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};

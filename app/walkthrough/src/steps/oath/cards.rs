@@ -1,7 +1,7 @@
 //! The components of `/totp` and `/hotp`.
 
 use postern_core::factor::oath::Algorithm;
-use postern_core::model::{FactorKind, FactorRecord, Hint};
+use postern_core::model::{FactorRecord, Hint};
 use postern_sign_in::factors::oath::{
     Check, CodeForm, Enrolment, OathSetting, app_links, enrolment_qr_code, manual_entry,
 };

@@ -2,7 +2,6 @@
 
 use data_encoding::HEXLOWER;
 use postern_core::factor::oath::{Derivation, OathKey};
-use postern_core::model::Timestamp;
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 

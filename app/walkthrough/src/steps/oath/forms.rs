@@ -1,6 +1,5 @@
 //! The forms that abandon an enrolment, and that rename or remove an authenticator app or a token.
 
-use postern_core::model::Refusal;
 use postern_sign_in::factors::oath::FormScope;
 use postern_web::ui::prelude::*;
 

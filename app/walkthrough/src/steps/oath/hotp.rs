@@ -2,9 +2,7 @@
 
 use postern_core::engine::Result;
 use postern_core::factor::hotp::{Setting, State};
-use postern_core::model::{FactorState, Hint, Refusal, RequestField};
-use postern_identity::IdentityServices;
-use postern_identity::i18n::Message;
+use postern_core::model::{FactorState, Hint, RequestField};
 use postern_sign_in::factors::hotp::{HotpService, HotpStatus, ResyncFields};
 use postern_sign_in::factors::oath::{CodeWording, FormScope, OathSetting as _, after_verification, scan_message};
 use postern_web::ui::factor::AnswerState;

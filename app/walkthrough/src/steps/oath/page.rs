@@ -1,9 +1,7 @@
 //! The routes and page-loading code that `/totp` and `/hotp` share.
 
 use postern_core::engine::Result;
-use postern_core::model::{FactorKind, FactorState, Hint, NextAttempt, Refusal, RequestField, Timestamp};
-use postern_identity::IdentityServices;
-use postern_identity::i18n::Message;
+use postern_core::model::{FactorState, Hint, NextAttempt, RequestField};
 use postern_sign_in::factors::oath::{Check, FormScope, OathService, OathSetting, SCRIPTS, Status, add_page};
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;

@@ -2,7 +2,7 @@
 
 use postern_core::factor::oath::OathKey;
 use postern_core::factor::{hotp, totp};
-use postern_core::model::{FactorRecord, Hint, NextAttempt, Refusal, RequestField, Secret};
+use postern_core::model::{FactorRecord, Hint, NextAttempt, RequestField, Secret};
 use postern_sign_in::factors::oath::samples::{after, enrolment, wrong};
 use postern_sign_in::factors::oath::{CodeFormat, Status};
 use postern_web::ui::prelude::*;

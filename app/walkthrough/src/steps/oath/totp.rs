@@ -3,8 +3,6 @@
 use postern_core::engine::Result;
 use postern_core::factor::totp::{Setting, State};
 use postern_core::model::{FactorState, RequestField};
-use postern_identity::IdentityServices;
-use postern_identity::i18n::Message;
 use postern_sign_in::factors::oath::FormScope;
 use postern_sign_in::factors::oath::{CodeWording, OathSetting as _, scan_message};
 use postern_sign_in::factors::totp::{TotpService, TotpStatus};

@@ -2,8 +2,6 @@
 
 use postern_core::assurance::OwnerAction;
 use postern_core::factor::security_key::{AuthenticationResponse, KIND, RegistrationResponse};
-use postern_core::model::Refusal;
-use postern_identity::IdentityServices;
 use postern_identity::accounts::checked_name;
 use postern_sign_in::factors::recovery::{RecoveryCodeService, after_setup};
 use postern_sign_in::factors::webauthn::{CeremonyForm, SecurityKeys, parse_id};

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use postern_core::model::{FactorId, Refusal};
 use postern_sign_in::factors::webauthn::{Key, WithoutPasskey};
 use postern_web::ui::prelude::*;
 

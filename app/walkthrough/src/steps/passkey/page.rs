@@ -1,10 +1,8 @@
 //! `/security-keys`: shows the walkthrough's passkey step to anonymous visitors, and lists a signed-in user's passkeys.
 
 use postern_core::factor::security_key::KIND;
-use postern_core::model::{NextAttempt, Refusal, Timestamp};
+use postern_core::model::NextAttempt;
 use postern_core::rules::limits;
-use postern_identity::IdentityServices;
-use postern_identity::i18n::Message;
 use postern_sign_in::factors::webauthn::{
     Key, KeyWording, NoScriptNote, PASSKEYS_SCRIPT, Passkeys, ScriptNotes, SecurityKeys,
 };

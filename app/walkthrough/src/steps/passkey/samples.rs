@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use postern_core::factor::security_key::{DEMO_KEY_AAGUID, KIND, SignedData, State};
-use postern_core::model::{FactorId, FactorRecord, NextAttempt, Refusal, RequestField};
+use postern_core::model::{FactorRecord, NextAttempt, RequestField};
 use postern_sign_in::factors::webauthn::Key;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};

@@ -7,7 +7,6 @@ use super::draft::{ChangeKind, Draft, NO_FRESHNESS_LIMIT};
 use super::fields::{Candidates, DraftForm, fresh_field, level_field, radius_level, who_fields};
 use super::words::{announcement, level_and_age, rules_table, uncounted, who_tags};
 use crate::applications::page::can_change;
-use crate::components::{Banner, Hidden, Panel, Section, hint_line, id_url, quiet_link};
 use crate::prelude::*;
 
 /// Shows who may open an application, and how. For those who may change that, it is a form that offers `groups`.

@@ -1,15 +1,13 @@
 //! A draft's form on a page of its own: always for a path rule, and for the application after a search or a mistake.
 
 use http::StatusCode;
-use postern_admin::{AdminRefusal, ApplicationView, ConnectionKind, Field};
-use postern_core::model::Permission::ManageApplications;
+use postern_admin::{ApplicationView, ConnectionKind};
 
 use super::column::application_form;
 use super::draft::{ChangeKind, Draft, INHERITED_LEVEL, RuleAudience};
 use super::fields::{Candidates, DraftForm, fresh_field, level_field, who_fields};
 use super::{back_to, load_draft};
 use crate::applications::page::{can_change, parents};
-use crate::components::{CheckboxChip, Fieldset, Panel, RadioCard, Select, application_url, cancel_link};
 use crate::prelude::*;
 
 /// The methods that are offered, besides those that a rule has.

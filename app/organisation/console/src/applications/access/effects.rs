@@ -3,16 +3,10 @@
 use std::time::Duration;
 
 use postern_admin::{AccountSummary, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView, Impact};
-use postern_core::model::Timestamp;
 use postern_identity::applications::Warning;
-use postern_identity::i18n;
 
 use super::draft::Draft;
 use super::words::{age, announcement, rules_table, uncounted, who_tags};
-use crate::components::{
-    Column, EmptyState, Panel, Place, Share, ShareBar, Table, account_link, fact_list, hint_line, time_or_never,
-    warning_banner,
-};
 use crate::prelude::*;
 
 /// How many people of each kind are shown.

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_admin::{AccountPage, AccountSummary, AdminRefusal, ApplicationView, GroupView};
+use postern_admin::{AccountPage, AccountSummary, ApplicationView, GroupView};
 use postern_core::model::EnrolmentWindow;
 use postern_core::rules::gate::Member;
 use postern_core::rules::{AllowListEntry, level};
@@ -10,9 +10,6 @@ use postern_identity::applications::{ApplicationFields, DEFAULT_LEVEL, InvalidFi
 
 use super::draft::{ChangeKind, Draft, NO_FRESHNESS_LIMIT};
 use super::words::{age, domain_label, entry_label};
-use crate::components::{
-    Checkbox, CheckboxChip, Fieldset, GroupPicker, Hidden, PersonPicker, RadioCard, Section, Select, find_people,
-};
 use crate::prelude::*;
 
 /// The freshness that is offered, besides the saved one.

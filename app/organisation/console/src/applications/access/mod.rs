@@ -26,7 +26,7 @@ pub(super) use fields::{initial_fields, initial_radius_fields, parse_initial_fie
 pub(super) use samples::samples;
 pub(super) use words::who_tags;
 
-use postern_admin::{AdminRefusal, ApplicationView, Field};
+use postern_admin::ApplicationView;
 
 use self::draft::Draft;
 use crate::prelude::*;

@@ -2,10 +2,8 @@
 
 use std::time::Duration;
 
-use postern_admin::{AdminError, AdminRefusal, ChangeReport, LevelStart, ReviewedChange};
-use postern_core::model::Permission::ManageApplications;
+use postern_admin::{AdminError, ChangeReport, LevelStart, ReviewedChange};
 use postern_identity::applications::{InvalidField, PathRuleFields};
-use postern_identity::i18n;
 use postern_web::ui::flash::{FlashContent, truncate_fields};
 use postern_web::ui::{RefusedForm, handle_refusal};
 
@@ -16,7 +14,6 @@ use super::words::{announcement, who_names};
 use super::{back_to, editor, effects, load_draft};
 use crate::applications::fields::yes_if_checked;
 use crate::applications::page::{can_change, parents};
-use crate::components::{Checkbox, EmptyState, Form, Panel, RadioCard, application_url};
 use crate::prelude::*;
 
 const PAGE: Page = paths::REVIEW_ACCESS;

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use postern_admin::{
-    AccountPage, AccountSummary, AdminRefusal, AffectedPeople, AffectedPerson, ApplicationProfile, ApplicationView,
-    ConnectionKind, Field, Impact, LevelCoverage,
+    AccountPage, AccountSummary, AffectedPeople, AffectedPerson, ApplicationProfile, ApplicationView, ConnectionKind,
+    Impact, LevelCoverage,
 };
 use postern_identity::applications::{ApplicationFields, PathRuleFields, Source};
 use postern_web::ui::samples::Samples;

@@ -8,7 +8,6 @@ use postern_core::rules::gate::Member;
 use postern_identity::applications::{PathRuleFields, UpcomingLevel};
 use postern_identity::i18n::time;
 
-use crate::components::{Column, Place, Table, Tags, hint_suffix, url};
 use crate::prelude::*;
 
 /// Describes an entry of `who`. An account is shown by the address that it has now.
