@@ -252,8 +252,8 @@ pub struct ChallengeTarget {
     pub page: Page,
 }
 
-/// Mounts the form `F` once per factor kind, skipping kinds that are weaker than `min_level`. If the server sends a kind's
-/// codes, as for email, also adds a form for requesting a code.
+/// Mounts the form `F` once per factor kind, skipping kinds that are weaker than `min_level`. If the server sends a
+/// kind's codes, as for email, also adds a form for requesting a code.
 pub fn verification_routes<F: ServerForm<State = ChallengeTarget>>(
     sign_in: &SignIn,
     factors: &FactorCatalog,

@@ -13,12 +13,13 @@ use postern_web::session::ReportsChange;
 use postern_web::ui::pages_above_forms;
 use postern_web::ui::path::Page;
 
-/// The routes of the pages that report a change although they are loaded with `GET`. Two of them confirm a sign-out. The
-/// others are where "Try again" leads after a form without a session has failed.
+/// The routes of the pages that report a change although they are loaded with `GET`. Two of them confirm a sign-out.
+/// The others are where "Try again" leads after a form without a session has failed.
 static REPORTING_PAGES: LazyLock<Vec<&str>> =
     LazyLock::new(|| pages_above_forms().chain([Page::SIGN_OUT.path(), LOGOUT]).collect());
 
-/// Returns whether `response` tells the client that a change has been made. `route` is the template of the request's path.
+/// Returns whether `response` tells the client that a change has been made. `route` is the template of the request's
+/// path.
 pub fn reports_change(method: &Method, route: &str, response: &Response) -> bool {
     if response.status().is_server_error() || response.status() == StatusCode::TOO_MANY_REQUESTS {
         return false;

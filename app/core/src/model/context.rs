@@ -114,8 +114,8 @@ impl SessionContext {
     }
 }
 
-/// A [`SessionContext`] that belongs to an account. A use case that serves only accounts takes this type, so a page that
-/// admits visitors cannot call it by mistake. The use case still checks that the session has not ended meanwhile.
+/// A [`SessionContext`] that belongs to an account. A use case that serves only accounts takes this type, so a page
+/// that admits visitors cannot call it by mistake. The use case still checks that the session has not ended meanwhile.
 #[derive(Clone, Debug)]
 pub struct AccountContext(SessionContext);
 

@@ -23,7 +23,8 @@ pub(crate) struct Identity {
     pub actor: Actor,
     pub permissions: Vec<Permission>,
     pub network: Option<Network>,
-    /// Whether the passkey was verified more than 10 minutes ago, so that the changes of a help desk need a step-up first.
+    /// Whether the passkey was verified more than 10 minutes ago, so that the changes of a help desk need a step-up
+    /// first.
     pub is_stale: bool,
     /// The console passkey that proved the session.
     pub key: Option<FactorId>,
@@ -87,8 +88,8 @@ impl Admin {
         self.identity.permissions.contains(&permission)
     }
 
-    /// Like [`Self::has`], for a change that goes ahead only because of this permission. It records that the request has
-    /// used the permission, so call it only once it is certain that the change needs it.
+    /// Like [`Self::has`], for a change that goes ahead only because of this permission. It records that the request
+    /// has used the permission, so call it only once it is certain that the change needs it.
     pub(crate) fn use_if_held(&self, permission: Permission) -> bool {
         let has_permission = self.has(permission);
         if has_permission && permission.is_write() && !help_desk_has(permission) {
@@ -100,8 +101,8 @@ impl Admin {
     /// Checks that the admin may use a permission.
     ///
     /// What the help desk can do needs a passkey that was verified in the last 10 minutes. Any other change needs
-    /// [an assertion of its own](Self::require_assertion_if_needed), which is only asked for once the change is about to be
-    /// committed. So nobody verifies a passkey for a preview, or for invalid input.
+    /// [an assertion of its own](Self::require_assertion_if_needed), which is only asked for once the change is about
+    /// to be committed. So nobody verifies a passkey for a preview, or for invalid input.
     ///
     /// # Errors
     ///
@@ -168,21 +169,22 @@ impl Admin {
         self.identity.session.is_some() && !self.has_own_assertion
     }
 
-    /// Checks that a request which has used a permission that the help desk lacks [has an assertion](Self::require_assertion).
+    /// Checks that a request which has used a permission that the help desk lacks [has an
+    /// assertion](Self::require_assertion).
     ///
     /// [`Self::transact`] and [`Self::save`] call this, so a use case has to call it only if it writes in another way.
     pub(crate) fn require_assertion_if_needed(&self) -> Result<(), AdminRefusal> {
         if self.exceeds_help_desk.load(Ordering::Relaxed) { self.require_assertion() } else { Ok(()) }
     }
 
-    /// Runs a change of this admin as a transaction, which is only committed with [the assertion](Self::require_assertion_if_needed)
-    /// that its permissions call for.
+    /// Runs a change of this admin as a transaction, which is only committed with [the
+    /// assertion](Self::require_assertion_if_needed) that its permissions call for.
     pub(crate) fn transact<T>(&self, change: impl TransactionBody<T, AdminError>) -> impl Future<Output = Result<T>> {
         self.backend.begin().run_if(change, || Ok(self.require_assertion_if_needed()?))
     }
 
-    /// Adds the admin's change of an account to the transaction. It asks for the assertion already here, so that a use case
-    /// does not spend a rate limit on a change that has to wait.
+    /// Adds the admin's change of an account to the transaction. It asks for the assertion already here, so that a use
+    /// case does not spend a rate limit on a change that has to wait.
     pub(crate) async fn save(&self, tx: &mut Transaction<'_>, edit: UserEdit<'_>) -> Result<()> {
         self.require_assertion_if_needed()?;
         Ok(Box::pin(self.editor.save(tx, edit)).await?)

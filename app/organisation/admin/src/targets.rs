@@ -153,8 +153,8 @@ impl Targets {
         Ok(edit)
     }
 
-    /// Like [`Self::edit`], for disabling an account. That is the one change which an admin token may make to an account with
-    /// a role, so this checks only that the admin [may disable](Admin::check_may_disable) it.
+    /// Like [`Self::edit`], for disabling an account. That is the one change which an admin token may make to an
+    /// account with a role, so this checks only that the admin [may disable](Admin::check_may_disable) it.
     pub(crate) async fn edit_for_disabling(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
         self.admin.authorise_again(tx).await?;
         let edit = self.shared.editor.edit(tx, id).await?.ok_or(AdminRefusal::NoAccount)?;

@@ -106,7 +106,8 @@ pub enum TheftEvent {
     StealsCookie,
     /// The thief steals the cookie of the owner as an administrator, and posts the console's forms about colleagues.
     AttacksColleagues,
-    /// The thief uses the fresh cookie of an administrator to get an account of his own, which her report would not end.
+    /// The thief uses the fresh cookie of an administrator to get an account of his own, which her report would not
+    /// end.
     InvitesHimself,
     /// The owner does what the newest email and its pages say.
     OwnerEvicts,

@@ -46,8 +46,8 @@ impl DemoDevices {
         }
     }
 
-    /// Adds the simulated devices to the portal's `pages`. This adds pages such as the demo mailbox, and panels that show
-    /// codes beside the existing forms. Use it only in a demo, because it reveals the codes.
+    /// Adds the simulated devices to the portal's `pages`. This adds pages such as the demo mailbox, and panels that
+    /// show codes beside the existing forms. Use it only in a demo, because it reveals the codes.
     pub fn attach(&self, pages: Router, identity: &IdentityServices, sign_in: SignIn) -> Router {
         pages
             .route_layer(map_request_with_state(self.clone(), provide_devices))

@@ -117,8 +117,8 @@ impl Notes {
         self.backend.remove(&key).await
     }
 
-    /// Keeps the whole `body` of a form for 10 minutes, in place of the session's previous one. It is encrypted with a key
-    /// that is derived from `nonce`, so the store and the master key together cannot reveal a secret in it.
+    /// Keeps the whole `body` of a form for 10 minutes, in place of the session's previous one. It is encrypted with a
+    /// key that is derived from `nonce`, so the store and the master key together cannot reveal a secret in it.
     pub(crate) async fn put_form(
         &self,
         context: &SessionContext,
@@ -130,8 +130,8 @@ impl Notes {
         self.backend.put(&key, &sealed, Some(NOTE_LIFETIME)).await
     }
 
-    /// Removes and returns the body that was [kept](Self::put_form) with `nonce`. Returns `None` if it has expired, or if
-    /// another has replaced it.
+    /// Removes and returns the body that was [kept](Self::put_form) with `nonce`. Returns `None` if it has expired, or
+    /// if another has replaced it.
     pub(crate) async fn take_form(
         &self,
         context: &SessionContext,

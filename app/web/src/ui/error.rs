@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 use super::flash::{FlashRefusal, FormRefusal};
 use crate::session::NoSession;
 
-/// The error of a page, a server function or an extractor. `#[server]` requires the serde traits, but the error is never
-/// serialised.
+/// The error of a page, a server function or an extractor. `#[server]` requires the serde traits, but the error is
+/// never serialised.
 #[derive(Debug, Serialize, Deserialize)]
 pub enum UiError {
     /// The request cannot be parsed.

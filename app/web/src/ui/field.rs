@@ -26,8 +26,8 @@ macro_rules! field {
 }
 
 /// The text of a form field, which is empty if the field is missing. If the form is refused, the text is saved, so that
-/// the page can show it again or a step-up can resume the form. The same holds for a field that is a `Vec<String>`. Only
-/// the first 128 values of a form are saved, so a long list has to be the last parameter.
+/// the page can show it again or a step-up can resume the form. The same holds for a field that is a `Vec<String>`.
+/// Only the first 128 values of a form are saved, so a long list has to be the last parameter.
 ///
 /// Server functions parse the text themselves, so that a typo shows the form again instead of an error page.
 #[derive(Clone, Debug, Default, Deserialize)]

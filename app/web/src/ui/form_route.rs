@@ -102,8 +102,8 @@ impl<F: ServerForm> FormRoute<F> {
         self
     }
 
-    /// Lets the form start a session. Without this option, a browser whose session has ended gets 401, or is sent to sign
-    /// in if the form is only for accounts.
+    /// Lets the form start a session. Without this option, a browser whose session has ended gets 401, or is sent to
+    /// sign in if the form is only for accounts.
     ///
     /// Such a form works however long its page was open, because it also accepts an expired submission token. It must
     /// therefore need nothing from the session, and be harmless if it is repeated.
@@ -177,7 +177,8 @@ where
         form.submit(parts, body).boxed()
     };
 
-    // A sign-in in a popup needs `window.opener`. Every form may keep that, because only the portal's own pages can post it.
+    // A sign-in in a popup needs `window.opener`. Every form may keep that, because only the portal's own pages can
+    // post it.
     Router::new().route(&path, redirect.with_state(()).merge(post(submit).layer(map_response(keep_opener))))
 }
 
@@ -252,8 +253,8 @@ impl FormOptions {
             let saved = (options.without_secrets)(&body).unwrap_or_default();
             let mut form = RefusedForm::new(&self.path, options.page, &body, &saved);
             if let FormRefusal::Shared(Refusal::StepUp { with }) = refusal {
-                // Most changes in the console need an assertion each time. A form with a file or a long list could never
-                // be saved if it had to be filled in again afterwards.
+                // Most changes in the console need an assertion each time. A form with a file or a long list could
+                // never be saved if it had to be filled in again afterwards.
                 form.is_sealed = !form.has_all_fields && options.page.is_admin();
                 form.summary = options.summarize(&form, &body).await?;
                 return Ok(PendingStepUp::begin(&visitor, form, with, &body).await?.into_response());

@@ -1,6 +1,6 @@
 //! What all pages and forms share. A page is an axum handler, and a form is a Leptos `#[server]` function. Both name
-//! their caller with an extractor, take their services from the state of their router, and return a [`Reply`]. Pages are
-//! rendered completely on the server, without hydration or inline scripts.
+//! their caller with an extractor, take their services from the state of their router, and return a [`Reply`]. Pages
+//! are rendered completely on the server, without hydration or inline scripts.
 //!
 //! | file | contents |
 //! |---|---|

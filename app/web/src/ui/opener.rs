@@ -14,8 +14,8 @@ pub struct KeepOpener;
 
 /// Middleware for `map_response` that keeps the opener on the way to an application that uses OpenID Connect.
 ///
-/// It belongs on each page that is a step of a sign-in, step-up or enrolment. No other page may have it, because anybody
-/// can get a return address that leads to an application.
+/// It belongs on each page that is a step of a sign-in, step-up or enrolment. No other page may have it, because
+/// anybody can get a return address that leads to an application.
 pub async fn keep_opener(uri: Uri, response: Response) -> impl IntoResponse {
     let address = uri.query().and_then(|query| ReturnAddress::from_query(&site(), query));
     let is_for_application = address.is_some_and(|it| matches!(it.destination.last(), Destination::Authorization(_)));

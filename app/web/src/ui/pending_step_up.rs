@@ -82,8 +82,8 @@ pub struct PendingStepUp {
 }
 
 impl PendingStepUp {
-    /// Saves a form for this browser, in place of its earlier one, and redirects to the step-up. `body` is only needed if
-    /// the form is to be [sealed](RefusedForm::is_sealed).
+    /// Saves a form for this browser, in place of its earlier one, and redirects to the step-up. `body` is only needed
+    /// if the form is to be [sealed](RefusedForm::is_sealed).
     pub(super) async fn begin(
         visitor: &Visitor,
         form: RefusedForm,
@@ -158,7 +158,8 @@ impl PendingStepUp {
     }
 
     /// Returns the body of the form at `path` that this request [resumes](Self::resume), and provides its
-    /// [`StepUpFactor`]. Only one request gets them, also among concurrent ones. The others get a reply that says why not.
+    /// [`StepUpFactor`]. Only one request gets them, also among concurrent ones. The others get a reply that says why
+    /// not.
     pub(super) async fn take(visitor: &Visitor, path: &str) -> Result<Result<Bytes, Reply>, InternalError> {
         let notes = &visitor.site.notes;
         let conflict = || ErrorPage::AlreadySubmitted.reply(StatusCode::CONFLICT, &visitor.site, path);

@@ -105,8 +105,8 @@ pub fn action<F: ServerFn>(value: impl Display) -> String {
     }
 }
 
-/// Returns the path templates of the pages that show one object and have forms directly below them. For example, the form
-/// `/quorum/{id}/end` makes `/quorum/{id}` such a page.
+/// Returns the path templates of the pages that show one object and have forms directly below them. For example, the
+/// form `/quorum/{id}/end` makes `/quorum/{id}` such a page.
 pub fn pages_above_forms() -> impl Iterator<Item = &'static str> {
     let parents = server_fn_paths().filter_map(|(path, _)| Some(path.rsplit_once('/')?.0));
     parents.filter(|parent| parent.contains('{') && !parent.starts_with("/forms/"))

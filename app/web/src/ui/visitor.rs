@@ -25,8 +25,8 @@ const FLASH_KEY: &str = "flash-message";
 
 const FLASH_TTL: Duration = Duration::from_mins(2);
 
-/// Context with the visitor of the request, once an extractor has loaded it. A server function runs under a child owner,
-/// so it could not pass a new session back to its route by providing context.
+/// Context with the visitor of the request, once an extractor has loaded it. A server function runs under a child
+/// owner, so it could not pass a new session back to its route by providing context.
 #[derive(Clone, Default)]
 pub(super) struct CurrentVisitor(Arc<Mutex<Option<Visitor>>>);
 

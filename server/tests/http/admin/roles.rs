@@ -44,8 +44,8 @@ pub fn admin_key() -> Authenticator {
     Authenticator { increments_counter: false, ..Authenticator::new(1) }
 }
 
-/// Creates Ada's account with a role, and returns a browser that her key has proved. She verifies the key again whenever
-/// a form asks for it.
+/// Creates Ada's account with a role, and returns a browser that her key has proved. She verifies the key again
+/// whenever a form asks for it.
 pub async fn sign_in_admin(app: &TestApp, role: Option<Role>) -> Browser {
     let (mut browser, key) = sign_in_admin_with_key(app, role).await;
     browser.console_passkey = Some(key);

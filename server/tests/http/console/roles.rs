@@ -309,8 +309,8 @@ async fn pages_and_forms_allow_the_help_desk_exactly_its_part() {
     assert_pages_and_forms_follow(Some(HelpDesk)).await;
 }
 
-/// Submits a form with nothing but the administrator's fresh cookie. If it asks for her passkey, checks that nothing has
-/// changed so far, and that one touch completes it. Returns whether it has asked.
+/// Submits a form with nothing but the administrator's fresh cookie. If it asks for her passkey, checks that nothing
+/// has changed so far, and that one touch completes it. Returns whether it has asked.
 async fn asks_for_passkey(portal: &mut PopulatedConsole, path: &str, fields: Fields<'_>) -> bool {
     let audit = portal.app.services().admin.audit();
     let newest_event = async || audit.events(&AuditQuery::default(), None).await.expect("a store").items[0].id.clone();

@@ -93,7 +93,8 @@ impl AccountService {
     }
 
     fn unlock(&self, edit: &mut UserEdit<'_>) -> Result<Change> {
-        // Only an administrator can unlock an account more often than the help desk, and her cookie alone is not enough.
+        // Only an administrator can unlock an account more often than the help desk, and her cookie alone is not
+        // enough.
         let is_administrator = self.admin.has(ManageAccounts);
         if !is_administrator || self.admin.has_only_a_cookie() {
             let unlocks = &mut account_mut(&mut edit.user)?.help_desk_unlocks;

@@ -271,8 +271,8 @@ impl InvitationService {
         let earlier = account.clone();
         let new_end_date = invitee.ends_at.filter(|ends_at| Some(*ends_at) != earlier.ends_at);
 
-        // The help desk cannot change an administrator's invitation. So one that her cookie alone could have sent does not
-        // count as hers.
+        // The help desk cannot change an administrator's invitation. So one that her cookie alone could have sent does
+        // not count as hers.
         let has_grants = has_administrators_grants(&edit.user);
         let needs_administrator =
             has_grants || invitee.needs_administrator() || is_outside(&self.shared.backend, &invitee.address);

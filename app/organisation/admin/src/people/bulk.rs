@@ -217,8 +217,8 @@ impl PeopleService {
         }
     }
 
-    /// Returns whether only an administrator may send this invitation again, because the help desk has issued it and its
-    /// address is no longer one of the organisation's.
+    /// Returns whether only an administrator may send this invitation again, because the help desk has issued it and
+    /// its address is no longer one of the organisation's.
     fn is_invited_from_outside(&self, user: &User) -> Result<bool, InternalError> {
         let is_from_help_desk = user.invitation().is_some_and(|invitation| !invitation.is_from_administrator);
         Ok(is_from_help_desk && address_of(user)?.is_some_and(|address| is_outside(&self.shared.backend, &address)))
