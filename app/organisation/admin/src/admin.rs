@@ -83,7 +83,7 @@ impl Admin {
     }
 
     /// Returns whether the admin has a permission, for deciding what to offer. A change that depends on the answer must
-    /// call [`Self::require`] or [`Self::use_if_held`] instead.
+    /// call [`Self::require`] or `use_if_held` instead.
     pub fn has(&self, permission: Permission) -> bool {
         self.identity.permissions.contains(&permission)
     }
@@ -100,9 +100,9 @@ impl Admin {
 
     /// Checks that the admin may use a permission.
     ///
-    /// What the help desk can do needs a passkey that was verified in the last 10 minutes. Any other change needs
-    /// [an assertion of its own](Self::require_assertion_if_needed), which is only asked for once the change is about
-    /// to be committed. So nobody verifies a passkey for a preview, or for invalid input.
+    /// What the help desk can do needs a passkey that was verified in the last 10 minutes. Any other change needs an
+    /// assertion of its own, which is only asked for once the change is about to be committed. So nobody verifies a
+    /// passkey for a preview, or for invalid input.
     ///
     /// # Errors
     ///
