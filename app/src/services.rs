@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use postern_account::{Accounts, Reports};
 use postern_admin::upkeep::Upkeep;
 use postern_admin::{Administration, Dependencies};
 use postern_backup::{Maintenance, OpenError, StoreIdentity, open_store};
@@ -10,7 +9,6 @@ use postern_core::factor::{Factor, Factors};
 use postern_core::model::FactorLevel;
 use postern_core::port::StoreError;
 use postern_core::seal::MasterBytes;
-use postern_demo::sample_company::{SampleCompany, UseCases};
 use postern_directory::DirectorySync;
 use postern_identity::accounts::UserRepository;
 use postern_identity::applications::{Monitor, Registry};
@@ -20,6 +18,8 @@ use postern_identity::factor_method::FactorMethod;
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::{AccountDeletion, Adapters, ApiKeys, Backend, IdentityServices, Settings};
 use postern_mfa_api::MfaApi;
+use postern_sample_company::{SampleCompany, UseCases};
+use postern_self_service::{Accounts, Reports};
 use postern_setup::Setup;
 use postern_sign_in::SignIn;
 use postern_sign_in::factors::email::EmailCodes;

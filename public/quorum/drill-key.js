@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * The key with which a custodian signs in drills. It is derived from the share, as `app/quorum/src/drill.rs` does it.
+ * The key with which a custodian signs in drills. It is derived from the share, as `app/portal/quorum/src/drill.rs` does it.
  * WebCrypto has Ed25519 only in newer browsers, so a library computes it.
  */
 import * as base64url from "../vault/base64url.js";

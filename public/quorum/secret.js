@@ -10,7 +10,7 @@ import { check, fieldsOf, isUri } from "../vault/otpauth.js";
  */
 
 /**
- * Reads a setup key or an `otpauth:` URI, with the limits of `app/quorum/src/shared_secret.rs`. Throws an InputError that names
+ * Reads a setup key or an `otpauth:` URI, with the limits of `app/portal/quorum/src/shared_secret.rs`. Throws an InputError that names
  * what is wrong: `scheme`, `migration`, `type`, `counter`, `secret`, `length`, `algorithm`, `digits`, `period`, `issuer`,
  * `account`.
  * @param {string} text

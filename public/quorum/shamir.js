@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * Shamir's secret sharing, byte by byte, over GF(256) with the reducing polynomial x^8 + x^4 + x^3 + x^2 + 1 (0x11d), as
- * `app/quorum/src/shamir.rs` does it. A byte of the secret is the value of a polynomial at 0, that of a share its value at
+ * `app/portal/quorum/src/shamir.rs` does it. A byte of the secret is the value of a polynomial at 0, that of a share its value at
  * the share's index.
  */
 

@@ -1,5 +1,5 @@
 // @ts-check
-/** The format of shares, as `app/quorum/src/share.rs` and `shared_secret.rs` read it: one line, `PREFIX$INDEX$DATA`. */
+/** The format of shares, as `app/portal/quorum/src/share.rs` and `shared_secret.rs` read it: one line, `PREFIX$INDEX$DATA`. */
 import * as base32 from "../vault/base32.js";
 import * as base64url from "../vault/base64url.js";
 import { split } from "./shamir.js";

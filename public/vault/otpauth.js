@@ -154,7 +154,7 @@ function decode(text) {
 }
 
 /**
- * Writes a URI as `app/core/src/factor/otpauth.rs` does: a literal colon between issuer and account, `%20` for a space,
+ * Writes a URI as `app/shared/core/src/factor/otpauth.rs` does: a literal colon between issuer and account, `%20` for a space,
  * and all parameters. Steam's codes are marked in both ways that apps read: by the type and by the encoder. The format
  * cannot express an account with a colon but no issuer, which is read back as issuer and account.
  * @param {Otp} otp

@@ -7,16 +7,16 @@ use axum::middleware::{from_fn_with_state, map_request};
 use axum::response::Redirect;
 use axum::routing::get;
 use axum::{Json, Router};
-use postern_account::AccountPages;
 use postern_admin::status_api::{Operators, Process};
 use postern_app::Services;
 use postern_config::{Config, FrontPage};
 use postern_core::rules::Availability;
-use postern_demo::sample_company::{self, CompanyPages};
 use postern_edge::network::Proxies;
 use postern_edge::{Edge, health, proxy_report, trailing_slash};
 use postern_mfa_api::MfaApi;
 use postern_quorum::{Quorum, Streams};
+use postern_sample_company::CompanyPages;
+use postern_self_service::AccountPages;
 use postern_sso::gate::api::ForwardAuth;
 use postern_sso::{gate, oidc};
 use postern_vault::Vaults;
@@ -66,7 +66,7 @@ fn pages(dependencies: &RouterConfig<'_>, site: &Site) -> Router {
     let pages = Router::new()
         .merge(factors.pages(&services.identity))
         .merge(postern_sign_in::pages(services.sign_in.clone(), factors))
-        .merge(postern_account::pages(account, factors))
+        .merge(postern_self_service::pages(account, factors))
         .merge(gate::pages(services.gate.clone()))
         .merge(oidc::pages(services.oidc.clone()))
         .merge(postern_console::pages(&services.admin, Arc::clone(process)))
@@ -91,7 +91,7 @@ fn api(dependencies: &RouterConfig<'_>) -> ApiRouter<Site> {
     factors
         .api(&services.identity)
         .merge(postern_sign_in::api_routes(services.security_keys.clone()))
-        .merge(postern_account::api_routes(&services.accounts))
+        .merge(postern_self_service::api_routes(&services.accounts))
         .merge(application_icons::routes())
         .merge(oidc::api_routes(services.oidc.clone()))
         .merge(postern_admin::routes(&services.admin, Arc::clone(process)))
@@ -125,7 +125,7 @@ fn with_demo(pages: Router, steps: Router, services: &Services) -> Router {
         provider: oidc.clone(),
         authenticator: demo.authenticator.clone(),
     };
-    demo.attach(sample_company::attach(company, pages, steps), identity, sign_in.clone())
+    demo.attach(postern_sample_company::attach(company, pages, steps), identity, sign_in.clone())
 }
 
 /// Returns all routes behind the edge service.

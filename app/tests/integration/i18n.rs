@@ -16,7 +16,7 @@ const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
 /// Returns the folders in `app/` of the crates that have messages.
 fn crates() -> Vec<String> {
-    ["", "organisation/"].into_iter().flat_map(crates_in).collect()
+    ["shared/", "portal/", "organisation/"].into_iter().flat_map(crates_in).collect()
 }
 
 fn crates_in(parent: &str) -> Vec<String> {
@@ -29,7 +29,7 @@ fn crates_in(parent: &str) -> Vec<String> {
 }
 
 fn parse(folder: &str, language: Language) -> Vec<Message<String>> {
-    let name = folder.trim_start_matches("organisation/");
+    let (_, name) = folder.split_once('/').expect("a layer and a crate");
     let path = format!("{ROOT}/{folder}/i18n/{}/postern-{name}.ftl", language.tag());
     let source = fs::read_to_string(&path).expect(&path);
     let resource = fluent_syntax::parser::parse_runtime(source).map_err(|(_, errors)| errors).expect(&path);

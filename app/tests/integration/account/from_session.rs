@@ -123,7 +123,7 @@ async fn selected_factors_must_be_verified_within_ten_minutes() {
 
     let state = app.portal.identity.sessions.load_state(&visitor.context).await.done();
     let freshness: Vec<_> =
-        postern_account::ClaimableFactor::list(&state).into_iter().map(|claimed| claimed.is_fresh).collect();
+        postern_self_service::ClaimableFactor::list(&state).into_iter().map(|claimed| claimed.is_fresh).collect();
     assert_eq!(freshness, [true, false]);
 
     visitor.submit_current_totp(&phone).await.done();

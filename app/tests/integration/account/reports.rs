@@ -1,9 +1,9 @@
 //! "This wasn't me" links: revoking sessions, suspending factors and reverting email address changes.
 
-use postern_account::RestoreRequirement;
 use postern_core::engine::Result;
 use postern_core::factor::{self, security_key};
 use postern_core::model::{EventKind, KeyResponseError, Refusal};
+use postern_self_service::RestoreRequirement;
 use postern_testing::Authenticator;
 
 use crate::harness::accounts::{

@@ -1,6 +1,6 @@
 //! What the home page suggests.
 
-use postern_account::Suggestion;
+use postern_self_service::Suggestion;
 use postern_testing::Authenticator;
 
 use crate::harness::accounts::email_account;

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{is_identifier_char, product_code};
 
-/// The siblings that each module imports. Modules are named by their path, such as `app/vault/src/page`.
+/// The siblings that each module imports. Modules are named by their path, such as `app/portal/vault/src/page`.
 type Imports = BTreeMap<String, BTreeSet<String>>;
 
 /// Returns every path that begins with `crate` or `super`.
@@ -102,7 +102,7 @@ fn cycles(files: &[(String, String)]) -> Vec<String> {
 fn modules_do_not_import_each_other() {
     let files = product_code();
     let imports = read_imports(&files);
-    for package in ["app/web/src/", "app/core/src/", "server/src/"] {
+    for package in ["app/shared/web/src/", "app/shared/core/src/", "server/src/"] {
         assert!(imports.keys().any(|module| module.starts_with(package)), "no imports were seen in {package}");
     }
     let cycles = cycles(&files);

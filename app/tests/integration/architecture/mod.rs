@@ -86,9 +86,8 @@ fn crates_in(folder: &str) -> Vec<(String, String)> {
 /// Cargo rejects a cycle between crates, but not one between folders of crates.
 #[test]
 fn crates_do_not_depend_on_a_higher_layer() {
-    let (demo, others): (Vec<_>, Vec<_>) = crates_in("app").into_iter().partition(|(name, _)| name == "demo");
-    let (account, base): (Vec<_>, Vec<_>) = others.into_iter().partition(|(name, _)| name == "account");
-    let layers = [base, crates_in("app/organisation"), account, demo];
+    let mut layers = ["app/shared", "app/portal", "app/organisation"].map(crates_in);
+    layers[1].retain(|(name, _)| name != "self-service");
 
     for (level, layer) in layers.iter().enumerate() {
         for (name, manifest) in layer {

@@ -160,7 +160,7 @@ fn current_stored_types() -> BTreeSet<String> {
     let found = stored_types(files.map(|(_, code)| code));
 
     // The `Outcome` of flash messages cannot be in `MESSAGE_TYPES`, because two stored types have the same name.
-    let flash_module = code(&read(&repository().join("app/web/src/ui/flash.rs")));
+    let flash_module = code(&read(&repository().join("app/shared/web/src/ui/flash.rs")));
     &found - &stored_types([flash_module])
 }
 
@@ -184,7 +184,7 @@ fn stored_types_are_those_of_the_last_release_or_have_a_new_version() {
 
     assert!(
         STORE_VERSION > version || current == released,
-        "stored types have changed since {release}: add a migration to app/backup/src/migrations.rs, even without steps. \
+        "stored types have changed since {release}: add a migration to app/shared/backup/src/migrations.rs, even without steps. \
          Edit stored_types.txt only if no stored byte changes.\nbefore: {:#?}\nafter: {:#?}",
         &released - &current,
         &current - &released,

@@ -1,9 +1,9 @@
 //! What the owner of an account that follows the directory can change.
 
-use postern_account::Suggestion;
 use postern_core::factor::totp;
 use postern_core::model::Refusal;
 use postern_identity::Settings;
+use postern_self_service::Suggestion;
 
 use super::{account, follow_ada_and_bob};
 use crate::harness::accounts::{MINUTE, STEP_UP_WINDOW, email_account, with_recovery_codes, with_totp};

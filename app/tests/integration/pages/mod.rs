@@ -14,9 +14,9 @@ fn render_samples() -> Vec<Sample> {
 }
 
 fn render_samples_with(mut samples: Samples) -> Vec<Sample> {
-    postern_account::samples(&mut samples);
+    postern_self_service::samples(&mut samples);
     postern_console::samples(&mut samples, &factors::built_in(1));
-    postern_demo::sample_company::samples(&mut samples);
+    postern_sample_company::samples(&mut samples);
     postern_mfa_api::samples(&mut samples);
     postern_quorum::samples(&mut samples);
     postern_setup::samples(&mut samples);
@@ -24,7 +24,7 @@ fn render_samples_with(mut samples: Samples) -> Vec<Sample> {
     postern_sso::gate::samples(&mut samples);
     postern_sso::oidc::samples(&mut samples);
     postern_vault::samples(&mut samples);
-    postern_walkthrough::samples(&mut samples, postern_demo::sample_company::COMPANY_VIEWS);
+    postern_walkthrough::samples(&mut samples, postern_sample_company::COMPANY_VIEWS);
     error_pages(&mut samples);
     samples.pages
 }

@@ -207,7 +207,7 @@ fn metrics_in_docs_alerts_and_dashboard_match_registered_metrics() {
     };
     let sources = [
         include_str!("../../../platform/src/telemetry/metrics.rs"),
-        include_str!("../../../../app/core/src/metrics.rs"),
+        include_str!("../../../../app/shared/core/src/metrics.rs"),
         include_str!("../../../../app/organisation/sso/src/radius/service.rs"),
     ]
     .concat();

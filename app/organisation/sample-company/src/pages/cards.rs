@@ -1,0 +1,55 @@
+//! The two ways into the sample company.
+
+use postern_web::ui::prelude::*;
+
+use super::entry::{OpenConsole, SignInAsEmployee};
+use crate::company::{NAME, PEOPLE};
+
+/// Two cards side by side, each of which submits a form.
+#[component]
+pub fn EntryCards() -> impl IntoView {
+    let employee = card(SignInAsEmployee::PATH, IconName::User, message!("sample-company-employee"));
+    let console = card(OpenConsole::PATH, IconName::Sliders, message!("sample-company-console", count = PEOPLE.len()));
+    view! { <div class="entry-cards">{employee}{console}</div> }.into_any()
+}
+
+/// Renders the cards below a heading, for the walkthrough's overview.
+pub fn offer() -> AnyView {
+    view! {
+        <section class="offer">
+            <div class="offer-heading">
+                <h2>{t!("walkthrough-company", company = NAME)}</h2>
+                <p class="quiet small">{t!("walkthrough-company-wait")}</p>
+            </div>
+            <EntryCards />
+        </section>
+    }
+    .into_any()
+}
+
+/// Renders the same two forms in one row, as the main action of a page.
+pub fn banner() -> AnyView {
+    let Message { title, text } = message!("results-company", company = NAME, count = PEOPLE.len());
+    view! {
+        <div class="entry-banner">
+            <p class="entry-words"><strong>{title}</strong>" "<span>{text}</span></p>
+            <ButtonForm once=true action=OpenConsole::PATH label=t!("sample-company-console") kind=Kind::Quiet />
+            <ButtonForm once=true action=SignInAsEmployee::PATH label=t!("sample-company-employee") />
+        </div>
+    }
+    .into_any()
+}
+
+/// The first submission takes a few seconds, so people click again. `once` answers a repeat like the first.
+fn card(action: &'static str, icon: IconName, Message { title, text }: Message) -> AnyView {
+    view! {
+        <PostForm action once=true>
+            <button type="submit" class="entry-card">
+                <Emblem icon />
+                <span class="entry-words"><strong>{title}</strong>" "<span>{text}</span></span>
+                <Icon name=IconName::ArrowRight />
+            </button>
+        </PostForm>
+    }
+    .into_any()
+}

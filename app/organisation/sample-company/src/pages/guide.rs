@@ -1,0 +1,74 @@
+//! Recognises the requests of an employee, who finds "What to try" above her applications.
+
+use axum::extract::Request;
+use postern_core::model::SessionContext;
+use postern_self_service::HomeGuide;
+use postern_walkthrough::IsEmployee;
+use postern_web::ui::OrganisationName;
+use postern_web::ui::PresentedSession;
+use postern_web::ui::prelude::*;
+
+use super::COMPANY_VIEWS;
+use crate::SampleCompany;
+use crate::client::start_path;
+use crate::company::{EMPLOYEE, NAME, WIKI};
+
+/// Context with the name of the employee as whom the request is signed in.
+#[derive(Clone)]
+struct EmployeeName(String);
+
+/// Returns the name of the request's employee, or else that of the first one.
+pub fn employee_name() -> String {
+    use_context().map_or_else(|| EMPLOYEE.to_owned(), |EmployeeName(name)| name)
+}
+
+/// Returns whether a session is signed in as an employee.
+pub async fn is_employee(company: &SampleCompany, context: &SessionContext) -> UiResult<bool> {
+    Ok(context.is_signed_in() && company.load().await?.is_some_and(|company| company.is_employee(context.session.user)))
+}
+
+/// Middleware that lets the walkthrough lead to the company. It also gives an employee's pages the company's name, and
+/// her home page the guide.
+pub async fn provide_company(
+    State(company): State<SampleCompany>,
+    PresentedSession(session): PresentedSession,
+    request: Request,
+) -> UiResult<Request> {
+    provide_context(COMPANY_VIEWS);
+
+    if let Some((context, state)) = session
+        && is_employee(&company, &context).await?
+    {
+        if let Some(name) = state.account().and_then(|account| account.display_name.clone()) {
+            provide_context(EmployeeName(name));
+        }
+        provide_context(IsEmployee);
+        provide_context(OrganisationName(NAME));
+        provide_context(HomeGuide(home_guide));
+    }
+    Ok(request)
+}
+
+fn home_guide() -> AnyView {
+    view! {
+        <section class="nudge">
+            <div class="nudge-words">{things_to_try()}</div>
+            <ButtonLink label=t!("sample-company-try", "button") href=start_path(WIKI) />
+        </section>
+    }
+    .into_any()
+}
+
+pub fn things_to_try() -> AnyView {
+    view! {
+        <h2>{t!("sample-company-try")}</h2>
+        <ol class="steps">
+            <li>{t!("sample-company-try", "wiki", name = employee_name())}</li>
+            <li>{t!("sample-company-try", "payroll")}</li>
+            <li>{t!("sample-company-try", "banking")}</li>
+            <li>{t!("sample-company-try", "console", name = employee_name())}</li>
+            <li>{t!("sample-company-try", "invite")}</li>
+        </ol>
+    }
+    .into_any()
+}
