@@ -260,30 +260,6 @@ impl Running {
     }
 }
 
-/// Gives the keys of a store the names that Postern 0.5.0 used, which spreads them over the nodes of a cluster.
-pub fn use_legacy_key_names(nodes: &[RedisServer]) {
-    const PREFIX: &str = "postern:{identity}/~";
-    const DUMP_AS_HEX: &str = "
-        local dump = redis.call('DUMP', KEYS[1]):gsub('.', function(c) return ('%02x'):format(c:byte()) end)
-        local ttl = math.max(0, redis.call('PTTL', KEYS[1]))
-        redis.call('DEL', KEYS[1])
-        return {ttl, dump}";
-    const RESTORE_FROM_HEX: &str = "
-        local dump = ARGV[2]:gsub('..', function(hex) return string.char(tonumber(hex, 16)) end)
-        return redis.call('RESTORE', KEYS[1], ARGV[1], dump)";
-
-    for node in nodes {
-        for name in node.cli(&["keys", &format!("{PREFIX}*")]).lines() {
-            let (slot, rest) = name[PREFIX.len()..].split_once(':').expect("a slot");
-            let legacy_name = format!("postern:{{{}}}:{rest}", slot.replace("%3A", ":"));
-
-            let reply = node.cli(&["eval", DUMP_AS_HEX, "1", name]);
-            let (ttl, dump) = reply.split_once('\n').expect("a TTL and a value");
-            assert_eq!(node.cli(&["-c", "eval", RESTORE_FROM_HEX, "1", &legacy_name, ttl, dump]), "OK");
-        }
-    }
-}
-
 /// Sends a signal, named as for `kill`: `-TERM`.
 pub fn send_signal(signal: &str, pid: u32) {
     let status = Command::new("kill").args([signal, &pid.to_string()]).status().expect("kill is installed");

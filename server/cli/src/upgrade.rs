@@ -87,7 +87,6 @@ pub async fn upgrade_store(config: &Config, open_store: &OpenStore, now: Timesta
 
     postern_store::check_no_instances(store).await?;
     check_not_behind(config, store, &keys).await?;
-    open_store.check_room_for_renaming().await.context("the store was not upgraded")?;
     let scratch = scratch::create(config, 0)?;
     tracing::info!(from = upgrade.next_migration().from, to = STORE_VERSION, "upgrading the store");
 
@@ -104,7 +103,6 @@ pub async fn upgrade_store(config: &Config, open_store: &OpenStore, now: Timesta
     upgrade.begin().await?;
     // An instance may have started during the backup.
     postern_store::check_no_instances(store).await.context("the upgrade is unfinished")?;
-    open_store.rename_keys().await.context("the upgrade is unfinished")?;
     upgrade.finish(&scratch).await.context("the upgrade is unfinished")?;
 
     tracing::warn!(version = STORE_VERSION, advice = ADVICE, "the store was upgraded");

@@ -5,7 +5,6 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use nix::unistd::Uid;
 use postern_core::model::{Secret, Timestamp};
@@ -86,7 +85,7 @@ impl<'a> StoreConfig<'a> {
             return Ok(OpenStore { store: store.clone(), adapter: Adapter::Embedded(store) });
         };
         let redis = Arc::new(RedisStore::open(url.expose(), redis).await?);
-        redis.detect_key_names().await?;
+        redis.check_key_names().await?;
         Ok(OpenStore { store: redis.clone(), adapter: Adapter::Redis(redis) })
     }
 
@@ -139,31 +138,6 @@ impl OpenStore {
     pub fn set_fence(&self, key: &Key, value: Vec<u8>) {
         if let Adapter::Redis(redis) = &self.adapter {
             redis.set_fence(key, value);
-        }
-    }
-
-    /// Checks that Redis has the memory for [`rename_keys`](Self::rename_keys), if it reports a `maxmemory`.
-    ///
-    /// # Errors
-    ///
-    /// Fails with the amount that it needs, or if Redis is unavailable.
-    pub async fn check_room_for_renaming(&self) -> Result<(), StoreError> {
-        match &self.adapter {
-            Adapter::Embedded(_) => Ok(()),
-            Adapter::Redis(redis) => redis.primaries.check_room_for_renaming().boxed().await,
-        }
-    }
-
-    /// Moves the keys that Postern 0.5.0 or earlier wrote to Redis into one hash slot. Does nothing for other stores.
-    /// No instance may be running, and the store must not get the current version stamp before this has succeeded.
-    ///
-    /// # Errors
-    ///
-    /// Fails if Redis is unavailable or full, or another process takes over. The next call continues the work.
-    pub async fn rename_keys(&self) -> Result<(), StoreError> {
-        match &self.adapter {
-            Adapter::Embedded(_) => Ok(()),
-            Adapter::Redis(redis) => redis.primaries.rename_keys().boxed().await,
         }
     }
 

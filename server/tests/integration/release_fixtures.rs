@@ -1,7 +1,7 @@
-//! Upgrades: the store and the backup of every release since 0.4.0 must still sign people in with every kind of factor.
+//! Upgrades: the store and the backup of every release since 0.6.0 must still sign people in with every kind of factor.
 //!
-//! `release_fixtures/` has one folder per release, and one more with a whole [`organisation`]. To add that of the
-//! current version, extend [`RELEASES`] and run
+//! `release_fixtures/` has one folder per release, and one more with a whole [`organisation`]. The folder of 0.5.0 is
+//! there to be [refused](too_old). To add the folder of the current version, extend [`RELEASES`] and run
 //! `SAVE_RELEASE_FIXTURES=1 cargo test --workspace --test integration release_fixtures::slow::current`.
 //! Never change a released folder.
 
@@ -29,7 +29,7 @@ use testkit::smtp::SmtpServer;
 use self::organisation::Organisation;
 
 /// The releases whose data this version must read.
-const RELEASES: [&str; 3] = ["0.4.0", "0.5.0", "0.6.0"];
+const RELEASES: [&str; 1] = ["0.6.0"];
 
 const ORIGIN: &str = "https://mfa.example.org";
 const REDIRECT_URI: &str = "https://wiki.example.org/callback";
@@ -420,8 +420,8 @@ async fn store_of_every_release_signs_in_with_every_factor() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn store_that_0_4_0_has_upgraded_keeps_the_whole_organisation() {
-    let folder = fixture("0.4.0-upgraded");
+async fn store_that_0_6_0_has_upgraded_keeps_the_whole_organisation() {
+    let folder = fixture("0.6.0-upgraded");
     verify(Installation::with_store_of(&folder).await, &folder, Source::ConvertedStore).await;
 }
 

@@ -2,7 +2,6 @@
 
 mod cluster;
 mod cluster_loss;
-mod cluster_upgrade;
 mod crash;
 mod directory;
 mod directory_commands;

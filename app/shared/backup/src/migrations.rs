@@ -1,4 +1,4 @@
-//! The ordered list of migrations, which bring the data of every release since 0.4.0 to the current version.
+//! The ordered list of migrations, which bring the data of every release since 0.6.0 to the current version.
 //!
 //! A migration changes records in a [scratch database](super::Scratch), so the same code upgrades a store and
 //! restores a backup.
@@ -12,11 +12,7 @@ use serde::de::DeserializeOwned;
 use super::scratch::{ValueKind, Values};
 
 /// All migrations, oldest first. Until the last one is released, a change of the layout adds its step there.
-pub const MIGRATIONS: &[Migration] = &[
-    Migration { from: 9, release: "0.4.0", steps: &[] },
-    Migration { from: 10, release: "0.5.0", steps: &[] },
-    Migration { from: 11, release: "0.6.0", steps: &[] },
-];
+pub const MIGRATIONS: &[Migration] = &[Migration { from: 11, release: "0.6.0", steps: &[] }];
 
 /// The version of the stored data that this binary reads and writes.
 pub const STORE_VERSION: u32 = MIGRATIONS[MIGRATIONS.len() - 1].from + 1;
@@ -25,7 +21,7 @@ pub const STORE_VERSION: u32 = MIGRATIONS[MIGRATIONS.len() - 1].from + 1;
 pub const OLDEST_STORE_VERSION: u32 = MIGRATIONS[0].from;
 
 /// Names the release that can still read older data, for error messages.
-pub const INTERMEDIATE_RELEASE: &str = "Postern 0.4.0 (commit cd0d22e5; data of 0.1.0 first needs commit abf1d4a8)";
+pub const INTERMEDIATE_RELEASE: &str = "Postern 0.6.0";
 
 /// Brings data from one version to the next.
 pub struct Migration {

@@ -29,7 +29,7 @@ pub enum OpenError {
         "the store is from an earlier version of Postern, or its upgrade is unfinished: stop all instances, and run `postern upgrade`"
     )]
     NeedsUpgrade,
-    #[error("the store is too old, and was left unchanged: complete its upgrade with {INTERMEDIATE_RELEASE}")]
+    #[error("the store is too old, and was left unchanged: upgrade it with {INTERMEDIATE_RELEASE} first")]
     TooOld,
     #[error(
         "the store was moved with `backup --move` and is disabled. If that backup will not be restored, run `postern restore --undo-move`"
@@ -66,7 +66,7 @@ pub(super) enum State {
     Upgrading,
 }
 
-/// The version and the state of a store, which is stored as text: `9`, or `moved 9`.
+/// The version and the state of a store, which is stored as text: `12`, or `moved 12`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Stamp {
     pub version: u32,
@@ -148,7 +148,7 @@ pub async fn is_outdated(store: &dyn Store, now: Timestamp) -> Result<bool, Stor
     Ok(Stamp::load(store, now).await?.is_some_and(|stamp| stamp.version < STORE_VERSION))
 }
 
-/// Returns whether the store is older than the oldest migration. That includes an unfinished upgrade to 0.4.0.
+/// Returns whether the store is older than the oldest migration. That includes an unfinished upgrade to 0.6.0.
 pub async fn is_too_old(store: &dyn Store, now: Timestamp) -> Result<bool, StoreError> {
     Ok(store.load(&version_key(), now).await?.is_some_and(|stamp| is_too_old_stamp(&stamp.value)))
 }

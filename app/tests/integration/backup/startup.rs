@@ -106,7 +106,7 @@ async fn new_master_key_encrypts_but_old_key_is_required_until_rotation() {
 
 #[tokio::test]
 async fn store_version_before_the_oldest_migration_fails_startup() {
-    for version in ["1", "4", "8"] {
+    for version in ["1", "9", "10"] {
         let deployment = Deployment::default();
         deployment.start_with(&[1]).await.expect("open");
         deployment.put("version", version.as_bytes()).await;

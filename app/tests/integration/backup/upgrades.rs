@@ -100,8 +100,8 @@ async fn upgrade(store: &MemoryStore, now: Timestamp) -> Result<(), Box<dyn Erro
 }
 
 #[test]
-fn migrations_lead_from_0_4_0_to_this_version_without_a_gap() {
-    assert!(MIGRATIONS.iter().map(|migration| migration.from).eq(9..STORE_VERSION));
+fn migrations_lead_from_0_6_0_to_this_version_without_a_gap() {
+    assert!(MIGRATIONS.iter().map(|migration| migration.from).eq(11..STORE_VERSION));
 }
 
 #[tokio::test]
@@ -195,7 +195,7 @@ async fn backup_is_migrated_like_a_store() {
 #[tokio::test]
 async fn undoing_a_move_keeps_the_version_of_the_data() {
     let app = TestApp::open().await;
-    for (moved, reopened) in [("moved 9", "9"), ("moved 99", "99")] {
+    for (moved, reopened) in [("moved 11", "11"), ("moved 99", "99")] {
         app.store.put(version_key(), moved.into(), None, app.now()).await.expect("a store");
 
         postern_backup::undo_move(&*app.store, app.now()).await.expect("a store");

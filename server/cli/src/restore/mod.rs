@@ -208,14 +208,12 @@ impl Restore<'_> {
             bail!("the store is not empty: use --replace, which keeps its newer data");
         }
         let plan = self.plan(snapshot, exists.then_some(&*target)).await?;
-        open_store.check_room_for_renaming().await.context("Nothing was changed")?;
 
         let is_discarding = !plan.report.used_newer_store || self.args.at.is_some();
         if exists && is_discarding && !self.args.no_save {
             self.save(&*target).await.context(NOT_SAVED)?;
         }
 
-        open_store.rename_keys().await?;
         let outcome = self.write(plan, &open_store, as_of).await?;
         open_store.forget_rollback().await?;
         Ok(outcome)

@@ -4,14 +4,14 @@ use std::time::{Duration, Instant};
 
 use futures::future::try_join_all;
 use postern_core::model::Timestamp;
-use postern_core::port::{Key, StoreError, StoreMemory};
+use postern_core::port::{Key, PORTAL_SLOT, StoreError, StoreMemory};
 
 use super::client::Client;
 use super::errors::{is_temporary, to_store_error};
 use super::keys::Kind;
 use super::node::NodeInfo;
 use super::primaries::{Ack, Primaries};
-use super::{RedisStore, scripts, unexpected_reply, unusable};
+use super::{RedisStore, codec, scripts, unexpected_reply, unusable};
 use crate::error::{OpenError, Result};
 
 /// Thresholds above which `postern doctor` warns about Redis latency and clock skew.
@@ -35,14 +35,17 @@ impl RedisStore {
         self.primaries.probe_commands(Ack::Replicas).await
     }
 
-    /// Finds out whether the store has legacy key names. If Redis refuses to tell, the self-test explains why.
-    pub(crate) async fn detect_key_names(&self) -> Result<(), OpenError> {
-        let Err(mut error) = self.primaries.detect_key_names().await else { return Ok(()) };
-
-        if !is_temporary(&error) {
-            error = self.self_test().await.err().unwrap_or(error);
+    /// Refuses a store of Postern 0.5.0 or earlier. Most of its keys have other names, so it could pass for an empty
+    /// store. If Redis refuses to tell, the self-test explains why.
+    pub(crate) async fn check_key_names(&self) -> Result<(), OpenError> {
+        match self.primaries.has_legacy_key_names().await {
+            Ok(false) => Ok(()),
+            Ok(true) => Err(OpenError(
+                "the store is too old, and was left unchanged: upgrade it with Postern 0.6.0 first".to_owned(),
+            )),
+            Err(error) if is_temporary(&error) => Err(unusable(error.into_reason())),
+            Err(error) => Err(unusable(self.self_test().await.err().unwrap_or(error).into_reason())),
         }
-        Err(unusable(error.into_reason()))
     }
 
     /// Fails if Redis would refuse requests until its configuration changes.
@@ -59,6 +62,22 @@ impl RedisStore {
 }
 
 impl Primaries {
+    /// Returns whether the store keeps its version stamp under the name that it had up to Postern 0.5.0.
+    async fn has_legacy_key_names(&self) -> Result<bool> {
+        let reply = self.get(&self.names.legacy_stamp()).await?;
+        // A damaged stamp must not keep a restore from opening the store.
+        let legacy_stamp = codec::decode_record(reply, Timestamp::from_millis(0)).unwrap_or_default();
+
+        Ok(match legacy_stamp.as_ref().map(|stamp| stamp.value.as_slice()) {
+            // The upgrade to 0.6.0 leaves this version behind, to keep the earlier releases out.
+            None | Some(b"11") => false,
+            // A downgrade was interrupted, and has deleted only some of the current keys.
+            Some(stamp) if stamp.starts_with(b"restoring") => true,
+            // The stamp may also come from one primary of a cluster that has gone back to before the upgrade.
+            Some(_) => self.get(&self.names.name(Kind::Record, &Key::new(PORTAL_SLOT, "version"))).await?.is_none(),
+        })
+    }
+
     /// Returns the `INFO` of every primary.
     pub(super) async fn nodes(&self) -> Result<Vec<NodeInfo>> {
         let mut reads = Vec::new();

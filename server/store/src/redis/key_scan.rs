@@ -3,58 +3,47 @@
 //! `SCAN` silently misses keys that move to another node, and its cursor means nothing to another server. A listing
 //! therefore fails if it meets a moving hash slot or a failover.
 
-use std::ops::RangeInclusive;
-
 use fred::interfaces::KeysInterface as _;
 use fred::prelude::FredResult;
 
 use super::cluster::NodeSlots;
 use super::connections::Pool;
 use super::errors::{outage, to_store_error};
+use super::keys::data_slot;
 use super::router::Router;
 use super::shard::Shards;
 use crate::error::Result;
 
-pub(super) const ALL_SLOTS: RangeInclusive<u16> = 0..=16_383;
-
 /// The `COUNT` hint for `SCAN`.
 const PAGE_SIZE: u32 = 500;
 
-/// Scans the primaries that have certain hash slots, one after another.
+/// Scans the primary that has the [hash slot of the data](data_slot).
 pub(super) struct KeyScan {
     pattern: String,
-    slots: RangeInclusive<u16>,
     is_clustered: bool,
     shards: Shards,
-    finished_shards: usize,
-    /// The cursor within the current shard, and the connections that have returned it.
+    is_finished: bool,
+    /// The cursor of the next page, and the connections that have returned it.
     cursor: Option<(String, Pool)>,
 }
 
 impl KeyScan {
-    pub fn begin(router: &Router, pattern: String, slots: RangeInclusive<u16>) -> Self {
-        Self {
-            pattern,
-            slots,
-            is_clustered: router.is_clustered(),
-            shards: router.shards(),
-            finished_shards: 0,
-            cursor: None,
-        }
+    pub fn begin(router: &Router, pattern: String) -> Self {
+        Self { pattern, is_clustered: router.is_clustered(), shards: router.shards(), is_finished: false, cursor: None }
     }
 
     /// Returns the next names, which may be none or repeat earlier ones, or `None` at the end.
     pub async fn next(&mut self) -> Result<Option<Vec<String>>> {
         let names = self.read_page().await.map_err(to_store_error)?;
         if self.is_clustered {
-            self.check_slots().await.map_err(to_store_error)?;
+            self.check_slot().await.map_err(to_store_error)?;
         }
         Ok(names)
     }
 
     async fn read_page(&mut self) -> FredResult<Option<Vec<String>>> {
-        let mut owners = self.shards.iter().filter(|shard| self.slots.clone().any(|slot| shard.has_slot(slot)));
-        let Some(shard) = owners.nth(self.finished_shards) else { return Ok(None) };
+        let owner = self.shards.iter().find(|shard| shard.has_slot(data_slot()));
+        let Some(shard) = owner.filter(|_| !self.is_finished) else { return Ok(None) };
 
         let pool = shard.pool.get()?;
         let cursor = match &self.cursor {
@@ -65,21 +54,22 @@ impl KeyScan {
 
         let (cursor, names): (String, Vec<Vec<u8>>) =
             pool.next().scan_page(cursor, self.pattern.clone(), Some(PAGE_SIZE), None).await?;
-        self.finished_shards += usize::from(cursor == "0");
-        self.cursor = (cursor != "0").then_some((cursor, pool));
+        self.is_finished = cursor == "0";
+        self.cursor = Some((cursor, pool));
 
         Ok(Some(names.into_iter().filter_map(|name| String::from_utf8(name).ok()).collect()))
     }
 
     /// Asks every primary, because the source of a migration forgets it in a failover.
-    async fn check_slots(&self) -> FredResult<()> {
-        if self.slots.clone().any(|slot| !self.shards.iter().any(|shard| shard.has_slot(slot))) {
+    async fn check_slot(&self) -> FredResult<()> {
+        let slot = data_slot();
+        if !self.shards.iter().any(|shard| shard.has_slot(slot)) {
             return Err(outage("no Redis node serves the hash slot"));
         }
 
         for shard in &*self.shards {
             let node = NodeSlots::read(shard.pool.get()?.next()).await?;
-            if let Some(slot) = self.slots.clone().find(|slot| node.has_moved(*slot, shard)) {
+            if node.has_moved(slot, shard) {
                 return Err(outage(format!(
                     "hash slot {slot} is moving to another Redis node; try again when the move is complete"
                 )));

@@ -4,18 +4,13 @@
 //! - `postern:{identity}/~slot:kind:name` for all other values,
 //! - `postern:{identity}:queue:name` for the job queue,
 //! - `postern:{identity}:commits` for the commit counter,
-//! - `postern:{identity}:reservation` and `postern:{identity}:reservation-queue` while transactions contend,
-//! - `postern:{identity}:renaming` during an upgrade from legacy names.
+//! - `postern:{identity}:reservation` and `postern:{identity}:reservation-queue` while transactions contend.
 //!
 //! They share one hash tag, so a primary of a Redis Cluster cannot lose data without also losing the checkpoints that
 //! reveal the loss.
-//!
-//! Up to Postern 0.5.0, values other than identity data had the *legacy name* `postern:{slot}:kind:name`. Those releases
-//! read `~slot` as an owner. That is intended: in a downgrade, their `restore` deletes these keys.
 
 use std::borrow::Cow;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
 
 use fred::util::redis_keyslot;
 use percent_encoding::{AsciiSet, CONTROLS, percent_decode_str, utf8_percent_encode};
@@ -26,7 +21,6 @@ const HASH_TAG: &str = "{identity}";
 
 const RESERVED_IN_SLOT: &AsciiSet = &CONTROLS.add(b':').add(b'%');
 const RESERVED_IN_OWNER: &AsciiSet = &RESERVED_IN_SLOT.add(b'~');
-const RESERVED_IN_LEGACY_TAG: &AsciiSet = &CONTROLS.add(b'{').add(b'}').add(b'%');
 
 /// Returns the hash slot of all keys except those of sessions.
 pub(super) fn data_slot() -> u16 {
@@ -48,21 +42,11 @@ pub(super) enum Kind {
 #[derive(Clone, Debug)]
 pub(super) struct KeyNames {
     prefix: Arc<str>,
-    /// Whether the store has yet to be upgraded from legacy names. Clones share this.
-    is_legacy: Arc<AtomicBool>,
 }
 
 impl KeyNames {
     pub(super) fn new(prefix: &str) -> Self {
-        Self { prefix: prefix.into(), is_legacy: Arc::default() }
-    }
-
-    pub(super) fn is_legacy(&self) -> bool {
-        self.is_legacy.load(Ordering::SeqCst)
-    }
-
-    pub(super) fn set_legacy(&self, is_legacy: bool) {
-        self.is_legacy.store(is_legacy, Ordering::SeqCst);
+        Self { prefix: prefix.into() }
     }
 
     pub(super) fn prefix(&self) -> &str {
@@ -79,14 +63,6 @@ impl KeyNames {
     }
 
     fn format(&self, kind: char, key: &Key) -> String {
-        if self.is_legacy() && !key.is_identity_data() {
-            self.legacy_name(kind, key)
-        } else {
-            self.current_name(kind, key)
-        }
-    }
-
-    pub(super) fn current_name(&self, kind: char, key: &Key) -> String {
         let (separator, owner) = match key.identity_owner() {
             Some(owner) => ("/", utf8_percent_encode(owner, RESERVED_IN_OWNER)),
             None => ("/~", utf8_percent_encode(key.slot(), RESERVED_IN_SLOT)),
@@ -94,40 +70,18 @@ impl KeyNames {
         [&*self.prefix, HASH_TAG, separator, &Cow::from(owner), ":", &kind.to_string(), ":", key.name()].concat()
     }
 
-    pub(super) fn legacy_name(&self, kind: char, key: &Key) -> String {
-        let hash_tag = utf8_percent_encode(key.slot(), RESERVED_IN_LEGACY_TAG);
-        format!("{}{{{hash_tag}}}:{kind}:{}", self.prefix, key.name())
-    }
-
     /// Parses a key name. Returns `None` for keys of indexes, of the job queue and of other applications.
     pub(super) fn parse(&self, name: &str) -> Option<(Kind, Key)> {
-        let mut parsed = self.parse_current(name);
-        if self.is_legacy() {
-            parsed = parsed.filter(|(_, key)| key.is_identity_data()).or_else(|| self.parse_legacy(name));
-        }
-
-        let (letter, key) = parsed?;
-        let kind = Kind::iter().find(|kind| char::from(*kind as u8) == letter)?;
-        Some((kind, key))
-    }
-
-    fn parse_current(&self, name: &str) -> Option<(char, Key)> {
         let name = name.strip_prefix(&*self.prefix)?.strip_prefix(HASH_TAG)?.strip_prefix('/')?;
         let (owner, rest) = name.split_once(':')?;
-        let (kind, name) = rest.split_once(':')?;
+        let (letter, name) = rest.split_once(':')?;
+        let kind = Kind::iter().find(|kind| letter.as_bytes() == [*kind as u8])?;
 
         let slot = match owner.strip_prefix('~') {
             Some(slot) => unescape(slot)?.into_owned(),
             None => Key::identity_slot(unescape(owner)?),
         };
-        Some((kind.parse().ok()?, Key::new(slot, name)))
-    }
-
-    /// Inverse of [`Self::legacy_name`].
-    pub(super) fn parse_legacy(&self, name: &str) -> Option<(char, Key)> {
-        let (hash_tag, rest) = name.strip_prefix(&*self.prefix)?.strip_prefix('{')?.split_once('}')?;
-        let (kind, name) = rest.strip_prefix(':')?.split_once(':')?;
-        Some((kind.parse().ok()?, Key::new(unescape(hash_tag)?, name)))
+        Some((kind, Key::new(slot, name)))
     }
 
     /// Returns a `SCAN` pattern that matches all of this store's keys.
@@ -155,9 +109,9 @@ impl KeyNames {
         format!("{}{HASH_TAG}:reservation-queue", self.prefix)
     }
 
-    /// Returns the key that exists while legacy names are being replaced.
-    pub(super) fn renaming_marker(&self) -> String {
-        format!("{}{HASH_TAG}:renaming", self.prefix)
+    /// Returns the name under which Postern 0.5.0 and earlier kept the store's version stamp.
+    pub(super) fn legacy_stamp(&self) -> String {
+        format!("{}{{postern}}:r:version", self.prefix)
     }
 
     /// Returns an unused key in the hash slot of `name`, which may be that of a session.
@@ -205,22 +159,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn other_data_is_in_the_same_hash_slot_and_has_a_legacy_name() {
+    fn other_data_is_in_the_same_hash_slot() {
         let keys = KeyNames::new("postern:");
-        for (slot, name, legacy_name) in [
-            ("a", "postern:{identity}/~a:r:x", "postern:{a}:r:x"),
-            ("::1/64", "postern:{identity}/~%3A%3A1/64:r:x", "postern:{::1/64}:r:x"),
-            ("{~%}", "postern:{identity}/~{~%25}:r:x", "postern:{%7B~%25%7D}:r:x"),
+        for (slot, name) in [
+            ("a", "postern:{identity}/~a:r:x"),
+            ("::1/64", "postern:{identity}/~%3A%3A1/64:r:x"),
+            ("{~%}", "postern:{identity}/~{~%25}:r:x"),
         ] {
             let key = Key::new(slot, "x");
 
             assert_eq!(keys.name(Kind::Record, &key), name);
             assert_eq!(redis_keyslot(name.as_bytes()), data_slot());
             assert!(matches!(keys.parse(name), Some((Kind::Record, parsed)) if parsed == key), "{name}");
-
-            assert_eq!(keys.legacy_name('r', &key), legacy_name);
-            assert_eq!(keys.parse_legacy(legacy_name), Some(('r', key)));
-            assert!(keys.parse(legacy_name).is_none() && keys.parse_legacy(name).is_none());
         }
     }
 

@@ -16,7 +16,6 @@ mod node;
 mod poll;
 mod pool;
 mod primaries;
-mod renaming;
 mod replication;
 mod reservation;
 mod rollback;

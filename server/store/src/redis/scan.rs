@@ -8,8 +8,8 @@ use postern_core::port::{Content, Key, Scan, Scope, StoredValue};
 
 use super::codec;
 use super::errors::to_store_error;
-use super::key_scan::{ALL_SLOTS, KeyScan};
-use super::keys::{KeyNames, Kind, data_slot};
+use super::key_scan::KeyScan;
+use super::keys::{KeyNames, Kind};
 use super::router::Router;
 use crate::error::{DamagedKeys, Result};
 
@@ -31,9 +31,8 @@ impl RedisScan {
             Scope::Named(name) => names.record_pattern(name),
             Scope::Everything => names.pattern(),
         };
-        let slots = if names.is_legacy() { ALL_SLOTS } else { data_slot()..=data_slot() };
 
-        let keys = KeyScan::begin(&router, pattern, slots);
+        let keys = KeyScan::begin(&router, pattern);
         Self { router, names, scope, now, keys, damaged: DamagedKeys::default() }
     }
 

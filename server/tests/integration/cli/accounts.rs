@@ -266,12 +266,12 @@ async fn command_does_not_upgrade_an_older_store() {
     let version = Key::new("postern", "version");
     let store = postern.process.store().await;
 
-    let older = Write::new(version.clone(), Expect::Anything, b"9".to_vec(), None);
+    let older = Write::new(version.clone(), Expect::Anything, b"11".to_vec(), None);
     assert!(store.write(older, SystemClock.now()).await.expect("a store").is_done());
     let output = postern.accounts(&["list"]).expect_err("another version");
     assert!(output.contains("run `postern upgrade`"), "{output}");
     let found = store.load(&version, SystemClock.now()).await.expect("a store").expect("a version");
-    assert_eq!(found.value, b"9");
+    assert_eq!(found.value, b"11");
 }
 
 #[tokio::test]

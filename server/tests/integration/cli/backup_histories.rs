@@ -243,7 +243,7 @@ mod slow {
     #[tokio::test]
     async fn store_from_before_an_upgrade_is_not_upgraded_again_until_the_loss_is_accepted() {
         let (mut postern, _dir) = with_first_backup(Postern::embedded().await).await;
-        postern.process.store().await.put(version_key(), "9".into(), None, SystemClock.now()).await.expect("a store");
+        postern.process.store().await.put(version_key(), "11".into(), None, SystemClock.now()).await.expect("a store");
         let snapshot = Snapshot::take(&postern);
         start_and_await_backup(&mut postern);
         succeed(&postern, &["accounts", "disable", ADA]);

@@ -1,12 +1,11 @@
-//! What the fixture `0.4.0-upgraded` has besides accounts with factors. Its records lack the fields that came after
+//! What the fixture `0.6.0-upgraded` has besides accounts with factors. Its records lack the fields that came after
 //! 0.1.0. The local part of each address says what the account is for.
 //!
 //! 1. With 0.1.0, accounts, groups, a role, hardware tokens, applications, invitations, API keys and a vault were made.
 //! 2. An account was disabled and one deleted, a passkey removed and one reported, an invitation revoked, an
 //!    application removed, an API key disabled, and a factor throttled.
 //! 3. A day later, `postern upgrade` of 0.2.0 converted the store.
-//! 4. The migrations of 0.4.0 brought it to version 9, after writing `before-upgrade.backup`. No portal has served it
-//!    since.
+//! 4. `postern upgrade` of 0.4.0 brought it to version 9, and that of 0.6.0 to version 11. No portal has served it since.
 
 use reqwest::Method;
 use serde::Deserialize;

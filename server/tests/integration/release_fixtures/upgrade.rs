@@ -33,6 +33,13 @@ pub(super) async fn put(portal: &Installation, key: Key, value: &str) {
     store.put(key, value.into(), None, NOW).await.expect("a store");
 }
 
+pub(super) async fn redis_with_store_of(folder: &Path, store: StoreKind) -> Installation {
+    let portal = Installation::empty(folder, store).await;
+    let records = contents(&Installation::with_store_of(folder).await).await;
+    portal.process.store().await.import(records, NOW).await.expect("a store");
+    portal
+}
+
 fn backup_dir(portal: &Installation) -> PathBuf {
     portal.process.data_dir().join("before-upgrade")
 }
@@ -49,26 +56,26 @@ pub(super) async fn assert_refused_unchanged(portal: &Installation, args: &[&str
 
 #[tokio::test(flavor = "multi_thread")]
 async fn serve_makes_one_backup_in_the_old_version_even_if_it_is_interrupted() {
-    let mut portal = Installation::with_store_of(&fixture("0.4.0")).await;
+    let mut portal = Installation::with_store_of(&fixture("0.6.0")).await;
     fs::create_dir(backup_dir(&portal)).expect("a writable directory");
     fs::write(backup_dir(&portal).join("postern-killed.backup.part"), "").expect("a writable directory");
 
     portal.process.start_again();
     portal.process.kill();
-    put(&portal, version_key(), "upgrading 9").await;
+    put(&portal, version_key(), "upgrading 11").await;
     portal.process.start_again();
     portal.process.kill();
 
     let files = fs::read_dir(backup_dir(&portal)).expect("a directory");
     let headers = files.map(|file| Backup::open(&file.expect("an entry").path()).expect("a backup").header);
-    assert_eq!(headers.map(|header| header.store_version).collect::<Vec<_>>(), [9]);
+    assert_eq!(headers.map(|header| header.store_version).collect::<Vec<_>>(), [11]);
     assert!(String::from_utf8_lossy(&portal.run(&["restore", "--check", "before-upgrade"])).contains("Accounts: 8."));
     assert_eq!(portal.run_json(&["upgrade"])["upgraded"], false);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn access_review_is_complete_after_an_upgrade_that_did_not_rebuild_the_indexes() {
-    let portal = Installation::with_store_of(&fixture("0.4.0")).await;
+    let portal = Installation::with_store_of(&fixture("0.6.0")).await;
     let store = portal.process.config().store().open().await.expect("a store");
     let upgraded = postern_cli::upgrade_store(&portal.process.config(), &store, NOW).await;
     assert!(upgraded.expect("an upgrade").is_some());
@@ -97,7 +104,7 @@ async fn backup_before_an_upgrade_is_readable_with_the_short_lived_records_of_ev
 
 #[tokio::test(flavor = "multi_thread")]
 async fn store_is_not_upgraded_without_a_backup_or_with_the_wrong_key() {
-    let mut portal = Installation::with_store_of(&fixture("0.4.0")).await;
+    let mut portal = Installation::with_store_of(&fixture("0.6.0")).await;
 
     fs::write(backup_dir(&portal), "not a directory").expect("a writable directory");
     assert_refused_unchanged(&portal, &["serve"], "cannot be backed up").await;
@@ -108,7 +115,7 @@ async fn store_is_not_upgraded_without_a_backup_or_with_the_wrong_key() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn check_config_accepts_an_embedded_store_that_the_start_upgrades() {
-    let portal = Installation::with_store_of(&fixture("0.4.0")).await;
+    let portal = Installation::with_store_of(&fixture("0.6.0")).await;
     let before = contents(&portal).await;
 
     let output = portal.process.command(&["check-config", "--connect"]).output().expect("the binary is built");
@@ -119,7 +126,7 @@ async fn check_config_accepts_an_embedded_store_that_the_start_upgrades() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn check_config_fails_if_the_upgrade_cannot_write_its_files() {
-    let mut portal = Installation::with_store_of(&fixture("0.4.0")).await;
+    let mut portal = Installation::with_store_of(&fixture("0.6.0")).await;
     let check = |portal: &Installation| {
         let output = portal.process.command(&["check-config", "--connect"]).output().expect("the binary is built");
         assert!(!output.status.success(), "{output:?}");
@@ -135,8 +142,8 @@ async fn check_config_fails_if_the_upgrade_cannot_write_its_files() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn restore_merges_with_a_store_only_after_its_upgrade() {
-    let portal = Installation::with_store_of(&fixture("0.4.0")).await;
-    portal.unpack(&fixture("0.4.0"), BACKUP_FILE);
+    let portal = Installation::with_store_of(&fixture("0.6.0")).await;
+    portal.unpack(&fixture("0.6.0"), BACKUP_FILE);
     assert_refused_unchanged(&portal, RESTORE_OVER_STORE, "run `postern upgrade`").await;
 
     assert!(String::from_utf8_lossy(&portal.run(&["upgrade"])).contains("CHANGELOG.md"));
@@ -146,7 +153,7 @@ async fn restore_merges_with_a_store_only_after_its_upgrade() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn access_review_works_between_the_upgrade_and_the_first_start() {
-    let portal = Installation::with_store_of(&fixture("0.4.0")).await;
+    let portal = Installation::with_store_of(&fixture("0.6.0")).await;
 
     portal.run(&["upgrade"]);
 
@@ -154,21 +161,7 @@ async fn access_review_works_between_the_upgrade_and_the_first_start() {
 }
 
 mod slow {
-    use testkit::redis::use_legacy_key_names;
-
     use super::*;
-
-    const RELEASES_WITH_LEGACY_KEY_NAMES: [&str; 2] = ["0.4.0", "0.5.0"];
-
-    async fn redis_with_store_of(folder: &Path, store: StoreKind) -> Installation {
-        let portal = Installation::empty(folder, store).await;
-        let records = contents(&Installation::with_store_of(folder).await).await;
-        portal.process.store().await.import(records, NOW).await.expect("a store");
-        if RELEASES_WITH_LEGACY_KEY_NAMES.iter().any(|release| folder.ends_with(release)) {
-            use_legacy_key_names(&portal.redis_nodes);
-        }
-        portal
-    }
 
     #[tokio::test(flavor = "multi_thread")]
     async fn store_of_every_release_signs_in_with_every_factor_on_redis() {
@@ -190,7 +183,7 @@ mod slow {
 
     #[tokio::test(flavor = "multi_thread")]
     async fn redis_is_upgraded_only_by_the_command_and_without_instances() {
-        let portal = redis_with_store_of(&fixture("0.4.0"), StoreKind::Redis).await;
+        let portal = redis_with_store_of(&fixture("0.6.0"), StoreKind::Redis).await;
         let store = portal.process.store().await;
         assert_refused_unchanged(&portal, &["serve"], "run `postern upgrade`").await;
 
