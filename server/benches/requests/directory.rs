@@ -178,7 +178,7 @@ async fn linked_account_revisions(postern: &Postern) -> BTreeMap<Key, Revision> 
         for value in values.into_iter().filter(|value| value.key.name() == tables::USER) {
             let Content::Record(record, _) = value.content else { continue };
             let user: User = records::open(&sealer, &value.key, &record.value).expect("a user");
-            if user.account.is_some_and(|account| account.directory.is_some()) {
+            if user.account.is_some_and(|account| account.organisation.directory.is_some()) {
                 revisions.insert(value.key, record.revision);
             }
         }

@@ -43,7 +43,7 @@ impl LinkView {
     /// Returns `None` unless the user is an account that follows the directory.
     pub fn of(user: &User, groups: &Groups) -> Option<Self> {
         let account = user.account.as_ref()?;
-        let entry = account.source_entry()?;
+        let entry = account.organisation.source_entry()?;
         let status = match entry.status {
             EntryStatus::Enabled => LinkStatus::Enabled,
             EntryStatus::Disabled => LinkStatus::Disabled,
@@ -53,8 +53,8 @@ impl LinkView {
             entry_id: entry.id.clone(),
             dn: entry.dn.clone(),
             status,
-            sets_name: account.has_name_from_directory(),
-            login_name: account.directory_login_name().map(str::to_owned),
+            sets_name: account.organisation.has_name_from_directory(),
+            login_name: account.organisation.directory_login_name().map(str::to_owned),
             groups: groups.names(&entry.groups),
             proposed_address: proposed_address(user).map(DisplayAddress::from),
         })
@@ -63,7 +63,7 @@ impl LinkView {
 
 /// Returns the address that the directory has for an account, if the account has another.
 pub fn proposed_address(user: &User) -> Option<&EmailAddress> {
-    let entry = user.account.as_ref()?.source_entry()?;
+    let entry = user.account.as_ref()?.organisation.source_entry()?;
     let current = address_of(user).ok()??;
     entry.proposed_address(&current.normalized())
 }

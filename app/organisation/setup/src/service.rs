@@ -223,7 +223,7 @@ impl Setup {
                 self.check_available(tx, new.id, &new.details).await?;
                 let mut account = Account::new(new.details.user_name(), context.browser.language, now);
                 account.display_name = Some(name.clone());
-                account.role =
+                account.organisation.role =
                     Some(RoleGrant { console_passkeys: vec![key.id], ..RoleGrant::new(Role::Administrator) });
 
                 let mut edit = self.identity.editor.create(tx, new.id);

@@ -106,9 +106,7 @@ impl Accounts {
     /// Fails if the session has ended or needs a step-up.
     pub async fn export(&self, context: &AccountContext) -> Result<Export> {
         let state = self.identity.sessions.load_state(context).await?;
-        let Account {
-            user_name, display_name, created_at, groups, app_passwords, radius_failures, last_accesses, ..
-        } = state.require_account()?;
+        let Account { user_name, display_name, created_at, organisation, .. } = state.require_account()?;
         self.identity
             .editor
             .update(context, |user, effects| {
@@ -128,8 +126,9 @@ impl Accounts {
         let devices = self.devices(&state).await?;
         let activity = self.activity(context).await?.into_iter().map(ExportedEvent::from);
         let catalog = self.registry.current().await?;
-        let last_used =
-            catalog.applications().filter_map(|it| Some((it.name.clone(), last_accesses.get(&it.id)?.rfc3339())));
+        let last_used = catalog
+            .applications()
+            .filter_map(|it| Some((it.name.clone(), organisation.last_accesses.get(&it.id)?.rfc3339())));
 
         Ok(Export {
             exported_at: state.now.rfc3339(),
@@ -138,12 +137,12 @@ impl Accounts {
             user_name: user_name.to_string(),
             display_name: display_name.clone(),
             created_at: created_at.rfc3339(),
-            groups: catalog.groups().names(groups),
+            groups: catalog.groups().names(&organisation.groups),
             directory: LinkView::of(state.user(), catalog.groups()),
             factors: factors.collect(),
             devices: devices.into_iter().map(DeviceView::from).collect(),
-            app_passwords: app_passwords.iter().map(ExportedAppPassword::from).collect(),
-            locked_applications: catalog.locked_names(radius_failures),
+            app_passwords: organisation.app_passwords.iter().map(ExportedAppPassword::from).collect(),
+            locked_applications: catalog.locked_names(&organisation.radius_failures),
             applications_last_used: last_used.collect(),
             activity: activity.collect(),
         })

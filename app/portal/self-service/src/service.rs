@@ -272,7 +272,7 @@ impl Accounts {
             .editor
             .update(context, |user, effects| {
                 let account = user.account.as_mut().ok_or(Refusal::NoSession)?;
-                if account.has_name_from_directory() {
+                if account.organisation.has_name_from_directory() {
                     return Err(Refusal::AdminOnly.into());
                 }
 
@@ -404,7 +404,7 @@ impl Accounts {
             .editor
             .update(context, |user, effects| {
                 self.identity.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
-                let passwords = &mut user.account.as_mut().ok_or(Refusal::NoSession)?.app_passwords;
+                let passwords = &mut user.account.as_mut().ok_or(Refusal::NoSession)?.organisation.app_passwords;
                 let Some(index) = passwords.iter().position(|password| password.id == id) else {
                     return Ok(());
                 };

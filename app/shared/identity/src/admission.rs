@@ -99,8 +99,8 @@ pub async fn revoke_invitation(
     invitation.is_from_administrator = false;
     invitation.issuer = None;
     invitation.resent_by = None;
-    account.replace_admin_groups(&[]);
-    if account.directory.is_none() {
+    account.organisation.replace_admin_groups(&[]);
+    if account.organisation.directory.is_none() {
         account.user_name = user_names::generate(backend, tx, edit.id, &address).await?;
     }
     Ok(())

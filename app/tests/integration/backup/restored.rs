@@ -132,7 +132,7 @@ async fn restored_account_does_not_claim_to_know_the_accesses_since_the_backup()
 
     let (restored, _) = restore(&app, &backup, Arc::default()).await;
     let user = restored.portal.repository.load_or_default(id, app.now()).await.expect("a store");
-    assert_eq!(user.account.expect("an account").last_accesses.complete_since(), Some(app.now()));
+    assert_eq!(user.account.expect("an account").organisation.last_accesses.complete_since(), Some(app.now()));
 }
 
 #[tokio::test]

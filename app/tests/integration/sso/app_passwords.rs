@@ -77,7 +77,7 @@ impl Visitor {
 
     async fn app_passwords(&self) -> Vec<AppPasswordId> {
         let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
-        state.account().expect("an account").app_passwords.iter().map(|password| password.id).collect()
+        state.account().expect("an account").organisation.app_passwords.iter().map(|password| password.id).collect()
     }
 }
 
@@ -117,7 +117,8 @@ async fn app_password_check_costs_one_read_and_one_write_per_minute() {
     assert_eq!([calls(WIKI).await, calls(WIKI).await], [2, 1]);
 
     let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
-    let last = state.account().and_then(|account| account.app_passwords[0].last_use.clone()).expect("a use");
+    let last =
+        state.account().and_then(|account| account.organisation.app_passwords[0].last_use.clone()).expect("a use");
     assert_eq!((last.at, last.network), (app.now(), Network::LOCAL.to_string()));
 
     // The password is not valid for other hosts.

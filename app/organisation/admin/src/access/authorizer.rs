@@ -101,7 +101,7 @@ impl Authorizer {
         let mut tx = self.0.shared.backend.begin();
         let Some(mut edit) = editor.edit(&mut tx, value.0.user).await? else { return Ok(()) };
 
-        let grant = edit.user.account.as_mut().and_then(|account| account.role.as_mut());
+        let grant = edit.user.account.as_mut().and_then(|account| account.organisation.role.as_mut());
         let token = grant.and_then(|grant| grant.tokens.iter_mut().find(|token| token.id == value.0.id));
         let Some(token) = token else { return Ok(()) };
         token.last_used_at = Some(tx.time_bounds().latest);

@@ -58,8 +58,8 @@ impl AccountService {
                 }
 
                 let account = account_mut(&mut edit.user)?;
-                account.accept_return();
-                if account.disabled_at.take().is_none() && account.disabled_by_directory_at().is_some() {
+                account.organisation.accept_return();
+                if account.disabled_at.take().is_none() && account.organisation.disabled_by_directory_at().is_some() {
                     return Err(AdminRefusal::DisabledByDirectory.into());
                 }
                 self.resume_if_enabled(tx, &edit).await?;
@@ -148,7 +148,7 @@ impl AccountService {
             .transact(async |tx| {
                 let mut edit = self.targets.edit(tx, id).await?;
                 self.require_successor(tx, &edit).await?;
-                if account_mut(&mut edit.user)?.source_entry().is_some_and(SourceEntry::is_enabled) {
+                if account_mut(&mut edit.user)?.organisation.source_entry().is_some_and(SourceEntry::is_enabled) {
                     return Err(AdminRefusal::StillInDirectory.into());
                 }
 

@@ -35,17 +35,17 @@ impl AccountService {
                 // The help desk may have issued it.
                 account.recovery_link = None;
 
-                let old = account.role.as_ref().map(|grant| grant.role);
+                let old = account.organisation.role.as_ref().map(|grant| grant.role);
                 if old.is_some_and(|old| ![old, Role::Administrator].contains(&role)) {
                     account.changes.withdraw_all(tx.now);
                 }
                 // A key that was confirmed for a lesser role must be confirmed again.
                 if old.is_some_and(|old| ![role, Role::Administrator].contains(&old)) {
                     account.revoke_admin_tokens();
-                    account.role = None;
+                    account.organisation.role = None;
                 }
 
-                account.role.get_or_insert_with(|| RoleGrant::new(role)).role = role;
+                account.organisation.role.get_or_insert_with(|| RoleGrant::new(role)).role = role;
                 if let Some(approval_code) = approval_code {
                     self.admin.check_own_account(AccountAction::ApproveKey, id)?;
                     self.confirm_key(&mut edit, approval_code)?;
@@ -78,7 +78,7 @@ impl AccountService {
                 self.require_successor(tx, &edit).await?;
 
                 let account = account_mut(&mut edit.user)?;
-                let grant = account.role.take().ok_or(AdminRefusal::Invalid(Field::Role))?;
+                let grant = account.organisation.role.take().ok_or(AdminRefusal::Invalid(Field::Role))?;
                 account.changes.withdraw_all(tx.now);
 
                 let event = self.admin.event(Action::RoleRevoked).detail(grant.role.name());

@@ -97,7 +97,7 @@ impl AccountService {
         // enough.
         let is_administrator = self.admin.has(ManageAccounts);
         if !is_administrator || self.admin.has_only_a_cookie() {
-            let unlocks = &mut account_mut(&mut edit.user)?.help_desk_unlocks;
+            let unlocks = &mut account_mut(&mut edit.user)?.organisation.help_desk_unlocks;
             match unlocks.count(self.shared.backend.now()) {
                 Ok(()) => {}
                 Err(_) if is_administrator => return Err(step_up().into()),
@@ -183,7 +183,7 @@ impl AccountService {
         assurance::revive_key(user, key.id, self.shared.backend.now());
         assurance::approve_key(user, key.id, self.shared.backend.now());
         let others: Vec<FactorId> = user.all_factors().map(|it| it.id).filter(|id| *id != key.id).collect();
-        if let Some(grant) = &mut account_mut(user)?.role {
+        if let Some(grant) = &mut account_mut(user)?.organisation.role {
             grant.console_passkeys.retain(|id| others.contains(id));
             grant.console_passkeys.push(key.id);
             grant.owner_confirmations.retain(|confirmation| confirmation.key != key.id);
@@ -427,7 +427,7 @@ impl AccountService {
     fn rename(&self, user: &mut User, name: &str) -> Result<Change> {
         let name = checked_display_name(name)?;
         let account = account_mut(user)?;
-        if account.has_name_from_directory() {
+        if account.organisation.has_name_from_directory() {
             return Err(AdminRefusal::NameFromDirectory.into());
         }
 

@@ -143,11 +143,13 @@ impl Administration {
     pub(crate) fn skip(&self, action: AccountAction, group: Option<&Group>, found: &FoundAccount) -> Option<Skip> {
         let user = &found.user;
         let account = user.account.as_ref()?;
-        let is_member = group.map(|group| account.groups.contains(&group.id));
+        let is_member = group.map(|group| account.organisation.groups.contains(&group.id));
 
         match action {
             AccountAction::AddGroup => is_member?.then_some(Skip::AlreadyMember),
-            AccountAction::RemoveGroup if account.has_group_from_directory(group?.id) => Some(Skip::GroupFromDirectory),
+            AccountAction::RemoveGroup if account.organisation.has_group_from_directory(group?.id) => {
+                Some(Skip::GroupFromDirectory)
+            }
             AccountAction::RemoveGroup => (!is_member?).then_some(Skip::NotMember),
             AccountAction::SendInvitation | AccountAction::ResendInvitation | AccountAction::RevokeInvitation => {
                 skip_invitation(action, user, self.shared.backend.now())

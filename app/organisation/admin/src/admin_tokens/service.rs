@@ -85,7 +85,7 @@ impl AdminTokenService {
                 let mut edit = self.shared.editor.edit(tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
                 // The session may have been ended since it was authorised, and the token must not outlive that.
                 let is_current = self.admin.is_still_authorised(&edit.user);
-                let grant = account_mut(&mut edit.user)?.role.as_mut().filter(|_| is_current);
+                let grant = account_mut(&mut edit.user)?.organisation.role.as_mut().filter(|_| is_current);
                 let tokens = &mut grant.ok_or(AdminRefusal::Forbidden)?.tokens;
 
                 let time = tx.time_bounds();

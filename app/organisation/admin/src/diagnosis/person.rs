@@ -84,7 +84,7 @@ impl DiagnosisService {
             Some(invitation) => inviter_name(&mut self.shared.backend.begin(), *invitation).await?,
             None => None,
         };
-        let tokens = user.account.iter().flat_map(|account| &account.hardware_tokens);
+        let tokens = user.account.iter().flat_map(|account| &account.organisation.hardware_tokens);
 
         Ok(Person {
             account,

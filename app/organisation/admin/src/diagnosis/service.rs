@@ -156,7 +156,7 @@ impl DiagnosisService {
             return Ok(Findings { methods: Vec::new(), reasons: vec![Reason::Ended { at: ends_at.rfc3339() }] });
         }
         if user.is_disabled() {
-            let awaits_enabling = user.account.as_ref().is_some_and(Account::awaits_enabling);
+            let awaits_enabling = user.account.as_ref().is_some_and(|account| account.organisation.awaits_enabling());
             let reasons = user.account.iter().flat_map(|account| DisabledBy::of(account, now)).map(|by| match by {
                 DisabledBy::Admin | DisabledBy::EndDate => Reason::Disabled,
                 DisabledBy::Directory if awaits_enabling => Reason::AwaitsEnabling,
@@ -241,7 +241,8 @@ impl DiagnosisService {
 
     /// Returns a reason for each RADIUS application at which the account must wait. A lockout is reported as a verdict.
     async fn radius_back_offs(&self, FoundAccount { id, user }: &FoundAccount) -> Result<Vec<Reason>, InternalError> {
-        let Some(Account { radius_failures, .. }) = &user.account else { return Ok(Vec::new()) };
+        let Some(account) = &user.account else { return Ok(Vec::new()) };
+        let radius_failures = &account.organisation.radius_failures;
         let catalog = self.shared.registry.current().await?;
         let mut reasons = Vec::new();
         for application in radius_failures.applications().filter_map(|id| catalog.find(id)) {

@@ -152,7 +152,8 @@ impl Applier {
                 }
 
                 let mut edit = self.targets.edit(tx, id).await?;
-                if account_mut(&mut edit.user)?.source_entry().is_none_or(|entry| entry.id != person.entry) {
+                if account_mut(&mut edit.user)?.organisation.source_entry().is_none_or(|entry| entry.id != person.entry)
+                {
                     return Err(AdminRefusal::ChangedSincePreview.into());
                 }
                 if *is_dropped {
@@ -166,7 +167,8 @@ impl Applier {
     }
 
     async fn give_login_name(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, name: &str) -> Result<()> {
-        let link = account_mut(&mut edit.user)?.directory.as_mut().ok_or(AdminRefusal::ChangedSincePreview)?;
+        let link =
+            account_mut(&mut edit.user)?.organisation.directory.as_mut().ok_or(AdminRefusal::ChangedSincePreview)?;
         link.give_login_name(name);
 
         let event = self.admin.event(Action::DirectoryNameGiven).detail(name);
@@ -174,7 +176,8 @@ impl Applier {
     }
 
     async fn drop_login_name(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, name: &str) -> Result<()> {
-        let link = account_mut(&mut edit.user)?.directory.as_mut().ok_or(AdminRefusal::ChangedSincePreview)?;
+        let link =
+            account_mut(&mut edit.user)?.organisation.directory.as_mut().ok_or(AdminRefusal::ChangedSincePreview)?;
         link.drop_login_name(name);
 
         let event = self.admin.event(Action::DirectoryNameDropped).detail(name);
@@ -199,7 +202,7 @@ impl Applier {
 
     /// Checks that the account is still the one for which the change was planned, or confirmed.
     fn check_planned_for(&self, change: &Change<'_>, user: &User, groups: &Groups) -> Result<()> {
-        let followed = user.account.as_ref().and_then(Account::source_entry);
+        let followed = user.account.as_ref().and_then(|account| account.organisation.source_entry());
         let followed = followed.map(|entry| entry.with_groups(groups.names(&entry.groups)));
         let is_adoptable = match change.account {
             Some(planned) if change.kind() == ChangeKind::Adopt => {
@@ -245,7 +248,7 @@ impl Applier {
         }
 
         if let Some(proposed) = entry.proposed_address(&address.normalized())
-            && account.source_entry().and_then(|before| before.address.as_ref()) != Some(proposed)
+            && account.organisation.source_entry().and_then(|before| before.address.as_ref()) != Some(proposed)
         {
             events.push(self.admin.event(Action::AddressProposed).address(proposed));
         }
@@ -253,20 +256,20 @@ impl Applier {
             events.push(self.admin.event(action).detail(name));
         }
 
-        let disabled_at = account.disabled_by_directory_at();
+        let disabled_at = account.organisation.disabled_by_directory_at();
         let is_enabled = entry.is_enabled();
         let login_names = match change.kind() {
             ChangeKind::Create | ChangeKind::Adopt => change.login_names.clone(),
-            _ => account.directory.as_deref().map(DirectoryLink::login_names).unwrap_or_default(),
+            _ => account.organisation.directory.as_deref().map(DirectoryLink::login_names).unwrap_or_default(),
         };
         let mut link = Box::new(DirectoryLink { entry, disabled_at, login_name: None, principal_name: None });
         for name in &login_names {
             link.give_login_name(name);
         }
-        account.directory = Some(link);
+        account.organisation.directory = Some(link);
 
         if enables {
-            account.accept_return();
+            account.organisation.accept_return();
             if edit.user.has_ended(tx.time_bounds().earliest) {
                 // The upkeep has skipped the account while the directory had it disabled.
                 assurance::disable(&mut edit.user, tx.now);
@@ -298,7 +301,8 @@ impl Applier {
 
     /// Returns whether a change lifts the directory's mark. Fails if its actor could not grant what would come back.
     async fn enables(&self, edit: &UserEdit<'_>, change: &Change<'_>) -> Result<bool> {
-        let is_marked = edit.user.account.as_ref().and_then(Account::disabled_by_directory_at).is_some();
+        let is_marked =
+            edit.user.account.as_ref().and_then(|account| account.organisation.disabled_by_directory_at()).is_some();
         if !is_marked || !change.after.is_enabled() {
             return Ok(false);
         }
@@ -326,13 +330,13 @@ fn follow_groups<'g>(
     wanted: &[GroupId],
     groups: &'g Groups,
 ) -> Result<Vec<(Action, &'g GroupName)>, AdminRefusal> {
-    let is_lost = |id: &GroupId| account.has_group_from_directory(*id) && !wanted.contains(id);
-    let left: Vec<GroupId> = account.groups.iter().copied().filter(is_lost).collect();
-    let joined: Vec<GroupId> = wanted.iter().copied().filter(|id| !account.groups.contains(id)).collect();
-    account.groups.retain(|id| !left.contains(id) && !groups.is_deleted(*id));
-    account.groups.extend(&joined);
-    account.groups.sort();
-    if !joined.is_empty() && account.groups.len() > MAX_MEMBERSHIPS {
+    let is_lost = |id: &GroupId| account.organisation.has_group_from_directory(*id) && !wanted.contains(id);
+    let left: Vec<GroupId> = account.organisation.groups.iter().copied().filter(is_lost).collect();
+    let joined: Vec<GroupId> = wanted.iter().copied().filter(|id| !account.organisation.groups.contains(id)).collect();
+    account.organisation.groups.retain(|id| !left.contains(id) && !groups.is_deleted(*id));
+    account.organisation.groups.extend(&joined);
+    account.organisation.groups.sort();
+    if !joined.is_empty() && account.organisation.groups.len() > MAX_MEMBERSHIPS {
         return Err(AdminRefusal::TooManyMemberships);
     }
     let left = left.into_iter().map(|id| (Action::GroupLeft, id));

@@ -126,7 +126,7 @@ impl DirectoryService {
             .update_account(id, |edit| {
                 let account = account_mut(&mut edit.user)?;
                 account.disabled_at = account.disabled_since();
-                let link = account.directory.take().ok_or(AdminRefusal::NotLinked)?;
+                let link = account.organisation.directory.take().ok_or(AdminRefusal::NotLinked)?;
                 Ok(self.admin.event(Action::DirectoryUnlinked).detail(link.entry.dn).into())
             })
             .await

@@ -118,11 +118,11 @@ impl MembershipChange<'_> {
     /// Changes an account's groups, and returns those that it has left and joined.
     fn apply<'g>(self, account: &mut Account, groups: &'g Groups) -> Result<Vec<(Action, &'g Group)>, AdminRefusal> {
         let mut leaving = self.leave.iter().filter_map(|name| groups.find(name));
-        if let Some(group) = leaving.find(|group| account.has_group_from_directory(group.id)) {
+        if let Some(group) = leaving.find(|group| account.organisation.has_group_from_directory(group.id)) {
             return Err(AdminRefusal::GroupFromDirectory(group.name.clone()));
         }
 
-        let ids = &mut account.groups;
+        let ids = &mut account.organisation.groups;
         let mut changes = Vec::new();
         ids.retain(|id| !groups.is_deleted(*id));
 

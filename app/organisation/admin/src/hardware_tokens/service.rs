@@ -242,7 +242,7 @@ impl HardwareTokenService {
 
     async fn give_token_to(&self, tx: &mut Transaction<'_>, id: UserId, serial: &str) -> Result<()> {
         let mut edit = self.targets.edit(tx, id).await?;
-        let tokens = &mut account_mut(&mut edit.user)?.hardware_tokens;
+        let tokens = &mut account_mut(&mut edit.user)?.organisation.hardware_tokens;
         if tokens.iter().all(|token| token.serial != serial) {
             if tokens.len() >= MAX_ASSIGNED {
                 return Err(AdminRefusal::TooManyHardwareTokens.into());

@@ -45,7 +45,7 @@ impl InventoryToken {
 impl TokenAssignee {
     fn new(found: &FoundAccount, serial: &str) -> Option<Self> {
         let user = &found.user;
-        let token = user.account.as_ref()?.hardware_tokens.iter().find(|token| token.serial == serial)?;
+        let token = user.account.as_ref()?.organisation.hardware_tokens.iter().find(|token| token.serial == serial)?;
         Some(Self {
             person: NamedPerson::of(found)?,
             has_role: user.role().is_some(),

@@ -188,8 +188,8 @@ impl InspectionService {
             role: user.role().map(|grant| grant.role),
             factors: second_factors(user).map(|record| record.kind.to_string()).collect(),
             sessions: sessions.len(),
-            app_passwords: account.app_passwords.len(),
-            groups: groups.names(&account.groups),
+            app_passwords: account.organisation.app_passwords.len(),
+            groups: groups.names(&account.organisation.groups),
             last_email: last_email.map(|record| LastEmail::new(record, self.shared.backend.now())),
             directory: LinkView::of(user, groups),
             has_unsent_invitation: account.has_unsent_invitation(),
@@ -272,7 +272,7 @@ impl InspectionService {
 }
 
 fn locked_applications(user: &User, catalog: &Catalog) -> Vec<String> {
-    user.account.as_ref().map(|account| catalog.locked_names(&account.radius_failures)).unwrap_or_default()
+    user.account.as_ref().map(|account| catalog.locked_names(&account.organisation.radius_failures)).unwrap_or_default()
 }
 
 fn sessions(user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&SessionOrigin> {

@@ -25,7 +25,7 @@ impl DisabledBy {
         let ended_at = account.ends_at.filter(|ends_at| *ends_at <= now);
         // The end date sets the same mark as an admin, but never before it has passed.
         let admin = account.disabled_at.filter(|at| !at.has_reached(ended_at)).map(|_| Self::Admin);
-        let directory = account.disabled_by_directory_at().map(|_| Self::Directory);
+        let directory = account.organisation.disabled_by_directory_at().map(|_| Self::Directory);
         admin.into_iter().chain(directory).chain(ended_at.map(|_| Self::EndDate)).collect()
     }
 }

@@ -266,7 +266,7 @@ impl InvitationService {
 
         let groups = self.groups.stage_groups(tx, &invitee.groups).await?;
         let account = account_mut(&mut edit.user)?;
-        account.groups.retain(|id| groups.all.name(*id).is_some());
+        account.organisation.groups.retain(|id| groups.all.name(*id).is_some());
 
         let earlier = account.clone();
         let new_end_date = invitee.ends_at.filter(|ends_at| Some(*ends_at) != earlier.ends_at);
@@ -318,7 +318,7 @@ impl InvitationService {
         self.admin.save(tx, edit).await?;
         Ok(PlannedInvitation {
             invitation,
-            earlier_groups: groups.all.names(&earlier.groups),
+            earlier_groups: groups.all.names(&earlier.organisation.groups),
             is_repetition,
             is_new,
             has_chosen_user_name: invitee.user_name.is_some(),
@@ -329,7 +329,7 @@ impl InvitationService {
     async fn apply_invitee(&self, tx: &mut Transaction<'_>, edit: &mut UserEdit<'_>, invitee: &Invitee) -> Result<()> {
         let account = account_mut(&mut edit.user)?;
         let changes_name = invitee.display_name.is_some() && invitee.display_name != account.display_name;
-        if changes_name && account.has_name_from_directory() {
+        if changes_name && account.organisation.has_name_from_directory() {
             return Err(AdminRefusal::NameFromDirectory.into());
         }
         account.display_name = invitee.display_name.clone().or(account.display_name.take());
@@ -439,7 +439,7 @@ impl InvitationService {
             Some(PendingInvitation { expires_at, link_nonce, is_rejected: false, is_unsent: false, ..invitation });
 
         let mut event = self.admin.event(Action::InvitationSent).address(&address);
-        let names: Vec<String> = groups.names(&account.groups).into_iter().map(String::from).collect();
+        let names: Vec<String> = groups.names(&account.organisation.groups).into_iter().map(String::from).collect();
         event.detail = (!names.is_empty()).then(|| names.join(" "));
 
         let email = i18n::with_language(account.language, || email.render(self.shared.emails.sender(), now));
@@ -472,20 +472,20 @@ impl InvitationService {
 }
 
 fn replace_groups(account: &mut Account, groups: &[GroupId]) -> Result<(), AdminRefusal> {
-    account.replace_admin_groups(groups);
-    if account.groups.len() > MAX_MEMBERSHIPS { Err(AdminRefusal::TooManyMemberships) } else { Ok(()) }
+    account.organisation.replace_admin_groups(groups);
+    if account.organisation.groups.len() > MAX_MEMBERSHIPS { Err(AdminRefusal::TooManyMemberships) } else { Ok(()) }
 }
 
 /// Returns whether an invited account has something that only an administrator can give.
 pub(crate) fn has_administrators_grants(user: &User) -> bool {
     user.invitation().is_some_and(|invitation| invitation.is_from_administrator)
-        || user.account.as_ref().is_some_and(|account| !account.groups.is_empty())
+        || user.account.as_ref().is_some_and(|account| !account.organisation.groups.is_empty())
 }
 
 fn gives_the_same(a: &Account, b: &Account) -> bool {
     a.user_name == b.user_name
         && a.display_name == b.display_name
-        && a.groups == b.groups
+        && a.organisation.groups == b.organisation.groups
         && a.language == b.language
         && a.ends_at == b.ends_at
 }

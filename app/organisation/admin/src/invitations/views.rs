@@ -50,7 +50,7 @@ impl Invitation {
             address: (&address_of(user).ok()??).into(),
             display_name: account.display_name.clone(),
             user_name: account.user_name.to_string(),
-            groups: groups.names(&account.groups),
+            groups: groups.names(&account.organisation.groups),
             created_groups: Vec::new(),
             ends_at: account.ends_at.map(Timestamp::rfc3339),
             until: invitation.expires_at.rfc3339(),

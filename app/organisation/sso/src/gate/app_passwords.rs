@@ -143,7 +143,7 @@ impl Gate {
                 let address = address_of(user)?.ok_or(Refusal::NoSession)?;
                 let account = user.account.as_mut().ok_or(Refusal::NoSession)?;
 
-                let passwords = &mut account.app_passwords;
+                let passwords = &mut account.organisation.app_passwords;
                 if passwords.len() >= limits::MAX_APP_PASSWORDS {
                     let time = self.identity.backend.time_bounds();
                     passwords.retain(|password| password.is_live(time.earliest) || password.is_live(time.latest));
@@ -155,7 +155,7 @@ impl Gate {
                 let mut password = AppPassword::new(&value, name.clone(), effects.now);
                 password.levels.clone_from(&levels);
                 password.applications.clone_from(&applications);
-                password.created_by = Some(Membership { address, groups: account.groups.clone() });
+                password.created_by = Some(Membership { address, groups: account.organisation.groups.clone() });
                 password.expires_at = access.ttl.map(|ttl| effects.now + ttl);
                 passwords.push(password);
 
@@ -202,7 +202,7 @@ impl Gate {
             // An app password has no session, so its first access of each day is audited.
             let name = format!("{} {}", epoch_day(state.now), application.name);
             let remember = |user: &mut User| {
-                let mut passwords = user.account.iter_mut().flat_map(|account| &mut account.app_passwords);
+                let mut passwords = user.account.iter_mut().flat_map(|account| &mut account.organisation.app_passwords);
                 passwords.find(|password| password.id == value.id).is_some_and(|it| it.opened.insert(&name))
             };
 
@@ -254,7 +254,8 @@ impl Gate {
             return Ok(None);
         };
         let Some(account) = user.account.as_ref().filter(|_| !user.has_ended(now)) else { return Ok(None) };
-        let found = account.app_passwords.iter().find(|password| password.matches(value) && password.is_live(now));
+        let found =
+            account.organisation.app_passwords.iter().find(|password| password.matches(value) && password.is_live(now));
         let Some(password) = found else { return Ok(None) };
 
         let Some((pattern, level)) = find_host(password, request.target.host()) else { return Ok(None) };
@@ -270,7 +271,7 @@ impl Gate {
                 rules.all(|rule| rule.is_some_and(|rule| rule.level <= level && rule.max_age.is_none()))
             };
             if !admits(&creator.address, &creator.groups)
-                && address_of(&user)?.is_some_and(|address| admits(&address, &account.groups))
+                && address_of(&user)?.is_some_and(|address| admits(&address, &account.organisation.groups))
             {
                 return Ok(None);
             }
@@ -327,9 +328,11 @@ impl Gate {
         let mut tx = self.identity.backend.begin();
         let mut edit = self.identity.editor.edit_of(value.user, user, tx.now);
         let (Some(address), Some(account)) = (address_of(&edit.user)?, &mut edit.user.account) else { return Ok(()) };
-        if let Some(password) = account.app_passwords.iter_mut().find(|password| password.id == value.id) {
+        if let Some(password) = account.organisation.app_passwords.iter_mut().find(|password| password.id == value.id) {
             password.last_use = Some(LastUse { at: tx.now, network: network.to_string() });
-            password.created_by.get_or_insert_with(|| Membership { address, groups: account.groups.clone() });
+            password
+                .created_by
+                .get_or_insert_with(|| Membership { address, groups: account.organisation.groups.clone() });
         }
         tx.expect(&tables::user(value.user), Expect::Revision(revision));
         self.identity.editor.save_without_refusal(&mut tx, edit).await?;

@@ -140,7 +140,7 @@ impl Provider {
                 return Ok(Authorization::RateLimited { until });
             }
         }
-        if !account.has_grants || !origin.opened.contains(&application.audit_name()) {
+        if !account.organisation.has_grants || !origin.opened.contains(&application.audit_name()) {
             self.record_first_access(context, application).await.map_err(signed_out)?;
         }
 
@@ -159,7 +159,7 @@ impl Provider {
             session: session.handle,
             session_started_at: origin.at,
             epoch: account.sign_in_epoch,
-            trust_epoch: origin.is_remembered.then_some(account.trust_epoch),
+            trust_epoch: origin.is_remembered.then_some(account.organisation.trust_epoch),
             // The redirect URI was checked against `application`, which may be older than `current`.
             application_epoch: application.epoch(),
             requested_uri: Some(request.redirect_uri.clone()),
@@ -201,7 +201,7 @@ impl Provider {
         let name = application.audit_name();
         let recorded = self.identity.editor.update(context, |user, effects| {
             if let Some(account) = &mut user.account {
-                account.has_grants = true;
+                account.organisation.has_grants = true;
             }
             if user.opened_applications(context.session.handle).is_some_and(|opened| opened.insert(&name)) {
                 let event = effects.session_event(Action::ApplicationOpened, user, context);

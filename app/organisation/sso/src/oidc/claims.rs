@@ -53,7 +53,7 @@ pub(super) fn about(
     if let Some(application) = catalog.find(client_id)
         && (scopes.contains(&Scope::Groups) || !application.sent_groups.is_all())
     {
-        add("groups", json!(application.sent_names(catalog.groups().names(&account.groups))));
+        add("groups", json!(application.sent_names(catalog.groups().names(&account.organisation.groups))));
     }
     Ok(claims)
 }

@@ -284,7 +284,8 @@ impl Provider {
         revision: Revision,
         client_id: &str,
     ) -> Result<(), InternalError> {
-        let is_stale = user.account.as_ref().is_some_and(|account| account.last_accesses.is_stale(client_id, tx.now));
+        let is_stale =
+            user.account.as_ref().is_some_and(|account| account.organisation.last_accesses.is_stale(client_id, tx.now));
         if !is_stale {
             return Ok(());
         }
@@ -292,7 +293,7 @@ impl Provider {
         tx.expect(&accounts::tables::user(id), Expect::Revision(revision));
         let mut edit = self.identity.editor.edit_of(id, user.clone(), tx.now);
         if let Some(account) = &mut edit.user.account {
-            account.last_accesses.record(client_id, tx.now);
+            account.organisation.last_accesses.record(client_id, tx.now);
         }
         Box::pin(self.identity.editor.save_without_refusal(tx, edit)).await
     }

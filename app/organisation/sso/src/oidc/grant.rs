@@ -254,7 +254,7 @@ impl Grant {
     pub fn is_upheld(&self, user: &User) -> bool {
         let Some(account) = &user.account else { return false };
         account.sign_in_epoch == self.epoch
-            && self.trust_epoch.is_none_or(|epoch| epoch == account.trust_epoch)
+            && self.trust_epoch.is_none_or(|epoch| epoch == account.organisation.trust_epoch)
             && !user.is_signed_out(self.device())
             && (self.authentication.level.number() >= 2 || !assurance::requires_second_factor(user))
             && self.authentication.factors.iter().all(|factor| user.factor(*factor).is_some())

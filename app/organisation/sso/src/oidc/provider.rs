@@ -111,7 +111,7 @@ impl Provider {
     /// # Errors
     /// An unreadable record is logged and skipped.
     pub async fn applications_without_logout(&self, id: UserId, user: &User) -> Result<Vec<String>, InternalError> {
-        if !user.account.as_ref().is_some_and(|account| account.has_grants) {
+        if !user.account.as_ref().is_some_and(|account| account.organisation.has_grants) {
             return Ok(Vec::new());
         }
 

@@ -250,8 +250,9 @@ impl GrantRepository {
                 tx.put(&key, &index, None)?;
                 has_changes = true;
             }
-            if let Some(owner) = user.account.as_mut().filter(|owner| !owner.signed_out_devices.is_empty()) {
-                owner.signed_out_devices.clear();
+            if let Some(owner) = user.account.as_mut().filter(|owner| !owner.organisation.signed_out_devices.is_empty())
+            {
+                owner.organisation.signed_out_devices.clear();
                 tx.expect(&accounts::tables::user(account), user_revision);
                 self.identity
                     .editor

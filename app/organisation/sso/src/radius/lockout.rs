@@ -25,7 +25,11 @@ impl Radius {
             .backend
             .transact(async |tx| {
                 let mut edit = self.identity.editor.edit_own(tx, context).await?;
-                if !edit.user.account.as_ref().is_some_and(|account| account.radius_failures.is_locked(&application.id))
+                if !edit
+                    .user
+                    .account
+                    .as_ref()
+                    .is_some_and(|account| account.organisation.radius_failures.is_locked(&application.id))
                 {
                     return tx.rollback_with(None);
                 }
@@ -59,7 +63,7 @@ pub async fn back_off_end(
 
 /// Ends the lockouts and the back-off of an account at all applications.
 pub fn clear_failures(edit: &mut UserEdit<'_>) {
-    let failures = edit.user.account.iter().flat_map(|account| account.radius_failures.applications());
+    let failures = edit.user.account.iter().flat_map(|account| account.organisation.radius_failures.applications());
     for application in failures.map(str::to_owned).collect::<Vec<_>>() {
         clear_application(edit, &application);
     }
@@ -68,6 +72,6 @@ pub fn clear_failures(edit: &mut UserEdit<'_>) {
 fn clear_application(edit: &mut UserEdit<'_>, application: &str) {
     edit.effects.resets.push(tables::attempts(edit.id, application));
     if let Some(account) = &mut edit.user.account {
-        account.radius_failures.clear(application);
+        account.organisation.radius_failures.clear(application);
     }
 }

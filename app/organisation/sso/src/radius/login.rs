@@ -97,7 +97,7 @@ impl Radius {
         let Some(qualified) = QualifiedName::parse(user_name) else { return Ok(None) };
         let found = self.identity.repository.find_by_login(qualified.name, now).await?;
         Ok(found.filter(|(FoundAccount { user, .. }, _)| {
-            let link = user.account.as_ref().and_then(|account| account.directory.as_ref());
+            let link = user.account.as_ref().and_then(|account| account.organisation.directory.as_ref());
             link.is_some_and(|link| qualified.is_in_domain_of(&link.entry.dn))
         }))
     }
@@ -141,8 +141,8 @@ impl Radius {
         let mut effects = self.identity.editor.effects(id, login.now);
         let Some(account) = &mut user.account else { return Ok(effects) };
         let time = self.identity.backend.time_bounds_at(login.now);
-        account.radius_failures.prune(time.earliest);
-        let is_lockout = account.radius_failures.count(&login.application.id, time);
+        account.organisation.radius_failures.prune(time.earliest);
+        let is_lockout = account.organisation.radius_failures.count(&login.application.id, time);
         effects.log_event(&refusal_event(login, refusal))?;
         if is_lockout {
             effects.log_event(&activity_event(login, EventKind::ApplicationLocked))?;

@@ -80,7 +80,7 @@ async fn load_page(
         new_key_needs_approval: !has_fresh_key
             && accounts.identity.policy.new_key_needs_approval(state.session.user, state.user(), state.now),
         devices,
-        app_passwords: list_app_passwords(&gate, &account.app_passwords),
+        app_passwords: list_app_passwords(&gate, &account.organisation.app_passwords),
         support: me.site.support.clone(),
         flash: me.flash(PAGE).await?,
         next: next.as_ref().map_or(Page::SECURITY, Destination::page),

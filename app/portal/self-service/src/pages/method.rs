@@ -67,7 +67,7 @@ impl Method {
     pub fn new(record: &FactorRecord, state: &SessionState, catalog: &FactorCatalog) -> Self {
         // A corrupt key is listed too, so that it can be removed.
         let key = security_key::State::of(record);
-        let mut assigned = state.account().into_iter().flat_map(|account| &account.hardware_tokens);
+        let mut assigned = state.account().into_iter().flat_map(|account| &account.organisation.hardware_tokens);
         let is_token = record.kind == hotp::KIND || assigned.any(|token| token.factor == record.id);
         let authenticator = match &key {
             Some(key) => Authenticator::of_key(key),

@@ -51,8 +51,8 @@ async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> 
         created_at: account.created_at,
         may_change_address: may(OwnerAction::ChangeAddress),
         may_delete: may(OwnerAction::Delete),
-        directory: account.source_entry().map(|_| FromDirectory {
-            sets_name: account.has_name_from_directory(),
+        directory: account.organisation.source_entry().map(|_| FromDirectory {
+            sets_name: account.organisation.has_name_from_directory(),
             proposed_address: accounts.proposed_address(state).map(ToString::to_string),
         }),
         flash: me.flash(PAGE).await?,

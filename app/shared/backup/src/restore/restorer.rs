@@ -98,9 +98,9 @@ impl Restorer {
             user.sessions.clear();
             if let Some(account) = &mut user.account {
                 account.end_sign_ins_after_restore(self.now);
-                account.last_accesses.mark_incomplete_before(self.now);
+                account.organisation.last_accesses.mark_incomplete_before(self.now);
                 // A notice may still have been in the queue, which is not restored.
-                account.forget_expiry_notices();
+                account.organisation.forget_expiry_notices();
             }
             if is_stale {
                 self.invalidate_stale_credentials(&mut user)?;
@@ -122,8 +122,8 @@ impl Restorer {
     fn invalidate_stale_credentials(&self, user: &mut User) -> Result<(), InternalError> {
         if let Some(account) = &mut user.account {
             account.forget_devices();
-            account.app_passwords.clear();
-            account.role.iter_mut().for_each(|grant| grant.tokens.clear());
+            account.organisation.app_passwords.clear();
+            account.organisation.role.iter_mut().for_each(|grant| grant.tokens.clear());
             account.recovery_link = None;
             if let Some(invitation) = &mut account.invitation {
                 invitation.link_nonce = None;

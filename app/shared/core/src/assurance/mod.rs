@@ -5,10 +5,16 @@
 //! an approved key. An account's *required* level is the highest it has reached, and only the owner can lower it.
 //! Suspension of a factor or removal by an admin therefore never makes a weaker factor sufficient.
 
+mod roles;
+
+pub use roles::{
+    can_confirm_for_role, confirm_for_role, console_passkeys, is_confirmed_for_role, role_proof, valid_admin_tokens,
+};
+
 use crate::factor::{Unreadable, email_code, has_second_factor, is_second_factor, recovery_codes, security_key};
 use crate::model::{
-    AdminToken, ChangeNumber, DeviceHandle, FactorId, FactorKind, FactorLevel, FactorRecord, FormerAddress, Issuer,
-    KeyResponseError, OwnerConfirmation, Proof, Refusal, SessionHandle, Timestamp, User,
+    ChangeNumber, DeviceHandle, FactorId, FactorKind, FactorLevel, FactorRecord, FormerAddress, Issuer, Refusal,
+    SessionHandle, Timestamp, User,
 };
 use crate::rules::level::Level;
 use crate::rules::step_up::{self, MAX_PROOF_AGE};
@@ -337,19 +343,12 @@ pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: imp
 
     let Some(account) = &mut user.account else { return };
     account.suspended.retain(|factor| !select(factor));
-    account.revoke_admin_tokens_if(|token| ids.contains(&token.key));
-    if let Some(grant) = &mut account.role {
-        grant.owner_confirmations.retain(|confirmation| !ids.contains(&confirmation.key));
-    }
     for credential in credentials {
         account.remember_removed_credential(credential);
     }
 
     account.trusted_browsers.clear();
-    account.trust_epoch += 1;
-    for level in account.app_passwords.iter_mut().flat_map(|password| password.levels.values_mut()) {
-        *level = max_level.min(*level);
-    }
+    account.organisation.revoke_for_factors(&ids, max_level, &mut account.changes);
 }
 
 /// Returns the credential ID of a security key. Returns `None` for other factors, and for a corrupt key, which must
@@ -384,7 +383,7 @@ pub fn revoke_access(user: &mut User, actor: Option<SessionHandle>) {
     user.factors
         .retain(|factor| factor.confirmed_at.is_some() || actor.is_some_and(|actor| factor.is_visible_to(actor)));
     if let Some(account) = &mut user.account {
-        account.app_passwords.clear();
+        account.organisation.app_passwords.clear();
     }
 }
 
@@ -410,7 +409,7 @@ pub fn disable(user: &mut User, now: Timestamp) {
 /// Like [`disable`] for an account that follows the directory, with a mark that stays until its entry is back.
 pub fn disable_by_directory(user: &mut User, now: Timestamp) {
     revoke_on_disabling(user, now);
-    if let Some(link) = user.account.as_mut().and_then(|account| account.directory.as_mut()) {
+    if let Some(link) = user.account.as_mut().and_then(|account| account.organisation.directory.as_mut()) {
         link.disabled_at.get_or_insert(now);
     }
 }
@@ -430,68 +429,6 @@ fn revoke_on_disabling(user: &mut User, now: Timestamp) {
 pub fn upholds(user: Option<&User>, issuer: Issuer, now: Timestamp) -> bool {
     let user = user.filter(|user| !user.has_ended(now));
     user.and_then(|user| user.account.as_ref()).is_some_and(|account| account.changes.upholds(issuer))
-}
-
-/// Returns whether the account's role works with this factor: a usable, approved key that was confirmed for the role.
-pub fn is_confirmed_for_role(user: &User, key: FactorId) -> bool {
-    !user.is_disabled() && user.role().is_some_and(|grant| grant.is_confirmed(key)) && is_approved_key(user, key)
-}
-
-/// Returns the keys with which the account's role works.
-pub fn console_passkeys(user: &User) -> impl Iterator<Item = &FactorRecord> {
-    user.factors.iter().filter(|factor| is_confirmed_for_role(user, factor.id))
-}
-
-/// Returns whether one of the [`console_passkeys`] can confirm `key` in this session. The session must have verified
-/// `key`, so that an owner cannot be talked into confirming somebody else's.
-pub fn can_confirm_for_role(user: &User, session: SessionHandle, key: FactorId) -> bool {
-    is_approved_key(user, key)
-        && !is_confirmed_for_role(user, key)
-        && user.proofs(session).iter().any(|proof| proof.factor == key)
-        && console_passkeys(user).next().is_some()
-}
-
-/// Confirms `key` for the account's role. The caller has verified an assertion that `signer` made for this purpose and
-/// this key: no earlier proof will do, however fresh.
-///
-/// # Errors
-///
-/// [`Refusal::NotEnrolled`] unless [`can_confirm_for_role`]; [`Refusal::BadAssertion`] unless the role works with
-/// `signer`.
-pub fn confirm_for_role(
-    user: &mut User,
-    session: SessionHandle,
-    key: FactorId,
-    signer: FactorId,
-    now: Timestamp,
-) -> Result<(), Refusal> {
-    if !can_confirm_for_role(user, session, key) {
-        return Err(Refusal::NotEnrolled);
-    }
-    if !is_confirmed_for_role(user, signer) {
-        return Err(Refusal::BadAssertion(KeyResponseError::UnknownKey));
-    }
-
-    let account = user.account.as_mut().ok_or(Refusal::NotEnrolled)?;
-    let grant = account.role.as_mut().ok_or(Refusal::NotEnrolled)?;
-    grant.owner_confirmations.push(OwnerConfirmation { key, change: account.changes.advance(now) });
-    Ok(())
-}
-
-/// Returns the admin tokens that work: neither they nor the account have expired, and the role still works with the key
-/// that authorised them.
-pub fn valid_admin_tokens(user: &User, now: Timestamp) -> impl Iterator<Item = &AdminToken> {
-    user.admin_tokens()
-        .iter()
-        .filter(move |token| token.is_live(now) && !user.has_ended(now) && is_confirmed_for_role(user, token.key))
-}
-
-/// Returns the session's latest proof that lets it use the account's role.
-pub fn role_proof(user: &User, session: SessionHandle) -> Option<&Proof> {
-    let proofs = user.proofs(session).iter().filter(|_| level(user, session).number() == FactorLevel::Key.number());
-    proofs
-        .filter(|proof| proof.level == FactorLevel::Key && is_confirmed_for_role(user, proof.factor))
-        .max_by_key(|proof| proof.at)
 }
 
 /// Returns whether the "This wasn't me" link for change `since` would suspend `factor`.
@@ -516,7 +453,7 @@ pub fn report(user: &mut User, address: FactorId, since: ChangeNumber, now: Time
     revoke_access(user, None);
     let Some(account) = &mut user.account else { return };
     account.suspended.extend(user.factors.extract_if(.., |factor| is_suspect(factor, since)));
-    if let Some(grant) = &mut account.role {
+    if let Some(grant) = &mut account.organisation.role {
         // Whatever these keys have confirmed in turn is later still.
         grant.owner_confirmations.retain(|confirmation| confirmation.change < since);
     }

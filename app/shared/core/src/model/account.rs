@@ -6,10 +6,9 @@ use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
 use super::{
-    ActionCounts, AdminToken, AppPassword, ChangeHistory, ChangeNumber, DeviceHandle, DeviceId, DirectoryLink,
-    EmailAddress, EnrolmentWindow, FactorId, FactorLevel, FactorRecord, FactorState, GroupId, Issuer, Language,
-    LastAccesses, PendingInvitation, RadiusFailures, RecentUnlocks, RoleGrant, SourceEntry, TimeBounds, Timestamp,
-    TrustedBrowsers, UserName, secret,
+    ActionCounts, ChangeHistory, ChangeNumber, DeviceId, EmailAddress, EnrolmentWindow, FactorId, FactorLevel,
+    FactorRecord, Issuer, Language, OrganisationData, PendingInvitation, TimeBounds, Timestamp, TrustedBrowsers,
+    UserName,
 };
 
 /// The maximum number of returning browsers per account. The least recently seen is evicted first.
@@ -24,9 +23,6 @@ const MAX_ADDRESS_HISTORY: usize = 16;
 
 /// How many removed security keys an account remembers. The oldest is evicted first.
 const MAX_REMOVED_CREDENTIALS: usize = 20;
-
-/// How many signed-out devices can wait for the deletion of their grants. One more ends all grants.
-const MAX_SIGNED_OUT_DEVICES: usize = 32;
 
 /// How long an email address change can be undone.
 pub const ADDRESS_RESTORE_PERIOD: Duration = Duration::from_hours(7 * 24);
@@ -56,13 +52,6 @@ pub struct Account {
     /// The end date: the first instant at which the account has no access.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ends_at: Option<Timestamp>,
-    /// Set if the account follows an entry of the directory.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub directory: Option<Box<DirectoryLink>>,
-    /// The administrative role.
-    pub role: Option<RoleGrant>,
-    /// The hardware tokens that an admin assigned to the account.
-    pub hardware_tokens: Vec<AssignedToken>,
     /// The addresses that the account had before, oldest first. Unlike `former_addresses`, they do not expire.
     address_history: Vec<EmailAddress>,
     /// When the account was created.
@@ -72,9 +61,6 @@ pub struct Account {
     /// When the record was last written, which every use of the account does. `None` in records of version 0.1.0.
     #[serde(default)]
     pub last_active_at: Option<Timestamp>,
-    /// When the account last used each application.
-    #[serde(default)]
-    pub last_accesses: LastAccesses,
     /// The language of the account's pages and emails.
     pub language: Language,
     /// The highest assurance level the account has reached, unless the owner lowered it.
@@ -96,19 +82,8 @@ pub struct Account {
     pub recovery_link: Option<RecoveryLink>,
     /// Incremented to invalidate all pending sign-ins and OpenID Connect grants.
     pub sign_in_epoch: u64,
-    /// Incremented to invalidate the grants of sign-ins that skipped the second factor in a trusted browser.
-    #[serde(default)]
-    pub trust_epoch: u64,
-    /// Whether the account has ever authorised an application with OpenID Connect.
-    #[serde(default)]
-    pub has_grants: bool,
-    /// The devices whose grants have ended, until those are deleted.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub signed_out_devices: Vec<DeviceHandle>,
     /// Sequence numbers for account changes and "This wasn't me" reports.
     pub changes: ChangeHistory,
-    /// The groups that admins or the directory have put the account into, sorted. Some may have been deleted since.
-    pub groups: Vec<GroupId>,
     /// What the account's sessions have changed within the last hour.
     #[serde(default, skip_serializing_if = "ActionCounts::is_empty")]
     pub actions: ActionCounts,
@@ -118,27 +93,10 @@ pub struct Account {
     devices: Vec<DeviceId>,
     /// Browsers in which an email code is enough to sign in.
     pub trusted_browsers: TrustedBrowsers,
-    /// Passwords for non-browser clients of applications behind forward auth, oldest first.
-    pub app_passwords: Vec<AppPassword>,
-    /// The failed attempts and lockouts at applications that use RADIUS.
-    #[serde(default, skip_serializing_if = "RadiusFailures::is_empty")]
-    pub radius_failures: RadiusFailures,
-    /// The unlocks by admins without `accounts:manage`.
-    #[serde(default, skip_serializing_if = "RecentUnlocks::is_empty")]
-    pub help_desk_unlocks: RecentUnlocks,
-}
-
-/// A hardware token from the portal's inventory. It becomes a factor when its user confirms it.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct AssignedToken {
-    /// The serial number.
-    pub serial: String,
-    /// The id that the factor has while the token is confirmed.
-    pub factor: FactorId,
-    /// The factor's state after its last accepted code, or empty. It outlives the factor, so that removing or
-    /// reassigning the token does not make used codes valid again.
-    #[serde(with = "secret::bytes")]
-    pub last_state: FactorState,
+    /// What single sign-on, the directory and the console keep about the account. It is stored under keys of the
+    /// account's own map.
+    #[serde(flatten)]
+    pub organisation: OrganisationData,
 }
 
 /// A previous email address of the account.
@@ -186,14 +144,10 @@ impl Account {
             second_factor_required_at: None,
             disabled_at: None,
             ends_at: None,
-            directory: None,
-            role: None,
-            hardware_tokens: Vec::new(),
             address_history: Vec::new(),
             created_at: now,
             last_sign_in: now,
             last_active_at: Some(now),
-            last_accesses: LastAccesses::starting_at(now),
             language,
             required_level: FactorLevel::Mail,
             has_had_second_factor: false,
@@ -203,18 +157,12 @@ impl Account {
             removed_credentials: Vec::new(),
             recovery_link: None,
             sign_in_epoch: 0,
-            trust_epoch: 0,
-            has_grants: false,
-            signed_out_devices: Vec::new(),
             changes: ChangeHistory::default(),
-            groups: Vec::new(),
             actions: ActionCounts::default(),
             former_addresses: Vec::new(),
             devices: Vec::new(),
             trusted_browsers: TrustedBrowsers::default(),
-            app_passwords: Vec::new(),
-            radius_failures: RadiusFailures::default(),
-            help_desk_unlocks: RecentUnlocks::default(),
+            organisation: OrganisationData::new(now),
         }
     }
 
@@ -228,75 +176,14 @@ impl Account {
     pub const fn is_permanent(&self) -> bool {
         let has_signed_in = self.invitation.is_none();
         self.disabled_at.is_some()
-            || self.role.is_some()
-            || self.directory.is_some()
+            || self.organisation.role.is_some()
+            || self.organisation.directory.is_some()
             || (self.ends_at.is_some() && has_signed_in)
     }
 
     /// Returns when an admin or the directory disabled the account, whichever was first.
     pub fn disabled_since(&self) -> Option<Timestamp> {
-        self.disabled_at.into_iter().chain(self.disabled_by_directory_at()).min()
-    }
-
-    /// Returns when the directory disabled the account.
-    pub fn disabled_by_directory_at(&self) -> Option<Timestamp> {
-        self.directory.as_ref()?.disabled_at
-    }
-
-    /// Returns whether the account's entry is back, and the directory has left it to an admin to enable the account.
-    pub fn awaits_enabling(&self) -> bool {
-        self.directory.as_ref().is_some_and(|link| link.disabled_at.is_some() && link.entry.is_enabled())
-    }
-
-    /// Lifts the directory's mark, if the entry is enabled.
-    pub fn accept_return(&mut self) {
-        if let Some(link) = self.directory.as_mut().filter(|link| link.entry.is_enabled()) {
-            link.disabled_at = None;
-        }
-    }
-
-    /// Returns the entry of the directory that the account follows.
-    pub fn source_entry(&self) -> Option<&SourceEntry> {
-        self.directory.as_ref().map(|link| &link.entry)
-    }
-
-    /// Returns the login name that the directory gives.
-    pub fn directory_login_name(&self) -> Option<&str> {
-        self.directory.as_ref()?.login_name.as_deref()
-    }
-
-    /// Returns the name by which RADIUS clients know the account. With a directory, that is not the user name, which
-    /// stays when the entry is renamed.
-    pub fn login_name(&self) -> Option<&str> {
-        if self.directory.is_some() { self.directory_login_name() } else { Some(self.user_name.as_str()) }
-    }
-
-    /// Returns the principal name that the directory gives, which is a second login name.
-    pub fn principal_name(&self) -> Option<&str> {
-        self.directory.as_ref()?.principal_name.as_deref()
-    }
-
-    /// Returns whether a normalised name is the account's login name or principal name.
-    pub fn has_login_name(&self, name: &str) -> bool {
-        self.login_name() == Some(name) || self.principal_name() == Some(name)
-    }
-
-    /// Returns whether the directory sets the display name, so that nobody else can.
-    pub fn has_name_from_directory(&self) -> bool {
-        self.source_entry().is_some_and(|entry| entry.display_name.is_some())
-    }
-
-    /// Returns whether the directory gives this group, so that no admin can take it away.
-    pub fn has_group_from_directory(&self, group: GroupId) -> bool {
-        self.source_entry().is_some_and(|entry| entry.groups.contains(&group))
-    }
-
-    /// Replaces the groups that admins have given. Those from the directory stay.
-    pub fn replace_admin_groups(&mut self, groups: &[GroupId]) {
-        let from_directory = self.source_entry().into_iter().flat_map(|entry| &entry.groups);
-        self.groups = from_directory.chain(groups).copied().collect();
-        self.groups.sort();
-        self.groups.dedup();
+        self.disabled_at.into_iter().chain(self.organisation.disabled_by_directory_at()).min()
     }
 
     /// Returns whether the account is a joiner from the directory who has never been sent an invitation.
@@ -380,41 +267,6 @@ impl Account {
         self.sign_in_epoch = self.sign_in_epoch.max(now.as_millis().try_into().unwrap_or_default());
     }
 
-    /// Lets the expiry of its app passwords and admin tokens be announced again.
-    pub fn forget_expiry_notices(&mut self) {
-        for password in &mut self.app_passwords {
-            password.is_expiry_announced = false;
-        }
-        for token in self.role.iter_mut().flat_map(|grant| &mut grant.tokens) {
-            token.is_expiry_announced = false;
-        }
-    }
-
-    pub(super) fn end_grants_of(&mut self, device: DeviceHandle) {
-        if !self.has_grants || self.signed_out_devices.contains(&device) {
-            return;
-        }
-        if self.signed_out_devices.len() < MAX_SIGNED_OUT_DEVICES {
-            self.signed_out_devices.push(device);
-        } else {
-            self.end_sign_ins();
-            self.signed_out_devices.clear();
-        }
-    }
-
-    /// Revokes all tokens for the admin API.
-    pub fn revoke_admin_tokens(&mut self) {
-        self.revoke_admin_tokens_if(|_| true);
-    }
-
-    /// Revokes the selected tokens for the admin API, with the invitations and recovery links that they have issued.
-    pub fn revoke_admin_tokens_if(&mut self, select: impl Fn(&AdminToken) -> bool) {
-        let Some(grant) = &mut self.role else { return };
-        for token in grant.tokens.extract_if(.., |token| select(token)) {
-            self.changes.withdraw_token(token.id);
-        }
-    }
-
     /// Makes a replaced email address restorable, unless the list of such addresses is full.
     pub fn remember_address(&mut self, record: FactorRecord, authorized_by: FactorLevel, time: impl Into<TimeBounds>) {
         let TimeBounds { earliest, latest, .. } = time.into();
@@ -454,22 +306,17 @@ mod tests {
     use crate::model::{FactorKind, Secret, User};
 
     /// Does not compile after a field is added. If that field gives access, add a `CredentialKind` for it.
-    const _: fn(User, RoleGrant, Account) = |user, role, account| {
+    const _: fn(User, Account) = |user, account| {
         let User { factors: _, sessions: _, account: _, subject: _, address_generation: _ } = user;
-        let RoleGrant { role: _, console_passkeys: _, owner_confirmations: _, tokens: _ } = role;
         let Account {
             // These hold or validate credentials.
             invitation: _,
             accepted_invitation: _,
-            role: _,
-            hardware_tokens: _,
             recovery_link: _,
             sign_in_epoch: _,
-            trust_epoch: _,
-            signed_out_devices: _,
             changes: _,
             trusted_browsers: _,
-            app_passwords: _,
+            organisation: _,
             // These do not.
             user_name: _,
             display_name: _,
@@ -477,12 +324,10 @@ mod tests {
             second_factor_required_at: _,
             disabled_at: _,
             ends_at: _,
-            directory: _,
             address_history: _,
             created_at: _,
             last_sign_in: _,
             last_active_at: _,
-            last_accesses: _,
             language: _,
             required_level: _,
             has_had_second_factor: _,
@@ -490,13 +335,9 @@ mod tests {
             passkey_suggestion_dismissed_at: _,
             suspended: _,
             removed_credentials: _,
-            has_grants: _,
-            groups: _,
             actions: _,
             former_addresses: _,
             devices: _,
-            radius_failures: _,
-            help_desk_unlocks: _,
         } = account;
     };
 

@@ -7,40 +7,34 @@ mod action_counts;
 mod address;
 mod api_key;
 mod api_key_options;
-mod app_password;
-mod applications;
 mod argon2_params;
 mod changes;
 mod code;
 mod context;
-mod directory;
 mod email;
 mod email_permission;
 mod enrolment_window;
 mod event;
 mod factor;
-mod group;
 mod id;
 mod invitation;
 mod key_error;
 mod language;
+mod organisation;
 pub mod pasted_text;
-mod radius;
 mod refusal;
 mod request_field;
-mod role;
 pub mod secret;
 pub(crate) mod string_conversions;
 mod time;
 mod time_zone;
 mod trusted_browser;
 pub mod typed_text;
-mod unlocks;
 mod user;
 mod user_name;
 
 pub use access_code::AccessCode;
-pub use account::{ADDRESS_RESTORE_PERIOD, Account, AssignedToken, FormerAddress, RecoveryLink};
+pub use account::{ADDRESS_RESTORE_PERIOD, Account, FormerAddress, RecoveryLink};
 pub use action_counts::{ActionCounts, MAX_REPETITIONS};
 pub use address::{AddressError, DisplayAddress, EmailAddress};
 pub use api_key::{
@@ -48,8 +42,6 @@ pub use api_key::{
     SubjectId, SuspensionCause, Usage,
 };
 pub use api_key_options::ApiKeyOptions;
-pub use app_password::{AppPassword, AppPasswordValue, LastUse, Membership};
-pub use applications::{LastAccesses, OpenedApplications};
 pub use argon2_params::Argon2Params;
 pub use changes::{ChangeHistory, ChangeNumber, Issuer, ReportScope};
 pub use code::Code;
@@ -57,13 +49,11 @@ pub use context::{
     AccountContext, Browser, BrowserName, IdRotation, Network, PendingSignIn, Session, SessionContext, SessionKind,
     parse_hop,
 };
-pub use directory::{DirectoryLink, EntryStatus, SourceEntry, normalized_login_name};
 pub use email::{Email, EmailKind, ServiceRequest};
 pub use email_permission::{EmailPermission, EmailPermissionError};
 pub use enrolment_window::EnrolmentWindow;
 pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};
 pub use factor::{FactorKind, FactorLevel, FactorRecord, FactorState, Provenance};
-pub use group::{Group, GroupName, InvalidGroup, MAX_MEMBERSHIPS};
 pub use id::{
     ApiKeyId, AppPasswordId, DeviceHandle, DeviceId, DrillId, FactorId, GrantId, GroupId, HashedSessionId, IdError,
     QuorumId, SessionHandle, UserId,
@@ -71,14 +61,12 @@ pub use id::{
 pub use invitation::PendingInvitation;
 pub use key_error::KeyResponseError;
 pub use language::{Language, UnknownLanguage};
-pub use radius::{FAILURE_PERIOD, FAILURES_FOR_LOCKOUT, RadiusFailures, RadiusRefusal};
+pub use organisation::*;
 pub use refusal::{Hint, NextAttempt, Refusal, SendLimit};
 pub use request_field::RequestField;
-pub use role::{AdminToken, AdminTokenValue, OwnerConfirmation, Permission, Role, RoleGrant, UnknownRole};
 pub use secret::Secret;
 pub use time::{InvalidTime, TimeBounds, Timestamp};
 pub use time_zone::{TimeZone, UnknownTimeZone};
 pub use trusted_browser::{TrustedBrowser, TrustedBrowsers};
-pub use unlocks::RecentUnlocks;
 pub use user::{Proof, SessionEntry, SessionOrigin, Subject, TransferState, User};
 pub use user_name::{InvalidUserName, UserName};

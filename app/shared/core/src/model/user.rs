@@ -215,7 +215,7 @@ impl User {
 
     /// Returns the account's role.
     pub fn role(&self) -> Option<&RoleGrant> {
-        self.account.as_ref()?.role.as_ref()
+        self.account.as_ref()?.organisation.role.as_ref()
     }
 
     /// Returns the account's tokens for the admin API, including expired ones.
@@ -360,7 +360,7 @@ impl User {
 
     /// If a factor is an assigned hardware token, copies its state to the assignment.
     pub fn save_token_state(&mut self, id: FactorId) {
-        let mut tokens = self.account.iter_mut().flat_map(|account| &mut account.hardware_tokens);
+        let mut tokens = self.account.iter_mut().flat_map(|account| &mut account.organisation.hardware_tokens);
         if let Some(token) = tokens.find(|token| token.factor == id)
             && let Some(factor) = self.factors.iter().find(|factor| factor.id == id)
         {
@@ -385,7 +385,7 @@ impl User {
 
     /// Returns whether a device has been signed out, and its grants are not deleted yet.
     pub fn is_signed_out(&self, device: DeviceHandle) -> bool {
-        self.account.as_ref().is_some_and(|account| account.signed_out_devices.contains(&device))
+        self.account.as_ref().is_some_and(|account| account.organisation.signed_out_devices.contains(&device))
     }
 
     /// Ends the sessions and the OpenID Connect grants of a device.

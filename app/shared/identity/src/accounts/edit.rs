@@ -53,7 +53,7 @@ pub(crate) struct Derived {
 impl Derived {
     pub(crate) fn of(user: &User, now: Timestamp) -> Self {
         let account = user.account.as_ref();
-        let has_grants = account.is_some_and(|account| account.has_grants);
+        let has_grants = account.is_some_and(|account| account.organisation.has_grants);
         let sessions = if has_grants { user.sessions.as_slice() } else { &[] };
         let proofs = sessions.iter().flat_map(|it| it.proofs.iter().map(|proof| (it.handle, proof.factor)));
 

@@ -105,7 +105,7 @@ impl AccountEditor {
             self.policy.open_window_for_new_groups(account, &before, tx.now);
             let opened = effects.audit.iter().filter(|event| event.action == Action::ApplicationOpened);
             for application_id in opened.filter_map(|event| event.application_id.as_deref()) {
-                account.last_accesses.record(application_id, tx.now);
+                account.organisation.last_accesses.record(application_id, tx.now);
             }
 
             account.last_active_at = Some(tx.time_bounds().latest);
@@ -244,7 +244,7 @@ impl AccountEditor {
         let Some(account) = user.account.as_ref().filter(|_| is_recent) else { return Ok(()) };
 
         let changes = &account.changes;
-        let logs_out = account.has_grants && (user.is_disabled() || changes.last_report().is_some());
+        let logs_out = account.organisation.has_grants && (user.is_disabled() || changes.last_report().is_some());
         let has_withdrawn = changes.last_withdrawal().is_some() || changes.last_revoked_token().is_some();
         let follow_up = FollowUp {
             account: id,

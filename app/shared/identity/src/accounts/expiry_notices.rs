@@ -51,10 +51,10 @@ pub async fn announce_expiries(backend: &Backend, emails: &EmailQueue, id: UserI
 }
 
 fn mark_announced(account: &mut Account, id: AppPasswordId) {
-    for password in &mut account.app_passwords {
+    for password in &mut account.organisation.app_passwords {
         password.is_expiry_announced |= password.id == id;
     }
-    for token in account.role.iter_mut().flat_map(|grant| &mut grant.tokens) {
+    for token in account.organisation.role.iter_mut().flat_map(|grant| &mut grant.tokens) {
         token.is_expiry_announced |= token.id == id;
     }
 }

@@ -60,7 +60,7 @@ impl AccountPolicy {
         match action {
             OwnerAction::ChangeAddress => !self.backend.settings.allow_address_change,
             OwnerAction::Delete => {
-                let is_synced = user.account.as_ref().is_some_and(|account| account.directory.is_some());
+                let is_synced = user.account.as_ref().is_some_and(|account| account.organisation.directory.is_some());
                 !self.backend.settings.allow_deletion || user.role().is_some() || user.ends_at().is_some() || is_synced
             }
             _ => false,
@@ -94,7 +94,7 @@ impl AccountPolicy {
     pub(super) fn open_window_for_new_groups(&self, account: &mut Account, before: &Derived, now: Timestamp) {
         let Some(row) = &before.row else { return };
 
-        let mut joined = account.groups.iter().filter(|group| !row.groups.contains(group));
+        let mut joined = account.organisation.groups.iter().filter(|group| !row.groups.contains(group));
         if joined.any(|group| self.level_3_rules.names_group(*group)) {
             account.enrolment_window = EnrolmentWindow::starting_at(now);
         }

@@ -99,7 +99,7 @@ async fn rebuild_login_name(
         && let Some(user) = load_account(tx, id).await?
     {
         for (id, mut user) in [(id, user), (other_id, other)] {
-            if let Some(link) = user.account.as_mut().and_then(|account| account.directory.as_mut()) {
+            if let Some(link) = user.account.as_mut().and_then(|account| account.organisation.directory.as_mut()) {
                 link.drop_login_name(name);
             }
             put_account(tx, id, &user)?;

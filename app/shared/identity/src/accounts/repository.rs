@@ -112,7 +112,8 @@ impl UserRepository {
         user: &User,
         device: DeviceHandle,
     ) -> Result<bool, InternalError> {
-        let may_have_grants = user.account.as_ref().is_some_and(|it| it.has_grants) && !user.is_signed_out(device);
+        let may_have_grants =
+            user.account.as_ref().is_some_and(|it| it.organisation.has_grants) && !user.is_signed_out(device);
         Ok(may_have_grants && self.grant_index(id).await?.has_device(device))
     }
 

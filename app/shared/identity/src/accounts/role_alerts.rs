@@ -26,7 +26,7 @@ impl RoleAccess {
             role: user.role()?.role,
             keys: assurance::console_passkeys(user).map(|key| key.id).collect(),
             is_disabled: user.is_disabled(),
-            is_linked: user.account.as_ref()?.directory.is_some(),
+            is_linked: user.account.as_ref()?.organisation.directory.is_some(),
             ends_at: user.ends_at(),
         })
     }

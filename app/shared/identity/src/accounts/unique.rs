@@ -223,7 +223,7 @@ pub(super) fn current_address(user: &User) -> Option<String> {
 
 /// Returns the login names that the directory gives to the user.
 pub(super) fn directory_login_names(user: &User) -> Vec<String> {
-    let link = user.account.as_ref().and_then(|account| account.directory.as_deref());
+    let link = user.account.as_ref().and_then(|account| account.organisation.directory.as_deref());
     link.map(DirectoryLink::login_names).unwrap_or_default()
 }
 

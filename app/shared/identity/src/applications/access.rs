@@ -48,7 +48,7 @@ impl Principal {
     /// Fails if its address or one of its groups is unreadable.
     pub fn of(id: UserId, user: &User, groups: &Groups, settings: &Settings) -> Result<Option<Self>, InternalError> {
         let (Some(account), Some(address)) = (&user.account, address_of(user)?) else { return Ok(None) };
-        groups.check_readable(&account.groups)?;
+        groups.check_readable(&account.organisation.groups)?;
 
         let email = user.find_by_kind(&email_code::KIND).filter(|_| user.has_proved_address());
         let usable = user.factors.iter().filter(|factor| factor.confirmed_at.is_some());
@@ -57,14 +57,14 @@ impl Principal {
         Ok(Some(Self {
             id,
             address,
-            groups: groups.names(&account.groups),
+            groups: groups.names(&account.organisation.groups),
             is_disabled: user.is_disabled(),
             ends_at: user.ends_at(),
             mailbox_verified_at: email.and_then(|email| email.last_used_at),
             has_second_factor,
             has_waiting_key: user.has_waiting_key(),
             has_authenticator: !code_kinds(user).is_empty(),
-            locked_applications: account.radius_failures.locked().map(str::to_owned).collect(),
+            locked_applications: account.organisation.radius_failures.locked().map(str::to_owned).collect(),
             minimum_level: minimum_level(has_second_factor, settings),
             reachable_level: usable.map(assurance::factor_level).max().unwrap_or_default().number(),
         }))

@@ -15,12 +15,14 @@ impl Level3Rules for Registry {
 
         // A damaged record may hide such a rule, which applies again once it is repaired.
         let Ok(current) = address_of(user) else { return true };
-        if !catalog.stored.unreadable.is_empty() || catalog.groups().check_readable(&account.groups).is_err() {
+        if !catalog.stored.unreadable.is_empty()
+            || catalog.groups().check_readable(&account.organisation.groups).is_err()
+        {
             return true;
         }
 
         // Former addresses count, or a phisher would change the address, add a key, and change it back.
-        let groups = catalog.groups().names(&account.groups);
+        let groups = catalog.groups().names(&account.organisation.groups);
         catalog.level_3_rules().iter().any(|rule| {
             let mut addresses = current.iter().chain(account.address_history());
             addresses.any(|address| rule.for_account(Candidate { id, address, groups: &groups }).is_some())

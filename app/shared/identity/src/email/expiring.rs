@@ -27,7 +27,7 @@ pub(crate) struct ExpiringCredential {
 
 impl ExpiringCredential {
     pub(crate) fn all_of(user: &User) -> impl Iterator<Item = Self> {
-        let passwords = user.account.iter().flat_map(|account| &account.app_passwords);
+        let passwords = user.account.iter().flat_map(|account| &account.organisation.app_passwords);
         let passwords = passwords.filter(|password| !password.is_expiry_announced);
 
         let tokens = user.admin_tokens().iter().filter(|token| !token.is_expiry_announced);

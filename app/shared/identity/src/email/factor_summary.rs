@@ -21,7 +21,7 @@ pub struct FactorSummary {
 impl FactorSummary {
     /// Summarises a factor of `user`. Every hardware token gets the kind HOTP, even if it is time-based.
     pub fn new(user: &User, factor: &FactorRecord) -> Self {
-        let mut tokens = user.account.iter().flat_map(|account| &account.hardware_tokens);
+        let mut tokens = user.account.iter().flat_map(|account| &account.organisation.hardware_tokens);
         let is_token = tokens.any(|token| token.factor == factor.id);
 
         Self {

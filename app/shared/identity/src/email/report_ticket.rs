@@ -142,7 +142,7 @@ impl ReportTicket {
             sessions_ended: sessions.filter(|origin| timeouts.is_live(origin, now)).count(),
             suspended,
             unconfirmed_keys,
-            app_passwords: account.app_passwords.len(),
+            app_passwords: account.organisation.app_passwords.len(),
             admin_tokens: assurance::valid_admin_tokens(user, now).count(),
             needs_recovery: assurance::requires_second_factor(user) && !has_older_factor,
             signed_in_with,

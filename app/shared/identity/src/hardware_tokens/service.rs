@@ -50,12 +50,13 @@ impl HardwareTokens {
         user: &mut User,
         serial: &str,
     ) -> Result<Option<FactorSummary>, InternalError> {
-        let mut tokens = user.account.iter().flat_map(|account| &account.hardware_tokens);
+        let mut tokens = user.account.iter().flat_map(|account| &account.organisation.hardware_tokens);
         let factor = tokens.find(|token| token.serial == serial).and_then(|token| user.any_factor(token.factor));
         let removed = factor.map(|factor| FactorSummary::new(user, factor));
 
         let Some(account) = &mut user.account else { return Ok(None) };
-        let Some(token) = account.hardware_tokens.extract_if(.., |token| token.serial == serial).next() else {
+        let Some(token) = account.organisation.hardware_tokens.extract_if(.., |token| token.serial == serial).next()
+        else {
             return Ok(None);
         };
 
@@ -109,7 +110,7 @@ impl HardwareTokens {
 
     /// Returns the tokens that are assigned to an account and wait for its confirmation.
     pub fn unconfirmed(user: &User) -> impl Iterator<Item = &AssignedToken> {
-        let tokens = user.account.iter().flat_map(|account| &account.hardware_tokens);
+        let tokens = user.account.iter().flat_map(|account| &account.organisation.hardware_tokens);
         tokens.filter(|token| user.any_factor(token.factor).is_none())
     }
 
@@ -186,5 +187,9 @@ impl HardwareTokens {
 
 /// Returns the serial numbers of the tokens that are assigned to an account.
 pub fn assigned_serials(user: &User) -> Vec<String> {
-    user.account.iter().flat_map(|account| &account.hardware_tokens).map(|token| token.serial.clone()).collect()
+    user.account
+        .iter()
+        .flat_map(|account| &account.organisation.hardware_tokens)
+        .map(|token| token.serial.clone())
+        .collect()
 }

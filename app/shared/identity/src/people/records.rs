@@ -89,10 +89,10 @@ impl PersonRow {
             user_name: account.user_name.to_string(),
             address: address.as_ref().map(|address| address.to_string().to_lowercase()).unwrap_or_default(),
             addresses: address.iter().chain(account.address_history()).map(EmailAddress::normalized).collect(),
-            groups: account.groups.clone(),
+            groups: account.organisation.groups.clone(),
             standing: standing(user),
             ends_at: account.ends_at,
-            has_role: account.role.is_some(),
+            has_role: account.organisation.role.is_some(),
             has_waiting_key: user.has_waiting_key(),
             has_invitation: invitation.is_some(),
             invitation_expires_at: invitation.filter(|it| !it.is_unsent).map(|it| it.expires_at),
@@ -107,10 +107,10 @@ impl PersonRow {
             created_at: account.created_at,
             last_sign_in: Timestamp::from_millis(last_sign_in - last_sign_in.rem_euclid(MILLIS_PER_DAY)),
             has_unverified_address: has_unverified_address(user),
-            has_undecided_return: account.awaits_enabling() && account.disabled_at.is_none(),
-            entry: account.source_entry().cloned().map(Box::new),
-            login_name: account.directory_login_name().map(str::to_owned),
-            principal_name: account.principal_name().map(str::to_owned),
+            has_undecided_return: account.organisation.awaits_enabling() && account.disabled_at.is_none(),
+            entry: account.organisation.source_entry().cloned().map(Box::new),
+            login_name: account.organisation.directory_login_name().map(str::to_owned),
+            principal_name: account.organisation.principal_name().map(str::to_owned),
         })
     }
 

@@ -36,7 +36,7 @@ impl SessionService {
         let now = state.now;
         let record_if_stale = |user: &mut User| {
             let account = user.account.as_mut().zip(access.application.id.as_deref());
-            account.is_some_and(|(account, id)| account.last_accesses.record_if_stale(id, now))
+            account.is_some_and(|(account, id)| account.organisation.last_accesses.record_if_stale(id, now))
         };
         if !remember(&mut state.user) && !record_if_stale(&mut state.user) {
             return Ok(());

@@ -23,7 +23,9 @@ impl DirectoryRun {
             return Ok(None);
         }
 
-        let links = administrators.iter().filter_map(|it| Some((it, it.user.account.as_ref()?.directory.as_ref()?)));
+        let links = administrators
+            .iter()
+            .filter_map(|it| Some((it, it.user.account.as_ref()?.organisation.directory.as_ref()?)));
         let last =
             links.filter(|(_, link)| link.disabled_at.is_some()).max_by_key(|(it, link)| (link.disabled_at, it.id));
         let Some((FoundAccount { id, user }, link)) = last else { return Ok(None) };

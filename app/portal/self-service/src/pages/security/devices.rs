@@ -65,7 +65,7 @@ async fn remove_app_password(app_password: Text) -> UiResult {
 
 async fn summarize_remove_app_password(me: SignedIn, form: RemoveAppPassword) -> UiResult<ActionSummary> {
     let state = &me.state;
-    let mut passwords = state.account().into_iter().flat_map(|account| &account.app_passwords);
+    let mut passwords = state.account().into_iter().flat_map(|account| &account.organisation.app_passwords);
     let password = passwords.find(|it| it.id.to_string() == form.app_password.text()).ok_or(UiError::BadRequest)?;
     let summary = ActionSummary::new(t!("step-up-action-remove-app-password"));
     Ok(summary.detail(t!("app-password-name"), &password.name))

@@ -157,7 +157,7 @@ async fn load_page(
             expires_at: state.expires_at(),
             devices: accounts.devices(state).await?,
             trusted: accounts.trusted_browsers(state).into_iter().cloned().collect(),
-            app_passwords: list_app_passwords(&gate, &account.app_passwords),
+            app_passwords: list_app_passwords(&gate, &account.organisation.app_passwords),
             offers_app_passwords: gate.has_applications(),
         },
         admin_tokens: assurance::valid_admin_tokens(state.user(), state.now).cloned().collect(),

@@ -8,7 +8,9 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq as _;
 
-use super::{AppPasswordId, EmailAddress, GroupId, IdError, OpenedApplications, Secret, Timestamp, UserId, secret};
+use crate::model::{
+    AppPasswordId, EmailAddress, GroupId, IdError, OpenedApplications, Secret, Timestamp, UserId, secret,
+};
 
 /// What the rules of the gate know about an account.
 #[derive(Clone, Debug, Serialize, Deserialize)]

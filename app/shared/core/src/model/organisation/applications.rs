@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
-use super::Timestamp;
+use crate::model::Timestamp;
 
 /// How many applications a session remembers. A forgotten one is audited again.
 const MAX_APPLICATIONS: usize = 32;

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{EmailAddress, GroupId, Timestamp};
+use crate::model::{EmailAddress, GroupId, Timestamp};
 
 /// Ties an account to an entry of the directory, which it then follows.
 #[derive(Clone, Debug, Serialize, Deserialize)]

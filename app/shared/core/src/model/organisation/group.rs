@@ -6,8 +6,8 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use super::id::GroupId;
-use super::string_conversions::string_conversions;
+use crate::model::GroupId;
+use crate::model::string_conversions::string_conversions;
 
 /// The maximum length of a name, in characters.
 const MAX_CHARS: usize = 32;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use super::{TimeBounds, Timestamp};
+use crate::model::{TimeBounds, Timestamp};
 
 /// How many failures within [`FAILURE_PERIOD`] lock an application for an account.
 pub const FAILURES_FOR_LOCKOUT: usize = 50;

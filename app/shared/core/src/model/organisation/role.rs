@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr, VariantArray};
 use subtle::ConstantTimeEq as _;
 
-use super::{AppPasswordId, AppPasswordValue, ChangeNumber, FactorId, IdError, Secret, Timestamp, secret};
+use crate::model::{AppPasswordId, AppPasswordValue, ChangeNumber, FactorId, IdError, Secret, Timestamp, secret};
 
 /// What an account may do in the admin console and API.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, EnumIter)]

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::Timestamp;
+use crate::model::Timestamp;
 
 /// How many unlocks are allowed within any [`PERIOD`].
 const MAX_UNLOCKS: usize = 3;
