@@ -18,7 +18,7 @@ TARGET := $(abspath $(or $(CARGO_TARGET_DIR),target))
 CARGO_TEST := cargo test --locked --workspace --no-fail-fast
 export RUST_TEST_THREADS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 # The crates that `make test` tests: the RFC vectors and the rules, and in postern-app the use cases of every feature.
-FAST_CRATES := postern-crypto postern-core postern-testing postern-quorum postern-vault postern-directory postern-app
+FAST_CRATES := postern-crypto postern-core postern-applications postern-testing postern-quorum postern-vault postern-directory postern-app
 # With the server's manifest, Cargo keeps the features of `cargo run`, and so compiles no library again.
 TEST_PACKAGES := cargo test --locked --no-fail-fast --manifest-path server/Cargo.toml
 TEST_FAST_CRATES := $(TEST_PACKAGES) $(FAST_CRATES:%=--package %) --tests
@@ -148,7 +148,7 @@ api-fuzz: setup-test-slow build ## Fuzzes the API for longer, with a random seed
 	$(call step,API fuzzing,$(DEBUG_BINARY) end2end/fuzz/run)
 
 mutants: ## Runs mutation tests of the verification engine and the access rules; needs cargo-mutants
-	$(call step,mutants,cargo mutants --package postern-core)
+	$(call step,mutants,cargo mutants --package postern-core --package postern-applications)
 
 RELEASE := $(TARGET)/release/postern
 BUILD_RELEASE := cargo build-release

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use postern_admin::upkeep::Upkeep;
 use postern_admin::{Administration, Dependencies};
+use postern_applications::{Monitor, Registry};
 use postern_backup::{Maintenance, OpenError, StoreIdentity, open_store};
 use postern_core::factor::{Factor, Factors};
 use postern_core::model::FactorLevel;
@@ -11,7 +12,6 @@ use postern_core::port::StoreError;
 use postern_core::seal::MasterBytes;
 use postern_directory::DirectorySync;
 use postern_identity::accounts::UserRepository;
-use postern_identity::applications::{Monitor, Registry};
 use postern_identity::audit::AuditLog;
 use postern_identity::email::EmailQueue;
 use postern_identity::factor_method::FactorMethod;

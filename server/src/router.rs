@@ -26,7 +26,7 @@ use postern_web::reference;
 use postern_web::session::SessionLoader;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::path::Page;
-use postern_web::ui::{Site, SiteData, application_icons, page_context};
+use postern_web::ui::{Site, SiteData, page_context};
 use serde_json::json;
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
@@ -92,7 +92,6 @@ fn api(dependencies: &RouterConfig<'_>) -> ApiRouter<Site> {
         .api(&services.identity)
         .merge(postern_sign_in::api_routes(services.security_keys.clone()))
         .merge(postern_self_service::api_routes(&services.accounts))
-        .merge(application_icons::routes())
         .merge(oidc::api_routes(services.oidc.clone()))
         .merge(postern_admin::routes(&services.admin, Arc::clone(process)))
         .merge(unless_off(features.mfa_api, postern_mfa_api::api_routes(mfa_api(config, services))))
@@ -137,7 +136,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let site = SiteData::new(
         Arc::clone(&services.backend),
         services.identity.sessions.clone(),
-        services.applications.clone(),
+        Some(postern_sso::site_organisation(&services.applications)),
         assets,
         walkthrough_is_home(config),
         move || mail.is_up(),
@@ -154,6 +153,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let routes: ApiRouter<Site> = unless_off(vault, postern_vault::api::routes().with_state(vaults.clone()))
         .merge(gate::api::routes().with_state(forward_auth))
         .merge(api)
+        .merge(postern_sso::icons::routes(services.applications.clone(), site.clone()))
         .merge(operators.map(postern_admin::status_api::routes).unwrap_or_default())
         .merge(health::routes(health));
     let mut large_body_paths = routes.large_body_paths().to_vec();

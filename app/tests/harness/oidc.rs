@@ -7,12 +7,12 @@ use std::fmt::Debug;
 use std::sync::Arc;
 
 use data_encoding::BASE64URL_NOPAD;
+use postern_applications::{
+    Application, ApplicationFields, Declarations, GateSettings, OpenIdApplication, Source, tables,
+};
 use postern_core::engine::UseCaseError;
 use postern_core::model::Network;
 use postern_core::port::{Expect, Key, Store as _, Write};
-use postern_identity::applications::{
-    Application, ApplicationFields, Declarations, GateSettings, OpenIdApplication, Source, tables,
-};
 use postern_sso::oidc::{Authorization, ClientCredentials, Parameters, TokenResponse};
 use serde_json::Value;
 use tokio::sync::OnceCell;

@@ -77,7 +77,7 @@ impl Pages {
         let site = SiteData::new(
             Arc::clone(&portal.backend),
             portal.identity.sessions.clone(),
-            portal.applications.clone(),
+            Some(postern_sso::site_organisation(&portal.applications)),
             Assets::default(),
             false,
             || true,

@@ -2,8 +2,8 @@
 
 use postern_admin::checks::Severity::{Advice, Problem};
 use postern_admin::checks::{Check, Finding};
+use postern_applications::Warning;
 use postern_core::model::Language;
-use postern_identity::applications::Warning;
 use postern_identity::i18n::with_language;
 
 /// Takes the name and the warnings of each application. Returns a finding for each warning, with the applications that

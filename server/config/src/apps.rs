@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
+use postern_applications::{Application, ApplicationFields, Source};
 use postern_core::model::Secret;
-use postern_identity::applications::{Application, ApplicationFields, Source};
 use postern_identity::settings::{ConfigErrors, ParseResult, expected};
 use toml::de::{DeTable, DeValue};
 

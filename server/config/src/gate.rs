@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use postern_core::rules::gate::{
+use postern_applications::rules::{
     Access, HostPattern, InvalidPrefix, Member, Method, OpenedPath, PathPrefix, Requirement, Rule, Rules,
 };
-use postern_identity::applications::{GateSettings, InvalidField, RemoteUser, SentGroups};
+use postern_applications::{GateSettings, InvalidField, RemoteUser, SentGroups};
 use postern_identity::settings;
 use postern_identity::settings::{Field, ParseResult, Reader, expected, list, max_session_lifetime, optional, setting};
 use toml::de::{DeTable, DeValue};

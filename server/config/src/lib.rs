@@ -36,7 +36,7 @@ use std::time::Duration;
 use std::{fs, io};
 
 use ipnet::IpNet;
-use postern_identity::applications::{Declarations, GateSettings};
+use postern_applications::{Declarations, GateSettings};
 use postern_identity::branding::{Accent, Branding, Logo};
 use postern_identity::settings;
 use postern_platform::files::create_private_dir;

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
+use postern_applications::{Monitor, Registry, Warning};
 use postern_core::metrics::best_effort;
-use postern_identity::applications::{Monitor, Registry, Warning};
 use postern_identity::settings::Settings;
 use tokio::time::sleep;
 

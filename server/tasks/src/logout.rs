@@ -7,10 +7,10 @@ use std::time::Duration;
 
 use futures::{StreamExt as _, stream};
 use http::StatusCode;
+use postern_applications::is_local_address;
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
-use postern_core::rules::gate::is_within;
-use postern_identity::applications::is_local_address;
+use postern_core::model::host::is_within;
 use postern_sso::oidc::{DeliveryFailure, Logout, LogoutQueue, Provider};
 use reqwest::dns::{Addrs, Name, Resolve, Resolving};
 use reqwest::redirect::Policy;

@@ -5,10 +5,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use postern_applications::Registry;
+use postern_applications::tables::marker;
 use postern_core::port::{Clock, Lane, Order};
 use postern_identity::accounts::AccountEditor;
-use postern_identity::applications::Registry;
-use postern_identity::applications::tables::marker;
 use postern_identity::audit::{AuditLog, pending_range};
 use postern_sso::oidc::LogoutQueue;
 use postern_store::OpenStore;

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use http::request::Parts;
+use postern_applications::{Monitor, Registry};
 use postern_core::factor::Factors;
 use postern_core::model::{FactorId, TimeZone};
 use postern_directory::DirectorySync;
 use postern_identity::accounts::{AccountEditor, AccountPolicy, ActivityLog, UserRepository};
-use postern_identity::applications::{Monitor, Registry};
 use postern_identity::audit::{ActorKind, AuditLog};
 use postern_identity::email::EmailQueue;
 use postern_identity::hardware_tokens::HardwareTokens;

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use data_encoding::BASE64URL_NOPAD;
+use postern_applications::Groups;
 use postern_core::model::GroupName;
-use postern_identity::applications::Groups;
 use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
 

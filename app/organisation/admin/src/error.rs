@@ -2,9 +2,9 @@
 
 use std::str::FromStr;
 
+use postern_applications::{HostProblem, IconImage, InvalidField, InvalidIcon};
 use postern_core::engine::{ProductRefusal, UseCaseError};
 use postern_core::model::{EmailPermission, EmailPermissionError, GroupName, Refusal, Timestamp};
-use postern_identity::applications::{HostProblem, IconImage, InvalidField, InvalidIcon};
 use postern_identity::i18n::time::day_and_time;
 use postern_identity::import::{FileProblem, invalid, non_blank};
 use postern_web::api::problem_kind::{ADDRESS_TAKEN, BAD_SETTING, Kind, SECOND_FACTOR_NEEDED, TOO_MANY_REFUSALS};

@@ -5,7 +5,7 @@ use strum::{EnumString, IntoStaticStr};
 
 /// A member or parameter of the admin API, a field of one of the console's forms, or an argument of a command.
 ///
-/// The settings of an application have their own list, [`InvalidField`](postern_identity::applications::InvalidField).
+/// The settings of an application have their own list, [`InvalidField`](postern_applications::InvalidField).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum Field {

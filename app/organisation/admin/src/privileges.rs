@@ -1,11 +1,11 @@
 //! What an account has that not every admin can grant. Enabling an account grants all of it again.
 
+use postern_applications::Catalog;
 use postern_core::model::Permission::{self, ManageAccounts, ManageApplications, ManageRoles};
 use postern_core::model::{EmailAddress, User, UserId};
 use postern_core::rules::SignUp;
 use postern_identity::Backend;
 use postern_identity::accounts::user_names::is_at_own_domain;
-use postern_identity::applications::Catalog;
 use postern_identity::people::PersonRow;
 
 /// Returns whether an address is outside the organisation, so that whoever has it would keep the account after leaving.

@@ -3,11 +3,11 @@
 use std::fmt::Display;
 use std::sync::Arc;
 
+use postern_applications::{Catalog, Principal};
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{Account, EmailAddress, EventSource, FactorRecord, Permission, User, UserId};
 use postern_identity::accounts::{FoundAccount, UserEdit};
-use postern_identity::applications::{Catalog, Principal};
 use postern_identity::audit::AuditEvent;
 use postern_identity::email::AccountChange;
 use postern_identity::people::PeopleCursor;

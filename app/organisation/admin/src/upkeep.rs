@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use postern_applications::{Monitor, Registry};
 use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
 use postern_core::model::{EmailAddress, FactorLevel, TimeBounds, Timestamp, User, UserId};
@@ -12,7 +13,6 @@ use postern_identity::accounts::{
     AccountEditor, AccountPolicy, ActivityLog, UserRepository, address_of, announce_expiries, last_written, tables,
 };
 use postern_identity::admission::{end_withdrawn_enrolment, end_withdrawn_invitation};
-use postern_identity::applications::{Monitor, Registry};
 use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog, Subject, merge_failures};
 use postern_identity::email::EmailQueue;
 use postern_identity::people::{LifecycleState, People, PersonRow};

@@ -1,8 +1,8 @@
 //! Refusals in the words of the console.
 
 use postern_admin::{AdminRefusal, Field};
+use postern_applications::{InvalidField, MAX_MEMBERS, SentGroup, SentGroups};
 use postern_core::model::Refusal;
-use postern_identity::applications::{InvalidField, MAX_MEMBERS, SentGroup, SentGroups};
 use postern_identity::import::invalid;
 
 /// Explains a refusal. It names fields by their labels, rather than as the admin API does.

@@ -1,8 +1,8 @@
 //! The link between an account and its entry, as admins and the account's owner are shown it.
 
+use postern_applications::Groups;
 use postern_core::model::{DisplayAddress, EmailAddress, EntryStatus, GroupName, User};
 use postern_identity::accounts::address_of;
-use postern_identity::applications::Groups;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,7 +1,7 @@
 //! How the sample applications are connected: with OpenID Connect, behind a reverse proxy, or with RADIUS.
 
+use postern_applications::{ApplicationFields, PathRuleFields};
 use postern_core::rules::level;
-use postern_identity::applications::{ApplicationFields, PathRuleFields};
 
 use super::client::{page_path, start_path};
 use super::company::DOMAIN;

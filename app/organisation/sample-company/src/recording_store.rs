@@ -12,7 +12,7 @@ use postern_core::rules::SESSION_LIFETIME;
 use postern_core::rules::settling::SettledTime;
 use postern_identity::accounts::address_of;
 use postern_identity::audit::{self, AuditEvent};
-use postern_identity::{Backend, accounts, applications, hardware_tokens};
+use postern_identity::{Backend, accounts, hardware_tokens};
 
 use super::tables::{self, SampleRecord};
 
@@ -82,13 +82,13 @@ impl RecordingStore {
         }
 
         let Some((_, position)) = key.index_position() else { return Ok(None) };
-        if *key == *applications::tables::application(position) {
+        if *key == *postern_applications::tables::application(position) {
             return Ok(Some(SampleRecord::Application(position.to_owned())));
         }
         if *key == *hardware_tokens::tables::token(position) && *expect == Expect::Absent {
             return Ok(Some(SampleRecord::Token(position.to_owned())));
         }
-        match position.parse().map(applications::tables::group) {
+        match position.parse().map(postern_applications::tables::group) {
             Ok(group) if *key == *group => Ok(records.open(&group, value)?.map(|group| SampleRecord::Group(group.id))),
             _ => Ok(None),
         }

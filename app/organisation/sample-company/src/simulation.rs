@@ -6,12 +6,12 @@ use std::time::Duration;
 
 use postern_admin::Administration;
 use postern_admin::upkeep::Upkeep;
+use postern_applications::Monitor;
 use postern_core::engine::{InternalError, Records, Result};
 use postern_core::factor::{hotp, totp};
 use postern_core::model::{Code, Email, EmailAddress, FactorRecord, Refusal, Session, SessionContext, Timestamp, User};
 use postern_core::port::{Clock, JobId, LeasedJob, NewJob, Store};
 use postern_core::rules::AllowListEntry;
-use postern_identity::applications::Monitor;
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::FactorAnswer;
 use postern_identity::hardware_tokens::HardwareTokens;

@@ -7,6 +7,7 @@
 //! | module | contents |
 //! |---|---|
 //! | [`gate`] | forward auth for other applications, app passwords |
+//! | [`icons`] | the route of the applications' uploaded icons |
 //! | [`oidc`] | the OpenID provider |
 //! | [`radius`] | codes over RADIUS, for SSH servers and VPNs |
 //!
@@ -20,7 +21,20 @@
 extern crate postern_identity;
 
 pub mod gate;
+pub mod icons;
 pub mod oidc;
 pub mod radius;
+
+use postern_applications::Registry;
+use postern_web::ui::SiteOrganisation;
+
+/// Lets pages and the edge look up the applications of `registry`.
+pub fn site_organisation(registry: &Registry) -> SiteOrganisation {
+    let [icons, redirect_uris] = [registry.clone(), registry.clone()];
+    SiteOrganisation {
+        icon_id: Box::new(move |name| icons.last_known().icon_id(name).map(str::to_owned)),
+        has_redirect_uri_at: Box::new(move |origin| redirect_uris.last_known().has_redirect_uri_at(origin)),
+    }
+}
 
 translations!();

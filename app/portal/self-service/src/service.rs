@@ -1,5 +1,6 @@
 //! Management of an account by its owner: activity, sessions, address, language, export and deletion.
 
+use postern_applications::{ApplicationVerdict, Principal, Registry};
 use postern_core::assurance::{self, OwnerAction};
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{KIND as EMAIL, LEVEL, Purpose};
@@ -12,7 +13,6 @@ use postern_directory::proposed_address;
 use postern_identity::accounts::{
     AuthEvent, address_of, checked_display_name, has_address, log, log_result, set_address,
 };
-use postern_identity::applications::{ApplicationVerdict, Principal, Registry};
 use postern_identity::audit::{Action, AuditEvent};
 use postern_identity::email::{AccountChange, CodeForm, FactorSummary};
 use postern_identity::sessions::SessionState;

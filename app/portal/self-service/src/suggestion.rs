@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use postern_applications::{AccessVerdict, ApplicationVerdict, Principal, UpcomingLevel};
 use postern_core::engine::Result;
 use postern_core::factor::{is_second_factor, security_key};
 use postern_core::model::{Account, AccountContext, EmailAddress, Refusal};
-use postern_identity::applications::{AccessVerdict, ApplicationVerdict, Principal, UpcomingLevel};
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::sessions::SessionState;
 

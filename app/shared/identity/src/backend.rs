@@ -149,7 +149,7 @@ impl Backend {
 
     /// Erases the entries of `logs` that have expired by the settled time. Unreadable entries stay, because a newer
     /// version may have written them.
-    pub(crate) async fn erase_expired_entries<T: DeserializeOwned>(
+    pub async fn erase_expired_entries<T: DeserializeOwned>(
         &self,
         logs: &[RecordKey<T>],
         expires_at: impl Fn(T) -> Timestamp,

@@ -1,4 +1,4 @@
-//! What all features share below the pages: accounts, groups, applications, settings, the audit log and emails.
+//! What all features share below the pages: accounts, sessions, settings, the audit log and emails.
 //!
 //! Whatever uses the store fails if it is unavailable or a record is unreadable. `# Errors` sections omit both.
 //!
@@ -24,7 +24,6 @@
 //! | [`Verifier`] | verifying a factor |
 //! | [`IdentityServices`] | constructing the services of the modules above |
 //! | [`factor_method`] | the traits that a kind of factor implements |
-//! | [`applications`] | the protected applications and the groups, and who may open what |
 //! | [`hardware_tokens`] | the inventory of hardware tokens, their key files and their confirmation |
 //! | [`ApiKeys`] | how changes to an account affect its keys for the MFA API |
 //! | [`AccountDeletion`] | deleting an account with all that depends on it |
@@ -40,7 +39,6 @@ pub mod i18n;
 pub mod accounts;
 pub mod admission;
 mod api_keys;
-pub mod applications;
 pub mod audit;
 mod backend;
 pub mod branding;

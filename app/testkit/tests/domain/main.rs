@@ -7,7 +7,6 @@
 mod addresses;
 mod doubles;
 mod engine;
-mod gate;
 mod memory_store;
 mod recovery_codes;
 mod sealing;

@@ -1,10 +1,10 @@
 //! What the help desk cannot grant.
 
 use postern_admin::{AdminRefusal, Administration, Reason};
+use postern_applications::ApplicationFields;
 use postern_core::model::Permission::{ManageAccounts, ManageApplications, SupportAccounts};
 use postern_core::model::{Language, Role};
 use postern_identity::admission::Invitee;
-use postern_identity::applications::ApplicationFields;
 
 use super::roles::with_scopes;
 use crate::harness::accounts::{BOB, HOUR};

@@ -6,16 +6,16 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_admin::AccountSummary;
+use postern_applications::rules::{Access, HostPattern, Requirement, Rule, Rules};
+use postern_applications::{Declarations, GateSettings};
 use postern_backup::RestoreReport;
 use postern_core::engine::records;
 use postern_core::factor::hotp;
 use postern_core::model::{Language, Secret, SessionContext, User};
 use postern_core::port::{Content, Expect, Key, Lane, LogEntry, PORTAL_SLOT, Store as _, Write};
-use postern_core::rules::gate::{Access, HostPattern, Requirement, Rule, Rules};
 use postern_core::seal::Sealer;
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
-use postern_identity::applications::{Declarations, GateSettings};
 use postern_identity::schedule::Schedule;
 use postern_sign_in::SignInOutcome;
 use postern_sso::gate::AppPasswordRequest;

@@ -2,14 +2,15 @@
 
 use std::time::Duration;
 
+use postern_applications::rules::{
+    Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall,
+};
+use postern_applications::{ApplicationFields, GateSettings};
 use postern_core::engine::Result;
 use postern_core::factor::totp as app;
+use postern_core::model::Target;
 use postern_core::model::{AppPasswordId, FactorLevel, Network, Refusal, RequestField};
-use postern_core::rules::gate::{
-    Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
-};
 use postern_identity::Settings;
-use postern_identity::applications::{ApplicationFields, GateSettings};
 use postern_sso::gate::{
     AppPasswordRefusal, AppPasswordRequest, Gate, GateRefusal, GateRequest, Identity, UseCaseError,
 };

@@ -2,13 +2,14 @@
 
 use std::time::Duration;
 
+use postern_applications::rules::{
+    Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall,
+};
+use postern_applications::{AccessVerdict, GateSettings};
+use postern_core::model::Target;
 use postern_core::model::{FactorLevel, Network};
 use postern_core::rules::SessionTimeouts;
-use postern_core::rules::gate::{
-    Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
-};
 use postern_identity::Settings;
-use postern_identity::applications::{AccessVerdict, GateSettings};
 use postern_mfa_api::MfaApiRefusal;
 use postern_sso::gate::{CookieState, Gate, GateRefusal, GateRequest, Identity, Result, UseCaseError};
 use postern_testing::Authenticator;

@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures::FutureExt as _;
+use postern_applications::ApplicationFields;
 use postern_core::port::{Key, Store as _};
 use postern_identity::accounts::tables;
-use postern_identity::applications::ApplicationFields;
 use postern_sso::oidc::{DeliveryFailure, TokenResponse};
 use serde_json::{Value, json};
 

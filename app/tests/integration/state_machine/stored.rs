@@ -1,8 +1,8 @@
 //! A stored application and the group that it admits. Access must follow every change to either.
 
 use postern_admin::GroupFields;
+use postern_applications::ApplicationFields;
 use postern_core::model::GroupName;
-use postern_identity::applications::ApplicationFields;
 use proptest::sample::Index;
 
 use super::event::{Actor, StoredChange};

@@ -6,12 +6,12 @@ use std::time::Duration;
 
 use futures::TryStreamExt as _;
 use postern_admin::{AccountQuery, AuditQuery, ConnectionKind, ExportFormat, GroupFields, TokenFilter};
+use postern_applications::ApplicationFields;
 use postern_backup::{NotReady, OpenError};
 use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::model::{Language, TimeZone, Timestamp};
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
-use postern_identity::applications::ApplicationFields;
 use postern_sample_company::{CompanyRefusal, UseCaseError};
 use postern_testing::MemoryStore;
 use postern_walkthrough::devices::demo_key::DemoKey;

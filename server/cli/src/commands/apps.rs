@@ -2,9 +2,9 @@
 
 use clap::{ArgGroup, Args, Subcommand};
 use itertools::Itertools;
+use postern_applications::rules::Member;
+use postern_applications::{ApplicationFields, PathRuleFields};
 use postern_core::model::GroupName;
-use postern_core::rules::gate::Member;
-use postern_identity::applications::{ApplicationFields, PathRuleFields};
 use postern_identity::settings::parse::{self, NEVER};
 use serde::{Deserialize, Serialize};
 

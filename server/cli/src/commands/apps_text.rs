@@ -6,7 +6,7 @@ use postern_admin::{
     AffectedPeople, AffectedPerson, ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView,
     ConnectionKind, GroupView, RefusalView,
 };
-use postern_identity::applications::{ApplicationFields, SentGroups, Source, Warning};
+use postern_applications::{ApplicationFields, SentGroups, Source, Warning};
 
 use super::apps::{format_path_rule, format_seconds};
 use super::recipes;

@@ -1,8 +1,8 @@
 //! Formats the reply of `accounts why`: what keeps a person from signing in, and the command that helps.
 
 use postern_admin::{Diagnosis, Reason};
+use postern_applications::{AccessVerdict, ApplicationVerdict};
 use postern_core::model::SendLimit;
-use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
 use postern_platform::shell;
 
 use super::text::{address, lines};

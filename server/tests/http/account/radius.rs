@@ -1,8 +1,8 @@
 //! What the account pages show of an application that uses RADIUS: the tile, how to connect, refusals and lockouts.
 
+use postern_applications::ApplicationFields;
 use postern_core::model::FAILURES_FOR_LOCKOUT;
 use postern_core::rules::limits;
-use postern_identity::applications::ApplicationFields;
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::json;

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use Role::{Administrator, Auditor, HelpDesk};
 use futures::future::join_all;
+use postern_applications::ApplicationFields;
 use postern_core::model::{Permission, Role};
-use postern_identity::applications::ApplicationFields;
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};

@@ -1,9 +1,9 @@
 //! Changing who may open an application: the forms, their review, and saving it.
 
 use postern_admin::{GroupFields, Reason};
+use postern_applications::ApplicationFields;
 use postern_core::model::{EnrolmentWindow, Language, Role};
 use postern_identity::admission::Invitee;
-use postern_identity::applications::ApplicationFields;
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
 use testkit::account::{ADA, GRACE, signed_in};

@@ -1,8 +1,8 @@
 //! Adding, connecting, inspecting and deleting applications.
 
 use postern_admin::AuditQuery;
+use postern_applications::ApplicationFields;
 use postern_core::model::Role;
-use postern_identity::applications::ApplicationFields;
 use serde_json::json;
 use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};

@@ -1,8 +1,8 @@
 //! The audit log's page: its sentences, filters and export.
 
 use postern_admin::AuditQuery;
+use postern_applications::ApplicationFields;
 use postern_core::model::Role;
-use postern_identity::applications::ApplicationFields;
 use postern_identity::audit::{Action, Actor, AuditEvent, AuditValue};
 use reqwest::Method;
 use serde_json::json;

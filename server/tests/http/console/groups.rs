@@ -1,8 +1,8 @@
 //! The console's pages of groups.
 
 use postern_admin::GroupFields;
+use postern_applications::ApplicationFields;
 use postern_core::model::Role::{Administrator, Auditor, HelpDesk};
-use postern_identity::applications::ApplicationFields;
 use testkit::account::{GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;

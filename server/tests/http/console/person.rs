@@ -1,9 +1,9 @@
 //! A person's page, and the changes that it leads to.
 
 use postern_admin::{AccountView, AuditQuery};
+use postern_applications::ApplicationFields;
 use postern_core::model::{GroupName, Language, Role, Timestamp};
 use postern_identity::admission::Invitee;
-use postern_identity::applications::ApplicationFields;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::account::{ADA, GRACE, Owner, forms, new_recovery_codes, pass_email_step_on};

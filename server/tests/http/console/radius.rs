@@ -1,8 +1,8 @@
 //! Applications that use RADIUS.
 
+use postern_applications::ApplicationFields;
 use postern_core::model::{FAILURES_FOR_LOCKOUT, Role};
 use postern_core::rules::limits;
-use postern_identity::applications::ApplicationFields;
 use testkit::account::{ADA, GRACE, Owner};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};

@@ -3,8 +3,8 @@
 use std::fs::Permissions;
 use std::os::unix::fs::PermissionsExt as _;
 
+use postern_applications::{ApplicationFields, Source};
 use postern_config::{Config, ConfigSources};
-use postern_identity::applications::{ApplicationFields, Source};
 use serde_json::json;
 
 use super::{TestDir, assert_errors_match, load_file, variables};

@@ -1,7 +1,7 @@
 //! Forward auth settings and the rules file.
 
-use postern_core::rules::gate::Method;
-use postern_identity::applications::RemoteUser;
+use postern_applications::RemoteUser;
+use postern_applications::rules::Method;
 
 use super::{KEY, TestDir, assert_errors_match, load, load_errors, variables};
 

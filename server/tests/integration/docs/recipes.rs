@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use postern_admin::recipes::{Recipe, RecipeStep, RegisteredClient, SECRET_PLACEHOLDER};
-use postern_identity::applications::{ApplicationFields, RecipeChoice};
+use postern_applications::{ApplicationFields, RecipeChoice};
 
 const CLIENT: RegisteredClient<'_> =
     RegisteredClient { issuer: "https://mfa.example.org", id: "CLIENT_ID", secret: None };

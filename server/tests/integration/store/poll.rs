@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
+use postern_applications::tables::marker;
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Lane, NewJob, Order};
-use postern_identity::applications::tables::marker;
 use postern_identity::audit::pending_range;
 use postern_store::{Poll, RedisSettings, StoreConfig};
 use testkit::redis::RedisServer;

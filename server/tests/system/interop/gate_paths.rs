@@ -5,8 +5,9 @@ use std::net::SocketAddr;
 use std::process::Command;
 
 use futures::{StreamExt as _, stream};
+use postern_applications::rules::Method;
 use postern_core::model::Network;
-use postern_core::rules::gate::{Method, Target};
+use postern_core::model::Target;
 use postern_sso::gate::GateRequest;
 use testkit::app::TestApp;
 use testkit::browser::raw;

@@ -1,13 +1,13 @@
 //! The rows of an access review. Their verdicts come from the account's own record, by the functions that decide
 //! requests.
 
+use postern_applications::rules::{Member, Requirement};
+use postern_applications::{AccessVerdict, Application, Principal};
 use postern_core::assurance;
 use postern_core::factor::{email_code, is_second_factor, security_key};
 use postern_core::model::{FactorLevel, Timestamp, User};
 use postern_core::rules::AllowListEntry;
-use postern_core::rules::gate::{Member, Requirement};
 use postern_identity::accounts::FoundAccount;
-use postern_identity::applications::{AccessVerdict, Application, Principal};
 use postern_identity::people::AccountStatus;
 use serde::Serialize;
 

@@ -3,8 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use postern_core::rules::gate::{HostPattern, Method, Requirement, Rules, Target};
-use postern_identity::applications::{Application, Catalog, ProxyConnection};
+use postern_applications::rules::{HostPattern, Method, Requirement, Rules};
+use postern_applications::{Application, Catalog, ProxyConnection};
+use postern_core::model::Target;
 
 /// A part of an application within which all requests are decided alike.
 pub(super) struct Section {

@@ -4,11 +4,11 @@ use std::sync::Arc;
 use std::vec;
 
 use futures::stream::{self, BoxStream, StreamExt as _};
+use postern_applications::{Application, Groups, Principal};
 use postern_core::engine::InternalError;
 use postern_core::metrics;
 use postern_core::model::Permission::{ReadAccounts, ReadAuditLog};
 use postern_core::model::{Timestamp, UserId};
-use postern_identity::applications::{Application, Groups, Principal};
 use postern_identity::audit::Action;
 
 use super::format::ReviewFormat;

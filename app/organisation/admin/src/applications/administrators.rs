@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use postern_applications::rules::Member;
+use postern_applications::{ApplicationFields, Catalog, Groups, InvalidField, SentGroup, SentGroups};
 use postern_core::engine::Transaction;
 use postern_core::model::GroupName;
-use postern_core::rules::gate::Member;
-use postern_identity::applications::{ApplicationFields, Catalog, Groups, InvalidField, SentGroup, SentGroups};
 
 use crate::error::{AdminRefusal, Result};
 use crate::groups::GroupService;

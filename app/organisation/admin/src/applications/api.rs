@@ -1,7 +1,7 @@
 //! The routes of the admin API for applications.
 
 use axum::extract::Query;
-use postern_identity::applications::ApplicationFields;
+use postern_applications::ApplicationFields;
 use postern_web::api::prelude::*;
 
 use super::views::{ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView};

@@ -4,11 +4,11 @@
 //! state and level. The rules are evaluated for the first person of each. Finding a person's cohort takes a few
 //! lookups, and no allocation. Only the rules determine the keys of the maps, so they need no keyed hash.
 
+use postern_applications::rules::{Member, Requirement};
+use postern_applications::{Groups, Principal};
 use postern_core::model::{GroupId, Timestamp, UserId};
 use postern_core::rules::AllowListEntry;
-use postern_core::rules::gate::{Member, Requirement};
 use postern_identity::Backend;
-use postern_identity::applications::{Groups, Principal};
 use postern_identity::people::{LifecycleState, PersonRow};
 use rustc_hash::FxHashMap;
 

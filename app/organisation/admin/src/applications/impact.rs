@@ -3,11 +3,12 @@
 use std::collections::{BTreeSet, BinaryHeap};
 use std::time::Duration;
 
+use postern_applications::rules::{Method, Requirement, Rules};
+use postern_applications::{AccessVerdict, Application, Groups, PathAccess, Principal, ProxyConnection};
 use postern_core::engine::InternalError;
+use postern_core::model::Target;
 use postern_core::model::{Timestamp, UserId};
-use postern_core::rules::gate::{Method, Requirement, Rules, Target};
 use postern_core::rules::level::PASSKEY;
-use postern_identity::applications::{AccessVerdict, Application, Groups, PathAccess, Principal, ProxyConnection};
 use postern_identity::people::{AccountStatus, LifecycleState, PersonRow};
 
 use super::cohorts::Cohorts;

@@ -3,12 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use postern_applications::rules::Member;
+use postern_applications::{Application, ApplicationFields, InvalidField};
 use postern_core::engine::InternalError;
 use postern_core::model::{EmailAddress, Timestamp, UserId};
 use postern_core::rules::AllowListEntry;
-use postern_core::rules::gate::Member;
 use postern_identity::accounts::{UserRepository, address_of};
-use postern_identity::applications::{Application, ApplicationFields, InvalidField};
 
 use crate::error::{AdminRefusal, Result};
 

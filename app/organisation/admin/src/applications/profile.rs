@@ -3,10 +3,10 @@
 use std::fmt;
 use std::net::{Ipv4Addr, SocketAddr};
 
+use postern_applications::{AccessVerdict, Application, Catalog, Principal, RemoteUser};
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::UserId;
-use postern_identity::applications::{AccessVerdict, Application, Catalog, Principal, RemoteUser};
 use postern_identity::people::{AccountFilter, AccountOrder, AccountStatus, PersonRow};
 use postern_identity::settings::Settings;
 use url::Url;

@@ -1,8 +1,8 @@
 //! Saves a change to an application that an admin has reviewed, and helps those who have to add a factor.
 
+use postern_applications::{ApplicationFields, InvalidField, UpcomingLevel};
 use postern_core::metrics;
 use postern_core::model::Permission::ManageApplications;
-use postern_identity::applications::{ApplicationFields, InvalidField, UpcomingLevel};
 
 use super::service::ApplicationService;
 use super::views::{AffectedPerson, ApplicationView, Impact};

@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use data_encoding::{BASE32_NOPAD, HEXLOWER};
 use itertools::Itertools;
-use postern_core::engine::Transaction;
-use postern_core::model::Permission::{ManageApplications, ReadAccounts};
-use postern_core::model::{GroupId, GroupName, Secret, Timestamp};
-use postern_identity::applications::{
+use postern_applications::{
     AccessVerdict, Application, ApplicationFields, Catalog, Connection, Groups, IconImage, InvalidField, SecretHash,
     Source, changed_values, is_local_url, tables,
 };
+use postern_core::engine::Transaction;
+use postern_core::model::Permission::{ManageApplications, ReadAccounts};
+use postern_core::model::{GroupId, GroupName, Secret, Timestamp};
 use postern_identity::audit::{Action, AuditEvent, AuditValue, detail};
 use postern_sso::oidc::{Claims, Provider};
 use serde_json::json;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use postern_applications::rules::Member;
+use postern_applications::{ApplicationFields, RefusedRequest, Source, UpcomingLevel, Warning};
 use postern_core::model::{GroupName, Secret, Timestamp, UserId};
-use postern_core::rules::gate::Member;
-use postern_identity::applications::{ApplicationFields, RefusedRequest, Source, UpcomingLevel, Warning};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

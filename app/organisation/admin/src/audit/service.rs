@@ -4,12 +4,12 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
 use futures::stream::{self, BoxStream, StreamExt as _};
+use postern_applications::{Application, ApplicationFields, Catalog, Source};
 use postern_core::engine::{InternalError, Paged};
 use postern_core::metrics;
 use postern_core::model::Permission::ReadAuditLog;
 use postern_core::model::{TimeZone, UserId};
 use postern_core::port::Order;
-use postern_identity::applications::{Application, ApplicationFields, Catalog, Source};
 use postern_identity::audit::{
     Action, ApplicationFilter, AuditEvent, AuditFilter, AuditRecord, AuditedApplication, TextSearch, Usage,
     Verification,

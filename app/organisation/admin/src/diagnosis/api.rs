@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::Query;
-use postern_identity::applications::AccessVerdict;
+use postern_applications::AccessVerdict;
 use postern_web::api::prelude::*;
 
 use super::views::Diagnosis;

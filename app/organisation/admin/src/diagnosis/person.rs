@@ -2,11 +2,11 @@
 
 use std::net::IpAddr;
 
+use postern_applications::ApplicationAccess;
 use postern_core::assurance;
 use postern_core::model::Permission::{self, ReadAccounts};
 use postern_core::model::{Event, EventKind, EventSource, Network};
 use postern_identity::admission::inviter_name;
-use postern_identity::applications::ApplicationAccess;
 use postern_sso::oidc::Device;
 
 use super::service::{Circumstances, DiagnosisService, Findings};

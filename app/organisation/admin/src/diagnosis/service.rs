@@ -7,21 +7,21 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use postern_applications::AccessVerdict;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::security_key::{self, RelyingParty};
 use postern_core::factor::{Factors, email_code, is_second_factor, recovery_codes};
 use postern_core::model::Permission::ReadAccounts;
+use postern_core::model::Target;
 use postern_core::model::{
     Account, EmailAddress, EventKind, FactorKind, FactorLevel, FactorRecord, Network, NextAttempt, PendingInvitation,
     SendLimit, User,
 };
-use postern_core::rules::gate::Target;
 use postern_core::rules::limits;
 use postern_identity::accounts::records::RecoveryTicket;
 use postern_identity::accounts::{FoundAccount, address_of, is_upheld};
 use postern_identity::admission::is_valid_invitation;
-use postern_identity::applications::AccessVerdict;
 use postern_identity::sessions::tables::email_code_failures;
 use postern_sso::radius;
 

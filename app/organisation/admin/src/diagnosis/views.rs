@@ -1,7 +1,7 @@
 //! What the use cases for diagnosing sign-ins return. Times are RFC 3339.
 
+use postern_applications::ApplicationVerdict;
 use postern_core::model::{DisplayAddress, SendLimit};
-use postern_identity::applications::ApplicationVerdict;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -4,6 +4,7 @@
 use std::slice;
 use std::sync::Arc;
 
+use postern_applications::Groups;
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{
@@ -14,7 +15,6 @@ use postern_directory::plan::{Change, LoginNameChange};
 use postern_directory::{ChangeKind, EntryProblemKind};
 use postern_identity::Suspension;
 use postern_identity::accounts::{UserEdit, address_factor, address_of, tables, user_names};
-use postern_identity::applications::Groups;
 use postern_identity::audit::{Action, AuditEvent};
 use postern_identity::people::{PersonRow, has_unverified_address};
 

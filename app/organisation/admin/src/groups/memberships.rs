@@ -3,10 +3,10 @@
 use std::slice;
 use std::sync::Arc;
 
+use postern_applications::Groups;
 use postern_core::engine::Transaction;
 use postern_core::model::{Account, Group, GroupName, MAX_MEMBERSHIPS, UserId};
 use postern_identity::accounts::UserEdit;
-use postern_identity::applications::Groups;
 use postern_identity::audit::Action;
 
 use super::service::{GroupService, StagedGroups, find_group};

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use postern_applications::rules::{Requirement, Rule};
+use postern_applications::{Application, Catalog, Groups, Source};
 use postern_core::engine::Transaction;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
 use postern_core::model::{Group, GroupId, GroupName};
-use postern_core::rules::gate::{Requirement, Rule};
-use postern_identity::applications::{Application, Catalog, Groups, Source};
 use postern_identity::audit::{Action, detail};
 
 use super::views::{GroupApplication, GroupDetails, GroupFields, GroupView};

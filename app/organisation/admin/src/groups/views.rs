@@ -1,8 +1,8 @@
 //! Groups, as admins see and enter them.
 
+use postern_applications::rules::Requirement;
+use postern_applications::{Application, checked_description};
 use postern_core::model::GroupName;
-use postern_core::rules::gate::Requirement;
-use postern_identity::applications::{Application, checked_description};
 use postern_identity::import::quoted;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use futures::stream::{self, BoxStream, StreamExt as _};
+use postern_applications::{Catalog, Groups};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::{recovery_codes, security_key};
@@ -12,7 +13,6 @@ use postern_core::rules::{SessionTimeouts, level};
 use postern_directory::LinkView;
 use postern_identity::accounts::records::EmailRecord;
 use postern_identity::accounts::{FoundAccount, address_of};
-use postern_identity::applications::{Catalog, Groups};
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::people::{AccountFilter, AccountSort, AccountStatus, LifecycleState, PeoplePage, StatusFilter};
 use postern_sso::oidc::Device;

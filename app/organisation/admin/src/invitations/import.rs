@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use postern_applications::Groups;
 use postern_core::model::Permission::SupportAccounts;
 use postern_core::model::{EmailAddress, GroupName, Language, Refusal, Timestamp};
 use postern_identity::admission::Invitee;
-use postern_identity::applications::Groups;
 use postern_identity::import::FileProblem;
 use serde_json::json;
 

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use postern_applications::{Groups, Principal};
 use postern_core::engine::{InternalError, Paged, Transaction};
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
 use postern_core::model::{
@@ -14,7 +15,6 @@ use postern_identity::accounts::{
     UserEdit, address_factor, address_of, load_issuer, stage_queued_email, tables, user_names,
 };
 use postern_identity::admission::{INVITATION, Invitee, end_withdrawn_invitation, revoke_invitation};
-use postern_identity::applications::{Groups, Principal};
 use postern_identity::audit::Action;
 use postern_identity::email::{InvitationEmail, Person};
 use postern_identity::i18n;

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use postern_applications::Groups;
 use postern_core::model::{DisplayAddress, GroupName, Timestamp, User, UserName};
 use postern_core::rules::limits::INVITATION_LIFETIME;
 use postern_identity::accounts::address_of;
-use postern_identity::applications::Groups;
 use postern_identity::import::FileProblem;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use postern_applications::Catalog;
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
 use postern_core::model::{Timestamp, UserId};
 use postern_core::rules::level;
 use postern_identity::accounts::{self, FoundAccount};
-use postern_identity::applications::Catalog;
 use postern_identity::audit::{DailyCounts, Usage};
 use postern_identity::people::{Coverage, StatusFilter, StatusMatches};
 use postern_identity::settings::Settings;

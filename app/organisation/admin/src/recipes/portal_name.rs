@@ -2,7 +2,7 @@
 
 use itertools::Itertools;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
-use postern_identity::applications::ApplicationFields;
+use postern_applications::ApplicationFields;
 
 /// The punctuation that means nothing within quotes in a shell, YAML, JSON, PHP or Ruby, nor in the path of a URL.
 const SAFE_PUNCTUATION: &str = "&-._";

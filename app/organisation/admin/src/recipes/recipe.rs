@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+use postern_applications::ApplicationFields;
 use postern_core::model::Language;
-use postern_identity::applications::ApplicationFields;
 use postern_identity::i18n;
 use serde::Deserialize;
 use serde::de::IgnoredAny;

@@ -1,6 +1,6 @@
 //! The settings that a recipe gives a new application.
 
-use postern_identity::applications::{
+use postern_applications::{
     ApplicationFields, InvalidField, RecipeChoice, SentGroup, SentGroups, is_local_url, is_redirect_uri,
 };
 

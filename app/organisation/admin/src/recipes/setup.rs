@@ -1,6 +1,6 @@
 //! The steps of a recipe, with the values of one portal and one application.
 
-use postern_identity::applications::ApplicationFields;
+use postern_applications::ApplicationFields;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -1,7 +1,7 @@
 //! `/admin/applications/check`: whether a person can open an application, and what it learns about them.
 
 use postern_admin::{AccountPage, ApplicationView, ConnectionKind};
-use postern_identity::applications::AccessVerdict;
+use postern_applications::AccessVerdict;
 use postern_identity::people::LifecycleState;
 use postern_sso::oidc::Claims;
 

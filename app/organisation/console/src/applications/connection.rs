@@ -6,7 +6,7 @@ use itertools::Itertools;
 use postern_admin::{
     ApplicationProfile, ApplicationView, ConnectionKind, ConnectionSettings, PortalAddress, RefusalView,
 };
-use postern_identity::applications::{RemoteUser, Scope};
+use postern_applications::{RemoteUser, Scope};
 use postern_sso::oidc::path;
 use strum::IntoEnumIterator as _;
 

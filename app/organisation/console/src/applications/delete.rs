@@ -1,7 +1,7 @@
 //! `/admin/applications/delete`: says whom deleting an application affects, and deletes it.
 
 use postern_admin::{AdmittedPeople, ApplicationView, ConnectionKind};
-use postern_identity::applications::Source;
+use postern_applications::Source;
 
 use super::page::{Tab, parents, summarize};
 use crate::prelude::*;

@@ -4,9 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use postern_admin::AdminRefusal;
-use postern_identity::applications::{
-    Algorithm, ApplicationFields, InvalidField, MAX_ENTRIES, MAX_URI_LEN, RemoteUser, Scope,
-};
+use postern_applications::{Algorithm, ApplicationFields, InvalidField, MAX_ENTRIES, MAX_URI_LEN, RemoteUser, Scope};
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;

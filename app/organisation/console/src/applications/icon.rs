@@ -1,7 +1,7 @@
 //! `/admin/applications/icon`: uploading and removing the icon of an application.
 
 use postern_admin::ApplicationView;
-use postern_identity::applications::{IconImage, Source};
+use postern_applications::{IconImage, Source};
 
 use super::page::{Tab, parents, summarize};
 use crate::prelude::*;

@@ -2,7 +2,7 @@
 
 use itertools::Itertools;
 use postern_admin::{ApplicationAdmins, ApplicationCredentials, ConnectionSettings, GroupView};
-use postern_identity::applications::ApplicationFields;
+use postern_applications::ApplicationFields;
 
 use super::access::{initial_fields, initial_radius_fields, parse_initial_fields};
 use super::fields::{Fields, entries, host_entries, yes_if_checked};

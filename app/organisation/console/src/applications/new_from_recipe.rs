@@ -2,7 +2,7 @@
 
 use postern_admin::recipes::Recipe;
 use postern_admin::{ApplicationAdmins, GroupView};
-use postern_identity::applications::{ApplicationFields, InvalidField, RecipeChoice};
+use postern_applications::{ApplicationFields, InvalidField, RecipeChoice};
 
 use super::access::{initial_fields, parse_initial_fields};
 use super::fields::{Fields, yes_if_checked};

@@ -1,7 +1,7 @@
 //! The header and the tabs of an application's page.
 
 use postern_admin::{ApplicationProfile, ApplicationView, ConnectionKind};
-use postern_identity::applications::{Source, Warning};
+use postern_applications::{Source, Warning};
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 
 use super::previous_secret;

@@ -2,8 +2,8 @@
 
 use postern_admin::recipes::{Recipe, RecipeSetup, RecipeStep, RegisteredClient, SECRET_PLACEHOLDER, Snippet};
 use postern_admin::{ApplicationProfile, ApplicationView, ConnectionSettings};
+use postern_applications::{InvalidField, RecipeChoice, is_local_url};
 use postern_core::model::Secret;
-use postern_identity::applications::{InvalidField, RecipeChoice, is_local_url};
 
 use super::page::{Tab, can_change, replace_secret_button};
 use super::sent_groups::{PanelOptions, groups_panel};

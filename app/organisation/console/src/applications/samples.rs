@@ -7,8 +7,8 @@ use postern_admin::{
     AccountPage, AdmittedPeople, AdmittedPerson, ApplicationCredentials, ApplicationProfile, ApplicationView,
     ConnectionKind, ConnectionSettings, LevelCoverage, PortalAddress, RadiusServer, RefusalView,
 };
+use postern_applications::{AccessVerdict, ApplicationFields, RecipeChoice, RemoteUser, Source, Warning};
 use postern_core::model::Role;
-use postern_identity::applications::{AccessVerdict, ApplicationFields, RecipeChoice, RemoteUser, Source, Warning};
 use postern_identity::people::AccountStatus;
 use postern_web::ui::samples::{Samples, at};
 

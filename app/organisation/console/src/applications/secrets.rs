@@ -1,7 +1,7 @@
 //! Showing a new secret once, and replacing one.
 
 use postern_admin::{ApplicationCredentials, ConnectionSettings};
-use postern_identity::applications::Warning;
+use postern_applications::Warning;
 
 use super::connection::{client_values, copy, recipe_tab, scopes};
 use super::page::{self, Tab, summarize};

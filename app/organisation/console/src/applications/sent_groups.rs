@@ -2,7 +2,7 @@
 
 use itertools::Itertools;
 use postern_admin::{ApplicationView, ConnectionKind};
-use postern_identity::applications::{ApplicationFields, GroupAttribute, InvalidField, SentGroup, SentGroups};
+use postern_applications::{ApplicationFields, GroupAttribute, InvalidField, SentGroup, SentGroups};
 use strum::IntoEnumIterator as _;
 
 use super::baseline::Baseline;

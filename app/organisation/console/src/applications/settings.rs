@@ -3,7 +3,7 @@
 use std::iter;
 
 use postern_admin::{ApplicationView, ConnectionKind};
-use postern_identity::applications::{ApplicationFields, InvalidField, RemoteUser, Source};
+use postern_applications::{ApplicationFields, InvalidField, RemoteUser, Source};
 
 use super::baseline::Baseline;
 use super::fields::{Fields, after_last_use, entries, host_entries, remote_user_label, words, yes_if_checked};

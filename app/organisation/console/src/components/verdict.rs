@@ -1,8 +1,8 @@
 //! Whether a person can open an application, and why.
 
-use postern_core::rules::gate::Member;
+use postern_applications::AccessVerdict;
+use postern_applications::rules::Member;
 use postern_core::rules::{AllowListEntry, level};
-use postern_identity::applications::AccessVerdict;
 use postern_web::ui::prelude::*;
 
 /// The content of a [`Status`](super::Status) that says whether somebody has access.

@@ -1,6 +1,6 @@
 //! The applications that a person can and cannot open, each with the reason.
 
-use postern_identity::applications::{AccessVerdict, ApplicationAccess};
+use postern_applications::{AccessVerdict, ApplicationAccess};
 use postern_identity::i18n::time;
 
 use super::context::PersonContext;

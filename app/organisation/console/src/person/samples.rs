@@ -4,10 +4,10 @@ use postern_admin::{
     AccountAction, AccountView, AdminTokenView, DisabledBy, FactorView, Findings, IssuedRecoveryLink, Person, Reason,
     SignInMethod,
 };
+use postern_applications::{AccessVerdict, ApplicationAccess};
 use postern_core::factor::{email_code, recovery_codes, security_key, totp};
 use postern_core::model::{BrowserName, Event, EventKind, EventSource, Role, Secret};
 use postern_directory::{LinkStatus, LinkView};
-use postern_identity::applications::{AccessVerdict, ApplicationAccess};
 use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_sso::oidc::Device;
 use postern_web::ui::factor::FactorCatalog;

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use postern_applications::rules::{Candidate, HostPattern, Requirement, Rules};
+use postern_applications::{Catalog, Groups, Principal};
 use postern_core::assurance::OwnerAction;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
@@ -11,11 +13,9 @@ use postern_core::model::{
     RequestField, Secret, Session, SessionHandle, SessionKind, User, UserId,
 };
 use postern_core::port::{Count, Expect, Revision};
-use postern_core::rules::gate::{Candidate, HostPattern, Requirement, Rules};
 use postern_core::rules::level::{self, Level};
 use postern_core::rules::limits;
 use postern_identity::accounts::{AuthEvent, address_of, checked_name, log, tables};
-use postern_identity::applications::{Catalog, Groups, Principal};
 use postern_identity::audit::{ActorKind, AuditValue, epoch_day};
 use postern_identity::email::AccountChange;
 use postern_identity::sessions::{ApplicationAccess, SessionState};

@@ -1,9 +1,9 @@
 //! Forward auth denial reasons.
 
+use postern_applications::rules::{Shortfall, Unmatched};
+use postern_applications::{Principal, RefusedRequest};
 use postern_core::engine;
 use postern_core::model::Timestamp;
-use postern_core::rules::gate::{Shortfall, Unmatched};
-use postern_identity::applications::{Principal, RefusedRequest};
 use postern_identity::sessions::SessionState;
 use serde::{Deserialize, Serialize};
 

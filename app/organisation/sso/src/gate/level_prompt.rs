@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use postern_applications::{Application, Catalog};
 use postern_core::metrics;
 use postern_core::port::{Count, Window};
 use postern_identity::Backend;
-use postern_identity::applications::{Application, Catalog};
 use postern_identity::sessions::SessionState;
 
 use super::service::principal_of;

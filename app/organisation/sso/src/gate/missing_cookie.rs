@@ -2,9 +2,9 @@
 //! bring it.
 
 use http::{HeaderMap, header};
+use postern_applications::{Catalog, RefusedRequest};
+use postern_core::model::Target;
 use postern_core::model::Timestamp;
-use postern_core::rules::gate::Target;
-use postern_identity::applications::{Catalog, RefusedRequest};
 use postern_web::session::cookies;
 
 use super::error::CookieState;

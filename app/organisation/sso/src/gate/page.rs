@@ -5,11 +5,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use http::{HeaderMap, StatusCode};
+use postern_applications::Application;
+use postern_applications::rules::{Method, Shortfall, Unmatched};
 use postern_core::assurance;
 use postern_core::factor::email_code;
+use postern_core::model::Target;
 use postern_core::model::{FactorLevel, SessionContext};
-use postern_core::rules::gate::{Method, Shortfall, Target, Unmatched};
-use postern_identity::applications::Application;
 use postern_identity::i18n::support_contact;
 use postern_web::session::{Notes, cookies};
 use postern_web::ui::prelude::*;

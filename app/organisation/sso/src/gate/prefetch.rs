@@ -13,10 +13,10 @@
 //! without JavaScript, the page follows the redirect.
 
 use http::StatusCode;
+use postern_applications::Source;
 use postern_core::engine::InternalError;
 use postern_core::model::SessionHandle;
-use postern_core::rules::gate::Target;
-use postern_identity::applications::Source;
+use postern_core::model::Target;
 use postern_web::ui::prelude::*;
 
 use super::service::Gate;

@@ -2,12 +2,14 @@
 
 use std::sync::Arc;
 
+use postern_applications::rules::{Method, Requirement, Unmatched};
+use postern_applications::{Application, Catalog, Monitor, Principal, Registry, RemoteUser, Source};
 use postern_core::engine::InternalError;
+use postern_core::model::Target;
+use postern_core::model::host::is_within;
 use postern_core::model::{FactorLevel, Network, Timestamp, User};
-use postern_core::rules::gate::{Method, Requirement, Target, Unmatched, is_within};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits::CLOCK_SKEW;
-use postern_identity::applications::{Application, Catalog, Monitor, Principal, Registry, RemoteUser, Source};
 use postern_identity::audit::{ActorKind, AuditedApplication};
 use postern_identity::sessions::{ApplicationAccess, SessionState};
 use postern_identity::{IdentityServices, Settings};

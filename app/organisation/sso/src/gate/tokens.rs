@@ -9,8 +9,8 @@
 use std::time::Duration;
 
 use http::{HeaderMap, HeaderValue};
+use postern_core::model::Target;
 use postern_core::model::{Browser, Network, Session, SessionContext, SessionHandle, SessionKind, Timestamp, UserId};
-use postern_core::rules::gate::Target;
 use postern_core::rules::level::Level;
 use postern_web::session::cookies;
 use postern_web::ui::ApplicationRequest;

@@ -3,13 +3,13 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use postern_applications::rules::Requirement;
+use postern_applications::{OpenIdApplication, Principal, Scope};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::model::{Network, Secret, SessionContext, Timestamp};
 use postern_core::port::{Count, Expect, Window};
-use postern_core::rules::gate::Requirement;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
-use postern_identity::applications::{OpenIdApplication, Principal, Scope};
 use postern_identity::audit::Action;
 use postern_identity::sessions::SessionState;
 use postern_web::ui::PendingId;

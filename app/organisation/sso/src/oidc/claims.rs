@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use postern_applications::{Catalog, Scope, Scopes};
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::{FactorId, FactorLevel, Proof, Timestamp, User, UserId};
 use postern_core::rules::level::Level;
 use postern_identity::accounts::address_of;
-use postern_identity::applications::{Catalog, Scope, Scopes};
 use postern_identity::sessions::SessionState;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};

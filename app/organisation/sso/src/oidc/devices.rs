@@ -2,9 +2,9 @@
 
 use std::cmp::Reverse;
 
+use postern_applications::Catalog;
 use postern_core::engine::InternalError;
 use postern_core::model::{BrowserName, DeviceHandle, SessionOrigin, Timestamp, User, UserId};
-use postern_identity::applications::Catalog;
 use postern_web::ui::activity::{browser_heading, browser_icon};
 use postern_web::ui::components::IconName;
 use serde::{Deserialize, Serialize};

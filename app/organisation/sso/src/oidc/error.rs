@@ -2,9 +2,9 @@
 
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
+use postern_applications::{Monitor, RefusedRequest};
 use postern_core::engine;
 use postern_core::model::Network;
-use postern_identity::applications::{Monitor, RefusedRequest};
 use serde_json::json;
 use strum::IntoStaticStr;
 

@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use data_encoding::BASE64URL_NOPAD;
 use percent_encoding::percent_decode_str;
+use postern_applications::{Catalog, OpenIdApplication, Scope, Scopes};
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{Network, Secret, Timestamp, User, UserId};
 use postern_core::port::{Expect, Revision};
 use postern_identity::accounts;
-use postern_identity::applications::{Catalog, OpenIdApplication, Scope, Scopes};
 use postern_identity::audit::{Action, Actor};
 use serde::Serialize;
 use serde_json::{Value, json};

@@ -2,15 +2,15 @@
 
 use std::time::Duration;
 
+use postern_applications::rules::Requirement;
+use postern_applications::{Catalog, OpenIdApplication, Principal, Scope, Scopes};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::model::{
     BrowserName, DeviceHandle, FactorId, GrantId, SessionHandle, TimeBounds, Timestamp, User, UserId,
 };
-use postern_core::rules::gate::Requirement;
 use postern_core::rules::level::PASSKEY;
 use postern_identity::Settings;
-use postern_identity::applications::{Catalog, OpenIdApplication, Principal, Scope, Scopes};
 use postern_web::ui::PendingId;
 use serde::{Deserialize, Serialize};
 

@@ -7,11 +7,11 @@ use std::time::Duration;
 
 use data_encoding::{BASE64URL_NOPAD, HEXLOWER};
 use parking_lot::Mutex;
+use postern_applications::Algorithm;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{Network, TimeBounds, Timestamp};
 use postern_core::port::{Expect, WorkOrder, WorkPriority};
 use postern_identity::Backend;
-use postern_identity::applications::Algorithm;
 use postern_identity::audit::{AuditEvent, AuditLog};
 use ring::rand::SystemRandom;
 use ring::rsa::PublicKeyComponents;

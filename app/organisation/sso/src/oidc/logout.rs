@@ -3,11 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use postern_applications::{Monitor, OpenIdApplication, Registry};
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::Network;
 use postern_core::port::{JobId, Lane, LeasedJob, NewJob};
 use postern_identity::Backend;
-use postern_identity::applications::{Monitor, OpenIdApplication, Registry};
 use serde_json::json;
 use tokio::sync::Notify;
 

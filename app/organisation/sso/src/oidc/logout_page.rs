@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use postern_applications::OpenIdApplication;
 use postern_core::engine::InternalError;
 use postern_core::model::Network;
-use postern_identity::applications::OpenIdApplication;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{SignOutPage, after_sign_out, request_parts};
 

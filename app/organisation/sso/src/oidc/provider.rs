@@ -3,11 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use postern_applications::{Algorithm, Catalog, Monitor, OpenIdApplication, Registry, Scope};
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
 use postern_core::model::{FactorId, Network, SessionHandle, Timestamp, User, UserId};
 use postern_identity::IdentityServices;
-use postern_identity::applications::{Algorithm, Catalog, Monitor, OpenIdApplication, Registry, Scope};
 use postern_identity::audit::AuditEvent;
 use postern_identity::schedule::Schedule;
 use serde::Deserialize;

@@ -7,12 +7,12 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use postern_applications::{Catalog, OpenIdApplication, Registry};
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{FactorId, GrantId, SessionHandle, TimeBounds, User, UserId};
 use postern_core::port::{Expect, MAX_COMMIT_SIZE, Revision};
 use postern_identity::IdentityServices;
 use postern_identity::accounts::{self, RecordCache};
-use postern_identity::applications::{Catalog, OpenIdApplication, Registry};
 
 use super::grant::{Grant, MAX_LIFETIME};
 use super::logout::LogoutQueue;

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use postern_applications::{OpenIdApplication, Scope, Scopes};
 use postern_core::model::{Secret, UserId};
-use postern_identity::applications::{OpenIdApplication, Scope, Scopes};
 use postern_web::ui::PendingId;
 use url::{Host, Url, form_urlencoded};
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_identity::applications::Scope;
+use postern_applications::Scope;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::Samples;
 

@@ -4,6 +4,7 @@
 //! the attempt, and one commit.
 
 use async_trait::async_trait;
+use postern_applications::{AccessVerdict, Principal, RADIUS_LEVEL, RefusedRequest, code_kinds};
 use postern_core::engine::{
     self, InternalError, RecordKey, Records, Transaction, UseCaseError, VerificationContext, Verified,
 };
@@ -17,7 +18,6 @@ use postern_core::port::{Expect, Key, LoadedRecord, Revision};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
 use postern_identity::accounts::{self, Effects, FoundAccount, UserEdit};
-use postern_identity::applications::{AccessVerdict, Principal, RADIUS_LEVEL, RefusedRequest, code_kinds};
 use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent};
 use postern_identity::email::AccountChange;
 

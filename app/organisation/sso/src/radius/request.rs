@@ -2,8 +2,8 @@
 
 use std::net::IpAddr;
 
+use postern_applications::RadiusConnection;
 use postern_core::model::{Code, Secret};
-use postern_identity::applications::RadiusConnection;
 use strum::IntoStaticStr;
 
 use super::packet::{Packet, attribute, code};

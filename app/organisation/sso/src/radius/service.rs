@@ -4,10 +4,10 @@ use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 use std::time::Duration;
 
+use postern_applications::{Application, Catalog, GroupAttribute, Monitor, RefusedRequest, Registry};
 use postern_core::engine::InternalError;
 use postern_core::model::{GroupName, Network, Timestamp, UserId};
 use postern_identity::IdentityServices;
-use postern_identity::applications::{Application, Catalog, GroupAttribute, Monitor, RefusedRequest, Registry};
 use sha2::{Digest as _, Sha256};
 
 use super::packet::{Packet, attribute, code};

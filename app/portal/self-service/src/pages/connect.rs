@@ -1,7 +1,7 @@
 //! `/account/connect`: how to connect to an application that uses RADIUS, and what stands in the way.
 
+use postern_applications::{AccessVerdict, ApplicationVerdict};
 use postern_core::factor::email_code;
-use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
 use postern_web::ui::path::id_query;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};

@@ -1,7 +1,7 @@
 //! `/account`: the person's applications as tiles, below at most one suggestion.
 
+use postern_applications::{AccessVerdict, ApplicationVerdict};
 use postern_core::model::FactorLevel;
-use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
 use postern_sign_in::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys};
 use postern_web::ui::path::NEW_RECOVERY_CODES;
 use postern_web::ui::prelude::*;

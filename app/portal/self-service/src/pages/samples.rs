@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use postern_applications::{AccessVerdict, ApplicationVerdict, UpcomingLevel};
 use postern_core::factor::{email_code, hotp, security_key, totp};
 use postern_core::model::{
     AddressError, AdminToken, AdminTokenValue, AppPassword, AppPasswordValue, BrowserName, ChangeNumber, Event,
@@ -9,7 +10,6 @@ use postern_core::model::{
     RequestField, Secret, SendLimit, TrustedBrowser, User,
 };
 use postern_core::rules::Features;
-use postern_identity::applications::{AccessVerdict, ApplicationVerdict, UpcomingLevel};
 use postern_identity::email::{EarlierFactor, FactorSummary, ReportEffects};
 use postern_identity::factor_method::Choice;
 use postern_sign_in::InvitationOffer;

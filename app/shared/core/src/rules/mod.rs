@@ -1,7 +1,6 @@
 //! Policies as pure functions of state and time, without a store or a clock.
 
 mod features;
-pub mod gate;
 pub mod level;
 pub mod limits;
 pub mod quota;

@@ -8,7 +8,7 @@ use crate::model::{FactorLevel, Proof, Timestamp};
 pub const MAX_PROOF_AGE: Duration = Duration::from_mins(10);
 
 /// Returns the highest assurance level verified within `max_age`.
-pub(crate) fn level_within(max_age: Duration, proofs: &[Proof], now: Timestamp) -> Option<FactorLevel> {
+pub fn level_within(max_age: Duration, proofs: &[Proof], now: Timestamp) -> Option<FactorLevel> {
     proofs.iter().filter(|proof| now <= proof.at + max_age).map(|proof| proof.level).max()
 }
 

@@ -326,19 +326,6 @@ notification-token-assigned = Ihnen wurde ein Hardware-Token zugewiesen
     .button = Token bestätigen
 hardware-token-name = Token { $serial }
 
-## Access to applications, as admins see it
-
-access-public = Erlaubt: Die URL ist öffentlich.
-access-allowed = Erlaubt auf Stufe { $level }.
-access-no-rule = Abgelehnt: Keine Regel gilt für die URL.
-access-disabled = Abgelehnt: Das Konto ist deaktiviert.
-access-not-listed = Abgelehnt: Die Regel nennt das Konto nicht.
-access-not-in-group = Abgelehnt: Das Konto muss zu einer dieser Gruppen gehören: { $groups }.
-access-level-too-low = Abgelehnt: Nötig ist Stufe { $level }, und die Methoden des Kontos erreichen Stufe { $reachable }.
-access-no-authenticator = Abgelehnt: Nötig ist eine Authenticator-App oder ein Hardware-Token.
-access-locked = Abgelehnt: Zu viele falsche Codes haben die Anwendung für dieses Konto gesperrt.
-access-mailbox = Abgelehnt, bis die Person einen E-Mail-Code bestätigt. Das ist für eine von einem Administrator eingetragene Adresse einmal nötig, für den Zugang über die E-Mail-Domain alle 90 Tage.
-
 ## Imported files. Names of columns and fields are not translated.
 
 import-line = Zeile { $line }
@@ -359,52 +346,3 @@ import-token-expired = Das Token ist abgelaufen.
 import-too-many-attributes = Das XML hat zu viele oder zu lange Attribute. Erlaubt sind { $count } Attribute je Element, { $count } Namensraumpräfixe und { $bytes } Bytes je Wert.
 import-not-a-token = Der Schlüssel liefert keine reinen TOTP- oder HOTP-Codes.
 import-serial-rounded = Eine Tabellenkalkulation hat die Seriennummer auf „{ $serial }“ gerundet. Importieren Sie die Originaldatei, ohne sie in einer Tabellenkalkulation zu speichern.
-
-## OpenID Connect: what admins see
-
-application-expects-name = Erlaubt sind bis zu 40 Zeichen.
-application-expects-redirect-uris = Erlaubt sind bis zu 10 vollständige URIs ohne Platzhalter oder Fragment: https, http auf localhost oder das Schema einer nativen App. Für http in einem privaten Netzwerk setzen Sie allow_http (--allow-http).
-application-expects-url = Erlaubt ist eine vollständige URL mit http oder https.
-application-expects-remote-url = Eine Loopback- oder Link-Local-Adresse wie localhost lässt sich nur auf der Kommandozeile oder in der Konfigurationsdatei festlegen.
-application-expects-level = Erlaubt ist 1, 2 oder 3.
-application-expects-fresh = Erlaubt ist eine Dauer von 30s bis 30d, zum Beispiel 10m.
-application-expects-send-groups = Erlaubt sind bis zu { $count } Einträge wie staff, it=admin oder *=user. Ein Name hat bis zu { $length } Bytes und kein Komma.
-application-expects-who = Erlaubt sind bis zu 50 Einträge, jeweils eine E-Mail-Adresse, @domain, group:name oder everyone.
-application-expects-algorithm = Erlaubt ist RS256 oder ES256.
-application-expects-description = Erlaubt sind bis zu 200 Zeichen in einer Zeile.
-application-expects-level-from = Erlaubt ist ein künftiger Tag wie 2027-03-22, zusammen mit einer strengeren Stufe als der aktuellen.
-application-expects-radius-clients = Erlaubt sind 1 bis 50 IP-Adressen oder Bereiche wie 192.0.2.7 oder 10.0.0.0/24.
-application-expects-radius-groups = Erlaubt ist class oder filter-id.
-application-expects-radius-level = RADIUS hat immer Stufe 2: Es überträgt einen Code, aber keinen Passkey.
-application-expects-radius-secret = Nötig sind mindestens 32 Zeichen.
-application-expects-hosts = Erlaubt sind 1 bis 10 Hosts wie wiki.example.org, ohne Schema, Port oder Platzhalter.
-application-expects-paths = Erlaubt sind bis zu 20 Regeln.
-application-expects-path-rule = Die Regel für { $path } braucht ein wörtliches Präfix wie /admin, Methoden in Großbuchstaben und entweder public oder gültige Werte für who, level und fresh.
-application-expects-path-order = Eine frühere Regel nimmt der Regel für { $path } Anfragen weg. Nennen Sie speziellere Pfade zuerst.
-application-expects-path-below-root = Eine Regel für / würde die Einstellungen der Anwendung selbst ersetzen. Sie darf nur öffentlich sein, nach den Pfaden, die geschützt bleiben.
-application-expects-remote-user = Erlaubt ist id, email oder username.
-application-expects-public = Das lässt sich nicht ändern. Fügen Sie stattdessen eine weitere Anwendung hinzu.
-application-expects-scopes = Erlaubt sind profile, email, groups und offline_access.
-application-expects-granted-scope = Der Scope { $scope } wird dieser Anwendung immer gewährt und muss deshalb auch erlaubt sein.
-application-expects-groups-scope = Diese Anwendung hat eine Liste von Gruppen, die sie erhält. Der Scope groups muss deshalb erlaubt sein.
-application-expects-refresh-lifetime = Erlaubt ist eine Dauer von 1h bis 365d, zum Beispiel 90d.
-application-expects-recipe = Erlaubt ist ein Rezept, das „postern apps recipes“ auflistet, und nur für eine neue Anwendung.
-application-expects-recipe-url = Erlaubt ist die Adresse der Anwendung, etwa https://app.example.org, ohne Parameter und Sonderzeichen. http funktioniert auf localhost und, wenn Sie es erlauben, in einem privaten Netz.
-application-expects-other-connection = Das gehört zu einer anderen Art der Anbindung. Eine Anwendung hat entweder Hosts, Weiterleitungs-URIs oder RADIUS-Clients.
-application-host-of-portal = { $host } ist der Host von Postern selbst.
-application-host-in-rules-file = Der Host { $host } wird von gate.rules_file abgedeckt. Ein Host steht entweder in dieser Datei oder in einer gespeicherten Anwendung.
-application-radius-client-taken = Die Quelladresse { $client } gehört zur Anwendung { $name }.
-application-warning-radius-client = Ihre Anfragen bleiben unbeantwortet.
-application-warning-radius-off = Postern nimmt keine RADIUS-Anfragen an. Dazu sind radius.address und ein Neustart nötig.
-application-warning-no-trusted-proxy = Postern vertraut noch keinem Proxy und lehnt deshalb jede Anfrage an diese Anwendung ab. Tragen Sie die IP-Adresse des Proxys in der Konfiguration in trusted_proxies ein und starten Sie Postern neu.
-application-warning-message-authenticator = Anfragen ohne Message-Authenticator werden beantwortet. Sie gehören in ein privates Netz.
-application-host-taken = Der Host { $host } gehört zur Anwendung { $name }.
-application-warning-host = Bis das behoben ist, hat darüber niemand Zugang.
-application-warning-strangers = Jeder kann ein Konto erstellen und diese Anwendung öffnen (sign_up).
-application-warning-nobody = Niemand hat Zugang.
-application-warning-level-3 = Wer ein Postfach hat, das sign_up erlaubt, kann ein Konto erstellen und einen Passkey hinzufügen. Geben Sie auf Stufe 3 nur Gruppen Zugang.
-application-warning-http = Weiterleitungs-URIs dürfen http in einem privaten Netzwerk verwenden, wo Codes unverschlüsselt übertragen werden (allow_http).
-application-warning-unknown-group = Die Gruppe { $group } gibt es nicht, über sie hat also niemand Zugang.
-application-warning-unsent-group = Die Gruppe { $group } gibt Zugang, wird aber nicht gesendet. Wenn die Anwendung sie braucht, ergänzen Sie "{ $group }" in send_groups.
-application-warning-previous-secret = Das bisherige Secret funktioniert noch. Entfernen Sie es, sobald die Anwendung das neue verwendet.
-application-warning-opened-path = Eine frühere Regel lässt Personen zu, die die Regel für { $path } abweist. Nennen Sie speziellere Regeln zuerst.

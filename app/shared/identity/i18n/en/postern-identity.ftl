@@ -334,19 +334,6 @@ notification-token-assigned = A hardware token was assigned to you
     .button = Confirm your token
 hardware-token-name = Token { $serial }
 
-## Access to applications, as admins see it
-
-access-public = Allowed: the URL is public.
-access-allowed = Allowed at level { $level }.
-access-no-rule = Denied: no rule covers the URL.
-access-disabled = Denied: the account is disabled.
-access-not-listed = Denied: the rule does not list the account.
-access-not-in-group = Denied: the account needs one of these groups: { $groups }.
-access-level-too-low = Denied: this needs level { $level }, and the account’s methods reach level { $reachable }.
-access-no-authenticator = Denied: this needs an authenticator app or a hardware token.
-access-locked = Denied: too many wrong codes have locked the application for this account.
-access-mailbox = Denied until the person verifies an email code. An address that an administrator entered needs one, and access by email domain needs one every 90 days.
-
 ## Imported files. Names of columns and fields are not translated.
 
 import-line = Line { $line }
@@ -367,52 +354,3 @@ import-token-expired = The token has expired.
 import-too-many-attributes = The XML has too many or too long attributes. The limits are { $count } attributes per element, { $count } namespace prefixes and { $bytes } bytes per value.
 import-not-a-token = The key does not give plain TOTP or HOTP codes.
 import-serial-rounded = A spreadsheet has rounded the serial number to “{ $serial }”. Import the original file without saving it in a spreadsheet.
-
-## OpenID Connect: what admins see
-
-application-expects-name = It takes up to 40 characters.
-application-expects-redirect-uris = It takes up to 10 full URIs without wildcard or fragment: https, http on localhost, or the scheme of a native app. For http on a private network, set allow_http (--allow-http).
-application-expects-url = It takes a full http or https URL.
-application-expects-remote-url = A loopback or link-local address, such as localhost, can only be set on the command line or in the configuration file.
-application-expects-level = It takes 1, 2 or 3.
-application-expects-fresh = It takes a duration from 30s to 30d, such as 10m.
-application-expects-send-groups = It takes up to { $count } entries such as staff, it=admin or *=user. A name has up to { $length } bytes and no comma.
-application-expects-who = It takes up to 50 entries, each an email address, @domain, group:name or everyone.
-application-expects-algorithm = It takes RS256 or ES256.
-application-expects-description = It takes up to 200 characters on one line.
-application-expects-level-from = It takes a future day such as 2027-03-22, and a level that is stricter than the current one.
-application-expects-radius-clients = It takes 1 to 50 IP addresses or ranges, such as 192.0.2.7 or 10.0.0.0/24.
-application-expects-radius-groups = It takes class or filter-id.
-application-expects-radius-level = RADIUS is always level 2: it carries a code, and cannot carry a passkey.
-application-expects-radius-secret = It takes at least 32 characters.
-application-expects-hosts = It takes 1 to 10 hosts such as wiki.example.org, without scheme, port or wildcard.
-application-expects-paths = It takes up to 20 rules.
-application-expects-path-rule = The rule for { $path } needs a literal prefix such as /admin, methods in upper case, and either public or valid values for who, level and fresh.
-application-expects-path-order = An earlier rule takes requests from the rule for { $path }. Put specific paths first.
-application-expects-path-below-root = A rule for / would replace the application’s own settings. It can only be public, after the paths that stay protected.
-application-expects-remote-user = It takes id, email or username.
-application-expects-public = It cannot be changed. Add another application instead.
-application-expects-scopes = It takes profile, email, groups and offline_access.
-application-expects-granted-scope = The scope { $scope } is always granted to this application, so it must also be allowed.
-application-expects-groups-scope = This application has a list of groups that it receives, so the scope groups must be allowed.
-application-expects-refresh-lifetime = It takes a duration from 1h to 365d, such as 90d.
-application-expects-recipe = It takes a recipe that “postern apps recipes” lists, and only for a new application.
-application-expects-recipe-url = It takes the application’s address, such as https://app.example.org, without a query or special characters. http works on localhost, and on a private network if you allow it.
-application-expects-other-connection = It belongs to another kind of connection. An application has either hosts, redirect URIs or RADIUS clients.
-application-host-of-portal = The host { $host } is that of Postern itself.
-application-host-in-rules-file = The host { $host } is covered by gate.rules_file. A host is either in that file or in a stored application.
-application-radius-client-taken = The source address { $client } belongs to the application { $name }.
-application-warning-radius-client = Its requests get no answer.
-application-warning-radius-off = Postern does not listen for RADIUS. Set radius.address and restart it.
-application-warning-no-trusted-proxy = Postern trusts no proxy yet, so it refuses every request to this application. Add the proxy’s IP address to trusted_proxies in the configuration, then restart Postern.
-application-warning-message-authenticator = Requests without a Message-Authenticator are answered. Keep them on a private network.
-application-host-taken = The host { $host } belongs to the application { $name }.
-application-warning-host = It allows nobody until that is resolved.
-application-warning-strangers = Anyone can create an account and open this application (sign_up).
-application-warning-nobody = Nobody is allowed.
-application-warning-level-3 = Anyone whose mailbox sign_up allows can create an account and add a passkey. For level 3, allow only groups.
-application-warning-http = Redirect URIs may use http on a private network, where codes travel unencrypted (allow_http).
-application-warning-unknown-group = The group { $group } does not exist, so it allows nobody.
-application-warning-unsent-group = The group { $group } gives access, but is not sent. If the application needs it, add "{ $group }" to send_groups.
-application-warning-previous-secret = The previous secret still works. Remove it once the application uses the new one.
-application-warning-opened-path = An earlier rule admits people whom the rule for { $path } refuses. Put specific rules first.

@@ -338,19 +338,6 @@ notification-token-assigned = Un jeton matériel vous a été attribué
     .button = Confirmer le jeton
 hardware-token-name = Jeton { $serial }
 
-## Access to applications, as admins see it
-
-access-public = Autorisé : l’URL est publique.
-access-allowed = Autorisé au niveau { $level }.
-access-no-rule = Refusé : aucune règle ne couvre l’URL.
-access-disabled = Refusé : le compte est désactivé.
-access-not-listed = Refusé : la règle ne mentionne pas le compte.
-access-not-in-group = Refusé : le compte doit appartenir à l’un de ces groupes : { $groups }.
-access-level-too-low = Refusé : le niveau { $level } est requis, et les méthodes du compte donnent le niveau { $reachable }.
-access-no-authenticator = Refusé : une application d’authentification ou un jeton matériel est nécessaire.
-access-locked = Refusé : trop de codes erronés ont verrouillé l’application pour ce compte.
-access-mailbox = Refusé tant que la personne n’a pas confirmé un code par e-mail. Une adresse saisie par un administrateur en exige un, et l’accès par domaine de messagerie un tous les 90 jours.
-
 ## Imported files. Names of columns and fields are not translated.
 
 import-line = Ligne { $line }
@@ -371,52 +358,3 @@ import-token-expired = Le jeton a expiré.
 import-too-many-attributes = Le XML a des attributs trop nombreux ou trop longs. Les limites sont de { $count } attributs par élément, { $count } préfixes d’espace de noms et { $bytes } octets par valeur.
 import-not-a-token = La clé ne produit pas de simples codes TOTP ou HOTP.
 import-serial-rounded = Un tableur a arrondi le numéro de série à « { $serial } ». Importez le fichier d’origine sans l’enregistrer dans un tableur.
-
-## OpenID Connect: what admins see
-
-application-expects-name = Ce champ accepte jusqu’à 40 caractères.
-application-expects-redirect-uris = Ce champ accepte jusqu’à 10 URI complètes, sans caractère générique ni fragment : https, http sur localhost ou le schéma d’une application native. Pour http sur un réseau privé, activez allow_http (--allow-http).
-application-expects-url = Ce champ accepte une URL http ou https complète.
-application-expects-remote-url = Une adresse de bouclage ou de lien local, comme localhost, ne peut être définie qu’en ligne de commande ou dans le fichier de configuration.
-application-expects-level = Ce champ accepte 1, 2 ou 3.
-application-expects-fresh = Ce champ accepte une durée de 30s à 30d, par exemple 10m.
-application-expects-send-groups = Ce champ accepte jusqu’à { $count } entrées, par exemple staff, it=admin ou *=user. Un nom a au plus { $length } octets, sans virgule.
-application-expects-who = Ce champ accepte jusqu’à 50 entrées, chacune étant une adresse e-mail, @domain, group:name ou everyone.
-application-expects-algorithm = Ce champ accepte RS256 ou ES256.
-application-expects-description = Ce champ accepte jusqu’à 200 caractères sur une ligne.
-application-expects-level-from = Ce champ accepte une date future, par exemple 2027-03-22, avec un niveau plus strict que le niveau actuel.
-application-expects-radius-clients = Ce champ accepte 1 à 50 adresses IP ou plages, par exemple 192.0.2.7 ou 10.0.0.0/24.
-application-expects-radius-groups = Ce champ accepte class ou filter-id.
-application-expects-radius-level = RADIUS est toujours de niveau 2 : il transmet un code, mais pas une clé d’accès.
-application-expects-radius-secret = Ce champ exige au moins 32 caractères.
-application-expects-hosts = Ce champ accepte 1 à 10 hôtes, par exemple wiki.example.org, sans schéma, port ni caractère générique.
-application-expects-paths = Ce champ accepte jusqu’à 20 règles.
-application-expects-path-rule = La règle pour { $path } exige un préfixe littéral tel que /admin, des méthodes en majuscules, et soit public, soit des valeurs valides pour who, level et fresh.
-application-expects-path-order = Une règle précédente prend des requêtes à la règle pour { $path }. Placez les chemins précis en premier.
-application-expects-path-below-root = Une règle pour / remplacerait les paramètres de l’application elle-même. Elle ne peut être que publique, après les chemins qui restent protégés.
-application-expects-remote-user = Ce champ accepte id, email ou username.
-application-expects-public = Ce champ ne peut pas être modifié. Ajoutez plutôt une autre application.
-application-expects-scopes = Ce champ accepte profile, email, groups et offline_access.
-application-expects-granted-scope = La portée { $scope } est toujours accordée à cette application. Elle doit donc aussi être autorisée.
-application-expects-groups-scope = Cette application a une liste de groupes qu’elle reçoit. La portée groups doit donc être autorisée.
-application-expects-refresh-lifetime = Ce champ accepte une durée de 1h à 365d, par exemple 90d.
-application-expects-recipe = Ce champ accepte une recette listée par « postern apps recipes », et seulement pour une nouvelle application.
-application-expects-recipe-url = Ce champ accepte l’adresse de l’application, comme https://app.example.org, sans paramètres ni caractères spéciaux. http fonctionne sur localhost et, si vous l’autorisez, sur un réseau privé.
-application-expects-other-connection = Ce champ relève d’un autre type d’intégration. Une application a soit des hôtes, soit des URI de redirection, soit des clients RADIUS.
-application-host-of-portal = L’hôte { $host } est celui de Postern lui-même.
-application-host-in-rules-file = L’hôte { $host } est couvert par gate.rules_file. Un hôte figure soit dans ce fichier, soit dans une application enregistrée.
-application-radius-client-taken = L’adresse source { $client } appartient à l’application { $name }.
-application-warning-radius-client = Ses requêtes restent sans réponse.
-application-warning-radius-off = Postern n’écoute pas les requêtes RADIUS. Définissez radius.address et redémarrez-le.
-application-warning-no-trusted-proxy = Postern ne fait encore confiance à aucun proxy et refuse donc toutes les requêtes vers cette application. Ajoutez l’adresse IP du proxy à trusted_proxies dans la configuration, puis redémarrez Postern.
-application-warning-message-authenticator = Les requêtes sans Message-Authenticator reçoivent une réponse. Gardez-les sur un réseau privé.
-application-host-taken = L’hôte { $host } appartient à l’application { $name }.
-application-warning-host = Personne n’y est autorisé tant que ce problème n’est pas résolu.
-application-warning-strangers = N’importe qui peut créer un compte et ouvrir cette application (sign_up).
-application-warning-nobody = Personne n’est autorisé.
-application-warning-level-3 = Toute personne dont sign_up autorise l’adresse peut créer un compte et ajouter une clé d’accès. Pour le niveau 3, n’autorisez que des groupes.
-application-warning-http = Les URI de redirection peuvent utiliser http sur un réseau privé, où les codes circulent en clair (allow_http).
-application-warning-unknown-group = Le groupe { $group } n’existe pas, et n’autorise donc personne.
-application-warning-unsent-group = Le groupe { $group } donne accès, mais n’est pas envoyé. Si l’application en a besoin, ajoutez "{ $group }" à send_groups.
-application-warning-previous-secret = L’ancien secret fonctionne encore. Supprimez-le dès que l’application utilise le nouveau.
-application-warning-opened-path = Une règle précédente admet des personnes que la règle pour { $path } refuse. Placez les règles précises en premier.

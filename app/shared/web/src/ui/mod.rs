@@ -17,11 +17,9 @@
 //! | `document`, `components` | shared markup |
 //! | `error_page`, `notice`, `refusals` | pages and texts for errors |
 //! | `activity`, `sign_out` | texts and pages that several features show |
-//! | `application_icons` | the route of uploaded icons |
 //! | `factor` | the interface of a kind of factor |
 
 pub mod activity;
-pub mod application_icons;
 mod browser_nonce;
 mod callers;
 pub mod components;
@@ -78,7 +76,7 @@ pub use return_address::{
 };
 pub use server_form::{HtmlForm, ServerForm, action, extract, extract_with_state, pages_above_forms};
 pub use sign_out::{SignOutPage, after_sign_out};
-pub use site::{Assets, Script, Site, SiteData, site};
+pub use site::{Assets, Script, Site, SiteData, SiteOrganisation, site};
 pub use visitor::Visitor;
 
 /// Common imports for pages.

@@ -5,7 +5,7 @@
 
 use leptos::prelude::{provide_context, use_context};
 use postern_core::engine::InternalError;
-use postern_core::rules::gate::Target;
+use postern_core::model::Target;
 
 use super::destination::{Destination, PendingAuthorization};
 use super::path::{Page, RETURN_PARAMETER, parameter};

@@ -7,7 +7,6 @@ use postern_core::engine::Records;
 use postern_core::model::{TimeZone, Timestamp};
 use postern_core::rules::{Features, SessionTimeouts};
 use postern_identity::Backend;
-use postern_identity::applications::Registry;
 use postern_identity::i18n::support_contact;
 use postern_identity::sessions::SessionService;
 
@@ -21,7 +20,7 @@ pub type Site = Arc<SiteData>;
 pub struct SiteData {
     pub(super) backend: Arc<Backend>,
     pub(super) sessions: Arc<SessionService>,
-    pub(super) applications: Registry,
+    organisation: Option<SiteOrganisation>,
     pub(super) submissions: Submissions,
     pub(super) is_mail_up: Box<dyn Fn() -> bool + Send + Sync>,
     /// Short-lived values that pages keep for a session.
@@ -36,19 +35,31 @@ pub struct SiteData {
     pub walkthrough_is_home: bool,
 }
 
+/// A question about the organisation's applications, which is answered without a call to the store.
+type Lookup<T> = Box<dyn Fn(&str) -> T + Send + Sync>;
+
+/// What the shared markup and the edge need to know about the organisation's applications.
+pub struct SiteOrganisation {
+    /// Returns the id of the icon of the application with this name, if it has an icon.
+    pub icon_id: Lookup<Option<String>>,
+    /// Returns whether an OpenID Connect application has a redirect URI at this origin.
+    pub has_redirect_uri_at: Lookup<bool>,
+}
+
 impl SiteData {
     /// Creates the shared state. Pages call `is_mail_up` to warn of delayed emails, so it must not block.
+    /// `organisation` is `None` if the portal has no applications and no console.
     pub fn new(
         backend: Arc<Backend>,
         sessions: Arc<SessionService>,
-        applications: Registry,
+        organisation: Option<SiteOrganisation>,
         assets: Assets,
         walkthrough_is_home: bool,
         is_mail_up: impl Fn() -> bool + Send + Sync + 'static,
     ) -> Site {
         Arc::new(Self {
             sessions,
-            applications,
+            organisation,
             notes: Notes::new(Arc::clone(&backend)),
             submissions: Submissions::new(Arc::clone(&backend)),
             is_mail_up: Box::new(is_mail_up),
@@ -92,12 +103,12 @@ impl SiteData {
 
     /// Returns the path of the icon of the application with this name, if it has one. Does not call the store.
     pub fn application_icon(&self, name: &str) -> Option<String> {
-        self.applications.last_known().icon_id(name).map(Assets::application_icon)
+        (self.organisation.as_ref()?.icon_id)(name).map(|id| Assets::application_icon(&id))
     }
 
     /// Returns whether an OpenID Connect application has a redirect URI at this origin. Does not call the store.
     pub fn has_redirect_uri_at(&self, origin: &str) -> bool {
-        self.applications.last_known().has_redirect_uri_at(origin)
+        self.organisation.as_ref().is_some_and(|organisation| (organisation.has_redirect_uri_at)(origin))
     }
 
     /// Returns the page with the walkthrough.
@@ -188,7 +199,7 @@ impl Assets {
     pub const CACHE_CONTROL: &str = "public, max-age=31536000, immutable";
 
     /// Returns the path of the uploaded icon with this id.
-    pub(super) fn application_icon(id: &str) -> String {
+    pub fn application_icon(id: &str) -> String {
         format!("{}icons/{id}", Self::PREFIX)
     }
 

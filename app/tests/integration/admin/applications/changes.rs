@@ -1,8 +1,8 @@
 //! Changes to stored applications: who may make them, their audit events, and how they reach other instances.
 
 use postern_admin::{AdminRefusal, AuditQuery};
+use postern_applications::InvalidField;
 use postern_core::model::{Permission, Role};
-use postern_identity::applications::InvalidField;
 use postern_sso::gate::UseCaseError;
 use serde_json::json;
 

@@ -1,7 +1,7 @@
 //! Applications of the configuration files, beside stored ones.
 
 use postern_admin::{AdminRefusal, ConnectionKind};
-use postern_identity::applications::{HostProblem, ReloadError, Source, Warning};
+use postern_applications::{HostProblem, ReloadError, Source, Warning};
 use serde_json::json;
 
 use super::setup::{ADMITTED, CAROL, SECOND, WIKI, add, audited, fields, file, member, open, portal, with_file};

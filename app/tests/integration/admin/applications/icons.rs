@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use postern_admin::AdminRefusal;
-use postern_identity::applications::{IconImage, InvalidIcon, tables};
+use postern_applications::{IconImage, InvalidIcon, tables};
 use postern_testing::MemoryStore;
 use serde_json::json;
 

@@ -1,8 +1,8 @@
 //! A stricter level that starts at a later time.
 
 use postern_admin::AdminRefusal;
+use postern_applications::InvalidField;
 use postern_core::model::Timestamp;
-use postern_identity::applications::InvalidField;
 use postern_testing::Authenticator;
 use serde_json::json;
 

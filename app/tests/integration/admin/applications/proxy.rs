@@ -1,8 +1,8 @@
 //! Stored applications behind a reverse proxy: whom they admit, and which hosts they can have.
 
 use postern_admin::AdminRefusal;
-use postern_core::rules::gate::Unmatched;
-use postern_identity::applications::{HostProblem, InvalidField};
+use postern_applications::rules::Unmatched;
+use postern_applications::{HostProblem, InvalidField};
 use postern_sso::gate::{CookieState, GateRefusal};
 use serde_json::json;
 

@@ -2,9 +2,9 @@
 
 use postern_admin::recipes::{Recipe, RecipeStep, RegisteredClient};
 use postern_admin::{AdminError, AdminRefusal, Administration, ApplicationAdmins, ApplicationCredentials};
+use postern_applications::{ApplicationFields, InvalidField};
 use postern_core::model::Permission::ManageApplications;
 use postern_core::model::Role;
-use postern_identity::applications::{ApplicationFields, InvalidField};
 use serde_json::{Value, json};
 
 use super::setup::{fields, named, portal, with_file};

@@ -1,8 +1,8 @@
 //! The groups that an application receives.
 
 use postern_admin::{AdminRefusal, Field};
-use postern_core::rules::gate::HostPattern;
-use postern_identity::applications::{SentGroups, Warning};
+use postern_applications::rules::HostPattern;
+use postern_applications::{SentGroups, Warning};
 use serde_json::json;
 
 use super::setup::{CAROL, WIKI, add, change_wiki, check, fields, file, gate_cookie, group, member, named, portal};

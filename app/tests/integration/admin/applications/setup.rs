@@ -3,9 +3,10 @@
 use std::time::Duration;
 
 use postern_admin::{AdminError, ApplicationChange, ApplicationCredentials, AuditQuery, GroupFields};
+use postern_applications::rules::{Access, HostPattern, Method, Requirement, Rule, Rules, Shortfall};
+use postern_applications::{ApplicationFields, Declarations, GateSettings};
+use postern_core::model::Target;
 use postern_core::model::{GroupName, Network};
-use postern_core::rules::gate::{Access, HostPattern, Method, Requirement, Rule, Rules, Shortfall, Target};
-use postern_identity::applications::{ApplicationFields, Declarations, GateSettings};
 use postern_sso::gate::{self, GateRefusal, GateRequest, Identity, UseCaseError};
 use serde_json::{Value, json};
 

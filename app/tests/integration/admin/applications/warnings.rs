@@ -1,8 +1,8 @@
 //! Warnings about settings that are valid, but may not be meant.
 
+use postern_applications::Warning;
 use postern_core::rules::SignUp;
 use postern_identity::Settings;
-use postern_identity::applications::Warning;
 use serde_json::json;
 
 use super::setup::{ADMITTED, CAROL, NOT_LISTED, WIKI, add, group, member, named, open, with_file};

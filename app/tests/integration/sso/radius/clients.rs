@@ -1,7 +1,7 @@
 //! Which clients are answered: source addresses, secrets and the Message-Authenticator.
 
 use postern_admin::AdminRefusal;
-use postern_identity::applications::InvalidField;
+use postern_applications::InvalidField;
 use serde_json::json;
 
 use super::setup::Outcome::{Accept, Challenge, Reject, Silence};

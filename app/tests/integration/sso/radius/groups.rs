@@ -1,6 +1,6 @@
 //! The groups in an Access-Accept.
 
-use postern_identity::applications::{SentGroup, SentGroups};
+use postern_applications::{SentGroup, SentGroups};
 use serde_json::{Value, json};
 
 use super::setup::{Client, Outcome, STEP};

@@ -4,8 +4,8 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use postern_admin::{AdminError, ApplicationCredentials};
+use postern_applications::ApplicationFields;
 use postern_core::model::RadiusRefusal;
-use postern_identity::applications::ApplicationFields;
 use serde_json::{Value, json};
 
 use super::wire::{ACCESS_REQUEST, Message, STATE, STATUS_SERVER, USER_NAME};

@@ -11,11 +11,11 @@ use postern_admin::{
     AccountAction, AccountOperation, AccountQuery, ActionOutcome, Administration, ApplicationAdmins,
     ApplicationCredentials, AuditQuery, ExportFormat, GroupFields, Result, ReviewFormat, parse_end_date,
 };
+use postern_applications::{ApplicationFields, RecipeChoice};
 use postern_core::engine::{InternalError, Paged};
 use postern_core::metrics::best_effort;
 use postern_core::model::{Language, Secret};
 use postern_identity::admission::Invitee;
-use postern_identity::applications::{ApplicationFields, RecipeChoice};
 use postern_identity::people::{AccountOrder, LifecycleState};
 use serde_json::json;
 use tokio::sync::mpsc::Sender;

@@ -6,7 +6,7 @@ use std::net::SocketAddr;
 use axum::routing::post;
 use data_encoding::BASE64URL_NOPAD;
 use postern_admin::{ApplicationCredentials, GroupFields};
-use postern_identity::applications::{ApplicationFields, Declarations, Source};
+use postern_applications::{ApplicationFields, Declarations, Source};
 use reqwest::{Method, StatusCode};
 use ring::signature::{ECDSA_P256_SHA256_FIXED, RSA_PKCS1_2048_8192_SHA256, RsaPublicKeyComponents, UnparsedPublicKey};
 use serde_json::Value;

@@ -1,7 +1,7 @@
 //! One test for each kind of vulnerability that other OpenID providers have had.
 
 use futures::future::join_all;
-use postern_identity::applications::ApplicationFields;
+use postern_applications::ApplicationFields;
 use postern_tasks::logout::GuardedResolver;
 use postern_testing::Authenticator;
 use reqwest::dns::Resolve as _;

@@ -1,6 +1,6 @@
 //! The signing keys and their rotation, and that no key, secret or token leaks.
 
-use postern_identity::applications::ApplicationFields;
+use postern_applications::ApplicationFields;
 use serde_json::Value;
 use testkit::account::{ADA, forms, signed_in};
 use testkit::app::{Backend, TestApp};

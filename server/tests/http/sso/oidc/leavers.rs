@@ -1,6 +1,6 @@
 //! Back-channel logouts reach every application of a person who leaves, whatever the other applications do.
 
-use postern_identity::applications::ApplicationFields;
+use postern_applications::ApplicationFields;
 use testkit::account::{ADA, GRACE, emailed_link, forms, pass_email_step, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::visit::enrol_totp;

@@ -1,6 +1,6 @@
 //! What an application and its request demand of a session, and what the ID token says about it.
 
-use postern_identity::applications::ApplicationFields;
+use postern_applications::ApplicationFields;
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};

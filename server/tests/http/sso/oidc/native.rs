@@ -1,6 +1,6 @@
 //! Any program on a device can claim to be a native application, so the person confirms each request (RFC 8252 §8.6).
 
-use postern_identity::applications::ApplicationFields;
+use postern_applications::ApplicationFields;
 use postern_testing::Authenticator;
 use testkit::account::{ADA, GRACE, Owner, forms, pass_email_step};
 use testkit::app::{Backend, TestApp};

@@ -1,6 +1,6 @@
 //! What real clients send and expect, the headers that browsers act on, and bad input.
 
-use postern_identity::applications::ApplicationFields;
+use postern_applications::ApplicationFields;
 use reqwest::Method;
 use serde_json::json;
 use testkit::account::{ADA, Owner, codes_sent_to, forms, pass_email_step_on, signed_in, wait_for_code};

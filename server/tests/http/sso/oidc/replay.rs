@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use postern_admin::recipes::Recipe;
-use postern_identity::applications::{ApplicationFields, RecipeChoice};
+use postern_applications::{ApplicationFields, RecipeChoice};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use testkit::account::{ADA, signed_in};

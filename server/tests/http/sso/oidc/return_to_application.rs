@@ -1,6 +1,6 @@
 //! A sign-in ends in the application, whichever method is used and however long it takes.
 
-use postern_identity::applications::ApplicationFields;
+use postern_applications::ApplicationFields;
 use postern_testing::Authenticator;
 use serde_json::json;
 use testkit::account::{ADA, Owner, codes_sent_to, forms, pass_email_step_on, pass_totp_step, wait_for_code};

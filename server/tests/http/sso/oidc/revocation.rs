@@ -1,6 +1,6 @@
 //! How tokens end, and how they do not: account changes, revocation and back-channel logout.
 
-use postern_identity::applications::ApplicationFields;
+use postern_applications::ApplicationFields;
 use postern_testing::Authenticator;
 use reqwest::StatusCode;
 use strum::{EnumIter, IntoEnumIterator as _};

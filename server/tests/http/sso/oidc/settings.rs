@@ -1,8 +1,8 @@
 //! The settings that an application has for itself: scopes, lifetime, http, secrets, and the start of a level.
 
 use postern_admin::{AdminError, AdminRefusal};
+use postern_applications::{ApplicationFields, InvalidField};
 use postern_core::model::Timestamp;
-use postern_identity::applications::{ApplicationFields, InvalidField};
 use serde_json::{Value, json};
 use testkit::account::{ADA, signed_in};
 use testkit::app::TestApp;

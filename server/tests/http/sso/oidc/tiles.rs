@@ -1,6 +1,6 @@
 //! Applications in "My applications".
 
-use postern_identity::applications::ApplicationFields;
+use postern_applications::ApplicationFields;
 use postern_testing::Authenticator;
 
 use super::client::{Client, create_group, portal, settings};

@@ -2,10 +2,10 @@
 
 use std::collections::HashSet;
 
+use postern_applications::{Catalog, Groups};
 use postern_core::engine::InternalError;
 use postern_core::model::{User, UserId};
 use postern_directory::plan::{self, Entries, KnownAccount, Plan, Resolution, Situation};
-use postern_identity::applications::{Catalog, Groups};
 use postern_identity::people::PersonRow;
 
 use super::{DirectoryRequest, DirectoryRun};

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use postern_admin::{AdminRefusal, Administration, ApplicationView, Field, Result};
+use postern_applications::rules::{Member, PathPrefix};
+use postern_applications::{ApplicationFields, InvalidField, MAX_MEMBERS, PathRuleFields};
 use postern_core::rules::AllowListEntry;
-use postern_core::rules::gate::{Member, PathPrefix};
-use postern_identity::applications::{ApplicationFields, InvalidField, MAX_MEMBERS, PathRuleFields};
 use serde::{Deserialize, Serialize};
 
 use crate::applications::baseline::Baseline;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use postern_admin::{AccountSummary, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView, Impact};
-use postern_identity::applications::Warning;
+use postern_applications::Warning;
 
 use super::draft::Draft;
 use super::words::{age, announcement, rules_table, uncounted, who_tags};

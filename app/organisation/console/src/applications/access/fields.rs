@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use postern_admin::{AccountPage, AccountSummary, ApplicationView, GroupView};
+use postern_applications::rules::Member;
+use postern_applications::{ApplicationFields, DEFAULT_LEVEL, InvalidField, RADIUS_LEVEL};
 use postern_core::model::EnrolmentWindow;
-use postern_core::rules::gate::Member;
 use postern_core::rules::{AllowListEntry, level};
-use postern_identity::applications::{ApplicationFields, DEFAULT_LEVEL, InvalidField, RADIUS_LEVEL};
 
 use super::draft::{ChangeKind, Draft, NO_FRESHNESS_LIMIT};
 use super::words::{age, domain_label, entry_label};

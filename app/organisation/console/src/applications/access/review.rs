@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use postern_admin::{AdminError, ChangeReport, LevelStart, ReviewedChange};
-use postern_identity::applications::{InvalidField, PathRuleFields};
+use postern_applications::{InvalidField, PathRuleFields};
 use postern_web::ui::flash::{FlashContent, truncate_fields};
 use postern_web::ui::{RefusedForm, handle_refusal};
 

@@ -6,7 +6,7 @@ use postern_admin::{
     AccountPage, AccountSummary, AffectedPeople, AffectedPerson, ApplicationProfile, ApplicationView, ConnectionKind,
     Impact, LevelCoverage,
 };
-use postern_identity::applications::{ApplicationFields, PathRuleFields, Source};
+use postern_applications::{ApplicationFields, PathRuleFields, Source};
 use postern_web::ui::samples::Samples;
 
 use super::column::access_column;

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use postern_admin::ApplicationView;
+use postern_applications::rules::Member;
+use postern_applications::{PathRuleFields, UpcomingLevel};
 use postern_core::rules::AllowListEntry;
-use postern_core::rules::gate::Member;
-use postern_identity::applications::{PathRuleFields, UpcomingLevel};
 use postern_identity::i18n::time;
 
 use crate::prelude::*;

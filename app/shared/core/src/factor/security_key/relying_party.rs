@@ -9,8 +9,8 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use url::{Host, Position, Url};
 
+use crate::model::host::is_within;
 use crate::model::string_conversions::string_conversions;
-use crate::rules::gate::is_within;
 
 const MAX_APP_ID_BYTES: usize = 512;
 

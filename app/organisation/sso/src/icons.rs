@@ -6,18 +6,17 @@ use axum::extract::{Path, State};
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::get;
 use http::{StatusCode, Uri, header};
+use postern_applications::Registry;
+use postern_web::api::ApiRouter;
+use postern_web::ui::{Assets, Site, error_reply};
 
-use super::error_page::error_reply;
-use super::site::{Assets, Site};
-use crate::api::ApiRouter;
-
-/// Returns the route of the icons. It needs no session, because their ids are random.
-pub fn routes() -> ApiRouter<Site> {
-    ApiRouter::new().route(&Assets::application_icon("{id}"), get(serve))
+/// Returns the route of the icons.
+pub fn routes(registry: Registry, site: Site) -> ApiRouter<Site> {
+    ApiRouter::new().route(&Assets::application_icon("{id}"), get(serve)).with_state((registry, site))
 }
 
-async fn serve(State(site): State<Site>, Path(id): Path<String>, uri: Uri) -> Response {
-    match site.applications.load_icon(&id).await {
+async fn serve(State((registry, site)): State<(Registry, Site)>, Path(id): Path<String>, uri: Uri) -> Response {
+    match registry.load_icon(&id).await {
         Ok(Some(image)) => {
             let headers = [(header::CONTENT_TYPE, image.media_type()), (header::CACHE_CONTROL, Assets::CACHE_CONTROL)];
             (headers, image.into_content()).into_response()

@@ -3,16 +3,18 @@
 mod order;
 mod path;
 mod requirement;
-mod target;
+#[cfg(test)]
+mod tests;
 
 use std::fmt;
 
+use postern_core::model::Target;
+use postern_core::model::host::{host_name, is_subdomain, is_within};
 use serde::{Deserialize, Serialize};
 
 pub use order::OpenedPath;
 pub use path::{InvalidPrefix, PathPrefix};
 pub use requirement::{Candidate, InvalidMember, MAX_MAILBOX_PROOF_AGE, Member, Requirement, SessionProofs, Shortfall};
-pub use target::{InvalidTarget, Target};
 
 use path::CanonicalPath;
 
@@ -62,7 +64,7 @@ impl HostPattern {
     /// # Errors
     /// Fails if the input is malformed.
     pub fn parse(text: &str) -> Result<Self, InvalidHost> {
-        let name = |text| target::host_name(text).ok_or(InvalidHost);
+        let name = |text| host_name(text).ok_or(InvalidHost);
         match text.strip_prefix("*.") {
             Some(domain) => name(domain).map(Self::Wildcard),
             None => name(text).map(Self::Exact),
@@ -101,16 +103,6 @@ impl fmt::Display for HostPattern {
             Self::Wildcard(domain) => write!(f, "*.{domain}"),
         }
     }
-}
-
-/// Returns whether `host` is `domain` or one of its subdomains.
-pub fn is_within(host: &str, domain: &str) -> bool {
-    host == domain || is_subdomain(host, domain)
-}
-
-/// Returns whether `host` is a strict subdomain of `domain`.
-fn is_subdomain(host: &str, domain: &str) -> bool {
-    host.strip_suffix(domain).is_some_and(|rest| rest.ends_with('.'))
 }
 
 /// An upper-case HTTP method (RFC 9110 §9.1).

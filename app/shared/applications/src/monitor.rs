@@ -12,8 +12,8 @@ use postern_core::metrics;
 use postern_core::model::{Network, Timestamp};
 use postern_core::port::{Count, MAX_COMMIT_SIZE, Window};
 
-use super::tables::{self, RefusedRequest};
-use crate::backend::Backend;
+use crate::tables::{self, RefusedRequest};
+use postern_identity::Backend;
 
 /// The capacity of each of an application's two logs.
 const MAX_REFUSALS: usize = 20;

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::sent_groups::{SentGroup, SentGroups};
+use crate::sent_groups::{SentGroup, SentGroups};
 
 /// A setting of an application that is missing or invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

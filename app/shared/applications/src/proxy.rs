@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
+use crate::rules::{Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules};
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use postern_core::model::GroupName;
-use postern_core::rules::gate::{Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Target};
+use postern_core::model::Target;
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 

@@ -10,8 +10,8 @@ use postern_core::model::{Group, GroupId, Timestamp};
 use postern_core::port::{IndexRange, Key, Order};
 use serde::{Deserialize, Serialize};
 
-use super::application::Application;
-use super::icon::IconImage;
+use crate::application::Application;
+use crate::icon::IconImage;
 
 const APPLICATIONS: &str = "application";
 const GROUPS: &str = "group";

@@ -13,16 +13,16 @@ use postern_core::metrics;
 use postern_core::model::{Group, GroupId, Timestamp};
 use postern_core::port::{Expect, Revision};
 
-use super::application::{Application, OpenIdApplication, Source};
-use super::catalog::{Catalog, StoredRecords};
-use super::declarations::Declarations;
-use super::fields::changed_values;
-use super::groups::Groups;
-use super::icon::IconImage;
-use super::tables::{self, DeclaredApplication, DeclaredApplications};
-use crate::accounts::tables::DELETIONS_LIMITS;
-use crate::audit::{Action, Actor, AuditLog, AuditedApplication};
-use crate::backend::Backend;
+use crate::application::{Application, OpenIdApplication, Source};
+use crate::catalog::{Catalog, StoredRecords};
+use crate::declarations::Declarations;
+use crate::fields::changed_values;
+use crate::groups::Groups;
+use crate::icon::IconImage;
+use crate::tables::{self, DeclaredApplication, DeclaredApplications};
+use postern_identity::Backend;
+use postern_identity::accounts::tables::DELETIONS_LIMITS;
+use postern_identity::audit::{Action, Actor, AuditLog, AuditedApplication};
 
 /// How long a catalog is used without asking the store. The server refreshes it more often, so that no request has to.
 const MAX_AGE: Duration = Duration::from_secs(2);

@@ -3,11 +3,11 @@
 
 use std::time::Duration;
 
+use crate::rules::Requirement;
 use postern_core::model::GroupName;
-use postern_core::rules::gate::Requirement;
 use serde::{Deserialize, Serialize};
 
-use super::scope::{Scope, Scopes};
+use crate::scope::{Scope, Scopes};
 
 /// How many restrictions an application keeps. Beyond that, the grants from before the oldest one end.
 const MAX_RESTRICTIONS: usize = 16;

@@ -6,7 +6,7 @@ use postern_core::model::GroupName;
 use postern_core::model::typed_text::display_name;
 use serde::{Deserialize, Serialize};
 
-use super::lists::{distinct, list};
+use crate::lists::{distinct, list};
 
 /// The groups that an application receives: those of a list, or by default all. `G` identifies a group.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

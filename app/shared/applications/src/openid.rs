@@ -3,15 +3,15 @@
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use std::time::Duration;
 
-use postern_core::rules::gate::is_within;
+use postern_core::model::host::is_within;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use subtle::ConstantTimeEq as _;
 use url::{Host, Position, Url};
 
-use super::algorithm::Algorithm;
-use super::recipe::RecipeChoice;
-use super::scope::{Scope, Scopes};
+use crate::algorithm::Algorithm;
+use crate::recipe::RecipeChoice;
+use crate::scope::{Scope, Scopes};
 
 pub(super) const DEFAULT_REFRESH_LIFETIME: Duration = Duration::from_hours(30 * 24);
 

@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::{EmailAddress, FactorLevel, GroupName, Proof, Timestamp, UserId};
-use crate::rules::level::Level;
-use crate::rules::sign_up::AllowListEntry;
-use crate::rules::step_up;
+use postern_core::model::{EmailAddress, FactorLevel, GroupName, Proof, Timestamp, UserId};
+use postern_core::rules::AllowListEntry;
+use postern_core::rules::level::Level;
+use postern_core::rules::step_up;
 
 /// How long a verified mailbox counts as membership of its domain. A leaver may keep a passkey, but loses the mailbox.
 pub const MAX_MAILBOX_PROOF_AGE: Duration = Duration::from_hours(90 * 24);

@@ -4,23 +4,24 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use std::net::IpAddr;
 use std::sync::{Arc, OnceLock};
 
+use crate::rules::{HostPattern, Method, Requirement, Rules, Unmatched};
 use data_encoding::HEXLOWER;
 use ipnet::IpNet;
 use postern_core::engine::InternalError;
+use postern_core::model::Target;
 use postern_core::model::{GroupId, RadiusFailures, Timestamp, UserId};
 use postern_core::port::Revision;
-use postern_core::rules::gate::{HostPattern, Method, Requirement, Rules, Target, Unmatched};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
-use super::application::{Application, OpenIdApplication, Source};
-use super::declarations::{Declarations, GateSettings, host_id};
-use super::groups::Groups;
-use super::openid::with_any_port;
-use super::radius::RadiusConnection;
-use super::rule_index::RuleIndex;
-use crate::backend::Settings;
-use crate::search::fold;
+use crate::application::{Application, OpenIdApplication, Source};
+use crate::declarations::{Declarations, GateSettings, host_id};
+use crate::groups::Groups;
+use crate::openid::with_any_port;
+use crate::radius::RadiusConnection;
+use crate::rule_index::RuleIndex;
+use postern_identity::Settings;
+use postern_identity::search::fold;
 
 /// What the store has.
 #[derive(Default)]

@@ -2,11 +2,11 @@
 //!
 //! The last known catalog is recent enough: a key that was added a moment before a rule is approved too.
 
+use crate::rules::Candidate;
 use postern_core::model::{GroupId, User, UserId};
-use postern_core::rules::gate::Candidate;
 
-use super::registry::Registry;
-use crate::accounts::{Level3Rules, address_of};
+use crate::registry::Registry;
+use postern_identity::accounts::{Level3Rules, address_of};
 
 impl Level3Rules for Registry {
     fn admits(&self, id: UserId, user: &User) -> bool {

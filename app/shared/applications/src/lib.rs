@@ -1,7 +1,15 @@
 //! The applications that Postern protects, and the groups by which they admit people.
 //!
+//! The protocols and the console are in `app/organisation`. This crate is below them, because an account's pages list its
+//! applications, and an invitation gives groups. On a portal without applications, the [`Catalog`] is simply empty.
+//!
+//! Whatever uses the store fails if it is unavailable or a record is unreadable. `# Errors` sections omit both.
+//!
+//! May use `postern-core` and `postern-identity`.
+//!
 //! | file | contents |
 //! |---|---|
+//! | [`rules`] | which requests a rule matches, and who may send them |
 //! | `application` | what all applications have |
 //! | `openid`, `scope`, `algorithm`, `proxy`, `radius` | their connections: OpenID Connect, a reverse proxy or RADIUS |
 //! | `icon` | the image that stands for one |
@@ -18,6 +26,13 @@
 //! | `warnings` | settings that work, but may not be meant |
 //! | `monitor` | each application's last request and last refusals |
 //! | `tables` | what is stored |
+//!
+//! Tests are beside the code, and in `app/tests/integration/organisation`.
+
+#![deny(missing_docs)]
+
+#[macro_use]
+extern crate postern_identity;
 
 mod access;
 mod algorithm;
@@ -38,6 +53,7 @@ mod recipe;
 mod registry;
 mod restriction;
 mod rule_index;
+pub mod rules;
 mod scope;
 mod sent_groups;
 pub mod tables;
@@ -65,3 +81,5 @@ pub use scope::{Scope, Scopes};
 pub use sent_groups::{SentGroup, SentGroups};
 pub use tables::RefusedRequest;
 pub use warnings::Warning;
+
+translations!();

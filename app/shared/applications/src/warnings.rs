@@ -1,14 +1,14 @@
 //! Settings of an application that are valid, but may not do what the admin means.
 
+use crate::rules::{Member, Requirement};
 use postern_core::model::GroupName;
 use postern_core::rules::SignUp;
-use postern_core::rules::gate::{Member, Requirement};
 use serde::{Deserialize, Serialize};
 
-use super::application::{Application, Source};
-use super::catalog::{Catalog, HostProblem};
-use super::proxy::PathAccess;
-use crate::backend::Settings;
+use crate::application::{Application, Source};
+use crate::catalog::{Catalog, HostProblem};
+use crate::proxy::PathAccess;
+use postern_identity::Settings;
 
 /// A likely mistake in an application's settings. It does not prevent saving them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

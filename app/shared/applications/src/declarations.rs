@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use postern_core::rules::gate::{HostPattern, PathPrefix, Requirement, Rule, Rules, is_within};
+use crate::rules::{HostPattern, PathPrefix, Requirement, Rule, Rules};
+use postern_core::model::host::is_within;
 use postern_core::rules::level;
 
-use super::application::{Application, Connection, Source};
-use super::proxy::{PathAccess, PathRule, ProxyConnection, RemoteUser};
-use super::sent_groups::SentGroups;
+use crate::application::{Application, Connection, Source};
+use crate::proxy::{PathAccess, PathRule, ProxyConnection, RemoteUser};
+use crate::sent_groups::SentGroups;
 
 /// The applications and rules that come from files instead of the store.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

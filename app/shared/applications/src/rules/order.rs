@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::slice;
 
 use super::{HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules};
-use crate::rules::level::PASSKEY;
+use postern_core::rules::level::PASSKEY;
 
 /// A restricted path that an earlier rule opens.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
+use crate::rules::*;
 use postern_core::model::{EmailAddress, FactorId, FactorLevel, GroupName, Proof, Timestamp};
-use postern_core::rules::gate::*;
 use postern_core::rules::level::Level;
 use proptest::prelude::*;
 
@@ -65,16 +65,6 @@ fn host_pattern_is_lowercased_and_name_omits_wildcard() {
     for text in ["Example.org", "*.Example.org"] {
         let pattern = HostPattern::parse(text).expect(text);
         assert_eq!((pattern.name(), pattern.to_string()), ("example.org", text.to_lowercase()));
-    }
-}
-
-#[test]
-fn is_within_matches_only_domain_and_subdomains() {
-    for host in ["example.org", "a.example.org", "a.b.example.org"] {
-        assert!(is_within(host, "example.org"), "{host}");
-    }
-    for host in ["org", "notexample.org", "example.org.evil.example"] {
-        assert!(!is_within(host, "example.org"), "{host}");
     }
 }
 

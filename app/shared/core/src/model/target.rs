@@ -3,8 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-/// The maximum length of a host name (RFC 1035 §2.3.4).
-const MAX_HOST_LEN: usize = 253;
+use super::host::host_name;
 
 /// A URL of an application: `https://wiki.example.org/page?query`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -96,15 +95,6 @@ impl Target {
         }
         self
     }
-}
-
-/// Returns a host name in lower case, without a trailing dot; `None` if it is invalid. Underscores occur in practice.
-pub(super) fn host_name(text: &str) -> Option<String> {
-    let name = text.strip_suffix('.').unwrap_or(text);
-    let is_label = |label: &str| {
-        !label.is_empty() && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
-    };
-    (name.len() <= MAX_HOST_LEN && name.split('.').all(is_label)).then(|| name.to_ascii_lowercase())
 }
 
 fn parse_port(text: &str) -> Result<u16, InvalidTarget> {

@@ -1,20 +1,21 @@
 //! Decides whether an account may open an application. Sessions, app passwords, tokens, explanations and previews all
 //! go through [`Principal::check`].
 
+use crate::rules::{Candidate, Member, Method, Requirement, SessionProofs, Shortfall};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, hotp, totp};
+use postern_core::model::Target;
 use postern_core::model::{EmailAddress, FactorKind, FactorLevel, GroupName, Proof, Timestamp, User, UserId};
-use postern_core::rules::gate::{Candidate, Member, Method, Requirement, SessionProofs, Shortfall, Target};
 use postern_core::rules::level::Level;
 use serde::{Deserialize, Serialize};
 
-use super::application::{Application, Connection, UpcomingLevel};
-use super::catalog::Catalog;
-use super::groups::Groups;
-use crate::accounts::address_of;
-use crate::backend::Settings;
-use crate::people::{LifecycleState, PersonRow};
+use crate::application::{Application, Connection, UpcomingLevel};
+use crate::catalog::Catalog;
+use crate::groups::Groups;
+use postern_identity::Settings;
+use postern_identity::accounts::address_of;
+use postern_identity::people::{LifecycleState, PersonRow};
 
 /// What access rules know about an account.
 #[derive(Clone, Debug)]

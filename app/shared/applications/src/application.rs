@@ -2,19 +2,19 @@
 
 use std::collections::BTreeSet;
 
+use crate::rules::{Member, Requirement, Rules};
 use itertools::Itertools as _;
 use postern_core::model::{FactorLevel, GroupName, Timestamp};
-use postern_core::rules::gate::{Member, Requirement, Rules};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::openid::OpenIdConnection;
-use super::proxy::{PathAccess, ProxyConnection};
-use super::radius::RadiusConnection;
-use super::restriction::Restriction;
-use super::scope::{Scope, Scopes};
-use super::sent_groups::SentGroups;
-use crate::audit::AuditedApplication;
+use crate::openid::OpenIdConnection;
+use crate::proxy::{PathAccess, ProxyConnection};
+use crate::radius::RadiusConnection;
+use crate::restriction::Restriction;
+use crate::scope::{Scope, Scopes};
+use crate::sent_groups::SentGroups;
+use postern_identity::audit::AuditedApplication;
 
 /// An application. `G` identifies a group: by name, and in the store by id. `C` is the connection.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

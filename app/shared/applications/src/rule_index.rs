@@ -3,11 +3,11 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
+use crate::rules::{Member, Requirement};
 use postern_core::model::UserId;
-use postern_core::rules::gate::{Member, Requirement};
 use postern_core::rules::{AllowListEntry, level};
 
-use super::application::Application;
+use crate::application::Application;
 
 #[derive(Default)]
 pub(super) struct RuleIndex {

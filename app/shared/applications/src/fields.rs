@@ -3,27 +3,27 @@
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use crate::rules::{HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules};
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::model::typed_text::display_name;
 use postern_core::model::{Secret, TimeZone, Timestamp};
-use postern_core::rules::gate::{HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use utoipa::ToSchema;
 
-use super::algorithm::Algorithm;
-use super::application::{Application, Connection, Source, UpcomingLevel};
-use super::invalid_field::InvalidField;
-use super::lists::list;
-use super::openid::{DEFAULT_REFRESH_LIFETIME, OpenIdConnection, SecretHash, is_redirect_uri, is_web_url};
-use super::proxy::{PathAccess, PathRule, ProxyConnection, RemoteUser};
-use super::radius::{GroupAttribute, RADIUS_LEVEL, RadiusConnection, parse_client};
-use super::recipe::RecipeChoice;
-use super::scope::{Scope, Scopes};
-use super::sent_groups::SentGroups;
-use crate::accounts::checked_name;
-use crate::audit::AuditValue;
-use crate::import::{non_blank, quoted};
+use crate::algorithm::Algorithm;
+use crate::application::{Application, Connection, Source, UpcomingLevel};
+use crate::invalid_field::InvalidField;
+use crate::lists::list;
+use crate::openid::{DEFAULT_REFRESH_LIFETIME, OpenIdConnection, SecretHash, is_redirect_uri, is_web_url};
+use crate::proxy::{PathAccess, PathRule, ProxyConnection, RemoteUser};
+use crate::radius::{GroupAttribute, RADIUS_LEVEL, RadiusConnection, parse_client};
+use crate::recipe::RecipeChoice;
+use crate::scope::{Scope, Scopes};
+use crate::sent_groups::SentGroups;
+use postern_identity::accounts::checked_name;
+use postern_identity::audit::AuditValue;
+use postern_identity::import::{non_blank, quoted};
 
 /// The level of an application that names none: a second factor.
 pub const DEFAULT_LEVEL: u8 = 2;
