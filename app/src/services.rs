@@ -128,14 +128,14 @@ impl Services {
             people: identity.people.clone(),
             audit: audit.clone(),
             api_keys: api_keys.clone(),
-            provider: oidc.clone(),
+            grants: Arc::new(oidc.clone()),
             monitor: monitor.clone(),
             registry: registry.clone(),
             deletion: deletion.clone(),
         };
 
         let directory = DirectorySync::new(backend.clone());
-        let admin = administration(&identity, &upkeep, &directory, &hardware_tokens);
+        let admin = administration(&identity, &upkeep, oidc.clone(), &directory, &hardware_tokens);
         let sample_company = Self::sample_company(&backend, &store_identity, &audit, &registry, &methods);
 
         Self {
@@ -155,7 +155,7 @@ impl Services {
                 notes.clone(),
                 methods.into(),
             ),
-            accounts: Accounts::new(&identity, deletion, oidc.clone(), registry.clone()),
+            accounts: Accounts::new(&identity, deletion, Arc::new(oidc.clone()), registry.clone()),
             reports: Reports::new(&identity, api_keys),
             demo: DemoDevices::new(backend.clone(), identity.repository.clone()),
             repository: identity.repository.clone(),
@@ -216,6 +216,7 @@ impl Services {
 fn administration(
     identity: &IdentityServices,
     upkeep: &Upkeep,
+    provider: Provider,
     directory: &DirectorySync,
     hardware_tokens: &HardwareTokens,
 ) -> Administration {
@@ -228,7 +229,7 @@ fn administration(
         people,
         audit,
         api_keys,
-        provider,
+        grants: _,
         monitor,
         registry,
         deletion,

@@ -59,8 +59,6 @@ fn pages(dependencies: &RouterConfig<'_>, site: &Site) -> Router {
         accounts: services.accounts.clone(),
         reports: services.reports.clone(),
         sign_in: services.sign_in.clone(),
-        gate: services.gate.clone(),
-        radius: services.radius.clone(),
     };
 
     let pages = Router::new()
@@ -69,7 +67,8 @@ fn pages(dependencies: &RouterConfig<'_>, site: &Site) -> Router {
         .merge(postern_self_service::pages(account, factors))
         .merge(gate::pages(services.gate.clone()))
         .merge(oidc::pages(services.oidc.clone()))
-        .merge(postern_console::pages(&services.admin, Arc::clone(process)))
+        .merge(postern_sso::radius::pages(services.radius.clone(), services.accounts.clone()))
+        .merge(postern_console::pages(&services.admin, services.security_keys.clone(), Arc::clone(process)))
         .merge(postern_setup::pages(services.setup.clone(), Arc::clone(process)))
         .merge(unless_off(features.mfa_api, postern_mfa_api::pages(mfa_api(config, services))))
         .merge(unless_off(features.vault, postern_vault::pages(vaults.clone())))

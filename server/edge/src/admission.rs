@@ -10,8 +10,8 @@ use postern_core::model::Network;
 use postern_core::rules::quota::{Permit, Quota};
 use postern_listener::IPV6_48_MULTIPLIER;
 use postern_platform::telemetry::RateLimit;
-use postern_sso::oidc::OAuthError;
 use postern_web::api::{InternalErrorKind, Problem, problem_kind};
+use postern_web::protocols::oauth_error_for;
 
 use super::errors::ErrorFormat;
 
@@ -133,8 +133,7 @@ impl Rejection {
         match format {
             ErrorFormat::Problem => Problem::new(problem_kind::OVERLOADED, text).retry_after(secs).into_response(),
             ErrorFormat::OAuth => {
-                ([(header::RETRY_AFTER, secs)], OAuthError::response_for_status(StatusCode::SERVICE_UNAVAILABLE))
-                    .into_response()
+                ([(header::RETRY_AFTER, secs)], oauth_error_for(StatusCode::SERVICE_UNAVAILABLE)).into_response()
             }
             ErrorFormat::Page => (StatusCode::SERVICE_UNAVAILABLE, [(header::RETRY_AFTER, secs)], text).into_response(),
         }

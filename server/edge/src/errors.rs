@@ -5,8 +5,8 @@ use std::any::Any;
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, Uri, header};
 use postern_core::engine::InternalError;
-use postern_sso::oidc::{self, OAuthError};
 use postern_web::api::{InternalErrorKind, InternalErrorReport, Problem, REFERENCE, ToProblem as _, next_reference};
+use postern_web::protocols::{oauth_error, oauth_error_for, oidc_path};
 use postern_web::ui::{ErrorPage, Site, error_reply, other_host, path};
 
 use crate::health;
@@ -24,7 +24,7 @@ impl ErrorFormat {
     pub fn for_path(path: &str) -> Self {
         if path.starts_with("/api/") || health::PATHS.contains(&path) {
             Self::Problem
-        } else if oidc::path::API.contains(&path) {
+        } else if oidc_path::API.contains(&path) {
             Self::OAuth
         } else {
             Self::Page
@@ -36,7 +36,7 @@ impl ErrorFormat {
 pub fn internal(error: InternalError, site: &Site, uri: &Uri, format: ErrorFormat) -> Response {
     match format {
         ErrorFormat::Problem => error.to_problem().into_response(),
-        ErrorFormat::OAuth => OAuthError::response_for_status(InternalErrorReport::log(&error).kind.status()),
+        ErrorFormat::OAuth => oauth_error_for(InternalErrorReport::log(&error).kind.status()),
         ErrorFormat::Page => error_reply(&error.into(), site, path::target(uri)).into_response(),
     }
 }
@@ -55,8 +55,11 @@ pub fn render(response: Response, site: &Site, uri: &Uri, format: ErrorFormat) -
     let target = path::target(uri);
     let mut rendered = match format {
         ErrorFormat::Problem => problem(&response, site).into_response(),
-        ErrorFormat::OAuth if status == StatusCode::MISDIRECTED_REQUEST => OAuthError::wrong_host(&site.origin()),
-        ErrorFormat::OAuth => OAuthError::response_for_status(status),
+        ErrorFormat::OAuth if status == StatusCode::MISDIRECTED_REQUEST => {
+            let advice = format!("this host name is unknown: use {}, or add the name to internal_hosts", site.origin());
+            oauth_error(status, "invalid_request", &advice)
+        }
+        ErrorFormat::OAuth => oauth_error_for(status),
         ErrorFormat::Page if status == StatusCode::MISDIRECTED_REQUEST => other_host(site).into_response(),
         ErrorFormat::Page => error_page(&response).reply(status, site, target).into_response(),
     };

@@ -6,7 +6,7 @@ use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 use postern_config::{Config, PublicOrigin};
 use postern_listener::FORWARD_AUTH_PATHS;
 use postern_platform::telemetry::RateLimit;
-use postern_sso::oidc;
+use postern_web::protocols::oidc_path;
 use postern_web::ui::Assets;
 
 use super::errors::ErrorFormat;
@@ -16,7 +16,7 @@ use crate::health;
 /// Maximum length of the request path and query (RFC 9110 §4.1).
 const MAX_TARGET_BYTES: usize = 8_000;
 const MAX_LOGGED_HOST_BYTES: usize = 100;
-/// The APIs that are also served under `internal_hosts`, besides [`oidc::path::API`].
+/// The APIs that are also served under `internal_hosts`, besides [`oidc_path::API`].
 const SERVICE_APIS: [&str; 3] = ["/api/v1/mfa", "/api/v1/vault", "/api/v1/quorum"];
 const FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
 
@@ -54,7 +54,7 @@ impl Guard {
             return Some(self.misdirected_response(host, origin, method, target));
         }
 
-        let is_cross_site_endpoint = format == ErrorFormat::OAuth || oidc::path::BROWSER.contains(&uri.path());
+        let is_cross_site_endpoint = format == ErrorFormat::OAuth || oidc_path::BROWSER.contains(&uri.path());
         let is_forged = !method.is_safe()
             && !is_cross_site_endpoint
             && !is_same_origin(headers, origin, format == ErrorFormat::Problem);
@@ -106,7 +106,7 @@ impl Guard {
 
 fn is_called_by_programs(path: &str) -> bool {
     let has_prefix = |prefix| path.strip_prefix(prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
-    SERVICE_APIS.into_iter().any(has_prefix) || oidc::path::API.contains(&path)
+    SERVICE_APIS.into_iter().any(has_prefix) || oidc_path::API.contains(&path)
 }
 
 /// The CSRF check. `Sec-Fetch-Site` decides if present, otherwise `Origin`. A request with neither is not from a

@@ -4,7 +4,7 @@ use axum::response::Response;
 use http::request::Parts;
 use http::{HeaderMap, HeaderName, HeaderValue, header};
 use postern_listener::FORWARD_AUTH_PATHS;
-use postern_sso::oidc;
+use postern_web::protocols::oidc_path;
 use postern_web::ui::path::{API_REFERENCE, Page, VAULT_OFFLINE, VAULT_WORKER};
 use postern_web::ui::{KeepOpener, Site};
 
@@ -90,11 +90,11 @@ const CORS: [(HeaderName, HeaderValue); 2] = [
 /// Userinfo returns personal data, so only the origins of registered applications may read it (OWASP ASVS 5.0, 3.4.2).
 pub fn allowed_origin(request: &Parts, site: &Site) -> Option<HeaderValue> {
     let path = request.uri.path();
-    if path == oidc::path::USERINFO {
+    if path == oidc_path::USERINFO {
         let origin = request.headers.get(header::ORIGIN)?;
         return site.has_redirect_uri_at(origin.to_str().ok()?).then(|| origin.clone());
     }
-    oidc::path::API.contains(&path).then_some(const { HeaderValue::from_static("*") })
+    oidc_path::API.contains(&path).then_some(const { HeaderValue::from_static("*") })
 }
 
 /// Adds the security headers to the response to a request for `path`.
@@ -105,7 +105,7 @@ pub fn add(response: &mut Response, path: &str, https: bool, allowed_origin: Opt
         headers.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, origin);
         headers.extend(CORS);
     }
-    if path == oidc::path::USERINFO {
+    if path == oidc_path::USERINFO {
         headers.append(header::VARY, const { HeaderValue::from_static("origin") });
     }
     if keeps_opener {
@@ -119,7 +119,7 @@ pub fn add(response: &mut Response, path: &str, https: bool, allowed_origin: Opt
 /// so that the opener also survives a rejection that no route has seen.
 fn keeps_opener(response: &Response, path: &str) -> bool {
     response.extensions().get::<KeepOpener>().is_some()
-        || oidc::path::BROWSER.contains(&path)
+        || oidc_path::BROWSER.contains(&path)
         || path == Page::AUTHORIZATION.path()
 }
 

@@ -12,7 +12,7 @@ use metrics::counter;
 use postern_listener::{Client, FORWARDED_FOR, TrustedProxies};
 use postern_platform::telemetry::RateLimit;
 use postern_platform::telemetry::metrics::UNKNOWN_CLIENTS;
-use postern_sso::gate::api::ProxyTrust;
+use postern_web::protocols::ProxyTrust;
 
 use crate::health;
 

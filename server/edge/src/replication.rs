@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 
 use axum::response::Response;
 use http::{Method, StatusCode};
-use postern_sso::oidc::path::LOGOUT;
+use postern_web::protocols::oidc_path::LOGOUT;
 use postern_web::session::ReportsChange;
 use postern_web::ui::pages_above_forms;
 use postern_web::ui::path::Page;

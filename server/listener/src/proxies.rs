@@ -9,7 +9,7 @@ use std::sync::Arc;
 use http::{HeaderMap, HeaderName};
 use ipnet::IpNet;
 use postern_core::model::{Network, parse_hop};
-use postern_sso::gate::api::{AUTH_REQUEST, FORWARD_AUTH};
+use postern_web::protocols::{AUTH_REQUEST, FORWARD_AUTH};
 use strum::IntoStaticStr;
 
 pub const FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");

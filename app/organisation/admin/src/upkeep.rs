@@ -8,6 +8,7 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
 use postern_core::model::{EmailAddress, FactorLevel, TimeBounds, Timestamp, User, UserId};
 use postern_core::port::Lane;
+use postern_identity::Grants;
 use postern_identity::accounts::records::{ApiKeyFollowUp, FollowUp};
 use postern_identity::accounts::{
     AccountEditor, AccountPolicy, ActivityLog, UserRepository, address_of, announce_expiries, last_written, tables,
@@ -17,7 +18,6 @@ use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog, Subject, merg
 use postern_identity::email::EmailQueue;
 use postern_identity::people::{LifecycleState, People, PersonRow};
 use postern_identity::{AccountDeletion, ApiKeys, Backend, DeletionReason, Suspension};
-use postern_sso::oidc::Provider;
 
 use crate::attempt::named_account;
 use crate::end_date::disable_if_ended;
@@ -37,7 +37,7 @@ pub struct Upkeep {
     pub people: People,
     pub audit: AuditLog,
     pub api_keys: Arc<dyn ApiKeys>,
-    pub provider: Provider,
+    pub grants: Arc<dyn Grants>,
     pub monitor: Monitor,
     pub registry: Registry,
     pub deletion: AccountDeletion,
@@ -75,17 +75,11 @@ impl Upkeep {
     }
 
     async fn follow_up(&self, follow_up: FollowUp) -> Result<()> {
-        let FollowUp { account, ends_grants, new_proofs, logs_out_everywhere, withdraws_invitations, api_keys } =
-            follow_up;
+        let account = follow_up.account;
 
-        self.follow_up_api_keys(account, api_keys).await?;
-        if ends_grants {
-            self.provider.end_invalid_grants_of(account, &new_proofs).await?;
-        }
-        if logs_out_everywhere {
-            self.provider.log_out_everywhere(account).await?;
-        }
-        if withdraws_invitations {
+        self.follow_up_api_keys(account, &follow_up.api_keys).await?;
+        self.grants.follow_up(&follow_up).await?;
+        if follow_up.withdraws_invitations {
             for recipient in self.people.with_link_from(account).await? {
                 self.revoke_if_withdrawn(recipient).await?;
                 self.end_enrolment_if_withdrawn(recipient).await?;
@@ -94,17 +88,17 @@ impl Upkeep {
         Ok(())
     }
 
-    async fn follow_up_api_keys(&self, account: UserId, follow_up: ApiKeyFollowUp) -> Result<(), InternalError> {
+    async fn follow_up_api_keys(&self, account: UserId, follow_up: &ApiKeyFollowUp) -> Result<(), InternalError> {
         let ApiKeyFollowUp { restored_since, copies_end_date, forgotten_address } = follow_up;
 
         if let Some(since) = restored_since {
-            self.suspend_api_keys(account, Suspension::Reported(since)).await?;
+            self.suspend_api_keys(account, Suspension::Reported(*since)).await?;
         }
-        if copies_end_date {
+        if *copies_end_date {
             self.suspend_api_keys(account, Suspension::EndDateChanged).await?;
         }
         if let Some(address) = forgotten_address {
-            self.suspend_orphaned_api_keys(account, &address).await?;
+            self.suspend_orphaned_api_keys(account, address).await?;
         }
         Ok(())
     }

@@ -19,6 +19,7 @@ mod api_keys;
 mod applications;
 mod audit;
 mod components;
+mod console_passkey;
 mod directory;
 mod download;
 mod email;
@@ -49,6 +50,7 @@ use postern_admin::status_api::Process;
 use postern_admin::{AccountView, AdminError, AdminRefusal, Administration, Authorizer, Result, Totals};
 use postern_core::model::{Permission, Role, SessionContext};
 use postern_core::rules::Availability;
+use postern_sign_in::factors::webauthn::SecurityKeys;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{FormBody, StepUpFactor};
 use strum::VariantArray as _;
@@ -68,8 +70,8 @@ pub const UPLOAD_PATHS: [&str; 4] = [
     applications::icon::UploadIcon::PATH,
 ];
 
-/// Returns the pages and forms below `/admin`.
-pub fn pages(admin: &Administration, process: Arc<dyn Process>) -> Router {
+/// Returns the pages and forms below `/admin`, and the page that adds a console passkey.
+pub fn pages(admin: &Administration, security_keys: SecurityKeys, process: Arc<dyn Process>) -> Router {
     Router::new()
         .merge(overview::routes())
         .merge(people::routes())
@@ -86,6 +88,7 @@ pub fn pages(admin: &Administration, process: Arc<dyn Process>) -> Router {
         .merge(guides::routes())
         .route_layer(map_response(explain_refusal))
         .with_state(Console { authorizer: Authorizer::new(admin), process })
+        .merge(console_passkey::routes().with_state(security_keys))
 }
 
 /// The state of the console's router. A page or form reaches the use cases only by extracting an [`Administration`].

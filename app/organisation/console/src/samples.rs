@@ -4,12 +4,15 @@ use std::time::Duration;
 
 use postern_admin::MailStatus;
 use postern_admin::checks::Check;
+use postern_core::factor::security_key;
 use postern_core::model::{AdminToken, AdminTokenValue, AppPasswordValue, Permission, Role};
+use postern_core::model::{FactorRecord, KeyResponseError, Secret};
 use postern_core::port::StoreStatus;
 use postern_identity::settings::Settings;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::samples::{Samples, at};
 
+use super::console_passkey::{ConsolePasskeyCard, Step};
 use super::guides::{self, Guide};
 use super::health::Health;
 use super::sample_data::{Pages, failing, frame, healthy};
@@ -28,11 +31,33 @@ pub fn samples(samples: &mut Samples, factors: &FactorCatalog) {
     hardware_tokens::samples::samples(samples);
     api_keys::samples::samples(samples);
     admin_token_samples(samples);
+    console_passkey_samples(samples);
     no_access_samples(samples);
     settings_samples(samples, &frame(paths::SETTINGS, Role::Administrator));
     guide_sample(samples, frame(paths::GUIDES, Role::Auditor));
     audit::samples(samples, &frame(paths::AUDIT, Role::Auditor));
     person::samples(samples, factors);
+}
+
+fn console_passkey_samples(samples: &mut Samples) {
+    let state = Secret::new(Vec::new());
+    let key = FactorRecord::confirmed([1; 16].into(), security_key::KIND, "The spare key".to_owned(), state, at());
+
+    for (name, step, refusal) in [
+        ("verify", Step::Verify, None),
+        ("ask-operator", Step::AskAdmin, None),
+        ("approve", Step::Approve, None),
+        ("confirm", Step::Confirm, None),
+        ("other-key", Step::Confirm, Some(Refusal::BadAssertion(KeyResponseError::UnknownKey))),
+        ("done", Step::Done, None),
+    ] {
+        let approval_code = Some("1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
+        let console_passkeys = vec!["The blue key".to_owned()];
+        let card = ConsolePasskeyCard { step, key: key.clone(), approval_code, console_passkeys, refusal };
+        samples.add(format!("role-key-{name}"), Page::CONSOLE_PASSKEY, || {
+            card.view("http://localhost:3000".to_owned(), at())
+        });
+    }
 }
 
 fn guide_sample(samples: &mut Samples, frame: Frame) {

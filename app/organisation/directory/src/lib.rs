@@ -10,7 +10,6 @@
 //! | `reader`, `read_error` | what a directory delivers, whatever its protocol |
 //! | `plan` | a pure function from entries and accounts to changes |
 //! | `report`, `runs` | what admins see of a plan, and of the last runs |
-//! | `link` | what is shown of the entry that an account follows |
 //! | `service`, `connection` | connecting a directory, beginning runs, and their status |
 //! | `active_run` | a run in progress, and the lease that admits one at a time |
 //! | `records`, `tables` | what is stored, and under which keys |
@@ -24,7 +23,6 @@ extern crate postern_identity;
 
 mod active_run;
 mod connection;
-mod link;
 pub mod plan;
 mod read_error;
 mod reader;
@@ -37,7 +35,6 @@ mod text;
 
 pub use active_run::ActiveRun;
 pub use connection::{DirectorySettings, GroupMapping};
-pub use link::{LinkStatus, LinkView, proposed_address};
 pub use read_error::{ReadError, ReadErrorKind};
 pub use reader::{DirectoryReader, Entry, qualified_id};
 pub use report::{

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use postern_applications::LinkView;
 use postern_core::assurance::OwnerAction;
 use postern_core::engine::Result;
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
     Account, AccountContext, AppPassword, Event, EventKind, GroupName, RadiusRefusal, Timestamp,
 };
-use postern_directory::LinkView;
+use postern_identity::DeviceView;
 use postern_identity::email::AccountChange;
-use postern_sso::oidc::DeviceView;
 use serde::Serialize;
 
 use super::service::Accounts;

@@ -2,7 +2,7 @@
 //!
 //! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
 //!
-//! May use `postern-core`, `postern-identity`, `postern-web`, `postern-sign-in`, `postern-sso` and `postern-directory`.
+//! May use `postern-core`, `postern-identity`, `postern-applications`, `postern-web` and `postern-sign-in`.
 //!
 //! Tests are in `app/tests/integration/account`, `server/tests/http/account` and `end2end/tests/account`.
 
@@ -25,14 +25,13 @@ mod suggestion;
 use axum::Router;
 use axum::extract::FromRef;
 use postern_sign_in::SignIn;
-use postern_sso::gate::Gate;
-use postern_sso::radius::Radius;
 use postern_web::api::ApiRouter;
 use postern_web::ui::Site;
 use postern_web::ui::factor::FactorCatalog;
 
 pub use export::Export;
 pub use from_session::ClaimableFactor;
+pub use pages::flash::flash_note;
 pub use pages::home::HomeGuide;
 #[cfg(debug_assertions)]
 pub use pages::samples::samples;
@@ -48,10 +47,6 @@ pub struct AccountPages {
     pub accounts: Accounts,
     pub reports: Reports,
     pub sign_in: SignIn,
-    /// Says which hosts take app passwords.
-    pub gate: Gate,
-    /// Unlocks an application that has seen too many wrong codes.
-    pub radius: Radius,
 }
 
 impl FromRef<AccountPages> for Accounts {
@@ -78,13 +73,11 @@ pub fn pages(services: AccountPages, factors: &FactorCatalog) -> Router {
         .merge(pages::add_factor::routes())
         .merge(pages::confirm_token::routes())
         .merge(pages::rename_factor::routes())
-        .merge(pages::console_passkey::routes())
         .merge(pages::remove_factor::routes())
         .merge(pages::end_sessions::routes())
         .merge(pages::change_address::routes())
         .merge(pages::delete::routes())
         .merge(pages::language::routes())
-        .merge(pages::connect::routes())
         .merge(pages::report::routes())
         .merge(pages::invitation::routes())
         .merge(pages::save_session::routes(&services, factors))

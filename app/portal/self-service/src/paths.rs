@@ -3,8 +3,6 @@
 postern_web::pages! {
     /// Target of the link in an invitation.
     INVITATION = "/invitation";
-    /// How to connect to an application that uses RADIUS.
-    CONNECT = "/account/connect";
     RENAME_FACTOR = "/account/rename";
     END_SESSIONS = "/account/sessions";
     RELEASE_ADDRESS = "/account/release-address";

@@ -1,5 +1,8 @@
 //! Management of an account by its owner: activity, sessions, address, language, export and deletion.
 
+use std::sync::Arc;
+
+use postern_applications::proposed_address;
 use postern_applications::{ApplicationVerdict, Principal, Registry};
 use postern_core::assurance::{self, OwnerAction};
 use postern_core::engine::{InternalError, Result};
@@ -9,7 +12,8 @@ use postern_core::model::{
     AccountContext, AppPasswordId, Code, DeviceHandle, EmailAddress, Event, FactorId, Language, Proof, Refusal,
     SessionContext, SessionHandle, Timestamp, TrustedBrowser, User, UserId,
 };
-use postern_directory::proposed_address;
+use postern_identity::Device;
+use postern_identity::Grants;
 use postern_identity::accounts::{
     AuthEvent, address_of, checked_display_name, has_address, log, log_result, set_address,
 };
@@ -20,7 +24,6 @@ use postern_identity::{AccountDeletion, DeletionReason, IdentityServices};
 use postern_sign_in::factors::email::{EmailCodes, SendReceipt};
 use postern_sign_in::factors::recovery::RecoveryCodeService;
 use postern_sign_in::factors::webauthn::SecurityKeys;
-use postern_sso::oidc::{Device, Provider};
 
 /// Lets owners create and manage their accounts.
 #[derive(Clone)]
@@ -30,19 +33,24 @@ pub struct Accounts {
     pub(super) recovery_codes: RecoveryCodeService,
     pub(super) email_codes: EmailCodes,
     deletion: AccountDeletion,
-    provider: Provider,
+    grants: Arc<dyn Grants>,
     pub(super) registry: Registry,
 }
 
 impl Accounts {
-    pub fn new(identity: &IdentityServices, deletion: AccountDeletion, provider: Provider, registry: Registry) -> Self {
+    pub fn new(
+        identity: &IdentityServices,
+        deletion: AccountDeletion,
+        grants: Arc<dyn Grants>,
+        registry: Registry,
+    ) -> Self {
         Self {
             identity: identity.clone(),
             security_keys: SecurityKeys::new(identity),
             recovery_codes: RecoveryCodeService::new(identity),
             email_codes: EmailCodes::new(identity),
             deletion,
-            provider,
+            grants,
             registry,
         }
     }
@@ -77,7 +85,7 @@ impl Accounts {
 
     /// Returns the browsers and programs that are signed in to the account, most recently used first.
     pub async fn devices(&self, state: &SessionState) -> Result<Vec<Device>> {
-        Ok(self.provider.devices(state.session.user, state.user()).await?)
+        Ok(self.grants.devices(state.session.user, state.user()).await?)
     }
 
     /// Ends the session and the grants of another device, and its trust. Does nothing if it is not signed in.
@@ -110,7 +118,7 @@ impl Accounts {
         let state = self.identity.sessions.load_state(context).await?;
 
         // A corrupt list of grants must not keep the owner from ending them.
-        let devices = self.provider.devices(state.session.user, state.user()).await;
+        let devices = self.grants.devices(state.session.user, state.user()).await;
         let devices = InternalError::skip_unreadable(devices)?;
         let has_other_devices = devices.iter().any(|device| Some(device.handle) != state.device());
         let has_grants = devices.iter().any(|device| !device.applications.is_empty());
@@ -248,18 +256,6 @@ impl Accounts {
                 Ok(())
             })
             .await
-    }
-
-    /// Returns what the owner enters as a name over RADIUS: their login name, or their address if they have none or the
-    /// directory has given it to somebody else.
-    pub(crate) async fn radius_name(&self, state: &SessionState) -> Result<String> {
-        if let Some(name) = state.require_account()?.login_name()
-            && let Some((holder, _)) = self.identity.repository.find_by_login(name, state.now).await?
-            && holder.id == state.session.user
-        {
-            return Ok(name.to_owned());
-        }
-        Ok(state.address()?.ok_or(Refusal::NoSession)?.normalized())
     }
 
     /// Sets the name by which applications address the owner. A blank name removes it.

@@ -23,6 +23,9 @@
 //! | `rule_index` | the rules that need level 3, and the accounts that rules name |
 //! | `access` | whether an account can open an application, and why |
 //! | `level_3` | which accounts and groups need a passkey |
+//! | `app_passwords` | the applications that an app password is for |
+//! | [`lockout`] | an account's back-off and lockout at an application that uses RADIUS |
+//! | `directory_link` | what is shown of the directory entry that an account follows |
 //! | `warnings` | settings that work, but may not be meant |
 //! | `monitor` | each application's last request and last refusals |
 //! | `tables` | what is stored |
@@ -36,15 +39,18 @@ extern crate postern_identity;
 
 mod access;
 mod algorithm;
+mod app_passwords;
 mod application;
 mod catalog;
 mod declarations;
+mod directory_link;
 mod fields;
 mod groups;
 mod icon;
 mod invalid_field;
 mod level_3;
 mod lists;
+pub mod lockout;
 mod monitor;
 mod openid;
 mod proxy;
@@ -64,6 +70,7 @@ pub use algorithm::Algorithm;
 pub use application::{Application, Connection, OpenIdApplication, Source, UpcomingLevel};
 pub use catalog::{Catalog, HostProblem};
 pub use declarations::{Declarations, GateSettings};
+pub use directory_link::{LinkStatus, LinkView, proposed_address};
 pub use fields::{
     ApplicationFields, DEFAULT_LEVEL, MAX_ENTRIES, MAX_MEMBERS, PathRuleFields, changed_values, checked_description,
 };

@@ -6,8 +6,9 @@
 use std::collections::BTreeMap;
 
 use postern_core::engine::{KIB, RecordKey};
-use postern_core::model::{Group, GroupId, Timestamp};
+use postern_core::model::{Group, GroupId, Timestamp, UserId};
 use postern_core::port::{IndexRange, Key, Order};
+use postern_identity::accounts;
 use serde::{Deserialize, Serialize};
 
 use crate::application::Application;
@@ -105,4 +106,9 @@ pub(super) fn refused_accounts(id: &str) -> RecordKey<RefusedRequest> {
 /// The log of an application's other refusals. Strangers can cause these, and must not push out the former.
 pub(crate) fn refused_requests(id: &str) -> RecordKey<RefusedRequest> {
     RecordKey::new(slot(), format_args!("application-refusal/request/{id}"), 2 * KIB)
+}
+
+/// The back-off of an account at one application that uses RADIUS. Lockouts are in the account's record.
+pub fn radius_attempts(account: UserId, application: &str) -> Key {
+    Key::new(accounts::tables::slot(account), format_args!("tries/radius/{application}"))
 }

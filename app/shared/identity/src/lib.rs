@@ -26,6 +26,7 @@
 //! | [`factor_method`] | the traits that a kind of factor implements |
 //! | [`hardware_tokens`] | the inventory of hardware tokens, their key files and their confirmation |
 //! | [`ApiKeys`] | how changes to an account affect its keys for the MFA API |
+//! | [`Grants`] | an account's devices, and how changes to the account affect its OpenID Connect grants |
 //! | [`AccountDeletion`] | deleting an account with all that depends on it |
 //!
 //! Tests are beside the code, and in `app/tests/integration/identity` and `app/tests/integration/state_machine`.
@@ -46,6 +47,7 @@ mod code_slot;
 mod deletion;
 pub mod email;
 pub mod factor_method;
+mod grants;
 pub mod hardware_tokens;
 pub mod import;
 pub mod origin;
@@ -61,6 +63,7 @@ pub use api_keys::{ApiKeys, HandOver, Suspension};
 pub use backend::{Adapters, Backend, CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, Settings, portal_key};
 pub use code_slot::CodeSlot;
 pub use deletion::{AccountDeletion, DeletionReason};
+pub use grants::{Device, DeviceView, Grants, SessionsOnly};
 pub use services::{IdentityParts, IdentityServices};
 pub use verification::{Passed, VerificationRequest, Verifier};
 

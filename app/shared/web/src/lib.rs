@@ -9,6 +9,7 @@
 //! | [`session`] | browser sessions, id rotation, cookies, submission tokens |
 //! | [`api`] | problem documents, extractors, the OpenAPI document |
 //! | [`ui`] | routes of pages and forms, flash messages, components |
+//! | [`protocols`] | the paths and errors of forward auth and OpenID Connect, for the edge |
 //! | [`mod@reference`] | the API reference page |
 //!
 //! Tests are beside the code, and in `app/tests/integration/web`, `app/tests/integration/pages`,
@@ -23,6 +24,7 @@
 extern crate postern_identity;
 
 pub mod api;
+pub mod protocols;
 pub mod reference;
 pub mod session;
 pub mod ui;

@@ -24,6 +24,7 @@ const MESSAGE_TYPES: &[&str] = &[
     "AdminRefusal",
     "BulkReport",
     "CompanyRefusal",
+    "ConnectOutcome",
     "DrillOutcome",
     "EmailPermissionError",
     "Field",

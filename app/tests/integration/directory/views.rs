@@ -1,8 +1,9 @@
 //! What admins are shown of accounts and groups that follow the directory, and what bulk actions do to them.
 
 use postern_admin::{AccountAction, DisabledBy, Reason, Selection, Skip};
+use postern_applications::LinkStatus;
 use postern_core::model::{GroupName, UserId};
-use postern_directory::{DirectorySettings, LinkStatus};
+use postern_directory::DirectorySettings;
 
 use super::{GROUPS, account, follow_ada_and_bob};
 use crate::harness::accounts::{BOB, HOUR};

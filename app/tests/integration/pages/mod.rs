@@ -23,6 +23,7 @@ fn render_samples_with(mut samples: Samples) -> Vec<Sample> {
     postern_sign_in::samples(&mut samples);
     postern_sso::gate::samples(&mut samples);
     postern_sso::oidc::samples(&mut samples);
+    postern_sso::radius::samples(&mut samples);
     postern_vault::samples(&mut samples);
     postern_walkthrough::samples(&mut samples, postern_sample_company::COMPANY_VIEWS);
     error_pages(&mut samples);

@@ -7,18 +7,18 @@ use postern_admin::{
     AccountSummary, AccountView, AdminTokenView, DisabledBy, EventView, FactorView, Field, HardwareTokenView,
     Invitation, IssuedRecoveryLink,
 };
+use postern_applications::{LinkStatus, LinkView};
 use postern_backup::{OLD_KEY_GRACE_PERIOD, RotationCounts};
 use postern_core::factor::security_key;
 use postern_core::model::typed_text::is_invisible;
 use postern_core::model::{
     ApiKey, BrowserName, DisplayAddress, EmailAddress, EventSource, GroupName, Role, Secret, UserName,
 };
-use postern_directory::{LinkStatus, LinkView};
+use postern_identity::DeviceView;
 use postern_identity::audit::Verification;
 use postern_mfa_api::{AddedFactor, ApiKeySummary, Review};
 use postern_platform::shell;
 use postern_setup::IssuedSetupLink;
-use postern_sso::oidc::DeviceView;
 use serde::Serialize;
 use unicode_width::UnicodeWidthStr as _;
 

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use postern_applications::lockout;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, security_key};
@@ -21,7 +22,6 @@ use postern_identity::audit::{Action, AuditEvent};
 use postern_identity::email::{AccountChange, FactorSummary, Recovery};
 use postern_identity::sessions::RECOVER;
 use postern_identity::sessions::tables::email_code_failures;
-use postern_sso::radius;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -111,7 +111,7 @@ impl AccountService {
         }
 
         self.reset_attempts(edit);
-        radius::clear_failures(edit);
+        lockout::clear_failures(edit);
         Ok(self.targets.notified_change(AccountChange::Unblocked))
     }
 

@@ -6,8 +6,8 @@ use postern_applications::ApplicationAccess;
 use postern_core::assurance;
 use postern_core::model::Permission::{self, ReadAccounts};
 use postern_core::model::{Event, EventKind, EventSource, Network};
+use postern_identity::Device;
 use postern_identity::admission::inviter_name;
-use postern_sso::oidc::Device;
 
 use super::service::{Circumstances, DiagnosisService, Findings};
 use crate::error::Result;
@@ -58,7 +58,7 @@ impl DiagnosisService {
     pub async fn applications_without_logout(&self, account: AccountRef<'_>) -> Result<Vec<String>> {
         self.admin.require(ReadAccounts)?;
         let found = self.targets.find_account(account).await?;
-        Ok(self.shared.provider.applications_without_logout(found.id, &found.user).await?)
+        Ok(self.shared.upkeep.grants.applications_without_logout(found.id, &found.user).await?)
     }
 
     /// Loads a person. Rate limits are checked for the network of their last sign-in. `mail_failure` says why this
@@ -90,7 +90,7 @@ impl DiagnosisService {
             account,
             sign_in: self.examine_account(&found, &circumstances).await?,
             applications: catalog.explain_applications(&self.targets.principal(&found, &catalog)?, now),
-            applications_without_logout: self.shared.provider.applications_without_logout(found.id, user).await?,
+            applications_without_logout: self.shared.upkeep.grants.applications_without_logout(found.id, user).await?,
             devices,
             activity,
             groups,

@@ -8,6 +8,7 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use postern_applications::AccessVerdict;
+use postern_applications::lockout;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::security_key::{self, RelyingParty};
@@ -23,7 +24,6 @@ use postern_identity::accounts::records::RecoveryTicket;
 use postern_identity::accounts::{FoundAccount, address_of, is_upheld};
 use postern_identity::admission::is_valid_invitation;
 use postern_identity::sessions::tables::email_code_failures;
-use postern_sso::radius;
 
 use super::views::{Diagnosis, Reason, SignInMethod};
 use crate::admin::Admin;
@@ -105,7 +105,7 @@ impl DiagnosisService {
                 }
                 let catalog = self.shared.registry.refresh().await?;
                 applications_without_logout =
-                    self.shared.provider.applications_without_logout(found.id, &found.user).await?;
+                    self.shared.upkeep.grants.applications_without_logout(found.id, &found.user).await?;
                 (
                     address,
                     findings,
@@ -247,7 +247,7 @@ impl DiagnosisService {
         let mut reasons = Vec::new();
         for application in radius_failures.applications().filter_map(|id| catalog.find(id)) {
             if !radius_failures.is_locked(&application.id)
-                && let Some(until) = radius::back_off_end(&self.shared.backend, *id, &application.id).await?
+                && let Some(until) = lockout::back_off_end(&self.shared.backend, *id, &application.id).await?
             {
                 let application = application.name.clone();
                 reasons.push(Reason::ApplicationWaits { application, until: until.rfc3339() });

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use futures::stream::{self, BoxStream, StreamExt as _};
+use postern_applications::LinkView;
 use postern_applications::{Catalog, Groups};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
@@ -10,12 +11,11 @@ use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::{Account, Event, FactorRecord, SessionOrigin, Timestamp, User, UserId};
 use postern_core::rules::{SessionTimeouts, level};
-use postern_directory::LinkView;
+use postern_identity::Device;
 use postern_identity::accounts::records::EmailRecord;
 use postern_identity::accounts::{FoundAccount, address_of};
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::people::{AccountFilter, AccountSort, AccountStatus, LifecycleState, PeoplePage, StatusFilter};
-use postern_sso::oidc::Device;
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
@@ -214,7 +214,7 @@ impl InspectionService {
         found: &FoundAccount,
     ) -> Result<(Vec<Event>, Vec<Device>), InternalError> {
         let activity = self.shared.activity.list(found.id, self.shared.backend.now()).await?;
-        let devices = InternalError::skip_unreadable(self.shared.provider.devices(found.id, &found.user).await)?;
+        let devices = InternalError::skip_unreadable(self.shared.upkeep.grants.devices(found.id, &found.user).await)?;
         Ok((activity, devices))
     }
 

@@ -1,9 +1,9 @@
 //! What the use cases for listing and showing accounts return. Times are RFC 3339.
 
+use postern_applications::{LinkStatus, LinkView};
 use postern_core::model::{Account, AdminToken, BrowserName, DisplayAddress, GroupName, Role, Timestamp};
-use postern_directory::{LinkStatus, LinkView};
+use postern_identity::DeviceView;
 use postern_identity::people::{AccountStatus, LifecycleState};
-use postern_sso::oidc::DeviceView;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

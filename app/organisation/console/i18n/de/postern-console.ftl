@@ -1897,3 +1897,23 @@ console-stopping-services = { $count ->
        *[other] { $number } Dienste fallen aus
     }
     .text = Damit ein Dienst weiterläuft, kann ein Administrator seinen MFA-API-Schlüssel vorher an eine andere Person übergeben.
+
+passkey-offer-skip = Jetzt nicht
+
+console-passkey = „{ $name }“ zum Konsolen-Passkey machen
+    .verify = Verwenden Sie zuerst diesen Passkey, um zu zeigen, dass Sie ihn haben.
+    .no-key = Sie haben zurzeit keinen Konsolen-Passkey und können diesen deshalb nicht selbst bestätigen.
+    .approve = Dieser Passkey wartet noch auf die Freigabe. Geben Sie ihn zuerst auf der Seite „Sicherheit“ frei.
+    .confirm = Damit er die Verwaltungskonsole öffnet, bestätigen Sie ihn mit einem Konsolen-Passkey.
+console-passkey-use = „{ $name }“ verwenden
+console-passkey-confirm-with = Mit „{ $name }“ bestätigen
+console-passkey-security = Zur Seite „Sicherheit“
+console-passkey-no-scripts = Schalten Sie JavaScript ein, um einen Passkey zu bestätigen.
+console-passkey-other = Ein anderer Passkey hat geantwortet.
+    .text = Versuchen Sie es noch einmal mit dem Passkey, den die Schaltfläche nennt.
+console-passkey-admin = Kein Konsolen-Passkey zur Hand?
+    .text = Ein anderer Administrator oder die Person, die den Server betreibt, kann diesen Passkey bestätigen. Lesen Sie dafür den Freigabecode vor:
+console-passkey-done = „{ $name }“ ist ein Konsolen-Passkey
+    .text = Der Schlüssel öffnet jetzt die Verwaltungskonsole.
+
+lost-continue = Weiter

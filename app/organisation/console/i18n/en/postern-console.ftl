@@ -1899,3 +1899,23 @@ console-stopping-services = { $count ->
        *[other] { $number } services will stop
     }
     .text = To keep a service running, an administrator can first hand its MFA API key to someone else.
+
+passkey-offer-skip = Not now
+
+console-passkey = Make “{ $name }” a console passkey
+    .verify = First use this passkey, to show that you have it.
+    .no-key = You have no console passkey at present, so you cannot confirm this one yourself.
+    .approve = This passkey is still waiting for approval. Approve it on your Security page first.
+    .confirm = To let it open the admin console, confirm it with a console passkey.
+console-passkey-use = Use “{ $name }”
+console-passkey-confirm-with = Confirm with “{ $name }”
+console-passkey-security = Go to Security
+console-passkey-no-scripts = Turn on JavaScript to confirm a passkey.
+console-passkey-other = A different passkey answered.
+    .text = Try again with the passkey that the button names.
+console-passkey-admin = Don’t have a console passkey?
+    .text = Another administrator, or whoever runs the server, can confirm this passkey. Read its approval code to them:
+console-passkey-done = “{ $name }” is a console passkey
+    .text = It now opens the admin console.
+
+lost-continue = Continue

@@ -1898,3 +1898,23 @@ console-stopping-services = { $count ->
        *[other] { $number } services vont s’arrêter
     }
     .text = Pour qu’un service continue de fonctionner, un administrateur peut d’abord transférer sa clé d’API MFA à quelqu’un d’autre.
+
+passkey-offer-skip = Pas maintenant
+
+console-passkey = Faire de « { $name } » une clé d’accès à la console
+    .verify = Utilisez d’abord cette clé d’accès, pour montrer que vous la détenez.
+    .no-key = Vous n’avez actuellement aucune clé d’accès à la console. Vous ne pouvez donc pas confirmer celle-ci vous-même.
+    .approve = Cette clé d’accès est encore en attente d’approbation. Approuvez-la d’abord sur la page « Sécurité ».
+    .confirm = Pour qu’elle ouvre la console d’administration, confirmez-la avec une clé d’accès à la console.
+console-passkey-use = Utiliser « { $name } »
+console-passkey-confirm-with = Confirmer avec « { $name } »
+console-passkey-security = Ouvrir la page « Sécurité »
+console-passkey-no-scripts = Activez JavaScript pour confirmer une clé d’accès.
+console-passkey-other = Une autre clé d’accès a répondu.
+    .text = Réessayez avec la clé d’accès indiquée sur le bouton.
+console-passkey-admin = Vous n’avez pas de clé d’accès à la console ?
+    .text = Un autre administrateur, ou la personne qui gère le serveur, peut confirmer cette clé d’accès. Lisez-lui son code d’approbation :
+console-passkey-done = « { $name } » est une clé d’accès à la console
+    .text = Elle ouvre désormais la console d’administration.
+
+lost-continue = Continuer

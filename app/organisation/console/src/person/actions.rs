@@ -11,6 +11,7 @@ use postern_core::model::EnrolmentWindow;
 use postern_core::model::Permission::ManageAccounts;
 use postern_core::rules::limits::INVITATION_LIFETIME;
 use postern_identity::people::{AccountStatus, LifecycleState};
+use postern_web::ui::activity::device_heading;
 use postern_web::ui::prelude::Kind;
 
 use super::consequences::{
@@ -144,7 +145,7 @@ pub fn question(action: AccountAction, context: &PersonContext, item: &str) -> O
         ),
         SignOutDevice => {
             let device = context.person.devices.iter().find(|device| device.handle.to_string() == item)?;
-            let title = t!("console-person-sign-out", "question", name = name, device = device.heading());
+            let title = t!("console-person-sign-out", "question", name = name, device = device_heading(&device));
             let applications = (!device.applications.is_empty())
                 .then(|| t!("console-person-sign-out", "applications", names = list(device.applications.clone())));
             (title, None, vec![Some(t!("console-person-sign-out", "text", network = &device.network)), applications])

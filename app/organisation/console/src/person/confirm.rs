@@ -1,7 +1,7 @@
 //! The page that asks before a change to a person, and says what it would do to them.
 
 use postern_admin::{AccountAction, ApiKeyView};
-use postern_directory::LinkStatus;
+use postern_applications::LinkStatus;
 
 use super::actions::{button_kind, is_offered, label, question};
 use super::change::{self, ChangePerson};

@@ -2,9 +2,9 @@
 
 use itertools::Itertools;
 use postern_admin::{AccountAction, AccountView, DisabledBy, FactorView, Person, Reason};
+use postern_applications::LinkView;
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{DisplayAddress, Permission};
-use postern_directory::LinkView;
 use postern_web::ui::activity::{method_added, method_used};
 
 use crate::prelude::*;

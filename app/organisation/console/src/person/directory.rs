@@ -1,7 +1,7 @@
 //! What a person's page shows about their entry in the directory.
 
 use postern_admin::AccountAction;
-use postern_directory::LinkStatus;
+use postern_applications::LinkStatus;
 use postern_web::ui::prelude::*;
 
 use super::change;

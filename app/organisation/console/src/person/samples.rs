@@ -5,11 +5,11 @@ use postern_admin::{
     SignInMethod,
 };
 use postern_applications::{AccessVerdict, ApplicationAccess};
+use postern_applications::{LinkStatus, LinkView};
 use postern_core::factor::{email_code, recovery_codes, security_key, totp};
 use postern_core::model::{BrowserName, Event, EventKind, EventSource, Role, Secret};
-use postern_directory::{LinkStatus, LinkView};
+use postern_identity::Device;
 use postern_identity::people::{AccountStatus, LifecycleState};
-use postern_sso::oidc::Device;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::samples::{Samples, at};
 

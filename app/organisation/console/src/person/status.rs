@@ -2,9 +2,9 @@
 
 use itertools::Itertools;
 use postern_admin::{AccountAction, DisabledBy, Reason, SignInMethod};
+use postern_applications::LinkStatus;
 use postern_core::model::{FAILURES_FOR_LOCKOUT, SendLimit};
 use postern_core::rules::limits;
-use postern_directory::LinkStatus;
 use postern_identity::i18n::time;
 
 use super::context::{PersonContext, factor_name, is_key};

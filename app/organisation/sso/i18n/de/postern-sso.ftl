@@ -13,11 +13,6 @@ refusal-bad-name = Dieser Name kann nicht verwendet werden.
 step-up-yes = Ja
 step-up-action-create-app-password = App-Passwort „{ $name }“ erstellen
 
-## Account
-
-account-program = Programm
-    .on = Programm unter { $system }
-
 ## App password
 
 app-password-create = App-Passwort erstellen
@@ -26,7 +21,6 @@ app-password-intro = Verwenden Sie für jedes Programm ein eigenes.
 app-password-name = Name
 app-password-name-hint = Zum Beispiel das Programm und das Gerät.
 app-password-applications = Anwendungen, die das Programm öffnen darf
-app-password-application-removed = { $host } (entfernt)
 app-password-protected = Auch geschützte Bereiche öffnen
 app-password-protected-hint = Wählen Sie dies nur, wenn das Programm Bereiche braucht, die einen zweiten Faktor oder Passkey verlangen.
 app-password-duration = Gültig für
@@ -119,3 +113,25 @@ oidc-bad-request = Dieser Anmeldelink funktioniert nicht
 ## OpenID Connect: what admins see
 
 admin-applications = Anwendungen
+
+account-user-name = Benutzername
+
+applications-heading = Ihre Anwendungen
+
+connect-heading = Mit { $name } verbinden
+connect-intro = Diese Anwendung fragt selbst nach einem Code, ohne Browser.
+connect-application = Anwendung
+connect-link = Link
+connect-code = Geben Sie als Code oder Passwort einen neuen Code aus Ihrer Authenticator-App oder von Ihrem Hardware-Token ein.
+connect-refused = Werden Sie abgelehnt, steht der Grund in Ihrer Aktivität.
+    .action = Aktivität anzeigen
+connect-no-app = Fügen Sie zuerst eine Authenticator-App hinzu
+    .text = Diese Anwendung kann weder Passkeys noch E-Mail-Codes verwenden.
+    .action = Authenticator-App hinzufügen
+connect-mailbox = Bestätigen Sie zuerst Ihre E-Mail-Adresse
+    .text = Bis dahin lehnt diese Anwendung Ihre Codes ab.
+    .action = Per E-Mail bestätigen
+connect-locked = Nach zu vielen falschen Codes gesperrt
+    .text = Diese Anwendung lehnt alle Ihre Codes ab, bis Sie sie entsperren. Kamen die falschen Codes nicht von Ihnen, versucht vielleicht jemand, sie zu erraten: Informieren Sie { $contact }.
+    .action = Entsperren
+connect-unlocked = { $name } ist entsperrt.

@@ -13,11 +13,6 @@ refusal-bad-name = That name can’t be used.
 step-up-yes = Yes
 step-up-action-create-app-password = Create app password “{ $name }”
 
-## Account
-
-account-program = Program
-    .on = Program on { $system }
-
 ## App password
 
 app-password-create = Create app password
@@ -26,7 +21,6 @@ app-password-intro = Use a separate one for each program.
 app-password-name = Name
 app-password-name-hint = For example the program and the device.
 app-password-applications = Applications that the program can open
-app-password-application-removed = { $host } (removed)
 app-password-protected = Also open protected areas
 app-password-protected-hint = Select this only if the program needs areas that require a second factor or passkey.
 app-password-duration = Valid for
@@ -119,3 +113,25 @@ oidc-bad-request = This sign-in link does not work
 ## OpenID Connect: what admins see
 
 admin-applications = Applications
+
+account-user-name = User name
+
+applications-heading = Your applications
+
+connect-heading = Connect to { $name }
+connect-intro = This application asks for a code itself, without a browser.
+connect-application = Application
+connect-link = Link
+connect-code = When asked for a code or password, enter a new code from your authenticator app or hardware token.
+connect-refused = If you are refused, your activity says why.
+    .action = Show activity
+connect-no-app = Add an authenticator app first
+    .text = This application cannot use passkeys or email codes.
+    .action = Add an authenticator app
+connect-mailbox = Confirm your email address first
+    .text = Until then, this application refuses your codes.
+    .action = Confirm by email
+connect-locked = Locked after too many wrong codes
+    .text = This application refuses all your codes until you unlock it. If the wrong codes were not yours, someone may be guessing: tell { $contact }.
+    .action = Unlock
+connect-unlocked = { $name } is unlocked.

@@ -13,11 +13,6 @@ refusal-bad-name = Ce nom ne peut pas être utilisé.
 step-up-yes = Oui
 step-up-action-create-app-password = Créer le mot de passe d’application « { $name } »
 
-## Account
-
-account-program = Programme
-    .on = Programme sur { $system }
-
 ## App password
 
 app-password-create = Créer un mot de passe d’application
@@ -26,7 +21,6 @@ app-password-intro = Utilisez-en un par programme.
 app-password-name = Nom
 app-password-name-hint = Par exemple, le programme et l’appareil.
 app-password-applications = Applications que le programme peut ouvrir
-app-password-application-removed = { $host } (supprimée)
 app-password-protected = Ouvrir aussi les zones protégées
 app-password-protected-hint = Cochez ceci seulement si le programme a besoin de zones qui exigent un second facteur ou une clé d’accès.
 app-password-duration = Durée de validité
@@ -119,3 +113,25 @@ oidc-bad-request = Ce lien de connexion ne fonctionne pas
 ## OpenID Connect: what admins see
 
 admin-applications = Applications
+
+account-user-name = Nom d’utilisateur
+
+applications-heading = Vos applications
+
+connect-heading = Se connecter à { $name }
+connect-intro = Cette application demande elle-même un code, sans navigateur.
+connect-application = Application
+connect-link = Lien
+connect-code = Comme code ou mot de passe, saisissez un nouveau code de votre application d’authentification ou de votre jeton matériel.
+connect-refused = En cas de refus, votre activité en indique la raison.
+    .action = Afficher l’activité
+connect-no-app = Ajoutez d’abord une application d’authentification
+    .text = Cette application n’accepte ni les clés d’accès ni les codes par e-mail.
+    .action = Ajouter une application d’authentification
+connect-mailbox = Confirmez d’abord votre adresse e-mail
+    .text = D’ici là, cette application refuse vos codes.
+    .action = Confirmer par e-mail
+connect-locked = Blocage après trop de codes erronés
+    .text = Cette application refuse tous vos codes tant que vous ne l’avez pas débloquée. Si les codes erronés ne venaient pas de vous, quelqu’un essaie peut-être de les deviner : prévenez { $contact }.
+    .action = Débloquer
+connect-unlocked = L’application { $name } est débloquée.

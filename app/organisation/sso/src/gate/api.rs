@@ -14,6 +14,7 @@ use postern_core::model::{AppPasswordValue, Network, Secret};
 use postern_core::rules::level::PASSKEY;
 use postern_web::api::header::basic_credentials;
 use postern_web::api::prelude::*;
+use postern_web::protocols::{AUTH_REQUEST, FORWARD_AUTH, ProxyTrust};
 use postern_web::session::cookies;
 use postern_web::ui::path::Page;
 use postern_web::ui::{ApplicationRequest, Destination, ReturnAddress, Site};
@@ -25,22 +26,10 @@ use super::problems::{self, AppPasswordRateLimit, GateRoute};
 use super::service::{Gate, GateRequest, Identity, RefusedUser};
 use super::tokens::{CODE_PATH, HOST_COOKIE, SHARED_COOKIE, nonce_cookie, without_gate_cookies};
 
-pub const FORWARD_AUTH: &str = "/api/v1/forward-auth";
-pub const AUTH_REQUEST: &str = "/api/v1/auth-request";
-
 /// Maximum length of the return URL's path and query. Encrypted, and with a form's action, it must fit into a request
 /// line of 8,000 bytes (RFC 9110 §4.1).
 const MAX_RETURN_PATH_BYTES: usize = 4_000;
 const MAX_FORM_ACTION_BYTES: usize = 400;
-
-/// Identifies trusted reverse proxies.
-pub trait ProxyTrust: Send + Sync {
-    /// Returns whether the request came from a trusted proxy.
-    fn is_trusted(&self, request: &Parts) -> bool;
-
-    /// Warns the operator that a proxy sent no valid URL or method to `route`.
-    fn report_malformed(&self, route: &str);
-}
 
 /// State shared by the forward auth handlers.
 pub struct ForwardAuth {
@@ -267,7 +256,7 @@ impl ForwardAuth {
             (form_page(target, headers), Some(target.clone().shortened(MAX_FORM_ACTION_BYTES).to_string()))
         };
         let url = url.shortened(MAX_RETURN_PATH_BYTES).to_string();
-        let name = gate.application_name(target.host());
+        let name = gate.registry.last_known().name_at(target.host());
         let request = ApplicationRequest { url, form_action, nonce, name: name.clone() };
         if method.is_get() && refusal.is_resolvable() {
             let ticket = gate.tokens.issue_ticket(request, refusal.cookie_state())?;

@@ -1,6 +1,6 @@
 //! App password creation and authentication.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use postern_applications::rules::{Candidate, HostPattern, Requirement, Rules};
@@ -52,28 +52,6 @@ pub struct AppPasswordRequest<'a> {
 }
 
 impl Gate {
-    /// Returns whether any application behind the gate admits accounts.
-    pub fn has_applications(&self) -> bool {
-        let catalog = self.registry.last_known();
-        let mut behind_proxy = catalog.applications().filter(|application| application.proxy().is_some());
-        behind_proxy.any(|application| application.requirements().iter().any(|it| !it.members.is_empty()))
-    }
-
-    /// Returns the sorted names of the applications that an app password is for. A host stands in for a missing name.
-    pub fn application_names(&self, password: &AppPassword) -> Vec<String> {
-        let catalog = self.registry.last_known();
-        let name = |host: &String| {
-            if has_same_application(password, host, &catalog) {
-                self.application_name(host).unwrap_or_else(|| host.clone())
-            } else {
-                t!("app-password-application-removed", host = host)
-            }
-        };
-
-        let names: BTreeSet<String> = password.levels.keys().map(name).collect();
-        names.into_iter().collect()
-    }
-
     /// Returns the hosts that a new app password may be scoped to. A host qualifies if the session satisfies one of its
     /// access rules and an app password can meet that rule.
     pub fn offered_hosts(&self, state: &SessionState) -> Vec<OfferedHost> {
@@ -259,7 +237,7 @@ impl Gate {
         let Some(password) = found else { return Ok(None) };
 
         let Some((pattern, level)) = find_host(password, request.target.host()) else { return Ok(None) };
-        if !has_same_application(password, request.target.host(), catalog) {
+        if !catalog.has_same_application(password, request.target.host()) {
             return Ok(None);
         }
 
@@ -346,11 +324,6 @@ impl Gate {
 /// Returns whether a rule needs level 3, and takes no app password for that.
 const fn needs_passkey(rule: &Requirement) -> bool {
     rule.level == level::PASSKEY && !rule.allows_app_passwords
-}
-
-/// Returns whether a host belongs to the same stored application as when the password was created, or still to none.
-fn has_same_application(password: &AppPassword, host: &str, catalog: &Catalog) -> bool {
-    password.applications.get(host).map(String::as_str) == catalog.stored_application_id(host)
 }
 
 /// Returns the most specific of an app password's host patterns that covers `host`, and its assurance level.

@@ -241,13 +241,6 @@ impl Gate {
         Ok(Some(self.tokens.issue_cookie(scope, state)?))
     }
 
-    /// Returns the name of the stored application at a host. Those of the rules file have only hosts.
-    pub(super) fn application_name(&self, host: &str) -> Option<String> {
-        let catalog = self.registry.last_known();
-        let application = catalog.application_at(host).filter(|it| it.source == Source::Store)?;
-        Some(application.name.clone())
-    }
-
     /// Returns whether the gate cookie for a request has to be fetched with a one-time code.
     pub(super) fn needs_code(&self, target: &Target, method: &Method) -> bool {
         let catalog = self.registry.last_known();

@@ -9,6 +9,7 @@ use http::{HeaderMap, Method, StatusCode, header};
 use postern_core::model::{Network, Secret};
 use postern_web::api::header::{basic_credentials, bearer_token};
 use postern_web::api::{ApiRouter, InternalErrorKind, InternalErrorReport, REFERENCE, media_type};
+use postern_web::protocols::oauth_error_for;
 
 use super::error::ErrorCode::{InvalidClient, InvalidRequest, InvalidToken};
 use super::error::{OAuthError, Result, UseCaseError};
@@ -139,7 +140,7 @@ fn respond<T: IntoResponse>(result: Result<T>, challenge: Option<&'static str>) 
             let InternalErrorReport { kind, reference } = InternalErrorReport::log(&error);
             let retry = (kind != InternalErrorKind::Internal)
                 .then_some([(header::RETRY_AFTER, InternalErrorKind::RETRY_AFTER)]);
-            (retry, [(REFERENCE, reference)], OAuthError::response_for_status(kind.status())).into_response()
+            (retry, [(REFERENCE, reference)], oauth_error_for(kind.status())).into_response()
         }
     }
 }

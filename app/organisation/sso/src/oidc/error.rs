@@ -5,7 +5,7 @@ use http::StatusCode;
 use postern_applications::{Monitor, RefusedRequest};
 use postern_core::engine;
 use postern_core::model::Network;
-use serde_json::json;
+use postern_web::protocols::oauth_error;
 use strum::IntoStaticStr;
 
 /// The value of `error`.
@@ -63,30 +63,13 @@ impl OAuthError {
         let refusal = RefusedRequest { at: monitor.now(), account: None, error, description, level: None, value };
         monitor.record_refusal(client_id, refusal, network).await;
     }
-
-    /// Returns the 421 response for a request with an unknown `Host`. `origin` is the public origin.
-    pub fn wrong_host(origin: &str) -> Response {
-        let description = format!("this host name is unknown: use {origin}, or add the name to internal_hosts");
-        (StatusCode::MISDIRECTED_REQUEST, ErrorCode::InvalidRequest.because(description)).into_response()
-    }
-
-    /// Returns the response for a request that failed before or outside the protocol, with this status.
-    pub fn response_for_status(status: StatusCode) -> Response {
-        let code = match status {
-            StatusCode::SERVICE_UNAVAILABLE | StatusCode::TOO_MANY_REQUESTS => ErrorCode::TemporarilyUnavailable,
-            _ if status.is_server_error() => ErrorCode::ServerError,
-            _ => ErrorCode::InvalidRequest,
-        };
-        (status, code.because(status.canonical_reason().unwrap_or_default())).into_response()
-    }
 }
 
 impl IntoResponse for OAuthError {
     fn into_response(self) -> Response {
         let is_unauthorized = matches!(self.code, ErrorCode::InvalidClient | ErrorCode::InvalidToken);
         let status = if is_unauthorized { StatusCode::UNAUTHORIZED } else { StatusCode::BAD_REQUEST };
-        let body = json!({ "error": self.code.name(), "error_description": self.description });
-        (status, axum::Json(body)).into_response()
+        oauth_error(status, self.code.name(), &self.description)
     }
 }
 

@@ -21,7 +21,6 @@ mod keys;
 mod logout;
 mod logout_page;
 mod page;
-pub mod path;
 mod provider;
 mod repository;
 mod request;
@@ -32,10 +31,10 @@ mod token;
 
 pub use authorization::Authorization;
 pub use claims::{Claims, acr};
-pub use devices::{Device, DeviceView};
 pub use error::{ErrorCode, OAuthError, Result, UseCaseError};
 pub use exchange::{ClientCredentials, TokenResponse};
 pub use logout::{DeliveryFailure, Logout, LogoutQueue};
+pub use postern_web::protocols::oidc_path as path;
 pub use provider::Provider;
 pub use request::{AuthorizationRequest, Callback, Parameters, with_query};
 #[cfg(debug_assertions)]

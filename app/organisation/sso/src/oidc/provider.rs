@@ -6,7 +6,7 @@ use std::time::Duration;
 use postern_applications::{Algorithm, Catalog, Monitor, OpenIdApplication, Registry, Scope};
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
-use postern_core::model::{FactorId, Network, SessionHandle, Timestamp, User, UserId};
+use postern_core::model::{Network, Timestamp, User, UserId};
 use postern_identity::IdentityServices;
 use postern_identity::audit::AuditEvent;
 use postern_identity::schedule::Schedule;
@@ -20,7 +20,7 @@ use super::error::{Result, UseCaseError};
 use super::keys::SigningKeys;
 use super::logout::LogoutQueue;
 use super::path;
-use super::repository::{GrantRepository, known_client};
+use super::repository::GrantRepository;
 
 const SWEEP_INTERVAL: Duration = Duration::from_hours(1);
 
@@ -81,48 +81,6 @@ impl Provider {
         let rules = format!("{} {}", settings.require_second_factor, self.registry.last_known().token_rules_hash());
         let job = async { best_effort("grant sweep", Box::pin(self.end_invalid_grants()).await).is_some() };
         self.sweeps.lock().await.run_if_due(SWEEP_INTERVAL, &rules, job).await;
-    }
-
-    /// Ends the grants of one account that are no longer valid, and queues their back-channel logouts. The grants of
-    /// each session in `new_proofs` first get its factor. A corrupt record is logged and skipped, because another
-    /// attempt would not help.
-    ///
-    /// # Errors
-    /// Fails if the commit keeps conflicting.
-    pub async fn end_invalid_grants_of(
-        &self,
-        id: UserId,
-        new_proofs: &[(SessionHandle, FactorId)],
-    ) -> Result<(), InternalError> {
-        InternalError::skip_unreadable(self.grants.end_invalid(id, new_proofs).await)
-    }
-
-    /// Tells every application that an account has ever signed in to that all its sessions have ended.
-    ///
-    /// # Errors
-    /// An unreadable record is logged and skipped.
-    pub async fn log_out_everywhere(&self, id: UserId) -> Result<(), InternalError> {
-        InternalError::skip_unreadable(self.grants.log_out_everywhere(id).await)
-    }
-
-    /// Returns the sorted names of the applications that an account has signed in to, and that take no back-channel
-    /// logout. Their own sessions outlast the account.
-    ///
-    /// # Errors
-    /// An unreadable record is logged and skipped.
-    pub async fn applications_without_logout(&self, id: UserId, user: &User) -> Result<Vec<String>, InternalError> {
-        if !user.account.as_ref().is_some_and(|account| account.organisation.has_grants) {
-            return Ok(Vec::new());
-        }
-
-        let index = InternalError::skip_unreadable(self.identity.repository.grant_index(id).await)?;
-        let catalog = self.registry.current().await?;
-
-        let used = index.client_ids.iter().filter_map(|client_id| known_client(&catalog, client_id));
-        let unreachable = used.filter(|application| application.connection.backchannel_logout_uri.is_none());
-        let mut names: Vec<_> = unreachable.map(|application| application.name.clone()).collect();
-        names.sort();
-        Ok(names)
     }
 
     /// Returns the provider's metadata (OpenID Connect Discovery 1.0 §3, RFC 8414 §2).

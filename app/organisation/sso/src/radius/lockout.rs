@@ -1,15 +1,12 @@
 //! Lifts the lockout of an application. Only the owner and admins can.
 
+use postern_applications::lockout::clear_application;
 use postern_core::assurance::OwnerAction;
-use postern_core::engine::{InternalError, Result};
-use postern_core::model::{AccountContext, Event, EventKind, Timestamp, UserId};
-use postern_core::rules::limits;
-use postern_identity::Backend;
-use postern_identity::accounts::UserEdit;
+use postern_core::engine::Result;
+use postern_core::model::{AccountContext, Event, EventKind};
 use postern_identity::audit::Action;
 
 use super::service::Radius;
-use super::tables;
 
 impl Radius {
     /// Unlocks the application with this id for the session's account, and forgets its failures. Returns its name, or
@@ -46,32 +43,5 @@ impl Radius {
                 Ok(Some(application.name.clone()))
             })
             .await
-    }
-}
-
-/// Returns when an account may try again at the application with this id, or `None` if it need not wait.
-pub async fn back_off_end(
-    backend: &Backend,
-    account: UserId,
-    application: &str,
-) -> Result<Option<Timestamp>, InternalError> {
-    let now = backend.now();
-    let state = backend.records.attempts(tables::attempts(account, application)).state(now).await?;
-    let until = limits::RADIUS.bounded(state, now).not_before;
-    Ok((now < until).then_some(until))
-}
-
-/// Ends the lockouts and the back-off of an account at all applications.
-pub fn clear_failures(edit: &mut UserEdit<'_>) {
-    let failures = edit.user.account.iter().flat_map(|account| account.organisation.radius_failures.applications());
-    for application in failures.map(str::to_owned).collect::<Vec<_>>() {
-        clear_application(edit, &application);
-    }
-}
-
-fn clear_application(edit: &mut UserEdit<'_>, application: &str) {
-    edit.effects.resets.push(tables::attempts(edit.id, application));
-    if let Some(account) = &mut edit.user.account {
-        account.organisation.radius_failures.clear(application);
     }
 }

@@ -23,7 +23,6 @@ use postern_identity::email::AccountChange;
 
 use super::qualified_name::QualifiedName;
 use super::service::{LOGIN_PERIOD, Login, Radius};
-use super::tables;
 
 /// How many logins of one account an instance accepts within [`LOGIN_PERIOD`].
 const MAX_LOGINS: usize = 10;
@@ -312,7 +311,7 @@ impl VerificationContext for Verification<'_> {
     }
 
     fn attempts_key(&self, _: &FactorKind) -> Key {
-        tables::attempts(self.id, &self.login.application.id)
+        postern_applications::tables::radius_attempts(self.id, &self.login.application.id)
     }
 
     fn policy(&self, _: Timestamp) -> Policy {

@@ -8,18 +8,24 @@
 //! | `service` | from a datagram to its response |
 //! | `login` | verifying a code, and recording what became of it |
 //! | `qualified_name` | login names with a domain |
-//! | `lockout` | reading the back-off, and lifting it or a lockout |
+//! | `lockout` | lifting a lockout at the owner's request |
+//! | `page` | the page that says how to connect |
 //! | `recent` | what an instance remembers for a short time |
 //! | `tables` | the store keys |
 
 mod lockout;
 mod login;
 pub mod packet;
+mod page;
 mod qualified_name;
 mod recent;
 mod request;
+#[cfg(debug_assertions)]
+mod samples;
 mod service;
 mod tables;
 
-pub use lockout::{back_off_end, clear_failures};
+pub use page::pages;
+#[cfg(debug_assertions)]
+pub use samples::samples;
 pub use service::{REQUESTS_METRIC, Radius, Response};

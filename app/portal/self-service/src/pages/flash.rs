@@ -7,8 +7,6 @@ use postern_web::ui::path::NEW_RECOVERY_CODES;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
-use crate::paths;
-
 /// Results of the account forms. Other features use [`Outcome`].
 #[derive(Serialize, Deserialize)]
 pub(super) enum AccountOutcome {
@@ -27,8 +25,6 @@ pub(super) enum AccountOutcome {
     AppPasswordRemoved,
     AddressChanged(String),
     AddressReleased,
-    /// Holds the name of the application.
-    ApplicationUnlocked(String),
 }
 
 impl AccountOutcome {
@@ -36,7 +32,6 @@ impl AccountOutcome {
     pub(super) fn redirect(self) -> Reply {
         let page = match self {
             Self::NameChanged | Self::AddressChanged(_) | Self::AddressReleased => Page::PROFILE,
-            Self::ApplicationUnlocked(_) => paths::CONNECT,
             _ => starting_page(),
         };
         let is_error = matches!(self, Self::UnknownApprovalCode);
@@ -59,7 +54,6 @@ impl AccountOutcome {
                 Message::new(t!("account-address-changed", address = address), t!("account-address-changed", "text"))
             }
             Self::AddressReleased => Message::title_only(t!("recovery-address-released")),
-            Self::ApplicationUnlocked(name) => Message::title_only(t!("connect-unlocked", name = name)),
         })
     }
 }
@@ -71,7 +65,7 @@ pub(super) fn starting_page() -> Page {
 }
 
 /// Converts a flash message into the banner shown on an account page.
-pub(super) fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp) -> Option<NoteView> {
+pub fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp) -> Option<NoteView> {
     if let Some(refusal) = flash.refusal() {
         return Some(match refusal {
             Refusal::TooManyChanges { until } if flash.is_from(NEW_RECOVERY_CODES) => {

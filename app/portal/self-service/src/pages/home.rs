@@ -3,12 +3,11 @@
 use postern_applications::{AccessVerdict, ApplicationVerdict};
 use postern_core::model::FactorLevel;
 use postern_sign_in::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys};
-use postern_web::ui::path::NEW_RECOVERY_CODES;
+use postern_web::ui::path::{NEW_RECOVERY_CODES, id_query};
 use postern_web::ui::prelude::*;
 use postern_web::ui::tools;
 
 use super::add_factor::{token_link, upcoming_level_text};
-use super::connect;
 use super::flash::flash_note;
 use crate::AccountPages;
 use crate::service::Accounts;
@@ -126,7 +125,11 @@ fn tile(application: ApplicationVerdict, has_waiting_key: bool) -> AnyView {
     let ApplicationVerdict { id, name, description, url, uses_radius, access, .. } = application;
     let (href, icon, description) = match url {
         Some(url) if !uses_radius => (url, IconName::ArrowUpRight, description),
-        _ => (connect::url(&id), IconName::ChevronRight, description.or_else(|| Some(t!("connect-tile")))),
+        _ => (
+            Page::CONNECT.with_query(&id_query(&id)),
+            IconName::ChevronRight,
+            description.or_else(|| Some(t!("connect-tile"))),
+        ),
     };
 
     let obstacle = match access {
@@ -137,10 +140,10 @@ fn tile(application: ApplicationVerdict, has_waiting_key: bool) -> AnyView {
             Some((t!("applications-needs", "approval"), Page::SECURITY.to_string()))
         }
         AccessVerdict::LevelTooLow { .. } => Some((t!("applications-needs", "passkey"), Page::ADD_PASSKEY.to_string())),
-        AccessVerdict::NoAuthenticator => Some((t!("connect-no-app", "tile"), href.clone())),
-        AccessVerdict::Locked => Some((t!("connect-locked", "tile"), href.clone())),
+        AccessVerdict::NoAuthenticator => Some((t!("connect-tile", "no-app"), href.clone())),
+        AccessVerdict::Locked => Some((t!("connect-tile", "locked"), href.clone())),
         // Other applications ask for the email code on the way.
-        AccessVerdict::MailboxNotVerified if uses_radius => Some((t!("connect-mailbox", "tile"), href.clone())),
+        AccessVerdict::MailboxNotVerified if uses_radius => Some((t!("connect-tile", "mailbox"), href.clone())),
         _ => None,
     };
     let is_locked = obstacle.is_some();

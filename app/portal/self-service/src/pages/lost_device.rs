@@ -7,8 +7,8 @@ use postern_core::assurance;
 use postern_core::assurance::OwnerAction;
 use postern_core::factor::{hotp, recovery_codes, security_key};
 use postern_core::model::FactorLevel;
+use postern_identity::Device;
 use postern_identity::i18n::support_contact;
-use postern_sso::oidc::Device;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
 
@@ -16,6 +16,7 @@ use super::flash::flash_note;
 use super::method::{Authenticator, Method};
 use super::security::devices::{ListedAppPassword, app_password_row, device_row, list_app_passwords};
 use crate::AccountPages;
+use crate::service::Accounts;
 
 const PAGE: Page = Page::LOST_DEVICE;
 
@@ -44,10 +45,7 @@ pub struct LostDevice {
     pub return_address: Option<ReturnAddress>,
 }
 
-async fn load_page(
-    Enrolled(me): Enrolled,
-    State(AccountPages { accounts, gate, .. }): State<AccountPages>,
-) -> UiResult {
+async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> UiResult {
     let state = &me.state;
     let account = state.require_account()?;
     let kinds = assurance::kinds_with_level(state.user(), FactorLevel::Code);
@@ -80,7 +78,7 @@ async fn load_page(
         new_key_needs_approval: !has_fresh_key
             && accounts.identity.policy.new_key_needs_approval(state.session.user, state.user(), state.now),
         devices,
-        app_passwords: list_app_passwords(&gate, &account.organisation.app_passwords),
+        app_passwords: list_app_passwords(&accounts.registry.last_known(), &account.organisation.app_passwords),
         support: me.site.support.clone(),
         flash: me.flash(PAGE).await?,
         next: next.as_ref().map_or(Page::SECURITY, Destination::page),

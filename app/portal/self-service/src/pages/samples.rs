@@ -10,13 +10,13 @@ use postern_core::model::{
     RequestField, Secret, SendLimit, TrustedBrowser, User,
 };
 use postern_core::rules::Features;
+use postern_identity::Device;
 use postern_identity::email::{EarlierFactor, FactorSummary, ReportEffects};
 use postern_identity::factor_method::Choice;
 use postern_sign_in::InvitationOffer;
 use postern_sign_in::factors::built_in;
 use postern_sign_in::factors::email::EmailCode;
 use postern_sign_in::factors::webauthn::PasskeyDetails;
-use postern_sso::oidc::Device;
 use postern_web::ui::path::NEW_RECOVERY_CODES;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
@@ -26,11 +26,9 @@ use super::activity::ActivityPage;
 use super::add_factor::{AddFactorCard, Reason};
 use super::change_address::ChangeAddressPage;
 use super::confirm_token::ConfirmTokenPage;
-use super::connect::{Connect, ConnectPage};
-use super::console_passkey::{ConsolePasskeyCard, Step};
 use super::delete::DeletePage;
 use super::end_sessions::EndSessionsPage;
-use super::flash::{AccountOutcome, flash_note};
+use super::flash::AccountOutcome;
 use super::home::{Home, HomePage};
 use super::invitation::{ExpiredLinkPage, InvitationPage, UsedLinkPage};
 use super::lost_device::{LostDevice, LostDevicePage};
@@ -56,9 +54,7 @@ pub fn samples(samples: &mut Samples) {
     invitation(samples);
     confirm_token(samples);
     home(samples);
-    connect(samples);
     add_factor(samples);
-    console_passkey(samples);
     security(samples);
     activity_and_profile(samples);
     lost_device(samples);
@@ -554,29 +550,6 @@ fn radius_application(access: AccessVerdict) -> ApplicationVerdict {
     }
 }
 
-fn connect(samples: &mut Samples) {
-    let described = ApplicationVerdict {
-        description: Some("The office network".to_owned()),
-        url: Some("https://wiki.example.org/vpn".to_owned()),
-        ..radius_application(AccessVerdict::Allowed { level: 2 })
-    };
-    let unlocked = FlashMessage::custom(&AccountOutcome::ApplicationUnlocked("VPN".to_owned()));
-    for (name, application, flash) in [
-        ("usual", described, FlashMessage::default()),
-        ("no-app", radius_application(AccessVerdict::NoAuthenticator), FlashMessage::default()),
-        ("mailbox", radius_application(AccessVerdict::MailboxNotVerified), FlashMessage::default()),
-        ("locked", radius_application(AccessVerdict::Locked), FlashMessage::default()),
-        ("unlocked", radius_application(AccessVerdict::Allowed { level: 2 }), unlocked),
-    ] {
-        samples.add(format!("connect-{name}"), paths::CONNECT, || {
-            let note = flash_note(&flash, 10, at());
-            let add_app_url = Page::ADD_APP.to_string();
-            let connect = Connect { application, user_name: "ada".to_owned(), note, add_app_url };
-            view! { <ConnectPage connect /> }
-        });
-    }
-}
-
 fn add_factor(samples: &mut Samples) {
     let first = |reason| AddFactorCard {
         page: Page::ADD_FACTOR,
@@ -609,26 +582,5 @@ fn add_factor(samples: &mut Samples) {
     ] {
         let page = || card.view(&built_in(1), "http://localhost:3000", at());
         samples.add(format!("add-{name}"), Page::ADD_FACTOR, page);
-    }
-}
-
-fn console_passkey(samples: &mut Samples) {
-    let state = Secret::new(Vec::new());
-    let key = FactorRecord::confirmed([1; 16].into(), security_key::KIND, "The spare key".to_owned(), state, at());
-
-    for (name, step, refusal) in [
-        ("verify", Step::Verify, None),
-        ("ask-operator", Step::AskAdmin, None),
-        ("approve", Step::Approve, None),
-        ("confirm", Step::Confirm, None),
-        ("other-key", Step::Confirm, Some(Refusal::BadAssertion(KeyResponseError::UnknownKey))),
-        ("done", Step::Done, None),
-    ] {
-        let approval_code = Some("1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
-        let console_passkeys = vec!["The blue key".to_owned()];
-        let card = ConsolePasskeyCard { step, key: key.clone(), approval_code, console_passkeys, refusal };
-        samples.add(format!("role-key-{name}"), Page::CONSOLE_PASSKEY, || {
-            card.view("http://localhost:3000".to_owned(), at())
-        });
     }
 }

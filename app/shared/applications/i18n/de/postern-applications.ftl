@@ -55,3 +55,5 @@ application-warning-unknown-group = Die Gruppe { $group } gibt es nicht, über s
 application-warning-unsent-group = Die Gruppe { $group } gibt Zugang, wird aber nicht gesendet. Wenn die Anwendung sie braucht, ergänzen Sie "{ $group }" in send_groups.
 application-warning-previous-secret = Das bisherige Secret funktioniert noch. Entfernen Sie es, sobald die Anwendung das neue verwendet.
 application-warning-opened-path = Eine frühere Regel lässt Personen zu, die die Regel für { $path } abweist. Nennen Sie speziellere Regeln zuerst.
+
+app-password-application-removed = { $host } (entfernt)

@@ -55,3 +55,5 @@ application-warning-unknown-group = The group { $group } does not exist, so it a
 application-warning-unsent-group = The group { $group } gives access, but is not sent. If the application needs it, add "{ $group }" to send_groups.
 application-warning-previous-secret = The previous secret still works. Remove it once the application uses the new one.
 application-warning-opened-path = An earlier rule admits people whom the rule for { $path } refuses. Put specific rules first.
+
+app-password-application-removed = { $host } (removed)

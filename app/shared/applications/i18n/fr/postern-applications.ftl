@@ -55,3 +55,5 @@ application-warning-unknown-group = Le groupe { $group } n’existe pas, et n’
 application-warning-unsent-group = Le groupe { $group } donne accès, mais n’est pas envoyé. Si l’application en a besoin, ajoutez "{ $group }" à send_groups.
 application-warning-previous-secret = L’ancien secret fonctionne encore. Supprimez-le dès que l’application utilise le nouveau.
 application-warning-opened-path = Une règle précédente admet des personnes que la règle pour { $path } refuse. Placez les règles précises en premier.
+
+app-password-application-removed = { $host } (supprimée)

@@ -327,3 +327,6 @@ activity-token-assigned = Hardware-Token zugewiesen
 console-title = Verwaltung
 console-your-applications = Ihre Anwendungen
 console-leave = Verwaltung verlassen
+
+account-program = Programm
+    .on = Programm unter { $system }

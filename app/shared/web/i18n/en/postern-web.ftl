@@ -327,3 +327,6 @@ activity-token-assigned = Hardware token assigned
 console-title = Admin console
 console-your-applications = Your applications
 console-leave = Leave the console
+
+account-program = Program
+    .on = Program on { $system }

@@ -327,3 +327,6 @@ activity-token-assigned = Jeton matériel attribué
 console-title = Console d’administration
 console-your-applications = Vos applications
 console-leave = Quitter la console
+
+account-program = Programme
+    .on = Programme sur { $system }

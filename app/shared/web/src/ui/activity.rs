@@ -2,6 +2,7 @@
 
 use postern_core::factor::email_code;
 use postern_core::model::{BrowserName, Event, EventKind, EventSource, RadiusRefusal, Timestamp};
+use postern_identity::Device;
 use postern_identity::i18n::{browser_name, time};
 
 use super::components::IconName;
@@ -121,5 +122,19 @@ pub fn browser_icon(name: &BrowserName) -> IconName {
         IconName::Smartphone
     } else {
         IconName::Laptop
+    }
+}
+
+/// Returns the icon of a browser or a program.
+pub fn device_icon(device: &Device) -> IconName {
+    if device.is_program { IconName::Terminal } else { browser_icon(&device.browser) }
+}
+
+/// Names a browser or a program in the current language.
+pub fn device_heading(device: &Device) -> String {
+    match &device.browser.system {
+        _ if !device.is_program => browser_heading(&device.browser),
+        Some(system) => t!("account-program", "on", system = system.as_ref()),
+        None => t!("account-program"),
     }
 }

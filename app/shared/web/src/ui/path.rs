@@ -73,6 +73,8 @@ crate::pages! {
     REMOVE_FACTOR = "/account/remove";
     /// Asks for a new address, and then for its code.
     CHANGE_ADDRESS = "/account/address";
+    /// Says how to connect to an application that has no URL, such as a VPN.
+    CONNECT = "/account/connect";
     /// Creates an app password.
     NEW_APP_PASSWORD = "/account/app-password";
     /// The console's overview. All its other pages are below this path.

@@ -1,9 +1,10 @@
 //! The security page's sections on devices, trusted browsers, app passwords and admin tokens, and their forms.
 
+use postern_applications::Catalog;
 use postern_core::model::{AdminToken, AppPassword, DeviceHandle, TrustedBrowser};
-use postern_sso::gate::Gate;
-use postern_sso::oidc::Device;
+use postern_identity::Device;
 use postern_web::ui::activity::{browser_heading, browser_icon, method_used};
+use postern_web::ui::activity::{device_heading, device_icon};
 use postern_web::ui::prelude::*;
 
 use super::PAGE;
@@ -35,7 +36,7 @@ async fn sign_out_device(device: Text) -> UiResult {
 async fn summarize_sign_out_device(me: SignedIn, form: SignOutDevice) -> UiResult<ActionSummary> {
     let devices = SignOutDevice::state().devices(&me.state).await?;
     let device = devices.iter().find(|it| it.handle.to_string() == form.device.text()).ok_or(UiError::BadRequest)?;
-    let device = format!("{}, {}", device.heading(), t!("account-from", network = &device.network));
+    let device = format!("{}, {}", device_heading(&device), t!("account-from", network = &device.network));
     let summary = ActionSummary::new(t!("step-up-action-sign-out-device"));
     Ok(summary.detail(t!("step-up-device"), device))
 }
@@ -89,11 +90,8 @@ pub struct ListedAppPassword {
     pub applications: Vec<String>,
 }
 
-pub fn list_app_passwords(gate: &Gate, passwords: &[AppPassword]) -> Vec<ListedAppPassword> {
-    passwords
-        .iter()
-        .map(|it| ListedAppPassword { password: it.clone(), applications: gate.application_names(it) })
-        .collect()
+pub fn list_app_passwords(catalog: &Catalog, passwords: &[AppPassword]) -> Vec<ListedAppPassword> {
+    passwords.iter().map(|it| ListedAppPassword { password: it.clone(), applications: catalog.names_for(it) }).collect()
 }
 
 #[component]
@@ -136,8 +134,8 @@ pub fn device_row(
     now: Timestamp,
 ) -> AnyView {
     let is_current = current_until.is_some();
-    let name = device.heading();
-    let icon = device.icon();
+    let name = device_heading(&device);
+    let icon = device_icon(&device);
     let mut badges = Vec::from_iter(is_current.then(|| positive_badge(t!("account-this-device"))));
     badges.extend(trust.map(|_| badge(t!("account-trusted"))));
 

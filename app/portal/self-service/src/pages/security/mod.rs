@@ -19,6 +19,7 @@ use super::flash::{AccountOutcome, flash_note};
 use super::items::{embed_date, embed_time};
 use super::method::Method;
 use crate::AccountPages;
+use crate::service::Accounts;
 use crate::suggestion::FEW_RECOVERY_CODES;
 
 const PAGE: Page = Page::SECURITY;
@@ -124,10 +125,7 @@ impl SignInMethod {
     }
 }
 
-async fn load_page(
-    Enrolled(me): Enrolled,
-    State(AccountPages { gate, accounts, .. }): State<AccountPages>,
-) -> UiResult {
+async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> UiResult {
     let state = &me.state;
     let account = state.require_account()?;
     let catalog = catalog();
@@ -157,8 +155,8 @@ async fn load_page(
             expires_at: state.expires_at(),
             devices: accounts.devices(state).await?,
             trusted: accounts.trusted_browsers(state).into_iter().cloned().collect(),
-            app_passwords: list_app_passwords(&gate, &account.organisation.app_passwords),
-            offers_app_passwords: gate.has_applications(),
+            app_passwords: list_app_passwords(&accounts.registry.last_known(), &account.organisation.app_passwords),
+            offers_app_passwords: accounts.registry.last_known().takes_app_passwords(),
         },
         admin_tokens: assurance::valid_admin_tokens(state.user(), state.now).cloned().collect(),
         passkeys: accounts.security_keys.passkey_details(state)?,

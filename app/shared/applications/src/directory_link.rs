@@ -1,6 +1,6 @@
 //! The link between an account and its entry, as admins and the account's owner are shown it.
 
-use postern_applications::Groups;
+use crate::groups::Groups;
 use postern_core::model::{DisplayAddress, EmailAddress, EntryStatus, GroupName, User};
 use postern_identity::accounts::address_of;
 use serde::{Deserialize, Serialize};
@@ -33,6 +33,7 @@ pub struct LinkView {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = DirectoryLinkStatus)]
+#[expect(missing_docs, reason = "the OpenAPI document describes them with the field")]
 pub enum LinkStatus {
     Enabled,
     Disabled,

@@ -3,15 +3,13 @@
 use postern_core::assurance;
 use postern_core::factor::security_key::{self, AuthenticationResponse};
 use postern_core::model::{FactorRecord, KeyResponseError};
-use postern_sign_in::factors::webauthn::{CeremonyForm, NoScriptNote, ScriptNotes};
+use postern_sign_in::factors::webauthn::{CeremonyForm, NoScriptNote, ScriptNotes, SecurityKeys};
 use postern_web::ui::prelude::*;
-
-use crate::AccountPages;
-use crate::Accounts;
 
 const PAGE: Page = Page::CONSOLE_PASSKEY;
 
-pub fn routes() -> Router<AccountPages> {
+/// Returns the page and its forms. They are outside `/admin`, because the session has no console passkey yet.
+pub fn routes() -> Router<SecurityKeys> {
     Router::new()
         .route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
         .merge(form::<VerifyKey>(PAGE))
@@ -82,27 +80,27 @@ async fn load_page(me: SignedIn) -> UiResult {
     Ok(Reply::page(title, &["countdown.js", "security-key.js"], card.view(me.site.origin(), state.now)))
 }
 
-#[server(prefix = "/forms", endpoint = "account/role-key/verify", protocol = HtmlForm<Accounts>)]
+#[server(prefix = "/forms", endpoint = "account/role-key/verify", protocol = HtmlForm<SecurityKeys>)]
 async fn verify_key(id: Text, answer: SecretText) -> UiResult {
     let me: SignedIn = extract().await?;
-    let accounts = VerifyKey::state();
+    let security_keys = VerifyKey::state();
 
     let (key, response) = parse(&id, &answer)?;
 
-    if accounts.security_keys.finish_authentication(&me.account, &response).await?.factor != key {
+    if security_keys.finish_authentication(&me.account, &response).await?.factor != key {
         return Err(Refusal::BadAssertion(KeyResponseError::UnknownKey).into());
     }
     Ok(Reply::redirect(PAGE).for_id(id.text()))
 }
 
-#[server(prefix = "/forms", endpoint = "account/role-key/confirm", protocol = HtmlForm<Accounts>)]
+#[server(prefix = "/forms", endpoint = "account/role-key/confirm", protocol = HtmlForm<SecurityKeys>)]
 async fn confirm_key(id: Text, answer: SecretText) -> UiResult {
     let me: SignedIn = extract().await?;
-    let accounts = ConfirmKey::state();
+    let security_keys = ConfirmKey::state();
 
     let (key, response) = parse(&id, &answer)?;
 
-    accounts.security_keys.finish_role_confirmation(&me.account, key, &response).await?;
+    security_keys.finish_role_confirmation(&me.account, key, &response).await?;
     Ok(Reply::redirect(PAGE).for_id(id.text()))
 }
 

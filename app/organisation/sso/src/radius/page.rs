@@ -1,25 +1,48 @@
 //! `/account/connect`: how to connect to an application that uses RADIUS, and what stands in the way.
 
 use postern_applications::{AccessVerdict, ApplicationVerdict};
+use postern_core::engine::Result;
 use postern_core::factor::email_code;
+use postern_self_service::{Accounts, flash_note};
 use postern_web::ui::path::id_query;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
+use serde::{Deserialize, Serialize};
 
-use super::flash::{AccountOutcome, flash_note};
-use crate::AccountPages;
-use crate::paths;
-use crate::service::Accounts;
+use super::service::Radius;
 
-const PAGE: Page = paths::CONNECT;
+const PAGE: Page = Page::CONNECT;
 
-pub fn routes() -> Router<AccountPages> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<UnlockApplication>(PAGE).summary(summarize))
+/// The state of the page's router.
+#[derive(Clone)]
+pub(super) struct ConnectServices {
+    radius: Radius,
+    accounts: Accounts,
 }
 
-/// Returns the URL of the page for the application with this id.
-pub(super) fn url(id: &str) -> String {
-    PAGE.with_query(&id_query(id))
+/// Returns the page and its form.
+pub fn pages(radius: Radius, accounts: Accounts) -> Router {
+    Router::new()
+        .route(PAGE.path(), get(load_page))
+        .merge(form::<UnlockApplication>(PAGE).summary(summarize))
+        .with_state(ConnectServices { radius, accounts })
+}
+
+/// The flash message of the form.
+#[derive(Serialize, Deserialize)]
+pub(super) enum ConnectOutcome {
+    /// Holds the name of the application.
+    ApplicationUnlocked(String),
+}
+
+/// Converts a flash message into the page's banner.
+pub(super) fn note(flash: &FlashMessage, codes_left: usize, now: Timestamp) -> Option<NoteView> {
+    match flash.get() {
+        Some(ConnectOutcome::ApplicationUnlocked(name)) => {
+            Some(NoteView::done(Message::title_only(t!("connect-unlocked", name = name))))
+        }
+        None => flash_note(flash, codes_left, now),
+    }
 }
 
 /// The view model of the page.
@@ -31,9 +54,10 @@ pub(crate) struct Connect {
     pub add_app_url: String,
 }
 
-async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> UiResult {
+async fn load_page(Enrolled(me): Enrolled, State(services): State<ConnectServices>) -> UiResult {
+    let ConnectServices { radius, accounts } = services;
     let state = &me.state;
-    let user_name = accounts.radius_name(state).await?;
+    let user_name = login_name(&radius.identity, state).await?;
 
     let Some(application) = find_application(&accounts, state, &query("id").unwrap_or_default()).await? else {
         return Ok(Reply::redirect(Page::ACCOUNT));
@@ -50,10 +74,22 @@ async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> 
     let connect = Connect {
         application,
         user_name,
-        note: flash_note(&flash, codes_left, state.now),
+        note: note(&flash, codes_left, state.now),
         add_app_url: back.append_to(Page::ADD_APP.path()),
     };
     Ok(Reply::page(title, &["countdown.js"], view! { <ConnectPage connect /> }))
+}
+
+/// Returns what the owner enters as a name over RADIUS: their login name, or their address if they have none or the
+/// directory has given it to somebody else.
+async fn login_name(identity: &IdentityServices, state: &SessionState) -> Result<String> {
+    if let Some(name) = state.require_account()?.login_name()
+        && let Some((holder, _)) = identity.repository.find_by_login(name, state.now).await?
+        && holder.id == state.session.user
+    {
+        return Ok(name.to_owned());
+    }
+    Ok(state.address()?.ok_or(Refusal::NoSession)?.normalized())
 }
 
 /// Returns `None` unless the application uses RADIUS and is meant for the account.
@@ -74,13 +110,13 @@ async fn ask_for_email_code(visitor: &Visitor, application: &ApplicationVerdict)
     Ok(handle_refusal(visitor, form, step_up.into()).await?)
 }
 
-#[server(prefix = "/forms", endpoint = "account/unlock-application", protocol = HtmlForm<AccountPages>)]
+#[server(prefix = "/forms", endpoint = "account/unlock-application", protocol = HtmlForm<ConnectServices>)]
 async fn unlock_application(id: Text) -> UiResult {
     let me: SignedIn = extract().await?;
-    let AccountPages { radius, .. } = UnlockApplication::state();
+    let ConnectServices { radius, .. } = UnlockApplication::state();
 
     let reply = match radius.unlock(&me.account, id.text()).await? {
-        Some(name) => AccountOutcome::ApplicationUnlocked(name).redirect(),
+        Some(name) => Reply::flash(FlashMessage::custom(&ConnectOutcome::ApplicationUnlocked(name)), PAGE),
         None => Reply::redirect(PAGE),
     };
     Ok(reply.for_id(id.text()))
@@ -147,7 +183,7 @@ fn obstacle(application: &ApplicationVerdict, add_app_url: String) -> Option<Any
             (message!("connect-no-app"), action.into_any())
         }
         AccessVerdict::MailboxNotVerified => {
-            let href = format!("{}&with={}", url(&application.id), email_code::KIND);
+            let href = format!("{}&with={}", PAGE.with_query(&id_query(&application.id)), email_code::KIND);
             let action = view! { <ButtonLink label=t!("connect-mailbox", "action") href /> };
             (message!("connect-mailbox"), action.into_any())
         }

@@ -1,0 +1,41 @@
+//! The applications that app passwords are for.
+
+use std::collections::BTreeSet;
+
+use postern_core::model::AppPassword;
+
+use crate::application::Source;
+use crate::catalog::Catalog;
+
+impl Catalog {
+    /// Returns whether any application behind forward auth admits accounts, so that an app password could open it.
+    pub fn takes_app_passwords(&self) -> bool {
+        let mut behind_proxy = self.applications().filter(|application| application.proxy().is_some());
+        behind_proxy.any(|application| application.requirements().iter().any(|it| !it.members.is_empty()))
+    }
+
+    /// Returns the sorted names of the applications that an app password is for. A host stands in for a missing name.
+    pub fn names_for(&self, password: &AppPassword) -> Vec<String> {
+        let name = |host: &String| {
+            if self.has_same_application(password, host) {
+                self.name_at(host).unwrap_or_else(|| host.clone())
+            } else {
+                t!("app-password-application-removed", host = host)
+            }
+        };
+
+        let names: BTreeSet<String> = password.levels.keys().map(name).collect();
+        names.into_iter().collect()
+    }
+
+    /// Returns whether a host belongs to the same stored application as when the password was created, or still to none.
+    pub fn has_same_application(&self, password: &AppPassword, host: &str) -> bool {
+        password.applications.get(host).map(String::as_str) == self.stored_application_id(host)
+    }
+
+    /// Returns the name of the stored application at a host. The applications of the rules file have only hosts.
+    pub fn name_at(&self, host: &str) -> Option<String> {
+        let application = self.application_at(host).filter(|it| it.source == Source::Store)?;
+        Some(application.name.clone())
+    }
+}

@@ -1,0 +1,37 @@
+//! An account's back-off and lockout at an application that uses RADIUS.
+
+use postern_core::engine::InternalError;
+use postern_core::model::{Timestamp, UserId};
+use postern_core::rules::limits;
+use postern_identity::Backend;
+use postern_identity::accounts::UserEdit;
+
+use crate::tables;
+
+/// Returns when an account may try again at the application with this id, or `None` if it need not wait.
+pub async fn back_off_end(
+    backend: &Backend,
+    account: UserId,
+    application: &str,
+) -> Result<Option<Timestamp>, InternalError> {
+    let now = backend.now();
+    let state = backend.records.attempts(tables::radius_attempts(account, application)).state(now).await?;
+    let until = limits::RADIUS.bounded(state, now).not_before;
+    Ok((now < until).then_some(until))
+}
+
+/// Ends the lockouts and the back-off of an account at all applications.
+pub fn clear_failures(edit: &mut UserEdit<'_>) {
+    let failures = edit.user.account.iter().flat_map(|account| account.organisation.radius_failures.applications());
+    for application in failures.map(str::to_owned).collect::<Vec<_>>() {
+        clear_application(edit, &application);
+    }
+}
+
+/// Ends the lockout and the back-off of an account at the application with this id.
+pub fn clear_application(edit: &mut UserEdit<'_>, application: &str) {
+    edit.effects.resets.push(tables::radius_attempts(edit.id, application));
+    if let Some(account) = &mut edit.user.account {
+        account.organisation.radius_failures.clear(application);
+    }
+}

@@ -1,0 +1,122 @@
+//! The devices of an account, and what changes to the account mean for its OpenID Connect grants.
+//!
+//! Devices are not stored. A device is what its session and its grants have in common.
+
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use postern_core::engine::InternalError;
+use postern_core::model::{BrowserName, DeviceHandle, SessionOrigin, Timestamp, User, UserId};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::accounts::records::FollowUp;
+use crate::backend::Backend;
+
+/// The grants that accounts have given to applications. The OpenID provider implements this trait, and [`SessionsOnly`]
+/// stands in for it on a portal without single sign-on.
+///
+/// No revocation depends on this trait, because every use of a grant checks the grant against its account.
+#[async_trait]
+pub trait Grants: Send + Sync {
+    /// Returns the devices that have a live session or a valid grant, most recently used first.
+    async fn devices(&self, id: UserId, user: &User) -> Result<Vec<Device>, InternalError>;
+
+    /// Returns the sorted names of the applications that an account has signed in to, and that take no back-channel
+    /// logout.
+    async fn applications_without_logout(&self, id: UserId, user: &User) -> Result<Vec<String>, InternalError>;
+
+    /// Deletes the grants that a change to an account has ended, and queues their back-channel logouts.
+    async fn follow_up(&self, job: &FollowUp) -> Result<(), InternalError>;
+}
+
+/// The [`Grants`] of a portal without single sign-on, where an account has sessions and nothing else.
+pub struct SessionsOnly(pub Arc<Backend>);
+
+#[async_trait]
+impl Grants for SessionsOnly {
+    async fn devices(&self, _: UserId, user: &User) -> Result<Vec<Device>, InternalError> {
+        let mut devices = Device::of_sessions(&self.0, user, |_| Vec::new());
+        devices.sort_by_key(|device| Reverse(device.last_used_at));
+        Ok(devices)
+    }
+
+    async fn applications_without_logout(&self, _: UserId, _: &User) -> Result<Vec<String>, InternalError> {
+        Ok(Vec::new())
+    }
+
+    async fn follow_up(&self, _: &FollowUp) -> Result<(), InternalError> {
+        Ok(())
+    }
+}
+
+/// A browser, or a native program with a refresh token, that is signed in to an account.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Device {
+    /// Names the device within its account.
+    pub handle: DeviceHandle,
+    /// Whether the device is a program, and not a browser.
+    pub is_program: bool,
+    /// For a program, the browser in which it was authorised.
+    pub browser: BrowserName,
+    /// The network of the last use.
+    pub network: String,
+    /// When the session or a grant of the device was last used.
+    pub last_used_at: Timestamp,
+    /// The names of the applications that it is signed in to, sorted.
+    pub applications: Vec<String>,
+}
+
+impl Device {
+    /// Returns a device for each live session of `user`. `applications` names those that a session has opened.
+    pub fn of_sessions(
+        backend: &Backend,
+        user: &User,
+        applications: impl Fn(&SessionOrigin) -> Vec<String>,
+    ) -> Vec<Self> {
+        let now = backend.now();
+        let origins = user.sessions.iter().filter_map(|session| session.origin.as_ref());
+        let live = origins.filter(|origin| backend.settings.session_timeouts.is_live(origin, now));
+
+        let device = |origin: &SessionOrigin| Self {
+            handle: origin.device,
+            is_program: false,
+            browser: origin.browser.clone(),
+            network: origin.network.clone(),
+            last_used_at: origin.seen_at,
+            applications: applications(origin),
+        };
+        live.map(device).collect()
+    }
+}
+
+/// A browser or a program that is signed in to an account.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct DeviceView {
+    /// The id, by which the device is signed out.
+    pub id: String,
+    /// `browser` or `program`.
+    pub kind: String,
+    /// The browser and operating system. For a program, those in which it was authorised.
+    pub browser: String,
+    /// The network from which the device was last used.
+    pub network: String,
+    /// When the device was last used.
+    pub last_used_at: String,
+    /// The names of the applications that it is signed in to, sorted.
+    pub applications: Vec<String>,
+}
+
+impl From<Device> for DeviceView {
+    fn from(device: Device) -> Self {
+        Self {
+            id: device.handle.to_string(),
+            kind: if device.is_program { "program" } else { "browser" }.to_owned(),
+            browser: device.browser.to_string(),
+            network: device.network,
+            last_used_at: device.last_used_at.rfc3339(),
+            applications: device.applications,
+        }
+    }
+}
