@@ -268,7 +268,7 @@ impl App {
         audit::schedule(tasks, services.audit.clone(), store.clone());
         upkeep::schedule(tasks, services.upkeep.clone(), services.maintenance.clone());
         applications::schedule(tasks, services.monitor.clone());
-        logout::schedule(tasks, services.oidc.clone());
+        logout::schedule(tasks, services.organisation.oidc.clone());
 
         let poller = Poller {
             store: store.clone(),
@@ -276,13 +276,13 @@ impl App {
             registry: services.applications.clone(),
             audit: services.audit.clone(),
             editor: services.identity.editor.clone(),
-            logouts: services.oidc.logouts.clone(),
+            logouts: services.organisation.oidc.logouts.clone(),
             on_email_due: Box::new(move |lane| due_lanes.add(lane)),
         };
         tasks.add(poller.run());
 
-        if services.directory.settings().is_some() {
-            directory::schedule(tasks, services.admin.directory());
+        if services.organisation.directory.settings().is_some() {
+            directory::schedule(tasks, services.organisation.management.directory());
         }
         tasks.add(store.clone().run_garbage_collector(Arc::clone(&platform.clock)));
     }
@@ -308,7 +308,7 @@ impl App {
         let address = add_listener(&mut self.tasks, "metrics.address", address, METRICS_CONNECTIONS, router).await?;
         self.metrics_address = Some(address);
         self.tasks.add(metrics::run_upkeep());
-        self.tasks.add(directory::update_metrics(self.services.directory.clone()));
+        self.tasks.add(directory::update_metrics(self.services.organisation.directory.clone()));
         Ok(())
     }
 
@@ -319,7 +319,7 @@ impl App {
         let services = Arc::clone(&self.services);
         let respond = move |source, datagram: Vec<u8>| {
             let services = Arc::clone(&services);
-            async move { services.radius.respond(source, &datagram).await }
+            async move { services.organisation.radius.respond(source, &datagram).await }
         };
         self.tasks.add_graceful(|shutdown| radius::serve(socket, radius::REJECT_DELAY, respond, shutdown));
         Ok(())
@@ -459,7 +459,7 @@ async fn open_services(
             services.applications.declare(config.declarations());
             if let Some(ldap) = &config.ldap {
                 let reader = LdapReader::new(ldap.clone(), ReadLimits::default());
-                services.directory.connect(Arc::new(reader), ldap.directory());
+                services.organisation.directory.connect(Arc::new(reader), ldap.directory());
             }
             Ok(Arc::new(services))
         }
@@ -510,10 +510,10 @@ pub(crate) async fn open_services_on_store(
 pub(crate) fn command_services(config: &Config, services: &Services) -> CommandServices {
     CommandServices {
         backend: services.backend.clone(),
-        admin: services.admin.clone(),
+        admin: services.organisation.management.clone(),
         mfa_api: services.mfa_api.clone(),
         maintenance: services.maintenance.clone(),
-        setup: services.setup.clone(),
+        setup: services.organisation.setup.clone(),
         upkeep: services.upkeep.clone(),
         backup: backup_source(config, services),
         backup_bucket: config.backup.as_ref().and_then(|backup| backup.bucket.clone()),

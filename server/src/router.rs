@@ -65,11 +65,15 @@ fn pages(dependencies: &RouterConfig<'_>, site: &Site) -> Router {
         .merge(factors.pages(&services.identity))
         .merge(postern_sign_in::pages(services.sign_in.clone(), factors))
         .merge(postern_self_service::pages(account, factors))
-        .merge(gate::pages(services.gate.clone()))
-        .merge(oidc::pages(services.oidc.clone()))
-        .merge(postern_sso::radius::pages(services.radius.clone(), services.accounts.clone()))
-        .merge(postern_console::pages(&services.admin, services.security_keys.clone(), Arc::clone(process)))
-        .merge(postern_setup::pages(services.setup.clone(), Arc::clone(process)))
+        .merge(gate::pages(services.organisation.gate.clone()))
+        .merge(oidc::pages(services.organisation.oidc.clone()))
+        .merge(postern_sso::radius::pages(services.organisation.radius.clone(), services.accounts.clone()))
+        .merge(postern_console::pages(
+            &services.organisation.management,
+            services.security_keys.clone(),
+            Arc::clone(process),
+        ))
+        .merge(postern_setup::pages(services.organisation.setup.clone(), Arc::clone(process)))
         .merge(unless_off(features.mfa_api, postern_mfa_api::pages(mfa_api(config, services))))
         .merge(unless_off(features.vault, postern_vault::pages(vaults.clone())))
         .merge(unless_off(features.quorum, postern_quorum::pages(quorum(config, services))))
@@ -91,8 +95,8 @@ fn api(dependencies: &RouterConfig<'_>) -> ApiRouter<Site> {
         .api(&services.identity)
         .merge(postern_sign_in::api_routes(services.security_keys.clone()))
         .merge(postern_self_service::api_routes(&services.accounts))
-        .merge(oidc::api_routes(services.oidc.clone()))
-        .merge(postern_admin::routes(&services.admin, Arc::clone(process)))
+        .merge(oidc::api_routes(services.organisation.oidc.clone()))
+        .merge(postern_management::routes(&services.organisation.management, Arc::clone(process)))
         .merge(unless_off(features.mfa_api, postern_mfa_api::api_routes(mfa_api(config, services))))
         .merge(unless_off(features.quorum, postern_quorum::api_routes(quorum(config, services), streams.clone())))
 }
@@ -116,7 +120,8 @@ fn walkthrough_is_home(config: &Config) -> bool {
 
 /// Adds the sample company and the simulated devices.
 fn with_demo(pages: Router, steps: Router, services: &Services) -> Router {
-    let Services { sample_company, identity, oidc, demo, sign_in, .. } = services;
+    let Services { identity, demo, sign_in, organisation, .. } = services;
+    let postern_app::Organisation { sample_company, oidc, .. } = organisation;
     let company = CompanyPages {
         company: sample_company.clone(),
         sessions: identity.sessions.clone(),
@@ -145,7 +150,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let api = api(&dependencies);
     let RouterConfig { sessions, vaults, health, operators, requests_per_network, .. } = dependencies;
 
-    let gate = services.gate.clone();
+    let gate = services.organisation.gate.clone();
     let proxies = Proxies::new(&config.trusted_proxies);
     let forward_auth = Arc::new(ForwardAuth { gate, site: site.clone(), proxies: Box::new(proxies.clone()) });
     let vault = config.settings.features.vault;

@@ -51,7 +51,7 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
         announce_empty_store(config);
     }
     // The link itself is never logged, because more people can read a log than may administer the portal.
-    if !config.is_demo() && matches!(app.services.setup.has_administrator().await, Ok(false)) {
+    if !config.is_demo() && matches!(app.services.organisation.setup.has_administrator().await, Ok(false)) {
         tracing::info!("there is no administrator yet: run `{}` to create one", launch::command("setup-link"));
     }
 

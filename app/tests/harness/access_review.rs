@@ -1,14 +1,15 @@
 //! Reads access reviews.
 
 use futures::TryStreamExt as _;
-use postern_admin::ReviewFormat;
+use postern_management::ReviewFormat;
 use serde_json::Value;
 
 use super::TestApp;
 
 impl TestApp {
     pub async fn access_review_text(&self, application: Option<&str>, format: ReviewFormat) -> String {
-        let review = self.portal.admin.access_review().export(application, format).await.expect("a review");
+        let review =
+            self.portal.organisation.management.access_review().export(application, format).await.expect("a review");
         review.try_collect().await.expect("a store")
     }
 

@@ -1,11 +1,13 @@
 //! Accounts with a role, and the recovery links that admins issue.
 
-use postern_admin::{AdminRefusal, Administration, Authorizer};
+use postern_admin::AdminRefusal;
 use postern_core::assurance::{self, FactorReview};
 use postern_core::engine::Result;
 use postern_core::factor::security_key;
 use postern_core::model::{FactorId, Refusal, Role};
 use postern_identity::sessions::CompletedSignIn;
+use postern_management::Authorizer;
+use postern_management::Management;
 use postern_sign_in::SignInOutcome;
 use postern_testing::Authenticator;
 
@@ -16,7 +18,7 @@ pub async fn sign_in_admin(app: &TestApp, address: &str, role: Role) -> (Visitor
     let browser = app.visitor().await.sign_in(address).await;
     let mut key = Authenticator::new(address.as_bytes()[0]);
     let approval_code = browser.approval_code(browser.register(&mut key).await).await;
-    app.portal.admin.accounts().grant_role(&address, role, Some(&approval_code)).await.done();
+    app.portal.organisation.management.roles().grant_role(&address, role, Some(&approval_code)).await.done();
     browser.step_up_with(&mut key).await;
     (browser, key)
 }
@@ -31,17 +33,17 @@ impl TestApp {
 
 impl Visitor {
     /// Returns the admin use cases with this session's permissions.
-    pub async fn as_admin(&self) -> Result<Administration, AdminRefusal> {
+    pub async fn as_admin(&self) -> Result<Management, AdminRefusal> {
         let state = self.app.portal.identity.sessions.load_state(&self.context).await;
         let state = state.map_err(|_| Refusal::NoSession)?;
-        Authorizer::new(&self.app.portal.admin).for_session(&self.context, &state)
+        Authorizer::new(&self.app.portal.organisation.management).for_session(&self.context, &state)
     }
 
     /// Like [`Self::as_admin`], for a request for which the session's key was verified.
-    pub async fn as_admin_with_assertion(&self) -> Administration {
+    pub async fn as_admin_with_assertion(&self) -> Management {
         let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
         let key = assurance::role_proof(state.user(), state.session.handle).expect("a console passkey").factor;
-        self.as_admin().await.expect("an admin").with_assertion(key)
+        self.as_admin().await.expect("an admin").map(|admin| admin.with_assertion(key))
     }
 
     /// Redeems a recovery link with the emailed code, and keeps all usable factors.

@@ -3,10 +3,10 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use postern_admin::{DirectoryRequest, RunResult};
 use postern_directory::{
     DirectoryReader, DirectorySettings, Entry, GroupMapping, Outcome, ReadError, ReadErrorKind, Report,
 };
+use postern_management::{DirectoryRequest, RunResult};
 
 use super::{ResultExt, TestApp};
 
@@ -48,7 +48,7 @@ impl FakeDirectory {
     }
 
     pub fn connect(&self, app: &TestApp, settings: DirectorySettings) {
-        app.portal.directory.connect(Arc::new(self.clone()), settings);
+        app.portal.organisation.directory.connect(Arc::new(self.clone()), settings);
     }
 
     pub fn add(&self, entry: Entry) {
@@ -86,7 +86,7 @@ impl DirectoryReader for FakeDirectory {
 impl TestApp {
     /// Does a run on the command line.
     pub async fn run_directory(&self, request: DirectoryRequest) -> RunResult {
-        Box::pin(self.portal.admin.directory().run(request)).await.done()
+        Box::pin(self.portal.organisation.management.directory().run(request)).await.done()
     }
 
     /// Does an ordinary run, which leaves what needs a confirmation.

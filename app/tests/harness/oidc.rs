@@ -55,7 +55,7 @@ pub async fn declare(app: &TestApp, gate: GateSettings, clients: &[Client]) {
     let key = Key::new(Key::identity_slot("oidc"), "oidc-keys");
     let generate = async || {
         let other = TestApp::open().await;
-        other.portal.admin.applications().rotate_signing_keys(true).await.done();
+        other.portal.organisation.management.applications().rotate_signing_keys(true).await.done();
         other.store.load(&key, other.now()).await.expect("a store").expect("signing keys").value
     };
     let keys = KEYS.get_or_init(generate).await.clone();
@@ -104,7 +104,7 @@ impl Client {
     pub async fn store(self, app: &TestApp, redirect_uri: &str) {
         let redirect_uris = Some(vec![redirect_uri.to_owned()]);
         let fields = ApplicationFields { public: Some(true), redirect_uris, ..self.fields() };
-        app.portal.admin.applications().register(&fields).await.done();
+        app.portal.organisation.management.applications().register(&fields).await.done();
     }
 
     pub fn registration(self, app: &TestApp) -> Arc<OpenIdApplication> {
@@ -120,7 +120,7 @@ impl Client {
 
     /// Like [`Self::authorize`], with another redirect URI than the first.
     pub async fn authorize_at(self, browser: &Visitor, redirect_uri: &str) -> Option<String> {
-        let oidc = &browser.app.portal.oidc;
+        let oidc = &browser.app.portal.organisation.oidc;
         let context = &browser.context;
         let registration = self.registration(&browser.app);
         let query = Parameters::from_iter([
@@ -166,12 +166,12 @@ impl Client {
         let secret = if registration.connection.is_public() { "" } else { SECRET };
         let credentials =
             ClientCredentials { basic: Some((registration.id.as_str(), secret)), form: &form, network: Network::LOCAL };
-        accepted(app.portal.oidc.issue_tokens(credentials).await)
+        accepted(app.portal.organisation.oidc.issue_tokens(credentials).await)
     }
 }
 
 pub async fn has_access(app: &TestApp, tokens: &TokenResponse) -> bool {
-    accepted(app.portal.oidc.userinfo(tokens.access_token.expose()).await).is_some()
+    accepted(app.portal.organisation.oidc.userinfo(tokens.access_token.expose()).await).is_some()
 }
 
 /// Returns the level that the ID token's `acr` names.
@@ -188,7 +188,7 @@ pub fn handle_in(token: &str) -> String {
 /// Delivers the back-channel logouts of all changes so far, and returns their client ids and [handles](handle_in).
 pub async fn deliver_logouts(app: &TestApp) -> BTreeSet<(String, String)> {
     app.portal.upkeep.catch_up().await.expect("a store");
-    let queue = &app.portal.oidc.logouts;
+    let queue = &app.portal.organisation.oidc.logouts;
     let mut delivered = BTreeSet::new();
     while let Some(logout) = queue.lease().await.expect("a store") {
         let token = queue.sign(&logout).await.expect("a token");

@@ -83,7 +83,11 @@ impl Pages {
             || true,
         );
         let router = postern_sign_in::pages(portal.sign_in.clone(), &catalog)
-            .merge(postern_console::pages(&portal.admin, Arc::new(HealthyProcess)))
+            .merge(postern_console::pages(
+                &portal.organisation.management,
+                portal.security_keys.clone(),
+                Arc::new(HealthyProcess),
+            ))
             .route_layer(from_fn_with_state((site, catalog), page_context));
         Self {
             router,

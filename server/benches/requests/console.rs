@@ -3,8 +3,8 @@
 use axum::body::Bytes;
 use http::header::{COOKIE, HOST};
 use http::{Method, Request};
-use postern_admin::ApplicationView;
 use postern_core::model::UserId;
+use postern_management::ApplicationView;
 use postern_testing::Authenticator;
 use serde_json::json;
 use testkit::browser::Browser;

@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use http::Method;
-use postern_admin::DirectoryDetails;
 use postern_core::engine::records;
 use postern_core::model::{Secret, User};
 use postern_core::port::{Clock as _, Content, Key, Revision, Scope};
 use postern_core::seal::Sealer;
 use postern_directory::{Outcome, Run};
 use postern_identity::accounts::tables;
+use postern_management::DirectoryDetails;
 use postern_platform::SystemClock;
 use serde_json::{Value, json};
 use testkit::account::verify_key;

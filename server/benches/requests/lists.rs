@@ -5,12 +5,13 @@ use std::time::Instant;
 
 use futures::TryStreamExt as _;
 use futures::stream::BoxStream;
-use postern_admin::{AccountQuery, ApplicationView, AuditQuery, ExportFormat, ReviewFormat};
+use postern_admin::{AccountQuery, AuditQuery, ExportFormat};
 use postern_app::Services;
 use postern_core::engine::InternalError;
 use postern_core::model::{GroupName, UserId};
 use postern_core::port::Entropy;
 use postern_identity::audit::{Action, AuditEvent, Subject};
+use postern_management::{ApplicationView, ReviewFormat};
 use postern_platform::SystemEntropy;
 use serde_json::json;
 use testkit::commands::{ADA, Postern};
@@ -47,7 +48,7 @@ pub async fn measure() {
         drop((services, store));
         for (run, (accounts, events)) in (1..).zip(SIZES) {
             let (services, store) = postern.services().await;
-            let admin = &services.admin;
+            let admin = &services.organisation.management;
             copy_account(&*store, &template, present.0..accounts).await;
             services.maintenance.rebuild().await.expect("a store");
             add_events(&services, person, events - present.1).await;
@@ -98,7 +99,7 @@ pub async fn measure() {
 
 /// Puts the account that is copied into groups, and adds an application for each. Returns the first.
 async fn add_applications(services: &Services) -> ApplicationView {
-    let admin = &services.admin;
+    let admin = &services.organisation.management;
     for number in 0..APPLICATIONS {
         let group: GroupName = format!("team-{number}").parse().expect("a name");
         admin.groups().add_member(&ADA, &group).await.expect("a member");

@@ -11,10 +11,10 @@ use anyhow::{Context as _, Result, anyhow, bail};
 use futures::FutureExt as _;
 use futures::future::{BoxFuture, join, join_all};
 use parking_lot::Mutex;
+use postern_admin::AdminError;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Finding};
 use postern_admin::status_api::BackupStatus;
-use postern_admin::{AdminError, Administration};
 use postern_backup::Maintenance;
 use postern_backup_files::{Backup, BackupDirectory, BackupHealth, Catalog, Listing};
 use postern_config::BackupSettings;
@@ -25,6 +25,7 @@ use postern_edge::health::Health;
 use postern_identity::Backend;
 use postern_identity::schedule::{self, Fingerprint, Schedule};
 use postern_listener::CertificateResolver;
+use postern_management::Management;
 use postern_platform::telemetry::format_error_chain;
 use postern_platform::telemetry::metrics::CHECK_STATUS;
 use postern_store::OpenStore;
@@ -47,7 +48,7 @@ const DAMAGED_SCRUB_INTERVAL: Duration = Duration::from_mins(10);
 /// Where the facts come from.
 pub struct Sources {
     pub backend: Arc<Backend>,
-    pub admin: Administration,
+    pub admin: Management,
     pub maintenance: Maintenance,
     pub store: OpenStore,
     pub backups: Option<BackupSettings>,

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use anyhow::Result;
 use async_trait::async_trait;
-use postern_admin::Administration;
 use postern_admin::upkeep::Upkeep;
 use postern_backup::{Maintenance, Restorer};
 use postern_backup_files::BackupSource;
@@ -13,6 +12,7 @@ use postern_config::{Config, ConfigSources};
 use postern_core::model::Timestamp;
 use postern_core::seal::MasterBytes;
 use postern_identity::Backend;
+use postern_management::Management;
 use postern_mfa_api::MfaApi;
 use postern_platform::telemetry::Logger;
 use postern_setup::Setup;
@@ -50,7 +50,7 @@ pub trait Portal {
 /// The services that commands use. Whatever the console can do too goes through `admin`.
 pub struct CommandServices {
     pub backend: Arc<Backend>,
-    pub admin: Administration,
+    pub admin: Management,
     pub mfa_api: MfaApi,
     pub maintenance: Maintenance,
     pub setup: Setup,

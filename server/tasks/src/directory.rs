@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use postern_admin::DirectoryService;
 use postern_core::model::Timestamp;
 use postern_directory::{DirectoryStatus, DirectorySync, Health};
+use postern_management::DirectoryService;
 use postern_platform::telemetry::{RateLimit, metrics};
 use tokio::time::sleep;
 

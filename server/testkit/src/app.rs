@@ -326,7 +326,7 @@ impl TestApp {
         let now = self.clock.now();
         let generate = async || {
             let other = Self::open(Backend::Embedded).await;
-            other.services().admin.applications().rotate_signing_keys(true).await.expect("new keys");
+            other.services().organisation.management.applications().rotate_signing_keys(true).await.expect("new keys");
             let sealed = other.load_record(&key).await.expect("signing keys").value;
             other.sealer().open(&key, &sealed).expect("the master key").to_vec()
         };

@@ -1,7 +1,7 @@
 //! `/admin/api-tokens`: the admin's own tokens for the admin API.
 
-use postern_admin::NewAdminToken;
 use postern_core::model::{AdminToken, Permission};
+use postern_management::NewAdminToken;
 use postern_web::ui::path::API_REFERENCE;
 use strum::VariantArray as _;
 
@@ -24,17 +24,17 @@ pub fn routes() -> Router<Console> {
         .merge(form::<Revoke>(LIST).summary(summarize_revoke))
 }
 
-async fn load_list(admin: Administration, frame: Frame, me: Option<SignedIn>) -> UiResult {
+async fn load_list(admin: Management, frame: Frame, me: Option<SignedIn>) -> UiResult {
     let tokens = me.filter(|_| admin.caller().actor().id.is_some()).map(|me| me.state.user().admin_tokens().to_vec());
     Ok(page_reply(t!("console-admin-tokens"), list_view(frame, tokens)))
 }
 
-async fn load_new(admin: Administration, frame: Frame) -> UiResult {
+async fn load_new(admin: Management, frame: Frame) -> UiResult {
     admin.admin_tokens().owner()?;
     Ok(page_reply(t!("console-create-admin-token"), new_view(frame)))
 }
 
-async fn load_revoke(admin: Administration, frame: Frame) -> UiResult {
+async fn load_revoke(admin: Management, frame: Frame) -> UiResult {
     admin.admin_tokens().owner()?;
     let token = own_token(&extract().await?, &requested_id())?;
     Ok(page_reply(t!("console-revoke-admin-token"), revoke_view(frame, &token)))
@@ -49,7 +49,7 @@ fn own_token(me: &SignedIn, id: &str) -> Result<AdminToken> {
 #[server(prefix = "/forms", endpoint = "admin/api-tokens/create", protocol = HtmlForm<Console>)]
 async fn create(name: Text, #[server(default)] scope: Vec<String>, days: Text) -> UiResult {
     let console = Create::state();
-    let admin: Administration = extract_with_state(&console).await?;
+    let admin: Management = extract_with_state(&console).await?;
 
     let find = |name: &String| Permission::VARIANTS.iter().copied().find(|permission| permission.scope() == name);
     let scopes: Vec<_> = scope.iter().map(find).collect::<Option<_>>().ok_or(AdminRefusal::Invalid(Field::Scope))?;
@@ -71,7 +71,7 @@ async fn summarize_create(_: SignedIn, form: Create) -> UiResult<ActionSummary> 
 
 #[server(prefix = "/forms", endpoint = "admin/api-tokens/revoke", protocol = HtmlForm<Console>)]
 async fn revoke(token: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&Revoke::state()).await?;
+    let admin: Management = extract_with_state(&Revoke::state()).await?;
     admin.admin_tokens().owner()?;
     let token = own_token(&extract().await?, token.text())?;
     admin.admin_tokens().revoke(token.id).await?;

@@ -7,9 +7,9 @@ use crate::prelude::*;
 
 /// Responds with `file`. If the caller is no admin or the file is refused, redirects to the URL `page`, which says why.
 pub async fn download(
-    admin: UiResult<Administration>,
+    admin: UiResult<Management>,
     page: &str,
-    file: impl AsyncFnOnce(Administration) -> Result<Response>,
+    file: impl AsyncFnOnce(Management) -> Result<Response>,
 ) -> UiResult<Response> {
     match async { Ok(file(admin?).await?) }.await {
         Err(UiError::Internal(error)) => Err(error.into()),

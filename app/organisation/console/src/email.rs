@@ -17,7 +17,7 @@ pub fn routes() -> Router<Console> {
 #[server(prefix = "/forms", endpoint = "admin/settings/test-email", protocol = HtmlForm<Console>)]
 async fn test_address(address: Text) -> UiResult {
     let console = TestAddress::state();
-    let admin: Administration = extract_with_state(&console).await?;
+    let admin: Management = extract_with_state(&console).await?;
     admin.caller().require(Permission::SupportAccounts)?;
     send_test(&console, &admin, &parse(address.text(), Field::Address)?, paths::SETTINGS).await
 }
@@ -30,7 +30,7 @@ async fn summarize_test_address(_: SignedIn, form: TestAddress) -> UiResult<Acti
 #[server(prefix = "/forms", endpoint = "admin/people/test-email", protocol = HtmlForm<Console>)]
 async fn test_person(id: Text) -> UiResult {
     let console = TestPerson::state();
-    let admin: Administration = extract_with_state(&console).await?;
+    let admin: Management = extract_with_state(&console).await?;
 
     admin.caller().require(Permission::SupportAccounts)?;
     let account = admin.inspection().account(&id.text()).await?;
@@ -38,12 +38,12 @@ async fn test_person(id: Text) -> UiResult {
     Ok(reply.for_id(&account.id))
 }
 
-async fn summarize_test_person(admin: Administration, form: TestPerson) -> UiResult<ActionSummary> {
+async fn summarize_test_person(admin: Management, form: TestPerson) -> UiResult<ActionSummary> {
     let account = describe_chosen_account(&admin, &form.id).await?;
     Ok(ActionSummary::new(t!("console-test-email-send")).detail(t!("console-email-address"), account))
 }
 
-async fn send_test(console: &Console, admin: &Administration, to: &EmailAddress, page: Page) -> UiResult {
+async fn send_test(console: &Console, admin: &Management, to: &EmailAddress, page: Page) -> UiResult {
     let visitor: Visitor = extract().await?;
     admin.email().send_test(console.process.mailer(), to, Some(&visitor.context.session)).await?;
     let address = to.to_string();

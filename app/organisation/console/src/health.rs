@@ -1,9 +1,9 @@
 //! The verdicts of the checks on this instance, and what it knows about the mail server.
 
-use postern_admin::MailStatus;
 use postern_admin::checks::{Check, CheckReport, Severity};
 use postern_admin::status_api::Process;
 use postern_core::port::MailServer;
+use postern_management::MailStatus;
 
 use super::components::Status;
 use crate::prelude::*;
@@ -18,7 +18,7 @@ pub struct Health {
 }
 
 impl Health {
-    pub async fn load(admin: &Administration, process: &dyn Process) -> Result<Self> {
+    pub async fn load(admin: &Management, process: &dyn Process) -> Result<Self> {
         Ok(Self {
             mail: admin.email().status().await?,
             checks: process.run_checks().await,

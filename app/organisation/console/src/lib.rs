@@ -3,7 +3,7 @@
 //! A file with one page has `load_page`, which reads what the page needs, and `view`, which renders it. A file with
 //! several names them `load_*` and `*_view`. The nearest `samples.rs` renders each view with fixture data.
 //!
-//! May use `postern-core`, `postern-identity`, `postern-web`, `postern-admin`, `postern-sso` and `postern-directory`.
+//! May use `postern-management` and the crates below it.
 //!
 //! Tests are beside the code, and in `server/tests/http/console` and `end2end/tests/console`.
 
@@ -47,9 +47,11 @@ use axum::extract::FromRequestParts;
 use http::Uri;
 use http::request::Parts;
 use postern_admin::status_api::Process;
-use postern_admin::{AccountView, AdminError, AdminRefusal, Administration, Authorizer, Result, Totals};
+use postern_admin::{AccountView, AdminError, AdminRefusal, Result};
 use postern_core::model::{Permission, Role, SessionContext};
 use postern_core::rules::Availability;
+use postern_management::Management;
+use postern_management::{Authorizer, Totals};
 use postern_sign_in::factors::webauthn::SecurityKeys;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{FormBody, StepUpFactor};
@@ -71,7 +73,7 @@ pub const UPLOAD_PATHS: [&str; 4] = [
 ];
 
 /// Returns the pages and forms below `/admin`, and the page that adds a console passkey.
-pub fn pages(admin: &Administration, security_keys: SecurityKeys, process: Arc<dyn Process>) -> Router {
+pub fn pages(admin: &Management, security_keys: SecurityKeys, process: Arc<dyn Process>) -> Router {
     Router::new()
         .merge(overview::routes())
         .merge(people::routes())
@@ -91,7 +93,7 @@ pub fn pages(admin: &Administration, security_keys: SecurityKeys, process: Arc<d
         .merge(console_passkey::routes().with_state(security_keys))
 }
 
-/// The state of the console's router. A page or form reaches the use cases only by extracting an [`Administration`].
+/// The state of the console's router. A page or form reaches the use cases only by extracting a [`Management`].
 #[derive(Clone)]
 pub(crate) struct Console {
     authorizer: Authorizer,
@@ -117,7 +119,7 @@ pub(crate) struct Frame {
 
 impl Frame {
     /// Returns the frame of a page, without a flash message.
-    async fn load(console: &Console, admin: &Administration, page: Page) -> UiResult<Self> {
+    async fn load(console: &Console, admin: &Management, page: Page) -> UiResult<Self> {
         let permissions =
             Permission::VARIANTS.iter().copied().filter(|permission| admin.caller().has(*permission)).collect();
         let me: Option<SignedIn> = extract().await?;
@@ -179,7 +181,7 @@ fn permissions_to_change(has_role: bool, permission: Permission) -> impl Iterato
 }
 
 /// Like [`Frame::may_change`], but fails as `Admin::require` does.
-fn require_to_change(admin: &Administration, has_role: bool, permission: Permission) -> Result<()> {
+fn require_to_change(admin: &Management, has_role: bool, permission: Permission) -> Result<()> {
     for permission in permissions_to_change(has_role, permission) {
         admin.caller().require(permission)?;
     }
@@ -191,7 +193,7 @@ async fn authorize_session(
     authorizer: &Authorizer,
     context: &SessionContext,
     state: Option<&SessionState>,
-) -> Result<Administration> {
+) -> Result<Management> {
     let by_role = state.map_or(Err(Refusal::NoSession.into()), |state| authorizer.for_session(context, state));
     if by_role.is_err()
         && let Some(demo) = authorizer.for_demo(context).await?
@@ -202,31 +204,40 @@ async fn authorize_session(
 }
 
 /// Admits an administrator, the help desk or an auditor. The use cases check the permission for each action.
-impl FromRequestParts<Console> for Administration {
+impl FromRequestParts<Console> for Management {
     type Rejection = UiError;
 
     async fn from_request_parts(parts: &mut Parts, console: &Console) -> UiResult<Self> {
+        if let Some(management) = parts.extensions.get::<Self>() {
+            return Ok(management.clone());
+        }
+
         let visitor = Visitor::from_request_parts(parts, console).await?;
         let state = if visitor.context.is_signed_in() { Some(visitor.state().await?) } else { None };
-        let mut admin = authorize_session(&console.authorizer, &visitor.context, state.as_deref()).await?;
-        admin = admin.for_request(parts);
+        let management = authorize_session(&console.authorizer, &visitor.context, state.as_deref()).await?;
 
-        if let Some(FormBody(body)) = use_context() {
-            admin = admin.with_parameters(url::form_urlencoded::parse(&body));
-        }
-        if let Some(StepUpFactor(factor)) = use_context() {
-            admin = admin.with_assertion(factor);
-        }
-        Ok(admin)
+        let management = management.map(|mut admin| {
+            admin = admin.for_request(parts);
+            if let Some(FormBody(body)) = use_context() {
+                admin = admin.with_parameters(url::form_urlencoded::parse(&body));
+            }
+            if let Some(StepUpFactor(factor)) = use_context() {
+                admin = admin.with_assertion(factor);
+            }
+            admin
+        });
+        // A page extracts this twice, the second time for its frame.
+        parts.extensions.insert(management.clone());
+        Ok(management)
     }
 }
 
-/// Admits the same people as [`Administration`].
+/// Admits the same people as [`Management`].
 impl FromRequestParts<Console> for Frame {
     type Rejection = UiError;
 
     async fn from_request_parts(parts: &mut Parts, console: &Console) -> UiResult<Self> {
-        let admin = Administration::from_request_parts(parts, console).await?;
+        let admin = Management::from_request_parts(parts, console).await?;
         let visitor = Visitor::from_request_parts(parts, console).await?;
 
         let page = requested_page(&parts.uri);
@@ -273,7 +284,7 @@ fn describe_account(account: &AccountView) -> String {
 }
 
 /// Like [`describe_account`], for the account that a field of a form names.
-async fn describe_chosen_account(admin: &Administration, field: &Text) -> UiResult<String> {
+async fn describe_chosen_account(admin: &Management, field: &Text) -> UiResult<String> {
     let account = admin.inspection().account(&field.text()).await?;
     Ok(describe_account(&account))
 }

@@ -4,11 +4,12 @@ use std::sync::Arc;
 
 use postern_admin::checks::{Check, CheckReport, Severity};
 use postern_admin::status_api::HealthyProcess;
-use postern_admin::{AccountSummary, ApiKeyStatus, ApiKeyView, GroupView, MailStatus, NamedPerson};
+use postern_admin::{AccountSummary, ApiKeyStatus, ApiKeyView, NamedPerson};
 use postern_applications::{LinkStatus, LinkView};
 use postern_core::model::{DisplayAddress, EmailAddress, Role};
 use postern_core::port::MailServer;
 use postern_identity::people::{AccountStatus, LifecycleState};
+use postern_management::{GroupView, MailStatus};
 use postern_web::ui::samples::{Samples, at};
 
 use crate::health::Health;

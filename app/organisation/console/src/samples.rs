@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use postern_admin::MailStatus;
 use postern_admin::checks::Check;
 use postern_core::factor::security_key;
 use postern_core::model::{AdminToken, AdminTokenValue, AppPasswordValue, Permission, Role};
 use postern_core::model::{FactorRecord, KeyResponseError, Secret};
 use postern_core::port::StoreStatus;
 use postern_identity::settings::Settings;
+use postern_management::MailStatus;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::samples::{Samples, at};
 

@@ -1,12 +1,12 @@
 //! `/admin/settings`: the settings in effect, the state of the store and the mail server, and a test email.
 
 use itertools::Itertools;
-use postern_admin::MailStatus;
 use postern_core::model::Permission;
 use postern_core::port::{MailServer, StoreStatus};
 use postern_core::rules::{AllowListEntry, Availability, SignUp};
 use postern_identity::i18n::time;
 use postern_identity::settings::Settings;
+use postern_management::MailStatus;
 
 use super::email::{server_reply, test_email_section};
 use super::health::Health;
@@ -19,7 +19,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame, me: Option<SignedIn>) -> UiResult {
+async fn load_page(admin: Management, frame: Frame, me: Option<SignedIn>) -> UiResult {
     let process = &frame.process;
     let health = Health::load(&admin, process.as_ref()).await?;
     let own_address = me.map(|me| me.state.address()).transpose()?.flatten();

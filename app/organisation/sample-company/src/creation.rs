@@ -4,13 +4,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_admin::{AdminError, AdminRefusal, GroupFields, Result};
+use postern_admin::{AdminError, AdminRefusal, Result};
 use postern_applications::{ApplicationFields, Registry};
 use postern_core::model::{GroupId, GroupName, Timestamp, UserId};
 use postern_core::port::Revision;
 use postern_core::rules::level;
 use postern_identity::Backend;
 use postern_identity::audit::{Action, AuditEvent};
+use postern_management::GroupFields;
 use tokio::task::JoinSet;
 use tracing::instrument::WithSubscriber as _;
 use tracing::subscriber::NoSubscriber;

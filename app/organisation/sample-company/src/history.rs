@@ -232,7 +232,7 @@ impl History {
             self.clock.advance(STEP);
             let state = identity.sessions.load_state(context).await?;
             let approval_code = state.user().factor(added.id).and_then(security_key::approval_code);
-            admin.accounts().grant_role(address, role, approval_code.as_deref()).await?;
+            admin.roles().grant_role(address, role, approval_code.as_deref()).await?;
         }
         Ok(passkey)
     }

@@ -1,11 +1,12 @@
 //! Removes the records of a sample company, by their ids. Each step can be repeated.
 
 use futures::future::try_join_all;
-use postern_admin::{AdminError, AdminRefusal, GroupDetails, Result};
+use postern_admin::{AdminError, AdminRefusal, Result};
 use postern_core::engine::none_if_refused;
 use postern_core::model::{EmailAddress, GroupId, UserId, UserName};
 use postern_identity::audit::Action;
 use postern_identity::{DeletionReason, accounts};
+use postern_management::GroupDetails;
 
 use super::simulation::{Simulation, UseCases};
 use super::tables::{self, SampleRecord};

@@ -4,7 +4,6 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
-use postern_admin::Administration;
 use postern_admin::upkeep::Upkeep;
 use postern_applications::Monitor;
 use postern_core::engine::{InternalError, Records, Result};
@@ -17,6 +16,7 @@ use postern_identity::factor_method::FactorAnswer;
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::sessions::CompletedSignIn;
 use postern_identity::{AccountDeletion, Backend, IdentityServices, Settings};
+use postern_management::Management;
 use postern_mfa_api::MfaApi;
 use postern_self_service::Accounts;
 use postern_sign_in::factors::email::EmailCodes;
@@ -33,7 +33,7 @@ use super::offline_store::OfflineStore;
 /// The services that a simulation calls.
 pub struct UseCases {
     /// Acts as the demo's administrator, with all permissions.
-    pub admin: Administration,
+    pub admin: Management,
     pub identity: IdentityServices,
     pub accounts: Accounts,
     pub mfa_api: MfaApi,

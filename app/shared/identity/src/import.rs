@@ -35,7 +35,8 @@ impl FileProblem {
         Self::new(&line_name(line), reason)
     }
 
-    pub(crate) fn too_many_rows() -> Self {
+    /// Returns the problem of a file with more than [`MAX_ROWS`] rows.
+    pub fn too_many_rows() -> Self {
         Self::new("", t!("import-too-many", count = MAX_ROWS))
     }
 }
@@ -130,7 +131,7 @@ impl Csv {
     }
 
     /// Removes the rows that begin with `#`.
-    pub(crate) fn remove_comments(&mut self) {
+    pub fn remove_comments(&mut self) {
         self.0.retain(|(_, cells)| !is_comment(cells));
     }
 

@@ -18,7 +18,7 @@ async fn every_change_to_an_account_with_a_role_needs_an_assertion() {
     let app = TestApp::open().await;
     let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let bob = sign_in_admin(&app, BOB, Role::Administrator).await.0.context.session.user;
-    app.portal.admin.groups().add_member(&ADA, &"staff".parse().expect("a group")).await.done();
+    app.portal.organisation.management.groups().add_member(&ADA, &"staff".parse().expect("a group")).await.done();
     let by_cookie = ada.as_admin().await.expect("an admin");
     let by_passkey = ada.as_admin_with_assertion().await;
 
@@ -124,7 +124,7 @@ async fn import_by_a_token_skips_an_invited_person_with_a_role() {
     let by_token = with_scopes(&sign_in_admin(&app, ADA, Role::Administrator).await.0, Permission::VARIANTS).await;
     let invitee = |text| Invitee::new(address(text), Language::English);
     app.portal.admin.invitations().invite(invitee(BOB)).await.done();
-    app.portal.admin.accounts().grant_role(&BOB, Role::Auditor, None).await.done();
+    app.portal.organisation.management.roles().grant_role(&BOB, Role::Auditor, None).await.done();
 
     let report = by_token.invitations().invite_all(vec![invitee(BOB), invitee(EVE)]).await.done();
 

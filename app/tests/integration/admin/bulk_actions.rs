@@ -1,9 +1,10 @@
 //! Actions on several people, and reminders.
 
-use postern_admin::{AccountAction, AccountQuery, AdminRefusal, Field, MAX_BULK, Reminder, Selection, Skip};
+use postern_admin::{AccountAction, AccountQuery, AdminRefusal, Field};
 use postern_core::model::{GroupName, Language, Refusal, Role, UserId};
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
+use postern_management::{MAX_BULK, Reminder, Selection, Skip};
 
 use crate::harness::accounts::{BOB, HOUR, email_account, invitation_token, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
@@ -27,7 +28,7 @@ async fn preview_predicts_the_result_of_every_action_for_every_person() {
     // Only a directory adds people without sending their invitation.
     for action in AccountAction::BULK.into_iter().filter(|action| *action != AccountAction::SendInvitation) {
         let app = TestApp::open().await;
-        let admin = &app.portal.admin;
+        let admin = &app.portal.organisation.management;
         let staff: GroupName = "staff".parse().expect("a group");
         email_account(&app).await;
         admin.groups().add_member(&ADA, &staff).await.done();
@@ -55,7 +56,8 @@ async fn action_that_is_not_for_several_people_is_refused() {
     let app = TestApp::open().await;
     let bob = invite(&app, BOB).await;
 
-    let refused = app.portal.admin.people().apply_bulk_action(AccountAction::Delete, None, &[bob]).await;
+    let refused =
+        app.portal.organisation.management.people().apply_bulk_action(AccountAction::Delete, None, &[bob]).await;
 
     assert_eq!(refused.refusal(), AdminRefusal::Invalid(Field::Action));
 }
@@ -64,8 +66,14 @@ async fn action_that_is_not_for_several_people_is_refused() {
 async fn person_who_is_selected_twice_gets_one_email() {
     let app = TestApp::open().await;
     let bob = invite(&app, BOB).await;
-    let results =
-        app.portal.admin.people().apply_bulk_action(AccountAction::ResendInvitation, None, &[bob, bob]).await.done();
+    let results = app
+        .portal
+        .organisation
+        .management
+        .people()
+        .apply_bulk_action(AccountAction::ResendInvitation, None, &[bob, bob])
+        .await
+        .done();
     assert_eq!(results, [(bob, None)]);
     assert_eq!(app.emails().await.len(), 2, "the invitation, and one more");
 }
@@ -75,15 +83,21 @@ async fn unknown_group_is_refused_and_not_created() {
     let app = TestApp::open().await;
     let bob = invite(&app, BOB).await;
     let group: GroupName = "admins".parse().expect("a group");
-    let refused = app.portal.admin.people().apply_bulk_action(AccountAction::AddGroup, Some(&group), &[bob]).await;
+    let refused = app
+        .portal
+        .organisation
+        .management
+        .people()
+        .apply_bulk_action(AccountAction::AddGroup, Some(&group), &[bob])
+        .await;
     assert_eq!(refused.refusal(), AdminRefusal::NoGroup(group));
-    assert_eq!(app.portal.admin.groups().list().await.done(), []);
+    assert_eq!(app.portal.organisation.management.groups().list().await.done(), []);
 }
 
 #[tokio::test]
 async fn reminder_asks_only_for_what_the_person_lacks() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     with_totp(&app).await;
     assert_eq!(admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(), AdminRefusal::NoReminderNeeded);
 
@@ -104,7 +118,7 @@ async fn reminder_asks_only_for_what_the_person_lacks() {
 #[tokio::test]
 async fn person_who_has_missed_enrolment_is_reminded_only_in_a_new_window() {
     let app = TestApp::with(Settings { require_second_factor: true, ..Settings::default() }).await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let ada = invite(&app, ADA).await;
     let token = invitation_token(&app).await;
     let _session = app.visitor().await.accept_invitation(&token).await.done();
@@ -122,7 +136,7 @@ async fn person_who_has_missed_enrolment_is_reminded_only_in_a_new_window() {
 #[tokio::test]
 async fn eleventh_invitation_to_a_mailbox_in_a_day_is_refused_for_that_person_only() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     for _ in 0..9 {
         invite(&app, ADA).await;
     }
@@ -146,7 +160,7 @@ async fn eleventh_invitation_to_a_mailbox_in_a_day_is_refused_for_that_person_on
 #[tokio::test]
 async fn person_past_the_end_date_is_not_reminded() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     email_account(&app).await;
     admin.accounts().set_end_date(&ADA, Some(app.now() + HOUR)).await.done();
     app.advance(HOUR);
@@ -157,7 +171,7 @@ async fn person_past_the_end_date_is_not_reminded() {
 #[tokio::test]
 async fn eleventh_reminder_in_a_day_is_refused() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     email_account(&app).await;
 
     for _ in 0..10 {
@@ -172,7 +186,7 @@ async fn eleventh_reminder_in_a_day_is_refused() {
 async fn reminder_that_waits_for_the_passkey_does_not_count_towards_the_limit() {
     let app = TestApp::open().await;
     email_account(&app).await;
-    app.portal.admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done();
+    app.portal.organisation.management.roles().grant_role(&ADA, Role::Auditor, None).await.done();
     let (administrator, _) = sign_in_admin(&app, BOB, Role::Administrator).await;
 
     for _ in 0..10 {
@@ -210,7 +224,7 @@ mod slow {
     #[tokio::test]
     async fn long_list_is_changed_in_steps_that_miss_nobody() {
         let app = TestApp::open().await;
-        let admin = &app.portal.admin;
+        let admin = &app.portal.organisation.management;
         let file: Vec<String> = (0..MAX_BULK + 2).map(|number| format!("p{number}@example.org")).collect();
         admin.invitations().import(&file.join("\n"), &[], Language::English, None).await.done();
         let query = AccountQuery { status: Some("invited".to_owned()), ..AccountQuery::default() };

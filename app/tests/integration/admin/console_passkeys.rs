@@ -101,7 +101,7 @@ async fn promotion_voids_confirmations_and_those_under_way() {
     ada.confirm_for_role(second_id, &mut key).await.done();
     let options = keys.begin_role_confirmation(&ada.context, third_id).await.done();
 
-    app.portal.admin.accounts().grant_role(&ADA, Role::Administrator, None).await.done();
+    app.portal.organisation.management.roles().grant_role(&ADA, Role::Administrator, None).await.done();
 
     let result = keys.finish_role_confirmation(&ada.context, third_id, &sign(&mut key, &options)).await;
     assert_eq!(result.refusal(), Refusal::NotEnrolled);
@@ -147,10 +147,10 @@ async fn only_another_administrator_confirms_a_key_by_its_approval_code() {
     let (id, mut spare) = add_key(&ada, 2).await;
     let approval_code = ada.approval_code(id).await;
 
-    let own = ada.as_admin().await.expect("an administrator").accounts();
-    assert_eq!(own.approve_key(&ADA, &approval_code).await.refusal(), AdminRefusal::OwnAccount);
+    let own = ada.as_admin().await.expect("an administrator");
+    assert_eq!(own.accounts().approve_key(&ADA, &approval_code).await.refusal(), AdminRefusal::OwnAccount);
     assert_eq!(
-        own.grant_role(&ADA, Role::Administrator, Some(&approval_code)).await.refusal(),
+        own.roles().grant_role(&ADA, Role::Administrator, Some(&approval_code)).await.refusal(),
         AdminRefusal::OwnAccount
     );
     assert!(!opens_console(&app, &mut spare).await);

@@ -121,7 +121,7 @@ async fn invitation_and_recovery_link_end_with_the_role_of_their_issuer() {
     help_desk.invitations().invite(invitee("grace@example.org")).await.done();
     assert_eq!(diagnose(&app, ADA).await, (vec![RecoveryLink], vec![Reason::RecoveryLinkIssued { until }]));
 
-    app.portal.admin.accounts().revoke_role(&"help@example.org").await.done();
+    app.portal.organisation.management.roles().revoke_role(&"help@example.org").await.done();
     assert_eq!(diagnose(&app, ADA).await, (vec![], vec![Reason::RecoveryLinkNeeded]));
     assert_eq!(diagnose(&app, "grace@example.org").await, (vec![], vec![Reason::InvitationRevoked]));
 }
@@ -234,11 +234,11 @@ async fn key_that_was_refused_as_a_copy_is_reported_until_a_key_is_accepted() {
 #[tokio::test]
 async fn admins_changes_to_key_role_and_address_are_reported() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let (ada, _) = with_key(&app).await;
     ada.enrol_totp().await;
     remove_as_admin(&ada, &security_key::KIND).await;
-    admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done();
+    admin.roles().grant_role(&ADA, Role::Auditor, None).await.done();
     admin.accounts().set_address(&ADA, &BOB.parse().expect("an address")).await.done();
 
     let reasons = vec![Reason::ApprovedKeyNeeded, Reason::AddressNotVerified, Reason::ConsolePasskeyNeeded];

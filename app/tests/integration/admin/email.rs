@@ -4,12 +4,13 @@ use std::sync::Mutex;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use postern_admin::{AdminRefusal, EmailStatus, LastEmail, MailStatus};
+use postern_admin::{AdminRefusal, EmailStatus, LastEmail};
 use postern_core::model::{Email, EmailKind, Language};
 use postern_core::port::{DeliveryError, Mailer, Store};
 use postern_identity::accounts::tables;
 use postern_identity::admission::Invitee;
 use postern_identity::email::CodeForm;
+use postern_management::MailStatus;
 
 use crate::harness::{ADA, ResultExt, TestApp, address};
 
@@ -58,7 +59,7 @@ async fn outcome(app: &TestApp) -> (EmailKind, EmailStatus) {
 }
 
 async fn rejected_count(app: &TestApp) -> usize {
-    app.portal.admin.overview().load().await.expect("an overview").rejected_invitations.total
+    app.portal.organisation.management.overview().load().await.expect("an overview").rejected_invitations.total
 }
 
 /// Returns the number of records with this name.
@@ -84,7 +85,8 @@ async fn rejected_invitation_is_listed_with_the_reply_until_it_is_sent_again() {
     assert_eq!(outcome(&app).await, (EmailKind::Invitation, EmailStatus::Waiting));
     record(&app, &invite(&app, "bob@example.org").await, Ok(())).await;
     record(&app, &invitation, Err(&rejection())).await;
-    let rejected = app.portal.admin.overview().load().await.expect("an overview").rejected_invitations;
+    let rejected =
+        app.portal.organisation.management.overview().load().await.expect("an overview").rejected_invitations;
     assert_eq!((rejected.total, rejected.first[0].address.address.as_str()), (1, ADA));
     assert_eq!(rejected.first[0].last_email.as_ref().and_then(|it| it.reply.as_deref()), Some(NO_MAILBOX));
 
@@ -188,7 +190,13 @@ async fn test_email_goes_to_the_stored_spelling_of_an_address() {
     app.account(ADA).await;
     let mailer = RecordingMailer::default();
 
-    app.portal.admin.email().send_test(&mailer, &address(&ADA.to_uppercase()), None).await.expect("accepted");
+    app.portal
+        .organisation
+        .management
+        .email()
+        .send_test(&mailer, &address(&ADA.to_uppercase()), None)
+        .await
+        .expect("accepted");
 
     assert_eq!(mailer.emails.lock().expect("a lock")[0].to.to_string(), ADA);
 }
@@ -207,7 +215,7 @@ async fn result_for_another_spelling_of_the_address_is_not_recorded() {
 async fn rejected_invitation_prevents_sign_in_only_while_test_emails_are_rejected() {
     let app = TestApp::open().await;
     record(&app, &invite(&app, ADA).await, Err(&rejection())).await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let can_sign_in =
         async || !admin.diagnosis().diagnose(&ADA, None, None).await.expect("a diagnosis").sign_in_methods.is_empty();
     assert!(!can_sign_in().await);
@@ -242,7 +250,7 @@ async fn last_email_is_deleted_with_the_account() {
 async fn accepted_test_email_is_in_the_recipients_language_and_is_recorded() {
     let app = TestApp::open().await;
     invite(&app, ADA).await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     assert_eq!(admin.email().status().await.expect("a status"), MailStatus::default());
 
     let mailer = RecordingMailer::default();
@@ -264,11 +272,11 @@ async fn failed_test_email_returns_the_reply_and_is_not_shown_as_waiting() {
 
     let mailer =
         RecordingMailer { error: Some(|| DeliveryError::Transient("timed out".to_owned())), ..Default::default() };
-    let refused = app.portal.admin.email().send_test(&mailer, &address(ADA), None).await.refusal();
+    let refused = app.portal.organisation.management.email().send_test(&mailer, &address(ADA), None).await.refusal();
 
     assert_eq!(refused, AdminRefusal::TestEmailFailed { reply: "timed out".to_owned() });
     assert_eq!(outcome(&app).await, (EmailKind::Test, EmailStatus::Expired));
-    assert_eq!(app.portal.admin.email().status().await.expect("a status"), MailStatus::default());
+    assert_eq!(app.portal.organisation.management.email().status().await.expect("a status"), MailStatus::default());
 }
 
 #[tokio::test]
@@ -276,7 +284,12 @@ async fn eleventh_test_email_in_ten_minutes_is_refused() {
     let app = TestApp::open().await;
     let mailer = RecordingMailer::default();
     let send = async |number: u32| {
-        app.portal.admin.email().send_test(&mailer, &address(&format!("{number}@example.org")), None).await
+        app.portal
+            .organisation
+            .management
+            .email()
+            .send_test(&mailer, &address(&format!("{number}@example.org")), None)
+            .await
     };
     for number in 0..10 {
         send(number).await.expect("accepted");

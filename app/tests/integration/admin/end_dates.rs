@@ -30,7 +30,7 @@ fn invitee(ends_at: Option<Timestamp>) -> Invitee {
 #[tokio::test]
 async fn access_stops_on_time_and_the_upkeep_then_disables_with_logouts() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     register(&app, &[NOTES]).await;
     let ada = email_account(&app).await;
     let tokens = NOTES.redeem(&app, &NOTES.authorize(&ada).await.expect("a code")).await.expect("tokens");
@@ -53,7 +53,7 @@ async fn access_stops_on_time_and_the_upkeep_then_disables_with_logouts() {
 #[tokio::test]
 async fn admin_is_named_only_if_they_disabled_the_account_before_its_end_date() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     for account in [ADA, BOB] {
         app.account(account).await;
         admin.accounts().set_end_date(&account, Some(app.now() + MINUTE)).await.done();
@@ -101,7 +101,7 @@ async fn api_key_that_is_issued_later_ends_with_its_owner() {
 async fn api_key_that_an_address_already_had_ends_with_its_new_owner() {
     for key_address in [ADA, BOB] {
         let app = TestApp::open().await;
-        let admin = &app.portal.admin;
+        let admin = &app.portal.organisation.management;
         let mfa_api = &app.portal.mfa_api;
         let (key, secret) =
             mfa_api.create_for_admin(&address(key_address), admin.caller().actor()).await.expect("a key");
@@ -134,7 +134,7 @@ async fn clock_that_is_ahead_disables_nobody() {
 
     let upkeep = async {
         app.portal.upkeep.disable_ended_accounts().await.expect("a store");
-        app.portal.oidc.end_invalid_grants().await.expect("a store");
+        app.portal.organisation.oidc.end_invalid_grants().await.expect("a store");
     };
     app.with_wrong_clock(app.now() + DECADE, Box::pin(upkeep)).await;
 
@@ -172,7 +172,7 @@ async fn help_desk_shortens_but_does_not_extend_what_it_could_not_grant() {
     help_desk.invitations().invite(invitee(soon)).await.done();
     accounts.set_end_date(&ADA, later).await.done();
 
-    app.portal.admin.groups().add_member(&ADA, &"finance".parse().expect("a group")).await.done();
+    app.portal.organisation.management.groups().add_member(&ADA, &"finance".parse().expect("a group")).await.done();
     accounts.set_end_date(&ADA, soon).await.done();
     for ends_at in [later, None] {
         assert_eq!(accounts.set_end_date(&ADA, ends_at).await.refusal(), AdminRefusal::Forbidden);
@@ -228,7 +228,7 @@ async fn first_administrator_cannot_be_somebody_with_an_end_date() {
     email_account(&app).await;
     set_end_date(&app, app.now() + HOUR).await;
 
-    let granted = app.portal.admin.accounts().grant_role(&ADA, Role::Administrator, None).await;
+    let granted = app.portal.organisation.management.roles().grant_role(&ADA, Role::Administrator, None).await;
 
     assert_eq!(granted.refusal(), AdminRefusal::LastAdministrator);
 }
@@ -284,6 +284,6 @@ async fn end_date_needs_attention_during_its_last_14_days() {
 
     for (days, people) in [(0, 0), (1, 1), (14, 0)] {
         app.advance(HOUR * 24 * days);
-        assert_eq!(app.portal.admin.overview().load().await.done().ending_soon.total, people);
+        assert_eq!(app.portal.organisation.management.overview().load().await.done().ending_soon.total, people);
     }
 }

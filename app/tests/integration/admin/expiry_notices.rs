@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use postern_admin::{Authorizer, NewAdminToken};
 use postern_core::model::{Network, Permission, Role};
+use postern_management::{Authorizer, NewAdminToken};
 use postern_sso::gate::AppPasswordRequest;
 
 use crate::harness::accounts::{BOB, email_account};
@@ -108,7 +108,9 @@ async fn only_the_admin_token_that_was_used_is_announced() {
     let new = NewAdminToken { name: "Nightly", scopes: &[Permission::ReadAccounts], days: 90 };
     let used = tokens.create(new).await.done();
     tokens.create(NewAdminToken { name: "Spare", ..new }).await.done();
-    assert!(Authorizer::new(&app.portal.admin).for_token(used.expose(), Network::LOCAL).await.is_ok());
+    assert!(
+        Authorizer::new(&app.portal.organisation.management).for_token(used.expose(), Network::LOCAL).await.is_ok()
+    );
 
     app.advance(DAY * 80);
     let sent = notices(&app).await;

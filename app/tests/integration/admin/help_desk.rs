@@ -1,10 +1,11 @@
 //! What the help desk cannot grant.
 
-use postern_admin::{AdminRefusal, Administration, Reason};
+use postern_admin::{AdminRefusal, Reason};
 use postern_applications::ApplicationFields;
 use postern_core::model::Permission::{ManageAccounts, ManageApplications, SupportAccounts};
 use postern_core::model::{Language, Role};
 use postern_identity::admission::Invitee;
+use postern_management::Management;
 
 use super::roles::with_scopes;
 use crate::harness::accounts::{BOB, HOUR};
@@ -13,7 +14,7 @@ use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
 
 const OUTSIDER: &str = "mallory@elsewhere.test";
 
-async fn help_desk(app: &TestApp) -> Administration {
+async fn help_desk(app: &TestApp) -> Management {
     sign_in_admin(app, "help@example.org", Role::HelpDesk).await.0.as_admin().await.expect("a role")
 }
 
@@ -89,7 +90,7 @@ async fn help_desk_has_no_other_way_to_make_email_codes_short_again() {
 #[tokio::test]
 async fn enabling_needs_the_permission_to_grant_what_comes_back() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let member = "member@example.org";
     let named = "named@example.org";
     for address in [ADA, OUTSIDER, member, named] {

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use postern_admin::{AdminRefusal, Administration, AuditQuery, Reason};
+use postern_admin::{AdminRefusal, AuditQuery, Reason};
 use postern_core::factor::security_key;
 use postern_core::model::{Language, Network, Permission, Refusal, Role, Secret};
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
 use postern_identity::people::LifecycleState;
+use postern_management::Management;
 use postern_testing::{Authenticator, MemoryStore};
 
 use super::roles::with_scopes;
@@ -36,14 +37,14 @@ async fn is_admitted(app: &TestApp, address: &str) -> bool {
     }
 }
 
-async fn administrator(app: &TestApp) -> Administration {
+async fn administrator(app: &TestApp) -> Management {
     sign_in_admin(app, ROGUE, Role::Administrator).await.0.as_admin_with_assertion().await
 }
 
 #[tokio::test]
 async fn expired_invitation_admits_nobody_even_where_sign_up_is_open_and_keeps_name_and_groups() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     admin.invitations().invite(staff(GRACE)).await.done();
     let invited = admin.inspection().account(&GRACE).await.done();
     assert_eq!((invited.state, invited.user_name.as_str()), (LifecycleState::Invited, "grace"));
@@ -61,7 +62,7 @@ async fn expired_invitation_admits_nobody_even_where_sign_up_is_open_and_keeps_n
 #[tokio::test]
 async fn revoked_invitation_loses_its_groups_and_cannot_be_resent() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let address = GRACE.parse().expect("an address");
     admin.invitations().invite(staff(GRACE)).await.done();
 
@@ -77,7 +78,7 @@ async fn revoked_invitation_loses_its_groups_and_cannot_be_resent() {
 #[tokio::test]
 async fn invited_person_can_be_grouped_given_a_token_and_disabled_without_getting_emails() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     admin.invitations().invite(staff(GRACE)).await.done();
     let file = "serial,seed,type\nTK1,3132333435363738393031323334353637383930,totp\n";
     admin.hardware_tokens().import(Secret::new(file.to_owned()), Secret::new(String::new())).await.done();
@@ -98,7 +99,7 @@ async fn invited_person_can_be_grouped_given_a_token_and_disabled_without_gettin
 async fn invitations_and_recovery_links_end_with_the_role_of_their_issuer() {
     for end in ["disable", "delete", "revoke role", "demote"] {
         let app = TestApp::open().await;
-        let admin = &app.portal.admin;
+        let admin = &app.portal.organisation.management;
         with_totp(&app).await;
         let rogue = administrator(&app).await;
         rogue.invitations().invite(staff(GRACE)).await.done();
@@ -113,8 +114,8 @@ async fn invitations_and_recovery_links_end_with_the_role_of_their_issuer() {
                 admin.accounts().enable(&ROGUE).await.done();
             }
             "delete" => admin.accounts().delete(&ROGUE).await.done(),
-            "revoke role" => admin.accounts().revoke_role(&ROGUE).await.done(),
-            _ => admin.accounts().grant_role(&ROGUE, Role::Auditor, None).await.done(),
+            "revoke role" => admin.roles().revoke_role(&ROGUE).await.done(),
+            _ => admin.roles().grant_role(&ROGUE, Role::Auditor, None).await.done(),
         }
         assert_eq!(app.portal.sign_in.read_recovery_link(ticket).await.refusal(), Refusal::LinkExpired, "{end}");
         assert!(!is_admitted(&app, GRACE).await, "{end}");
@@ -136,7 +137,7 @@ async fn invitations_and_recovery_links_end_with_the_role_of_their_issuer() {
 async fn restore_repeats_the_withdrawal_of_a_former_admin() {
     let app = TestApp::open().await;
     administrator(&app).await.invitations().invite(staff(GRACE)).await.done();
-    app.portal.admin.accounts().revoke_role(&ROGUE).await.done();
+    app.portal.organisation.management.roles().revoke_role(&ROGUE).await.done();
     let backup = back_up(&app.portal, app.now()).await;
 
     let store = Arc::new(MemoryStore::default());
@@ -154,7 +155,7 @@ async fn restore_repeats_the_withdrawal_of_a_former_admin() {
 async fn invitations_and_recovery_links_end_with_the_token_that_issued_them() {
     for end in ["revoke", "end sessions", "remove key"] {
         let app = TestApp::open().await;
-        let admin = &app.portal.admin;
+        let admin = &app.portal.organisation.management;
         with_totp(&app).await;
         let (browser, _) = sign_in_admin(&app, ROGUE, Role::Administrator).await;
         let owner = browser.as_admin_with_assertion().await;
@@ -185,7 +186,7 @@ async fn invitations_and_recovery_links_end_with_the_token_that_issued_them() {
 #[tokio::test]
 async fn accepted_invitation_goes_with_its_token_until_a_factor_exists() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let thief = with_scopes(&sign_in_admin(&app, ROGUE, Role::Administrator).await.0, PERSONNEL).await;
     thief.invitations().invite(staff(GRACE)).await.done();
     thief.invitations().invite(staff(ADA)).await.done();
@@ -293,7 +294,7 @@ async fn wrong_email_code_and_refused_admin_and_console_passkey_are_audited_with
 async fn invitation_that_an_admin_has_resent_or_redirected_expires_with_their_role_and_keeps_its_groups() {
     for address in [GRACE, BOB] {
         let app = TestApp::open().await;
-        let admin = &app.portal.admin;
+        let admin = &app.portal.organisation.management;
         admin.invitations().invite(staff(GRACE)).await.done();
         let rogue = administrator(&app).await;
         if address == GRACE {
@@ -315,7 +316,7 @@ async fn invitation_that_an_admin_has_resent_or_redirected_expires_with_their_ro
 #[tokio::test]
 async fn help_desk_neither_takes_over_nor_revives_an_invitation_of_an_administrator() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let help_desk = sign_in_admin(&app, ROGUE, Role::HelpDesk).await.0.as_admin().await.expect("a role");
     let plain = |address: &str| Invitee::new(address.parse().expect("an address"), Language::English);
     admin.invitations().invite(staff(BOB)).await.done();
@@ -326,7 +327,7 @@ async fn help_desk_neither_takes_over_nor_revives_an_invitation_of_an_administra
 
     admin.invitations().invite(staff(GRACE)).await.done();
     help_desk.invitations().invite(plain(GRACE)).await.done();
-    admin.accounts().revoke_role(&ROGUE).await.done();
+    admin.roles().revoke_role(&ROGUE).await.done();
     app.portal.upkeep.catch_up().await.expect("a store");
     assert_eq!(admin.inspection().account(&"grace").await.done().groups.len(), 1);
 }
@@ -357,7 +358,7 @@ async fn revoked_invitee_is_not_deleted_as_unused_and_so_cannot_sign_up() {
 #[tokio::test]
 async fn deleting_a_mistaken_invitation_leaves_the_api_keys_of_its_address_alone() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let mfa_api = &app.portal.mfa_api;
     let address = BOB.parse().expect("an address");
     let (key, secret) = mfa_api.create_for_admin(&address, admin.caller().actor()).await.expect("an API key");

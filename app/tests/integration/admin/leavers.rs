@@ -12,7 +12,7 @@ use crate::sso::app_passwords::{CALENDAR, WIKI, send};
 async fn disabling_ends_all_access_on_every_instance_and_enabling_revives_none() {
     let app = TestApp::open().await;
     let other = app.second_instance().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let (ada, mut key) = with_key(&app).await;
     let password = ada.try_create_password(CALENDAR, &["wiki.example.org"]).await.done();
     assert!(ada.via(&other).has_valid_session().await && send(&other, WIKI, &password).await.is_ok());
@@ -55,7 +55,7 @@ async fn disabling_ends_a_pending_sign_in_and_the_trust_in_browsers() {
 #[tokio::test]
 async fn api_keys_of_a_disabled_account_are_suspended_until_it_is_enabled() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let mfa_api = &app.portal.mfa_api;
     email_account(&app).await;
 
@@ -101,7 +101,7 @@ async fn operator_can_forbid_address_changes_and_deletion() {
 #[tokio::test]
 async fn former_address_finds_an_account_to_disable_it_but_never_to_grant_anything() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let role_address = "cfo@example.org";
     let group = "finance".parse().expect("a group");
     app.visitor().await.sign_in(role_address).await;

@@ -1,10 +1,11 @@
 //! The list of people: complete, searchable, sorted and counted.
 
 use futures::TryStreamExt as _;
-use postern_admin::{AccountPage, AccountQuery, AdminRefusal, Field, ListedPerson};
+use postern_admin::{AccountPage, AccountQuery, AdminRefusal, Field};
 use postern_core::model::Language;
 use postern_identity::admission::Invitee;
 use postern_identity::people::StatusFilter;
+use postern_management::ListedPerson;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};
@@ -123,7 +124,7 @@ async fn listing_all_accounts_searches_the_list_once() {
 #[tokio::test]
 async fn unknown_order_and_forged_cursor_are_refused_by_name() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let query = AccountQuery { sort: Some("age".to_owned()), ..AccountQuery::default() };
     assert_eq!(admin.inspection().accounts(&query, None).await.refusal(), AdminRefusal::Invalid(Field::Sort));
     let forged = admin.inspection().accounts(&AccountQuery::default(), Some("AAAA".to_owned())).await;
@@ -145,7 +146,7 @@ async fn counts_of_statuses_follow_every_filter_but_the_status() {
     invite(&app, BOB, "Bob").await;
     invite(&app, "zoe@elsewhere.test", "Zoe").await;
     let query = AccountQuery { status: Some("invited".to_owned()), ..search("@example") };
-    let list = app.portal.admin.people().list(&query, None).await.done();
+    let list = app.portal.organisation.management.people().list(&query, None).await.done();
     let counts = [StatusFilter::ACTIVE, StatusFilter::INVITED, StatusFilter::NotEnrolled].map(|it| list.counts.of(it));
     assert_eq!((list.total, list.counts.all, counts), (1, 2, [1, 1, 0]));
 
@@ -163,7 +164,7 @@ async fn sign_ins_of_one_day_are_listed_by_their_time() {
     app.visitor().await.sign_in(BOB).await;
 
     let query = AccountQuery { sort: Some("last-sign-in".to_owned()), ..AccountQuery::default() };
-    let people = app.portal.admin.people().list(&query, None).await.done().people;
+    let people = app.portal.organisation.management.people().list(&query, None).await.done().people;
 
     let address = |person: ListedPerson| person.account.address.address;
     assert_eq!(people.into_iter().map(address).collect::<Vec<_>>(), [BOB, ADA]);

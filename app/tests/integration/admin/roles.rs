@@ -1,10 +1,10 @@
 //! When a role works, the last administrator, and admin tokens.
 
-use postern_admin::{
-    AccountAction, AccountOperation, AdminRefusal, Administration, AuditQuery, Authorizer, NewAdminToken,
-};
+use postern_admin::{AccountAction, AccountOperation, AdminRefusal, AuditQuery};
 use postern_core::factor::security_key;
 use postern_core::model::{Network, Permission, Refusal, Role};
+use postern_management::Management;
+use postern_management::{Authorizer, NewAdminToken};
 use postern_testing::Authenticator;
 use strum::VariantArray as _;
 
@@ -20,13 +20,13 @@ fn step_up<R: From<Refusal>>() -> R {
 #[tokio::test]
 async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let (ada, mut key) = with_key(&app).await;
     let approval_code = ada.approval_code(ada.factor(&security_key::KIND).await.expect("a key")).await;
     admin.accounts().approve_key(&ADA, &approval_code).await.done();
     assert_eq!(ada.as_admin().await.err(), Some(AdminRefusal::Forbidden));
     let ticket = app.issue_recovery_token(ADA).await;
-    admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done();
+    admin.roles().grant_role(&ADA, Role::Auditor, None).await.done();
     assert!(app.visitor().await.redeem(&ticket).await.is_err(), "the help desk may have issued the link");
     assert_eq!(ada.as_admin().await.err(), Some(AdminRefusal::KeyNotConfirmed));
     admin.accounts().approve_key(&ADA, &approval_code).await.done();
@@ -40,7 +40,7 @@ async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
     let other = app.visitor().await.sign_in_with_passkey(&mut second).await;
     assert_eq!((other.level().await, other.as_admin().await.err()), (3, Some(step_up())));
 
-    admin.accounts().grant_role(&ADA, Role::Administrator, None).await.done();
+    admin.roles().grant_role(&ADA, Role::Administrator, None).await.done();
     assert_eq!(ada.as_admin().await.err(), Some(AdminRefusal::KeyNotConfirmed), "a promotion needs a new confirmation");
 }
 
@@ -52,7 +52,13 @@ async fn confirming_an_old_key_for_a_role_does_not_let_a_link_suspend_it() {
     app.advance(HOUR * 24 * 8);
     let emails = app.notifications_sent_by(async {
         app.visitor().await.sign_in_with_passkey(&mut key).await;
-        app.portal.admin.accounts().grant_role(&ADA, Role::Administrator, Some(&approval_code)).await.done();
+        app.portal
+            .organisation
+            .management
+            .roles()
+            .grant_role(&ADA, Role::Administrator, Some(&approval_code))
+            .await
+            .done();
         app.portal.admin.accounts().approve_key(&ADA, &approval_code).await.done();
     });
     let links: Vec<_> = emails.await.iter().filter_map(link_token_in).collect();
@@ -84,8 +90,8 @@ async fn last_administrator_cannot_be_removed_even_by_two_at_once() {
     let admin = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin_with_assertion().await;
 
     for result in [
-        admin.accounts().revoke_role(&ADA).await,
-        admin.accounts().grant_role(&ADA, Role::Auditor, None).await,
+        admin.roles().revoke_role(&ADA).await,
+        admin.roles().grant_role(&ADA, Role::Auditor, None).await,
         admin.accounts().disable(&ADA).await,
     ] {
         assert_eq!(result.refusal(), AdminRefusal::LastAdministrator);
@@ -93,7 +99,8 @@ async fn last_administrator_cannot_be_removed_even_by_two_at_once() {
 
     sign_in_admin(&app, BOB, Role::Administrator).await;
     let accounts = admin.accounts();
-    let (first, second) = tokio::join!(accounts.revoke_role(&ADA), accounts.disable(&BOB));
+    let roles = admin.roles();
+    let (first, second) = tokio::join!(roles.revoke_role(&ADA), accounts.disable(&BOB));
     assert!(first.is_ok() != second.is_ok(), "{first:?}, {second:?}");
 }
 
@@ -108,8 +115,8 @@ async fn command_line_can_disable_the_last_administrator() {
 #[tokio::test]
 async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
-    let authorizer = Authorizer::new(&app.portal.admin);
+    let admin = &app.portal.organisation.management;
+    let authorizer = Authorizer::new(&app.portal.organisation.management);
     sign_in_admin(&app, BOB, Role::Administrator).await;
     let ada = sign_in_admin(&app, ADA, Role::Administrator).await.0.as_admin_with_assertion().await;
     let scopes = [Permission::ReadAccounts, Permission::ManageAccounts];
@@ -130,7 +137,7 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
     app.advance(HOUR * 24);
     assert_eq!(permissions(short.expose()).await, None);
 
-    admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done();
+    admin.roles().grant_role(&ADA, Role::Auditor, None).await.done();
     assert_eq!(permissions(long.expose()).await, Some(vec![Permission::ReadAccounts]));
 
     admin.accounts().disable(&ADA).await.done();
@@ -139,7 +146,7 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
 }
 
 /// Creates an admin token that is valid for a day, and returns the use cases with its permissions.
-pub async fn with_scopes(browser: &Visitor, scopes: &[Permission]) -> Administration {
+pub async fn with_scopes(browser: &Visitor, scopes: &[Permission]) -> Management {
     let new = NewAdminToken { name: "Personnel", scopes, days: 1 };
     let token = browser.as_admin_with_assertion().await.admin_tokens().create(new).await.done();
     with_token(&browser.app, token.expose()).await.expect("a valid token")
@@ -151,8 +158,8 @@ async fn create_token(browser: &Visitor) -> String {
     browser.as_admin_with_assertion().await.admin_tokens().create(new).await.done().expose().clone()
 }
 
-async fn with_token(app: &TestApp, token: &str) -> Option<Administration> {
-    Authorizer::new(&app.portal.admin).for_token(token, Network::LOCAL).await.ok()
+async fn with_token(app: &TestApp, token: &str) -> Option<Management> {
+    Authorizer::new(&app.portal.organisation.management).for_token(token, Network::LOCAL).await.ok()
 }
 
 #[tokio::test]
@@ -197,14 +204,11 @@ async fn admin_token_cannot_make_a_role_work() {
     let approval_code = bob.approval_code(bob.register(&mut Authenticator::new(2)).await).await;
     let service = with_token(&app, &create_token(&ada).await).await.expect("a valid token");
 
-    assert_eq!(
-        service.accounts().grant_role(&BOB, Role::Administrator, None).await.refusal(),
-        AdminRefusal::NotWithToken
-    );
+    assert_eq!(service.roles().grant_role(&BOB, Role::Administrator, None).await.refusal(), AdminRefusal::NotWithToken);
     assert_eq!(service.accounts().approve_key(&BOB, &approval_code).await.refusal(), AdminRefusal::NotWithToken);
     service.accounts().disable(&BOB).await.done();
     assert_eq!(service.accounts().enable(&BOB).await.refusal(), AdminRefusal::NotWithToken);
-    app.portal.admin.accounts().revoke_role(&BOB).await.done();
+    app.portal.organisation.management.roles().revoke_role(&BOB).await.done();
     service.accounts().enable(&BOB).await.done();
     service.accounts().approve_key(&BOB, &approval_code).await.done();
 }

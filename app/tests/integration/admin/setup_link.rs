@@ -24,8 +24,8 @@ pub const LINK_LIFETIME: Duration = Duration::from_mins(30);
 impl TestApp {
     /// Returns the ticket of a new set-up link, unless the portal has an administrator.
     pub async fn try_issue_setup_link(&self) -> Option<String> {
-        let root = self.portal.admin.for_command("root");
-        let link = self.portal.setup.issue_link(root.caller().actor()).await.expect("a store")?;
+        let root = self.portal.organisation.management.for_command("root");
+        let link = self.portal.organisation.setup.issue_link(root.caller().actor()).await.expect("a store")?;
         let ticket = link.url.expose().strip_prefix("https://door.example.org/setup?ticket=");
         Some(ticket.expect("a link to /setup").to_owned())
     }
@@ -35,8 +35,8 @@ impl TestApp {
     }
 
     async fn passkey_options(&self, ticket: &str, address: &str) -> Result<Value> {
-        let details = self.portal.setup.check_details(ticket, "Ada Byron", address, None).await?;
-        Ok(json!(self.portal.setup.begin_passkey(ticket, details).await?))
+        let details = self.portal.organisation.setup.check_details(ticket, "Ada Byron", address, None).await?;
+        Ok(json!(self.portal.organisation.setup.begin_passkey(ticket, details).await?))
     }
 
     /// Takes all steps but the commit.
@@ -47,7 +47,7 @@ impl TestApp {
         key: &mut Authenticator,
     ) -> Result<NewAdministrator> {
         let options = self.passkey_options(ticket, address).await?;
-        self.portal.setup.verify_passkey(ticket, &parse(&key.create(&options, ORIGIN, |_| {}))).await
+        self.portal.organisation.setup.verify_passkey(ticket, &parse(&key.create(&options, ORIGIN, |_| {}))).await
     }
 
     async fn account_count(&self) -> usize {
@@ -57,7 +57,7 @@ impl TestApp {
 
 impl Visitor {
     pub async fn create_administrator(&self, new: NewAdministrator) -> Result<Self> {
-        Ok(self.with_session(self.app.portal.setup.create_administrator(&self.context, new).await?))
+        Ok(self.with_session(self.app.portal.organisation.setup.create_administrator(&self.context, new).await?))
     }
 
     /// Takes all steps, and returns the browser of the administrator.
@@ -97,20 +97,20 @@ async fn link_can_be_read_many_times_and_used_once() {
     let app = TestApp::open().await;
     let ticket = app.issue_setup_link().await;
     for _ in 0..2 {
-        assert_eq!(app.portal.setup.read_link(&ticket).await.done(), app.now() + LINK_LIFETIME);
+        assert_eq!(app.portal.organisation.setup.read_link(&ticket).await.done(), app.now() + LINK_LIFETIME);
     }
     app.visitor().await.set_up(&ticket, ADA, &mut Authenticator::new(1)).await.done();
     assert_eq!(app.try_issue_setup_link().await, None);
 
-    app.portal.admin.accounts().revoke_role(&ADA).await.done();
-    assert_eq!(app.portal.setup.read_link(&ticket).await.refusal(), Refusal::LinkExpired);
+    app.portal.organisation.management.roles().revoke_role(&ADA).await.done();
+    assert_eq!(app.portal.organisation.setup.read_link(&ticket).await.refusal(), Refusal::LinkExpired);
     assert!(app.try_issue_setup_link().await.is_some());
 }
 
 #[tokio::test]
 async fn every_step_refuses_a_link_that_was_replaced_meanwhile() {
     let app = TestApp::open().await;
-    let setup = &app.portal.setup;
+    let setup = &app.portal.organisation.setup;
     let old = app.issue_setup_link().await;
     let details = setup.check_details(&old, "Ada", ADA, None).await.done();
     let answer = parse(&Authenticator::new(1).create(&app.passkey_options(&old, ADA).await.done(), ORIGIN, |_| {}));
@@ -145,7 +145,7 @@ async fn link_from_a_clock_that_was_ahead_does_not_work() {
     app.advance(HOUR * 24);
     let ticket = app.issue_setup_link().await;
     app.clock.set(true_time);
-    assert_eq!(app.portal.setup.read_link(&ticket).await.refusal(), Refusal::LinkExpired);
+    assert_eq!(app.portal.organisation.setup.read_link(&ticket).await.refusal(), Refusal::LinkExpired);
 }
 
 #[tokio::test]
@@ -153,12 +153,12 @@ async fn link_stays_void_after_an_administrator_has_come_and_gone() {
     let app = TestApp::open().await;
     email_account(&app).await;
     let ticket = app.issue_setup_link().await;
-    app.portal.admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done();
-    app.portal.setup.read_link(&ticket).await.done();
+    app.portal.organisation.management.roles().grant_role(&ADA, Role::Auditor, None).await.done();
+    app.portal.organisation.setup.read_link(&ticket).await.done();
 
-    app.portal.admin.accounts().grant_role(&ADA, Role::Administrator, None).await.done();
-    app.portal.admin.accounts().revoke_role(&ADA).await.done();
-    assert_eq!(app.portal.setup.read_link(&ticket).await.refusal(), Refusal::LinkExpired);
+    app.portal.organisation.management.roles().grant_role(&ADA, Role::Administrator, None).await.done();
+    app.portal.organisation.management.roles().revoke_role(&ADA).await.done();
+    assert_eq!(app.portal.organisation.setup.read_link(&ticket).await.refusal(), Refusal::LinkExpired);
 }
 
 #[tokio::test]
@@ -169,7 +169,7 @@ async fn no_backup_contains_the_link_and_a_restore_voids_it() {
     let backup = back_up(&app.portal, app.now()).await;
     assert!(backup.values.iter().all(|value| value.key.name() != "setup-link"));
     restore_over(&*app.store, &backup, app.now()).await.expect("a restore");
-    assert_eq!(app.portal.setup.read_link(&ticket).await.refusal(), Refusal::LinkExpired);
+    assert_eq!(app.portal.organisation.setup.read_link(&ticket).await.refusal(), Refusal::LinkExpired);
 }
 
 #[tokio::test]
@@ -217,7 +217,7 @@ async fn key_that_cannot_sign_in_alone_is_refused_and_the_link_still_works() {
         draft.envelope["clientExtensionResults"] = json!({ "credProps": { "rk": false } });
     });
     assert_eq!(
-        app.portal.setup.verify_passkey(&ticket, &parse(&not_discoverable)).await.refusal(),
+        app.portal.organisation.setup.verify_passkey(&ticket, &parse(&not_discoverable)).await.refusal(),
         Refusal::BadRegistration(KeyResponseError::NotDiscoverable)
     );
 
@@ -227,7 +227,7 @@ async fn key_that_cannot_sign_in_alone_is_refused_and_the_link_still_works() {
 #[tokio::test]
 async fn address_of_another_account_is_refused_while_it_is_used_or_reserved() {
     let app = TestApp::open().await;
-    let setup = &app.portal.setup;
+    let setup = &app.portal.organisation.setup;
     let ticket = app.issue_setup_link().await;
     let prepared = app.prepare_administrator(&ticket, ADA, &mut Authenticator::new(2)).await.done();
     with_key(&app).await;
@@ -248,7 +248,7 @@ async fn user_name_of_another_account_is_refused_and_never_replaced() {
     app.portal.admin.invitations().invite(Invitee { user_name: "ada".parse().ok(), ..bob }).await.done();
 
     let taken = Refusal::BadSetting(RequestField::Username);
-    assert_eq!(app.portal.setup.check_details(&ticket, "Ada", ADA, Some("Ada")).await.refusal(), taken);
+    assert_eq!(app.portal.organisation.setup.check_details(&ticket, "Ada", ADA, Some("Ada")).await.refusal(), taken);
     assert_eq!(app.visitor().await.create_administrator(prepared).await.refusal(), taken);
 }
 

@@ -58,7 +58,7 @@ async fn newer_of_two_accounts_with_one_address_keeps_it_and_the_other_is_disabl
     let second = email_account(&app).await;
 
     let restored = restore_torn(&app, earlier, first.context.session.user).await;
-    let admin = &restored.portal.admin;
+    let admin = &restored.portal.organisation.management;
     assert_eq!(restored.visitor().await.sign_in(ADA).await.context.session.user, second.context.session.user);
     let id = first.context.session.user;
     assert_eq!(admin.inspection().account(&id).await.done().state, LifecycleState::Disabled);
@@ -70,7 +70,7 @@ async fn newer_of_two_accounts_with_one_address_keeps_it_and_the_other_is_disabl
 #[tokio::test]
 async fn newer_of_two_accounts_with_one_token_keeps_it() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let ada = email_account(&app).await;
     app.visitor().await.sign_in(BOB).await;
     let file = "serial,seed,type\nTK1,3132333435363738393031323334353637383930,totp\n";
@@ -88,7 +88,7 @@ async fn newer_of_two_accounts_with_one_token_keeps_it() {
 #[tokio::test]
 async fn invited_account_loses_a_user_name_that_an_active_account_has() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let address = "bob@example.com".parse().expect("an address");
     let invitee = Invitee { user_name: "bob".parse().ok(), ..Invitee::new(address, Language::English) };
     admin.invitations().invite(invitee).await.done();

@@ -63,12 +63,12 @@ async fn changed_after_backup() -> (TestApp, Backup) {
     let app = TestApp::open().await;
     let admins = "admins".parse().expect("a group");
     app.account(ADA).await.enrol_totp().await;
-    app.portal.admin.groups().add_member(&address(ADA), &admins).await.expect("done");
+    app.portal.organisation.management.groups().add_member(&address(ADA), &admins).await.expect("done");
     let bob = app.account(BOB).await;
     app.account(EVE).await;
     let backup = backup(&app).await;
     app.portal.admin.accounts().reset_factors(&address(ADA)).await.expect("done");
-    app.portal.admin.groups().remove_member(&address(ADA), &admins).await.expect("done");
+    app.portal.organisation.management.groups().remove_member(&address(ADA), &admins).await.expect("done");
     app.portal.admin.accounts().delete(&address(EVE)).await.expect("done");
     bob.enrol_totp().await;
     app.account("new@example.org").await.enrol_totp().await;
@@ -85,6 +85,7 @@ async fn create_app_password(app: &TestApp, context: &SessionContext) {
     let hosts = ["wiki.example.org".to_owned()];
     let access = AppPasswordRequest { name: "Calendar", hosts: &hosts, has_highest_level: false, ttl: None };
     app.portal
+        .organisation
         .gate
         .create_app_password(&context.require_account().expect("signed in"), &state, access)
         .await
@@ -212,7 +213,7 @@ async fn email_about_a_restore_follows_changes_that_the_operator_repeats() {
     }
     app.portal.admin.accounts().disable(&address("left-earlier@example.org")).await.expect("done");
     let (restored, _) = restore(&app, &backup(&app).await, Arc::default()).await;
-    let admin = &restored.portal.admin;
+    let admin = &restored.portal.organisation.management;
     admin.accounts().disable(&address(BOB)).await.expect("done");
     admin.accounts().delete(&address(EVE)).await.expect("done");
 

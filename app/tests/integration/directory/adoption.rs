@@ -1,8 +1,10 @@
 //! Entries with the address of an existing account, and who may decide about them.
 
-use postern_admin::{AdminRefusal, Administration, Authorizer, DirectoryRequest, NewAdminToken};
+use postern_admin::AdminRefusal;
 use postern_core::model::{Network, Permission, Refusal, Role};
 use postern_directory::{ChangeKind, ConflictKind, Entry, Outcome, Report};
+use postern_management::Management;
+use postern_management::{Authorizer, DirectoryRequest, NewAdminToken};
 use strum::VariantArray as _;
 
 use super::{account, connect, count_accounts, follow_ada_and_bob, groups_of, is_disabled, kinds, link};
@@ -15,7 +17,7 @@ fn conflicts(report: &Report) -> Vec<(ConflictKind, &str)> {
     report.conflicts.iter().map(|conflict| (conflict.kind, conflict.person.entry.as_str())).collect()
 }
 
-async fn with_token(administrator: &Administration, scopes: &[Permission]) -> Administration {
+async fn with_token(administrator: &Management, scopes: &[Permission]) -> Management {
     let token = administrator.admin_tokens().create(NewAdminToken { name: "Personnel", scopes, days: 1 }).await.done();
     Authorizer::new(administrator).for_token(token.expose(), Network::LOCAL).await.expect("a valid token")
 }
@@ -149,7 +151,7 @@ async fn administrator_who_loses_the_role_during_a_run_confirms_nothing() {
     let digest = app.sync_directory().await.digest.expect("a digest");
     let run = administrator.directory().begin_run(DirectoryRequest::Confirm(digest)).await.done();
 
-    app.portal.admin.accounts().revoke_role(&CAROL).await.done();
+    app.portal.organisation.management.roles().revoke_role(&CAROL).await.done();
 
     assert_eq!(run.finish().await.expect("a store").run.outcome, Outcome::ChangedSincePreview);
     assert_eq!(count_accounts(&app).await, 1);

@@ -1,7 +1,7 @@
 //! A mistake never locks the company out.
 
-use postern_admin::DirectoryRequest;
 use postern_directory::{ChangeKind, Failure, Health, Hold, Outcome};
+use postern_management::DirectoryRequest;
 
 use super::{add_people, connect, count_disabled, follow_ada_and_bob, groups_of, kinds, person, status};
 use crate::harness::{FakeDirectory, ResultExt, TestApp};
@@ -69,7 +69,7 @@ async fn command_line_confirms_only_a_plan_that_it_has_printed() {
     app.run_directory(DirectoryRequest::Preview).await;
     directory.remove("person6");
     app.advance(FakeDirectory::EVERY);
-    app.portal.admin.directory().run_if_due().await.expect("a store").expect("a run");
+    app.portal.organisation.management.directory().run_if_due().await.expect("a store").expect("a run");
     let refused = app.run_directory(DirectoryRequest::ConfirmPrinted).await;
     assert_eq!((refused.run.outcome, count_disabled(&app).await), (Outcome::ChangedSincePreview, 0));
 
@@ -109,7 +109,7 @@ async fn run_is_a_first_run_again_once_all_accounts_are_unlinked() {
     let app = TestApp::open().await;
     let directory = follow_ada_and_bob(&app).await;
     for name in ["ada", "bob"] {
-        app.portal.admin.directory().unlink(&name).await.done();
+        app.portal.organisation.management.directory().unlink(&name).await.done();
     }
     add_people(&directory, 1);
 

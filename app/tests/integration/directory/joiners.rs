@@ -1,9 +1,10 @@
 //! Entries that get a new account.
 
-use postern_admin::{AdminRefusal, DirectoryRequest};
+use postern_admin::AdminRefusal;
 use postern_core::model::Refusal;
 use postern_directory::{ChangeKind, DirectorySettings, Entry, EntryProblemKind, Health, Hold, Outcome};
 use postern_identity::people::LifecycleState;
+use postern_management::DirectoryRequest;
 
 use super::{account, connect, count_accounts, follow_ada_and_bob, groups_of, kinds, problems, status};
 use crate::harness::accounts::{BOB, MINUTE, invitation_token};
@@ -12,7 +13,7 @@ use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp};
 #[tokio::test]
 async fn nothing_is_applied_or_emailed_until_the_first_run_is_confirmed() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     connect(&app).add(FakeDirectory::entry("ada", ADA, &["staff"]));
     let scheduled = admin.directory().run_if_due().await.expect("a store").expect("a run");
     assert_eq!(scheduled.run.outcome, Outcome::Held);
@@ -120,7 +121,7 @@ async fn bad_entry_is_reported_and_keeps_no_other_from_joining() {
 #[tokio::test]
 async fn revoking_the_invitation_keeps_the_user_name_and_the_groups_from_the_directory() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     follow_ada_and_bob(&app).await;
     admin.groups().add_member(&ADA, &"board".parse().expect("a group")).await.done();
 

@@ -26,7 +26,7 @@ async fn set_disabled(app: &TestApp, directory: &FakeDirectory, id: &str, is_dis
 #[tokio::test]
 async fn leaver_loses_all_access_and_returning_revives_none() {
     let app = TestApp::open().await;
-    let gate = &app.portal.gate;
+    let gate = &app.portal.organisation.gate;
     register(&app, &[NOTES]).await;
     let (ada, mut key) = with_key(&app).await;
     let password = ada.try_create_password(CALENDAR, &["wiki.example.org"]).await.done();
@@ -62,10 +62,10 @@ async fn leaver_loses_all_access_and_returning_revives_none() {
 async fn leaver_who_has_more_than_the_directory_gives_is_enabled_only_by_an_admin() {
     for privilege in ["role", "group", "rule", "damaged rule"] {
         let app = TestApp::open().await;
-        let admin = &app.portal.admin;
+        let admin = &app.portal.organisation.management;
         let directory = follow_ada_and_bob(&app).await;
         match privilege {
-            "role" => admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done(),
+            "role" => admin.roles().grant_role(&ADA, Role::Auditor, None).await.done(),
             "group" => {
                 admin.groups().add_member(&ADA, &"board".parse().expect("a group")).await.done();
             }
@@ -92,7 +92,7 @@ async fn leaver_who_has_more_than_the_directory_gives_is_enabled_only_by_an_admi
 #[tokio::test]
 async fn api_keys_are_suspended_while_either_mark_is_set() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let mfa_api = &app.portal.mfa_api;
     email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
@@ -153,7 +153,7 @@ async fn set_both_marks(app: &TestApp) -> FakeDirectory {
 #[tokio::test]
 async fn admin_does_not_lift_the_mark_of_the_directory() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let directory = set_both_marks(&app).await;
 
     assert_eq!(admin.accounts().enable(&BOB).await.refusal(), AdminRefusal::DisabledByDirectory);

@@ -1,8 +1,9 @@
 //! What the directory decides about an account that follows it, and what it does not.
 
-use postern_admin::{AdminRefusal, AuditQuery, GroupFields};
+use postern_admin::{AdminRefusal, AuditQuery};
 use postern_core::model::{GroupName, Refusal};
 use postern_identity::Settings;
+use postern_management::GroupFields;
 
 use super::{account, count_accounts, follow_ada_and_bob, groups_of, is_disabled};
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account};
@@ -23,7 +24,7 @@ async fn mover_changes_applications_and_keeps_the_session_and_the_groups_from_ad
     register(&app, &[intranet, ledger]).await;
     let ada = email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
-    app.portal.admin.groups().add_member(&ADA, &group("research")).await.done();
+    app.portal.organisation.management.groups().add_member(&ADA, &group("research")).await.done();
     let tokens = intranet.redeem(&app, &intranet.authorize(&ada).await.expect("a code")).await.expect("tokens");
     assert!(ledger.authorize(&ada).await.is_none());
 
@@ -67,7 +68,7 @@ async fn proposal_ends_when_an_administrator_sets_the_address() {
 #[tokio::test]
 async fn name_is_read_only_while_the_entry_has_one() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let ada = email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
     admin.accounts().set_display_name(&ADA, "Ada").await.done();
@@ -83,7 +84,7 @@ async fn name_is_read_only_while_the_entry_has_one() {
 #[tokio::test]
 async fn admins_cannot_take_away_rename_or_delete_a_group_from_the_directory() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     follow_ada_and_bob(&app).await;
     let staff = group("staff");
     assert_eq!(
@@ -101,7 +102,7 @@ async fn admins_cannot_take_away_rename_or_delete_a_group_from_the_directory() {
 #[tokio::test]
 async fn account_can_be_deleted_only_by_an_admin_and_after_its_entry_has_gone() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let ada = email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
 
@@ -118,7 +119,7 @@ async fn account_can_be_deleted_only_by_an_admin_and_after_its_entry_has_gone() 
 #[tokio::test]
 async fn unlinked_account_keeps_its_groups_and_stays_disabled_until_an_admin_enables_it() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     follow_ada_and_bob(&app).await.remove("ada");
     app.sync_directory().await;
     admin.directory().unlink(&ADA).await.done();

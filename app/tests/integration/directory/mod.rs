@@ -10,9 +10,10 @@ mod races;
 mod runs;
 mod views;
 
-use postern_admin::{AccountQuery, AccountView, DirectoryRequest};
+use postern_admin::{AccountQuery, AccountView};
 use postern_directory::{ChangeKind, DirectoryStatus, EntryProblemKind, PlannedChange, Report};
 use postern_identity::people::LifecycleState;
+use postern_management::DirectoryRequest;
 
 use crate::harness::accounts::BOB;
 use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp};
@@ -75,7 +76,7 @@ async fn count_disabled(app: &TestApp) -> usize {
 }
 
 async fn status(app: &TestApp) -> DirectoryStatus {
-    app.portal.admin.directory().status().await.done().expect("a directory")
+    app.portal.organisation.management.directory().status().await.done().expect("a directory")
 }
 
 /// Returns the kind of each change, with the stable id of its entry.

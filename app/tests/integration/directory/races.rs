@@ -4,10 +4,11 @@ use std::time::Duration;
 
 use futures::FutureExt as _;
 use futures::future::LocalBoxFuture;
-use postern_admin::{AdminRefusal, DirectoryRequest, RunResult};
+use postern_admin::AdminRefusal;
 use postern_core::engine::InternalError;
 use postern_core::model::Role;
 use postern_directory::{EntryProblemKind, Outcome, Report};
+use postern_management::{DirectoryRequest, RunResult};
 
 use super::{GROUPS, account, add_people, connect, count_accounts, follow_ada_and_bob, is_disabled, problems, status};
 use crate::harness::accounts::{BOB, MILLISECOND};
@@ -25,7 +26,8 @@ impl PausedRun {
     /// Begins a run that confirms whatever waits.
     async fn begin(app: &TestApp) -> Self {
         app.run_directory(DirectoryRequest::Preview).await;
-        let run = app.portal.admin.directory().begin_run(DirectoryRequest::ConfirmPrinted).await.done();
+        let run =
+            app.portal.organisation.management.directory().begin_run(DirectoryRequest::ConfirmPrinted).await.done();
         let mut progress = run.progress();
         let mut rest = run.finish().boxed_local();
         tokio::select! {
@@ -64,7 +66,10 @@ async fn run_keeps_out_those_of_every_instance_until_it_ends() {
     let (app, directory, run) = during_first_run().await;
     let other = app.second_instance().await;
     directory.connect(&other, FakeDirectory::settings(&GROUPS));
-    assert_eq!(other.portal.admin.directory().run(DirectoryRequest::Sync).await.refusal(), AdminRefusal::DirectoryBusy);
+    assert_eq!(
+        other.portal.organisation.management.directory().run(DirectoryRequest::Sync).await.refusal(),
+        AdminRefusal::DirectoryBusy
+    );
     let during = status(&other).await;
     assert!(during.running.is_some() && during.consecutive_failures == 0, "{during:?}");
     assert_eq!(during.runs.len(), 1, "only the preview has ended");
@@ -79,7 +84,10 @@ async fn run_that_has_crashed_is_completed_once_its_lease_has_expired() {
     assert_eq!(status(&app).await.hold, None, "it was confirmed");
     drop(run);
     app.advance_to_just_before(LEASE_DURATION);
-    assert_eq!(app.portal.admin.directory().run(DirectoryRequest::Sync).await.refusal(), AdminRefusal::DirectoryBusy);
+    assert_eq!(
+        app.portal.organisation.management.directory().run(DirectoryRequest::Sync).await.refusal(),
+        AdminRefusal::DirectoryBusy
+    );
     app.advance(MILLISECOND);
     assert_next_run_completes(&app).await;
 }
@@ -138,7 +146,7 @@ async fn assert_prevents_adoption(change: impl AsyncFnOnce(&TestApp)) {
 #[tokio::test]
 async fn account_that_gets_a_role_meanwhile_is_not_adopted() {
     assert_prevents_adoption(async |app| {
-        app.portal.admin.accounts().grant_role(&SECOND_PERSON, Role::Auditor, None).await.done();
+        app.portal.organisation.management.roles().grant_role(&SECOND_PERSON, Role::Auditor, None).await.done();
     })
     .await;
 }
@@ -162,7 +170,7 @@ async fn account_that_is_unlinked_meanwhile_is_not_disabled() {
     }
     let run = PausedRun::begin(&app).await;
 
-    app.portal.admin.directory().unlink(&BOB).await.done();
+    app.portal.organisation.management.directory().unlink(&BOB).await.done();
 
     assert_eq!(problems(&run.finish().await), [(EntryProblemKind::NotApplied, "bob")]);
     assert!(!is_disabled(&app, BOB).await);
@@ -178,7 +186,7 @@ async fn leaver_who_gets_a_role_during_the_run_is_not_enabled() {
     directory.edit("bob", |entry| entry.is_disabled = false);
 
     let run = PausedRun::begin(&app).await;
-    app.portal.admin.accounts().grant_role(&BOB, Role::Auditor, None).await.done();
+    app.portal.organisation.management.roles().grant_role(&BOB, Role::Auditor, None).await.done();
 
     assert_eq!(problems(&run.finish().await), [(EntryProblemKind::NotApplied, "bob")]);
     assert!(is_disabled(&app, BOB).await);

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use postern_admin::{AdminRefusal, DirectoryRequest};
+use postern_admin::AdminRefusal;
 use postern_core::port::Key;
 use postern_directory::{Entry, EntryProblemKind, Failure, Health, Outcome};
 use postern_identity::accounts::tables;
+use postern_management::DirectoryRequest;
 
 use super::{
     BOB, GROUPS, account, add_people, connect, count_accounts, follow_ada_and_bob, is_disabled, problems, status,
@@ -16,13 +17,13 @@ use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, concurrently};
 
 /// Returns whether a scheduled run was due.
 async fn run_if_due(app: &TestApp) -> bool {
-    Box::pin(app.portal.admin.directory().run_if_due()).await.expect("a store").is_some()
+    Box::pin(app.portal.organisation.management.directory().run_if_due()).await.expect("a store").is_some()
 }
 
 #[tokio::test]
 async fn portal_without_a_directory_has_no_runs() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     assert_eq!(admin.directory().status().await.done(), None);
     assert_eq!(admin.directory().run(DirectoryRequest::Test).await.refusal(), AdminRefusal::NoDirectory);
     assert!(!run_if_due(&app).await);

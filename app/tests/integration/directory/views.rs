@@ -1,9 +1,10 @@
 //! What admins are shown of accounts and groups that follow the directory, and what bulk actions do to them.
 
-use postern_admin::{AccountAction, DisabledBy, Reason, Selection, Skip};
+use postern_admin::{AccountAction, DisabledBy, Reason};
 use postern_applications::LinkStatus;
 use postern_core::model::{GroupName, UserId};
 use postern_directory::DirectorySettings;
+use postern_management::{Selection, Skip};
 
 use super::{GROUPS, account, follow_ada_and_bob};
 use crate::harness::accounts::{BOB, HOUR};
@@ -22,7 +23,7 @@ async fn reasons(app: &TestApp) -> Vec<Reason> {
 
 /// Applies an action to Bob, and checks that the preview has predicted the result.
 async fn apply(app: &TestApp, action: AccountAction, group: Option<&GroupName>) -> Option<Skip> {
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let bob: UserId = account(app, BOB).await.id.parse().expect("an id");
     let preview = admin.people().preview_bulk_action(action, group, Selection::People(vec![bob])).await.done();
     let (_, skip) = Box::pin(admin.people().apply_bulk_action(action, group, &[bob])).await.done().remove(0);
@@ -55,7 +56,7 @@ async fn only_sending_applies_to_an_unsent_invitation_and_only_once() {
 #[tokio::test]
 async fn only_the_groups_from_the_directory_are_marked_and_skipped() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     follow_ada_and_bob(&app).await;
     let [local, staff]: [GroupName; 2] = ["local", "staff"].map(|name| name.parse().expect("a group"));
     admin.groups().add_member(&BOB, &local).await.done();

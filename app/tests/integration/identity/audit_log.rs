@@ -111,7 +111,7 @@ async fn history_of_an_account_is_complete_sealed_and_survives_its_deletion() {
     }
     app.advance(MINUTE);
     app.visitor().await.sign_in_with_totp(&phone).await;
-    app.portal.admin.for_command("root").accounts().delete(&ADA).await.done();
+    app.portal.organisation.management.for_command("root").accounts().delete(&ADA).await.done();
 
     let history = events(&app, &about("ada.byron")).await;
     assert_eq!(
@@ -157,7 +157,7 @@ async fn change_has_exactly_one_event_wherever_the_process_dies() {
         let app = TestApp::open().await;
         email_account(&app).await;
         app.store.fail_after(calls);
-        let changed = app.portal.admin.groups().add_member(&ADA, &staff).await;
+        let changed = app.portal.organisation.management.groups().add_member(&ADA, &staff).await;
         let has_survived = app.portal.audit.chain_pending().await.is_ok() && changed.is_ok();
         app.store.set_down(false);
 

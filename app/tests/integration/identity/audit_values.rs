@@ -1,9 +1,10 @@
 //! Audit events say what they are about.
 
 use futures::TryStreamExt as _;
-use postern_admin::{AuditQuery, ExportFormat, NewAdminToken};
+use postern_admin::{AuditQuery, ExportFormat};
 use postern_core::model::{Permission, Role};
 use postern_identity::audit::{AuditRecord, AuditValue};
+use postern_management::NewAdminToken;
 use postern_testing::Authenticator;
 use serde_json::{Value, json};
 
@@ -23,7 +24,7 @@ async fn values(app: &TestApp, action: &str) -> Vec<AuditValue> {
 #[tokio::test]
 async fn change_to_an_application_has_all_its_values_however_long_they_are() {
     let app = TestApp::open().await;
-    let applications = app.portal.admin.applications();
+    let applications = app.portal.organisation.management.applications();
     let fields = |settings: Value| serde_json::from_value(settings).expect("settings");
     let old_uri = "https://wiki.example.org/callback";
     let uris: Vec<String> = (0..10).map(|number| format!("https://evil.example/{number:0>490}")).collect();

@@ -78,7 +78,13 @@ fn assert_includes(changes: &Changes, kinds: &[&str]) {
 
 async fn import_token(app: &TestApp) {
     let file = "serial,seed,type\nTK1,3132333435363738393031323334353637383930,totp\n";
-    app.portal.admin.hardware_tokens().import(Secret::new(file.to_owned()), Secret::new(String::new())).await.done();
+    app.portal
+        .organisation
+        .management
+        .hardware_tokens()
+        .import(Secret::new(file.to_owned()), Secret::new(String::new()))
+        .await
+        .done();
 }
 
 /// An administrator with a security key, a hardware token, an API key and an invitation that she has sent.
@@ -87,7 +93,7 @@ async fn busy_administrator(app: &TestApp) {
     let invitee = Invitee::new(BOB.parse().expect("an address"), Language::English);
     ada.as_admin_with_assertion().await.invitations().invite(invitee).await.done();
     import_token(app).await;
-    app.portal.admin.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
+    app.portal.organisation.management.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
     app.portal
         .mfa_api
         .create_for_admin(&ADA.parse().expect("an address"), app.portal.admin.caller().actor())
@@ -116,7 +122,7 @@ async fn sign_up_is_atomic() {
 async fn invitation_is_atomic() {
     let set_up =
         async |app: &TestApp| sign_in_admin(app, ADA, Role::Administrator).await.0.as_admin_with_assertion().await;
-    let invite = async |_: &TestApp, admin: &postern_admin::Administration| {
+    let invite = async |_: &TestApp, admin: &postern_management::Management| {
         admin.invitations().invite(Invitee::new(BOB.parse().expect("an address"), Language::English)).await.is_ok()
     };
 
@@ -166,10 +172,11 @@ async fn token_assignment_is_atomic() {
         email_account(app).await;
         app.visitor().await.sign_in(BOB).await;
         import_token(app).await;
-        app.portal.admin.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
+        app.portal.organisation.management.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
     };
-    let assign =
-        async |app: &TestApp, (): &()| app.portal.admin.hardware_tokens().assign("TK1", Some(&BOB)).await.is_ok();
+    let assign = async |app: &TestApp, (): &()| {
+        app.portal.organisation.management.hardware_tokens().assign("TK1", Some(&BOB)).await.is_ok()
+    };
 
     let changes = assert_atomic(set_up, assign).await;
 

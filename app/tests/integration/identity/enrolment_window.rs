@@ -2,10 +2,11 @@
 
 use std::time::Duration;
 
-use postern_admin::{GroupFields, Reason};
+use postern_admin::Reason;
 use postern_core::model::{Language, Refusal, Role};
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
+use postern_management::GroupFields;
 use postern_testing::Authenticator;
 use serde_json::{Value, json};
 
@@ -17,7 +18,7 @@ const WINDOW: Duration = Duration::from_hours(7 * 24);
 const PAYROLL: Client = Client { id: "payroll", level: 3, who: Some("group:finance") };
 
 async fn join(app: &TestApp, group: &str) {
-    app.portal.admin.groups().add_member(&ADA, &group.parse().expect("a group")).await.done();
+    app.portal.organisation.management.groups().add_member(&ADA, &group.parse().expect("a group")).await.done();
 }
 
 /// Returns a portal in which Ada has only an app, needs a key for [`PAYROLL`], and has let her window close.
@@ -45,7 +46,7 @@ async fn recover(app: &TestApp) -> Visitor {
 #[tokio::test]
 async fn first_key_after_the_window_waits_for_an_admin() {
     let (app, phone) = after_the_window().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     assert!(app.diagnose(ADA).await.contains(&Reason::FirstKeyNeedsApproval));
 
     let browser = app.visitor().await.sign_in_with_totp(&phone).await;
@@ -81,7 +82,7 @@ async fn first_key_waits_only_while_a_level_3_rule_in_force_admits_the_account()
         let (_, phone) = with_totp(&app).await;
         app.advance(WINDOW);
 
-        let applications = app.portal.admin.applications();
+        let applications = app.portal.organisation.management.applications();
         let notes = json!({ "name": "Notes", "hosts": ["notes.example.org"], "who": ["everyone"], "level": 1 });
         applications.register(&fields(notes)).await.done();
         applications.change("Notes", &fields(change.clone())).await.done();
@@ -108,7 +109,13 @@ async fn changing_the_address_does_not_escape_a_rule_for_its_domain() {
 async fn only_joining_a_group_that_needs_level_3_opens_the_window() {
     for (group, expected) in [("board", 3), ("choir", 2), ("finance", 2)] {
         let (app, phone) = after_the_window().await;
-        app.portal.admin.groups().create(&GroupFields { name: Some("board".into()), description: None }).await.done();
+        app.portal
+            .organisation
+            .management
+            .groups()
+            .create(&GroupFields { name: Some("board".into()), description: None })
+            .await
+            .done();
         Client { id: "minutes", level: 3, who: Some("group:board") }.store(&app, REDIRECT_URI).await;
 
         join(&app, group).await;
@@ -181,11 +188,11 @@ async fn requiring_a_second_factor_opens_one_window_each_time_it_is_switched_on(
         app = restart(&app, true).await;
         app.advance_to_just_before(WINDOW);
         app.visitor().await.try_sign_in(ADA).await.done();
-        assert!(app.portal.admin.overview().load().await.done().can_remind);
+        assert!(app.portal.organisation.management.overview().load().await.done().can_remind);
 
         app.advance(MILLISECOND);
         app = restart(&app, true).await;
-        assert!(!app.portal.admin.overview().load().await.done().can_remind);
+        assert!(!app.portal.organisation.management.overview().load().await.done().can_remind);
         assert!(app.diagnose(ADA).await.contains(&Reason::EnrolmentMissed));
 
         app = restart(&app, false).await;
@@ -195,7 +202,7 @@ async fn requiring_a_second_factor_opens_one_window_each_time_it_is_switched_on(
 #[tokio::test]
 async fn requiring_a_second_factor_opens_no_window_for_enrolled_invited_or_disabled_accounts() {
     let (app, _) = after_the_window().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let leaver = "leaver@example.org";
     admin.invitations().invite(Invitee::new(BOB.parse().expect("an address"), Language::English)).await.done();
     app.visitor().await.sign_in(leaver).await;

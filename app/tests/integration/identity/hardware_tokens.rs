@@ -1,8 +1,9 @@
 //! Hardware tokens: key files from `python-pskc`, and codes from `totp-lite`.
 
-use postern_admin::{AdminError, AdminRefusal, TokenFilter, TokenImportReport};
+use postern_admin::{AdminError, AdminRefusal};
 use postern_core::engine::Result;
 use postern_core::model::{FactorId, Refusal, Role, Secret};
+use postern_management::{TokenFilter, TokenImportReport};
 use postern_testing::otp;
 
 use crate::harness::accounts::{BOB, MINUTE, email_account, hotp, totp};
@@ -28,7 +29,12 @@ fn totp_code(app: &TestApp, steps: u32) -> String {
 }
 
 async fn import(app: &TestApp, file: &str, password: &str) -> Result<TokenImportReport, AdminError> {
-    app.portal.admin.hardware_tokens().import(Secret::new(file.to_owned()), Secret::new(password.to_owned())).await
+    app.portal
+        .organisation
+        .management
+        .hardware_tokens()
+        .import(Secret::new(file.to_owned()), Secret::new(password.to_owned()))
+        .await
 }
 
 async fn confirm(user: &Visitor, serial: &str, first: &str, second: &str) -> Result<FactorId> {
@@ -51,7 +57,7 @@ async fn plain_and_encrypted_key_files_give_a_working_token() {
         let report = import(&app, file, &password).await.done();
         assert_eq!((report.imported, report.skipped.len()), (1, 1));
 
-        app.portal.admin.hardware_tokens().assign("TK0002", Some(&ADA)).await.done();
+        app.portal.organisation.management.hardware_tokens().assign("TK0002", Some(&ADA)).await.done();
         confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
         app.advance(MINUTE);
         app.visitor().await.sign_in_with(ADA, &hotp(&hotp_code(5))).await;
@@ -77,7 +83,7 @@ async fn wrong_password_or_damaged_file_imports_nothing() {
         assert!(details[0].contains(reason), "{details:?}");
     }
 
-    assert_eq!(app.portal.admin.hardware_tokens().list(None).await.done().items, []);
+    assert_eq!(app.portal.organisation.management.hardware_tokens().list(None).await.done().items, []);
 }
 
 #[tokio::test]
@@ -97,7 +103,7 @@ async fn files_of_privacyidea_and_yubico_give_a_working_token() {
         let app = TestApp::open().await;
         let ada = email_account(&app).await;
         assert_eq!(import(&app, file, "").await.done().imported, 1);
-        app.portal.admin.hardware_tokens().assign(serial, Some(&ADA)).await.done();
+        app.portal.organisation.management.hardware_tokens().assign(serial, Some(&ADA)).await.done();
         confirm(&ada, serial, first, second).await.done();
     }
 }
@@ -110,7 +116,7 @@ async fn codes_decide_the_hash_and_the_length_that_a_file_leaves_out() {
     for (hash, digits) in [("SHA1", 6), ("SHA256", 6), ("SHA512", 8)] {
         let app = TestApp::open().await;
         let ada = email_account(&app).await;
-        let tokens = app.portal.admin.hardware_tokens();
+        let tokens = app.portal.organisation.management.hardware_tokens();
         let [first, second, third] =
             [0, 60, 120].map(|secs| otp::code(hash, digits, &[7; 32], (app.now().unix_secs() + secs) / 60));
         import(&app, &file, "").await.done();
@@ -130,7 +136,7 @@ async fn token_with_8_digits_is_not_confirmed_with_its_last_6() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     import(&app, &format!("TK1,{SEED},hotp,8"), "").await.done();
-    app.portal.admin.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
+    app.portal.organisation.management.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
 
     assert!(matches!(confirm(&ada, "TK1", "755224", "287082").await.refusal(), Refusal::Wrong { .. }));
     confirm(&ada, "TK1", "84755224", "94287082").await.done();
@@ -146,9 +152,9 @@ async fn import_with_other_settings_corrects_an_unused_token_and_is_refused_for_
     import(&app, &wrong, "").await.done();
     assert_eq!(import(&app, &right, "").await.done().imported, 1);
 
-    app.portal.admin.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
+    app.portal.organisation.management.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
     confirm(&ada, "TK1", "755224", "287082").await.done();
-    app.portal.admin.hardware_tokens().assign("TK1", None).await.done();
+    app.portal.organisation.management.hardware_tokens().assign("TK1", None).await.done();
     let details = import(&app, &wrong, "").await.refusal().details();
     assert!(details[0].contains("another type"), "{details:?}");
 }
@@ -161,11 +167,11 @@ async fn only_the_assigned_user_confirms_and_needs_consecutive_codes() {
 
     import(&app, PLAIN, "").await.done();
     assert_eq!(
-        app.portal.admin.hardware_tokens().assign("TK9", Some(&ADA)).await.refusal(),
+        app.portal.organisation.management.hardware_tokens().assign("TK9", Some(&ADA)).await.refusal(),
         AdminRefusal::NoHardwareToken
     );
 
-    app.portal.admin.hardware_tokens().assign("TK0002", Some(&ADA)).await.done();
+    app.portal.organisation.management.hardware_tokens().assign("TK0002", Some(&ADA)).await.done();
     assert_eq!(confirm(&bob, "TK0002", &hotp_code(3), &hotp_code(4)).await.refusal(), Refusal::NotEnrolled);
 
     for (first, second) in [(3, 5), (1, 2)] {
@@ -181,11 +187,11 @@ async fn used_codes_stay_used_after_an_import_a_reassignment_and_a_deletion() {
     let ada = email_account(&app).await;
     let bob = app.visitor().await.sign_in(BOB).await;
     import(&app, PLAIN, "").await.done();
-    app.portal.admin.hardware_tokens().assign("TK0002", Some(&ADA)).await.done();
+    app.portal.organisation.management.hardware_tokens().assign("TK0002", Some(&ADA)).await.done();
     confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
     app.portal.sign_in.step_up(&ada.context, &hotp(&hotp_code(5))).await.done();
     assert_eq!(import(&app, PLAIN, "").await.done().already_known, 1);
-    app.portal.admin.hardware_tokens().assign("TK0002", Some(&BOB)).await.done();
+    app.portal.organisation.management.hardware_tokens().assign("TK0002", Some(&BOB)).await.done();
     assert_eq!(app.portal.admin.inspection().account(&ADA).await.done().factors, []);
     assert!(matches!(confirm(&bob, "TK0002", &hotp_code(5), &hotp_code(6)).await.refusal(), Refusal::Wrong { .. }));
     confirm(&bob, "TK0002", &hotp_code(6), &hotp_code(7)).await.done();
@@ -193,7 +199,7 @@ async fn used_codes_stay_used_after_an_import_a_reassignment_and_a_deletion() {
     app.portal.admin.accounts().delete(&BOB).await.done();
     app.advance(MINUTE);
     let grace = app.visitor().await.sign_in("grace@example.org").await;
-    app.portal.admin.hardware_tokens().assign("TK0002", Some(&"grace")).await.done();
+    app.portal.organisation.management.hardware_tokens().assign("TK0002", Some(&"grace")).await.done();
     assert!(matches!(confirm(&grace, "TK0002", &hotp_code(6), &hotp_code(7)).await.refusal(), Refusal::Wrong { .. }));
 }
 
@@ -203,12 +209,12 @@ async fn used_codes_stay_used_after_the_user_deletes_their_account() {
     let ada = email_account(&app).await;
     let bob = app.visitor().await.sign_in(BOB).await;
     import(&app, PLAIN, "").await.done();
-    app.portal.admin.hardware_tokens().assign("TK0002", Some(&ADA)).await.done();
+    app.portal.organisation.management.hardware_tokens().assign("TK0002", Some(&ADA)).await.done();
     confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
     app.portal.sign_in.step_up(&ada.context, &hotp(&hotp_code(5))).await.done();
     app.portal.accounts.delete(&ada.signed_in(), ADA, false).await.done();
 
-    app.portal.admin.hardware_tokens().assign("TK0002", Some(&BOB)).await.done();
+    app.portal.organisation.management.hardware_tokens().assign("TK0002", Some(&BOB)).await.done();
 
     assert!(matches!(confirm(&bob, "TK0002", &hotp_code(5), &hotp_code(6)).await.refusal(), Refusal::Wrong { .. }));
     confirm(&bob, "TK0002", &hotp_code(6), &hotp_code(7)).await.done();
@@ -217,7 +223,7 @@ async fn used_codes_stay_used_after_the_user_deletes_their_account() {
 #[tokio::test]
 async fn deleted_token_can_be_imported_again_only_if_it_was_never_used() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let ada = email_account(&app).await;
     let file = format!("TK1,{SEED},hotp\nTK2,{FILE_SEED},hotp");
     import(&app, &file, "").await.done();
@@ -239,7 +245,7 @@ async fn deleted_token_can_be_imported_again_only_if_it_was_never_used() {
 #[tokio::test]
 async fn search_reads_past_pages_without_a_match_and_continues_where_it_stopped() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     email_account(&app).await;
     let rows: Vec<_> = (100..350).map(|number| format!("TK{number},{number:040},hotp")).collect();
     import(&app, &rows.join("\n"), "").await.done();
@@ -259,7 +265,7 @@ async fn clock_drift_is_found_at_confirmation_and_then_tracked() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     import(&app, &format!("serial,seed,type,digits,period\nTK0001,{SEED},totp,6,60"), "").await.done();
-    app.portal.admin.hardware_tokens().assign("TK0001", Some(&ADA)).await.done();
+    app.portal.organisation.management.hardware_tokens().assign("TK0001", Some(&ADA)).await.done();
     confirm(&ada, "TK0001", &totp_code(&app, 6), &totp_code(&app, 7)).await.done();
     let step_up = async |steps| app.portal.sign_in.step_up(&ada.context, &totp(&totp_code(&app, steps))).await;
     for steps in [7, 8, 9] {

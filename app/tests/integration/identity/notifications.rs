@@ -365,7 +365,7 @@ async fn address_that_is_both_current_and_former_gets_one_email_about_a_deletion
 #[tokio::test]
 async fn assigned_token_is_announced_with_a_link_to_the_security_page() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     email_account(&app).await;
     let file = "serial,seed,type\nTK1,3132333435363738393031323334353637383930,totp\n";
     admin.hardware_tokens().import(Secret::new(file.to_owned()), Secret::new(String::new())).await.done();

@@ -1,10 +1,11 @@
 //! Who gets a short user name, and who may choose one.
 
-use postern_admin::{AdminRefusal, Administration};
+use postern_admin::AdminRefusal;
 use postern_core::model::{Language, Role};
 use postern_core::rules::{AllowListEntry, SignUp};
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
+use postern_management::Management;
 
 use crate::harness::accounts::BOB;
 use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
@@ -34,7 +35,7 @@ fn invitee(address: &str) -> Invitee {
     Invitee::new(address.parse().expect("an address"), Language::English)
 }
 
-async fn help_desk(app: &TestApp) -> Administration {
+async fn help_desk(app: &TestApp) -> Management {
     sign_in_admin(app, ADA, Role::HelpDesk).await.0.as_admin().await.expect("an admin")
 }
 

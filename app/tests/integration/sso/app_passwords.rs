@@ -58,7 +58,7 @@ fn settings() -> GateSettings {
 
 fn gate(app: &TestApp) -> Gate {
     app.declare_rules(settings());
-    app.portal.gate.clone()
+    app.portal.organisation.gate.clone()
 }
 
 pub const CALENDAR: AppPasswordRequest<'_> =
@@ -180,7 +180,7 @@ async fn wildcard_app_password_gains_no_host_when_its_owner_joins_a_group() {
     const PAYROLL: &str = "https://payroll.apps.example.org/";
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let finance = "finance".parse().expect("a group");
     let earlier = ada.create_password(&["*.apps.example.org"]).await;
     admin.groups().add_member(&ADA, &finance).await.done();
@@ -385,7 +385,13 @@ async fn add_git(app: &TestApp) {
     let paths = json!([{ "path": "/admin", "level": 3 }]);
     let fields = json!({ "name": "Git", "hosts": ["git.example.org"], "who": ["everyone"], "paths": paths });
     app.declare_rules(settings());
-    app.portal.admin.applications().register(&serde_json::from_value(fields).expect("settings")).await.done();
+    app.portal
+        .organisation
+        .management
+        .applications()
+        .register(&serde_json::from_value(fields).expect("settings"))
+        .await
+        .done();
 }
 
 #[tokio::test]
@@ -398,7 +404,7 @@ async fn app_password_has_level_3_only_while_its_application_allows_that() {
     let level_at = async |url: &str, password: &str| send(&app, url, password).await.map(|identity| identity.level);
     let allow = async |allows: bool| {
         let fields = ApplicationFields { allow_app_passwords: Some(allows), ..ApplicationFields::default() };
-        app.portal.admin.applications().change("Git", &fields).await.done();
+        app.portal.organisation.management.applications().change("Git", &fields).await.done();
     };
     let too_low = Err(AppPasswordRefusal::Gate(GateRefusal::Session(Shortfall::Level(3))));
 
@@ -421,7 +427,7 @@ async fn app_password_does_not_open_the_next_application_on_its_host() {
     let password = ada.create_password(&["git.example.org", "wiki.example.org"]).await;
     send(&app, GIT, &password).await.expect("its application");
 
-    app.portal.admin.applications().remove("Git").await.done();
+    app.portal.organisation.management.applications().remove("Git").await.done();
     add_git(&app).await;
 
     assert_eq!(send(&app, GIT, &password).await, Err(AppPasswordRefusal::Wrong));

@@ -39,7 +39,7 @@ fn settings() -> GateSettings {
 
 fn gate(app: &TestApp) -> Gate {
     app.declare_rules(settings());
-    app.portal.gate.clone()
+    app.portal.organisation.gate.clone()
 }
 
 fn target(url: &str) -> Target {
@@ -87,7 +87,7 @@ fn sharing_gate(app: &TestApp) -> Gate {
         cookie_domains: vec!["example.org".to_owned()],
         ..GateSettings::default()
     });
-    app.portal.gate.clone()
+    app.portal.organisation.gate.clone()
 }
 
 #[tokio::test]
@@ -330,7 +330,7 @@ async fn address_set_by_an_admin_opens_nothing_until_an_email_code_proves_it() {
     let bob = app.visitor().await.sign_in_with_passkey(&mut key).await;
 
     let state = portal.identity.sessions.load_state(&bob.context).await.done();
-    let refused = portal.gate.issue_cookie(&target(WIKI), &Method::get(), &state, Network::LOCAL).await;
+    let refused = portal.organisation.gate.issue_cookie(&target(WIKI), &Method::get(), &state, Network::LOCAL).await;
     assert!(matches!(refused, Err(UseCaseError::Refused(GateRefusal::Session(Shortfall::Mailbox)))), "{refused:?}");
     assert_eq!(portal.admin.diagnosis().check_access(&BOB, WIKI).await.done(), AccessVerdict::MailboxNotVerified);
     assert!(application.authorize(&bob).await.is_none());
@@ -340,7 +340,11 @@ async fn address_set_by_an_admin_opens_nothing_until_an_email_code_proves_it() {
     assert_eq!(postern_quorum::Requester::new(&state).done().address, None);
 
     bob.verify_address(BOB).await;
-    assert!(check(&portal.gate, WIKI, &[&gate_cookie(&portal.gate, &bob, WIKI).await]).await.is_ok());
+    assert!(
+        check(&portal.organisation.gate, WIKI, &[&gate_cookie(&portal.organisation.gate, &bob, WIKI).await])
+            .await
+            .is_ok()
+    );
     assert!(portal.admin.diagnosis().check_access(&BOB, WIKI).await.done().is_allowed());
     assert!(application.authorize(&bob).await.is_some());
     bob.try_create_password(CALENDAR, &["wiki.example.org"]).await.done();

@@ -8,6 +8,7 @@ use std::time::Duration;
 use futures::FutureExt as _;
 use postern_applications::ApplicationFields;
 use postern_core::port::{Key, Store as _};
+use postern_identity::Grants as _;
 use postern_identity::accounts::tables;
 use postern_sso::oidc::{DeliveryFailure, TokenResponse};
 use serde_json::{Value, json};
@@ -81,7 +82,7 @@ async fn grant_that_is_refreshed_at_its_last_moment_survives_a_sweep_in_progress
         let tokens = open(wiki, &email_account(&app).await).await;
         app.advance_to_just_before(wiki.registration(&app).connection.refresh_lifetime);
 
-        let mut sweep = Box::pin(app.portal.oidc.end_invalid_grants());
+        let mut sweep = Box::pin(app.portal.organisation.oidc.end_invalid_grants());
         if (0..polls).any(|_| sweep.as_mut().now_or_never().is_some()) {
             assert!(polls > 1, "the sweep was never suspended");
             return;
@@ -97,7 +98,7 @@ async fn grant_that_is_refreshed_at_its_last_moment_survives_a_sweep_in_progress
 
 /// Runs the hourly sweep, and returns the handles that logouts have named.
 async fn sweep(app: &TestApp) -> BTreeSet<String> {
-    app.portal.oidc.end_invalid_grants().await.expect("a store");
+    app.portal.organisation.oidc.end_invalid_grants().await.expect("a store");
     deliver_logouts(app).await.into_iter().map(|(_, handle)| handle).collect()
 }
 
@@ -148,7 +149,7 @@ async fn refused_logout_is_listed_only_if_it_had_a_sid() {
         app.portal.admin.accounts().disable(&ADA).await.done();
         app.portal.upkeep.catch_up().await.expect("a store");
 
-        let queue = &app.portal.oidc.logouts;
+        let queue = &app.portal.organisation.oidc.logouts;
         while let Some(logout) = queue.lease().await.expect("a store") {
             let has_sid = !handle_in(&queue.sign(&logout).await.expect("a token")).is_empty();
             let refusal = DeliveryFailure { reason: "400 Bad Request".to_owned(), is_permanent: true };
@@ -156,7 +157,7 @@ async fn refused_logout_is_listed_only_if_it_had_a_sid() {
             queue.record_attempt(logout, delivery).await.expect("a store");
         }
 
-        let refusals = app.portal.admin.applications().get("wiki").await.done().refusals;
+        let refusals = app.portal.organisation.management.applications().get("wiki").await.done().refusals;
         assert_eq!(refusals.len(), usize::from(refuses_sid));
     }
 }
@@ -167,7 +168,7 @@ async fn stored_wiki() -> (TestApp, Client, TokenResponse) {
     let [wiki, ..] = clients();
     register(&app, &[]).await;
     wiki.store(&app, REDIRECT_URI).await;
-    app.portal.oidc.sweep_if_due().await;
+    app.portal.organisation.oidc.sweep_if_due().await;
 
     let tokens = open(wiki, &email_account(&app).await).await;
     (app, wiki, tokens)
@@ -175,7 +176,7 @@ async fn stored_wiki() -> (TestApp, Client, TokenResponse) {
 
 async fn change_wiki(app: &TestApp, settings: &Value) {
     let fields: ApplicationFields = serde_json::from_value(settings.clone()).expect("settings");
-    app.portal.admin.applications().change("wiki", &fields).await.done();
+    app.portal.organisation.management.applications().change("wiki", &fields).await.done();
 }
 
 #[tokio::test]
@@ -213,7 +214,7 @@ async fn undoing_a_level_that_has_started_revives_no_token() {
 #[tokio::test]
 async fn undone_restriction_leaves_its_logouts_to_the_sweep_and_spares_newer_grants() {
     let (app, wiki, _) = stored_wiki().await;
-    let oidc = &app.portal.oidc;
+    let oidc = &app.portal.organisation.oidc;
     change_wiki(&app, &json!({ "level": 2 })).await;
     change_wiki(&app, &json!({ "level": 1 })).await;
     assert!(oidc.logouts.lease().await.expect("a store").is_none());
@@ -232,7 +233,7 @@ async fn undone_restriction_no_longer_applies_to_a_grant_that_has_passed_a_sweep
     change_wiki(&app, &json!({ "refresh_lifetime": DAY.as_secs() })).await;
     change_wiki(&app, &json!({ "refresh_lifetime": (DAY * 30).as_secs() })).await;
 
-    app.portal.oidc.sweep_if_due().await;
+    app.portal.organisation.oidc.sweep_if_due().await;
     app.advance(DAY * 2);
 
     assert!(wiki.refresh(&app, &tokens).await.is_some());
@@ -266,12 +267,12 @@ async fn grants_are_swept_once_after_an_application_gets_stricter() {
     let (app, _, _) = stored_wiki().await;
     change_wiki(&app, &json!({ "level": 2 })).await;
 
-    app.portal.oidc.sweep_if_due().await;
+    app.portal.organisation.oidc.sweep_if_due().await;
     let calls = app.store.calls();
-    app.portal.oidc.sweep_if_due().await;
+    app.portal.organisation.oidc.sweep_if_due().await;
 
     assert_eq!(app.store.calls(), calls);
-    assert!(app.portal.oidc.logouts.lease().await.expect("a store").is_some());
+    assert!(app.portal.organisation.oidc.logouts.lease().await.expect("a store").is_some());
 }
 
 async fn open_at(client: Client, browser: &Visitor, redirect_uri: &str) -> TokenResponse {
@@ -297,7 +298,7 @@ async fn removing_a_redirect_uri_ends_only_its_codes_and_tokens() {
     assert!(!has_access(&app, &stolen).await);
     assert!(wiki.refresh(&app, &stolen).await.is_none());
 
-    app.portal.oidc.sweep_if_due().await;
+    app.portal.organisation.oidc.sweep_if_due().await;
 
     let logout = (wiki.registration(&app).id.clone(), handle_in(&stolen.id_token));
     assert_eq!(deliver_logouts(&app).await, BTreeSet::from([logout]));
@@ -332,7 +333,7 @@ async fn program_on_another_port_is_signed_out_only_with_its_loopback_uri() {
     for (uri, survives) in [(loopback, true), (REDIRECT_URI, false), (loopback, false)] {
         set_redirect_uris(&app, &[uri]).await;
 
-        let devices = app.portal.oidc.devices(id, &user).await.expect("a store");
+        let devices = app.portal.organisation.oidc.devices(id, &user).await.expect("a store");
         assert_eq!(devices.iter().any(|device| device.is_program), survives, "{uri}");
         assert_eq!(has_access(&app, &tokens).await, survives, "{uri}");
     }
@@ -378,7 +379,7 @@ async fn removing_a_redirect_uri_from_a_file_ends_only_its_grants() {
         let [wiki, ..] = clients();
         register(&app, &[]).await;
         wiki.declare_with(&app, &[REDIRECT_URI, OTHER_URI]);
-        app.portal.oidc.sweep_if_due().await;
+        app.portal.organisation.oidc.sweep_if_due().await;
 
         let ada = email_account(&app).await;
         let kept = open(wiki, &ada).await;
@@ -390,7 +391,7 @@ async fn removing_a_redirect_uri_from_a_file_ends_only_its_grants() {
         wiki.declare_with(&app, &[REDIRECT_URI]);
         assert!(!has_access(&app, &stolen).await);
 
-        app.portal.oidc.sweep_if_due().await;
+        app.portal.organisation.oidc.sweep_if_due().await;
         wiki.declare_with(&app, &[REDIRECT_URI, OTHER_URI]);
 
         assert!(wiki.refresh(&app, &stolen).await.is_none());

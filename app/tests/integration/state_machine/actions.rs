@@ -1,10 +1,10 @@
 //! What the owner and the attacker do to the owner's account.
 
-use postern_admin::NewAdminToken;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{self, recovery_codes};
 use postern_core::model::Permission;
 use postern_identity::sessions::CompletedSignIn;
+use postern_management::NewAdminToken;
 use postern_sign_in::SignInOutcome;
 use postern_sso::gate::AppPasswordRequest;
 use postern_testing::Authenticator;

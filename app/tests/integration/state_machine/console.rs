@@ -144,7 +144,7 @@ impl Model {
     }
 
     async fn alter_invitation(&self, browser: &Visitor, index: Index) -> Option<()> {
-        let admin = &self.app.portal.admin;
+        let admin = &self.app.portal.organisation.management;
         let address = format!("colleague{}@elsewhere.test", self.step);
         let invitation = admin
             .invitations()

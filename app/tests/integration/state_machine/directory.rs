@@ -1,10 +1,11 @@
 //! A directory that the attacker can write to, with an administrator who confirms whatever waits. Every event leaves the
 //! owner's account enabled.
 
-use postern_admin::{AccountView, DirectoryRequest};
+use postern_admin::AccountView;
 use postern_core::model::EntryStatus;
 use postern_directory::{ChangeKind, Entry};
 use postern_identity::people::LifecycleState;
+use postern_management::DirectoryRequest;
 use postern_sign_in::SignInOutcome;
 use proptest::sample::Index;
 
@@ -50,7 +51,7 @@ impl Model {
             DirectoryEvent::AdministratorConfirms => self.confirm_directory().await,
             DirectoryEvent::AdminUnlinks => {
                 self.followed_entry().await;
-                self.app.portal.admin.directory().unlink(&self.address).await.done();
+                self.app.portal.organisation.management.directory().unlink(&self.address).await.done();
                 self.directory.followed = None;
             }
             DirectoryEvent::DisablesOwner => self.disable_entry(index).await?,

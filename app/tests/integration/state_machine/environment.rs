@@ -42,9 +42,9 @@ impl Model {
         self.is_in_group = !self.is_in_group;
         let group = GROUP.parse().expect("a group");
         if self.is_in_group {
-            self.app.portal.admin.groups().add_member(&self.mail_address(), &group).await.done();
+            self.app.portal.organisation.management.groups().add_member(&self.mail_address(), &group).await.done();
         } else {
-            self.app.portal.admin.groups().remove_member(&self.mail_address(), &group).await.done();
+            self.app.portal.organisation.management.groups().remove_member(&self.mail_address(), &group).await.done();
             let needs_group = |it: &Grant| it.client.who == Some("group:staff");
             // Tokens end for good. A code is only refused while its account is outside the group: its session goes on,
             // and could get another code after a return.
@@ -57,7 +57,14 @@ impl Model {
 
     /// Makes the owner an administrator, confirms one of her keys, and lets her sign in with it.
     pub async fn grant_role(&mut self, index: Index) -> Option<()> {
-        self.app.portal.admin.accounts().grant_role(&self.address, Role::Administrator, None).await.done();
+        self.app
+            .portal
+            .organisation
+            .management
+            .roles()
+            .grant_role(&self.address, Role::Administrator, None)
+            .await
+            .done();
         self.console_passkeys.get_or_insert_default();
         self.setup_links.void_all();
         Box::pin(self.apply(Event::AdminApproves, index)).await?;
@@ -181,7 +188,7 @@ impl Model {
             Event::AdminRevokesRole => {
                 self.console_passkeys.take()?;
                 self.owner_confirmations.clear();
-                portal.admin.accounts().revoke_role(&address).await.done();
+                portal.organisation.management.roles().revoke_role(&address).await.done();
                 self.revoke_admin_tokens();
             }
             Event::AdminChangesGroup => self.change_group().await,
@@ -207,7 +214,7 @@ impl Model {
             Event::BackUp => self.backup = Some(back_up(&portal, self.app.now()).await),
             Event::RestoreBackup => {
                 restore_over(&*self.app.store, self.backup.as_ref()?, self.app.now()).await.expect("a restore");
-                portal.oidc.end_invalid_grants().await.expect("a store");
+                portal.organisation.oidc.end_invalid_grants().await.expect("a store");
                 self.revoke_grants(|_| true);
                 self.setup_links.void_all();
             }

@@ -1,7 +1,7 @@
 //! What must hold after every event.
 
-use postern_admin::Authorizer;
 use postern_core::model::Network;
+use postern_management::Authorizer;
 use postern_sign_in::factors::totp::TotpStatus;
 
 use super::event::{Actor, Threat};
@@ -36,7 +36,7 @@ impl Model {
         for link in &self.invitation_links {
             assert!(mailbox_reader.accept_invitation(link).await.is_err(), "G1, G4: an old invitation signs in");
         }
-        let authorizer = Authorizer::new(&self.app.portal.admin);
+        let authorizer = Authorizer::new(&self.app.portal.organisation.management);
         for (token, _) in self.admin_tokens.iter().filter(|(_, is_revoked)| *is_revoked) {
             assert!(authorizer.for_token(token, Network::LOCAL).await.is_err(), "G6, G7: a revoked admin token works");
         }

@@ -185,7 +185,7 @@ impl Model {
         let mut accomplice_key = Authenticator::new(99);
         let approval_code = accomplice.approval_code(accomplice.register(&mut accomplice_key).await).await;
         if let Some(role) = threat.attackers_role() {
-            app.portal.admin.accounts().grant_role(&ACCOMPLICE, role, Some(&approval_code)).await.done();
+            app.portal.organisation.management.roles().grant_role(&ACCOMPLICE, role, Some(&approval_code)).await.done();
         }
         Self {
             cookies: Default::default(),

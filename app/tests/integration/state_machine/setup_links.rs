@@ -50,8 +50,15 @@ impl Model {
             SetupEvent::AdminUsesLink => self.use_setup_link().await?,
             SetupEvent::AdministratorComesAndGoes => {
                 self.valid_setup_link().await?;
-                self.app.portal.admin.accounts().grant_role(&self.address, Role::Administrator, None).await.done();
-                self.app.portal.admin.accounts().revoke_role(&self.address).await.done();
+                self.app
+                    .portal
+                    .organisation
+                    .management
+                    .roles()
+                    .grant_role(&self.address, Role::Administrator, None)
+                    .await
+                    .done();
+                self.app.portal.organisation.management.roles().revoke_role(&self.address).await.done();
                 self.setup_links.void_all();
             }
             SetupEvent::LinkExpires => {
@@ -123,7 +130,7 @@ impl Model {
         let app = &self.app;
         for link in &mut self.setup_links.0 {
             let is_valid = link.is_valid(app.now());
-            let works = accepted(app.portal.setup.read_link(&link.ticket).await).is_some();
+            let works = accepted(app.portal.organisation.setup.read_link(&link.ticket).await).is_some();
             assert_eq!(works, is_valid, "G4, G7: whether a set-up link works");
             if let Some(attempt) = link.unfinished_attempt.take_if(|_| !is_valid) {
                 let created = accepted(app.visitor().await.create_administrator(attempt).await);

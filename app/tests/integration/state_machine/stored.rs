@@ -1,8 +1,8 @@
 //! A stored application and the group that it admits. Access must follow every change to either.
 
-use postern_admin::GroupFields;
 use postern_applications::ApplicationFields;
 use postern_core::model::GroupName;
+use postern_management::GroupFields;
 use proptest::sample::Index;
 
 use super::event::{Actor, StoredChange};
@@ -41,7 +41,7 @@ fn named(name: &GroupName) -> GroupFields {
 
 impl Model {
     pub async fn store_applications(&self) {
-        self.app.portal.admin.groups().add_member(&self.address, &self.stored.group).await.done();
+        self.app.portal.organisation.management.groups().add_member(&self.address, &self.stored.group).await.done();
         NOTES.store(&self.app, REDIRECT_URI).await;
         TERMINAL.store(&self.app, "http://127.0.0.1/callback").await;
     }
@@ -62,14 +62,14 @@ impl Model {
             Who::Nobody => Vec::new(),
         };
         let fields = ApplicationFields { who: Some(entries), level: Some(level), ..ApplicationFields::default() };
-        self.app.portal.admin.applications().change(NOTES.id, &fields).await.done();
+        self.app.portal.organisation.management.applications().change(NOTES.id, &fields).await.done();
         self.stored.who = who;
         self.stored.level = level;
     }
 
     pub async fn change_stored(&mut self, change: StoredChange, index: Index) {
         let portal = self.app.portal.clone();
-        let admin = &portal.admin;
+        let admin = &portal.organisation.management;
         let group = self.stored.group.clone();
         match change {
             StoredChange::Requirement => {
@@ -125,7 +125,7 @@ impl Model {
             assert!(!has_access(&self.app, tokens).await, "an access token has outlived a change to its application");
         }
         self.revoke_grants(is_ended);
-        self.app.portal.oidc.end_invalid_grants().await.expect("a store");
+        self.app.portal.organisation.oidc.end_invalid_grants().await.expect("a store");
         self.open_stored(Actor::Owner).await;
     }
 }

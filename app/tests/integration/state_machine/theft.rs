@@ -1,8 +1,8 @@
 //! A thief with a fresh cookie. These events predict no rule. The owner does what the pages say, and the test asks for
 //! outcomes: whether the thief is out, whether she gets back in, and whether her colleagues are unharmed.
 
-use postern_admin::Administration;
 use postern_core::model::{FactorId, Role};
+use postern_management::Management;
 use proptest::sample::Index;
 
 use super::event::Actor::{Attacker, Owner};
@@ -45,7 +45,7 @@ impl Model {
     }
 
     /// Lets the second administrator sign in, and verify her passkey for one change.
-    async fn as_colleague(&mut self) -> Administration {
+    async fn as_colleague(&mut self) -> Management {
         if let Some(key) = &mut self.colleagues_key {
             return self.app.visitor().await.sign_in_with_passkey(key).await.as_admin_with_assertion().await;
         }

@@ -20,7 +20,7 @@ async fn open_wiki(app: &TestApp) -> TokenResponse {
 }
 
 async fn sweep(app: &TestApp) {
-    app.portal.oidc.end_invalid_grants().await.expect("a store");
+    app.portal.organisation.oidc.end_invalid_grants().await.expect("a store");
 }
 
 #[tokio::test]
@@ -107,7 +107,7 @@ mod slow {
     #[tokio::test]
     async fn signing_keys_from_a_clock_that_was_ahead_do_not_block_a_rotation() {
         let app = portal().await;
-        let applications = app.portal.admin.applications();
+        let applications = app.portal.organisation.management.applications();
         app.with_wrong_clock(app.now() + DECADE, applications.rotate_signing_keys(false)).await.done();
 
         assert_eq!(applications.rotate_signing_keys(false).await.done(), app.now() + HOUR * 24);

@@ -5,13 +5,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::TryStreamExt as _;
-use postern_admin::{AccountQuery, AuditQuery, ConnectionKind, ExportFormat, GroupFields, TokenFilter};
+use postern_admin::{AccountQuery, AuditQuery, ExportFormat};
 use postern_applications::ApplicationFields;
 use postern_backup::{NotReady, OpenError};
 use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::model::{Language, TimeZone, Timestamp};
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
+use postern_management::{ConnectionKind, GroupFields, TokenFilter};
 use postern_sample_company::{CompanyRefusal, UseCaseError};
 use postern_testing::MemoryStore;
 use postern_walkthrough::devices::demo_key::DemoKey;
@@ -38,11 +39,11 @@ async fn company() -> TestApp {
 }
 
 async fn create(app: &TestApp) {
-    app.portal.sample_company.create().await.expect("a company");
+    app.portal.organisation.sample_company.create().await.expect("a company");
 }
 
 async fn reset(app: &TestApp) {
-    app.portal.sample_company.reset().await.expect("a company");
+    app.portal.organisation.sample_company.reset().await.expect("a company");
 }
 
 async fn count_people(app: &TestApp, status: Option<&str>) -> usize {
@@ -51,16 +52,25 @@ async fn count_people(app: &TestApp, status: Option<&str>) -> usize {
 }
 
 async fn group_names(app: &TestApp) -> Vec<String> {
-    app.portal.admin.groups().list().await.done().into_iter().map(|group| group.name).collect()
+    app.portal.organisation.management.groups().list().await.done().into_iter().map(|group| group.name).collect()
 }
 
 async fn application_names(app: &TestApp) -> Vec<String> {
-    app.portal.admin.applications().list().await.done().into_iter().map(|application| application.name).collect()
+    app.portal
+        .organisation
+        .management
+        .applications()
+        .list()
+        .await
+        .done()
+        .into_iter()
+        .map(|application| application.name)
+        .collect()
 }
 
 async fn count_tokens(app: &TestApp, is_assigned: bool) -> usize {
     let filter = TokenFilter { is_assigned: Some(is_assigned), ..TokenFilter::default() };
-    app.portal.admin.hardware_tokens().find(&filter, None).await.done().items.len()
+    app.portal.organisation.management.hardware_tokens().find(&filter, None).await.done().items.len()
 }
 
 /// Returns the events that match, oldest first.
@@ -104,7 +114,7 @@ async fn register(app: &TestApp, name: &str, who: &str) -> String {
         redirect_uris: Some(vec!["https://own.example.org/callback".to_owned()]),
         ..ApplicationFields::default()
     };
-    app.portal.admin.applications().register(&fields).await.done().id
+    app.portal.organisation.management.applications().register(&fields).await.done().id
 }
 
 async fn is_refused_as_real_portal(store: &Arc<MemoryStore>) -> bool {
@@ -124,12 +134,12 @@ async fn sample_company_has_accounts_in_every_state_and_applications_of_every_le
         assert_eq!(count_people(&app, Some(status)).await, expected, "{status}");
     }
 
-    let applications = app.portal.admin.applications().list().await.done();
+    let applications = app.portal.organisation.management.applications().list().await.done();
     assert_eq!(applications.iter().map(|it| it.level).collect::<BTreeSet<_>>(), BTreeSet::from([1, 2, 3]));
     let unused = applications.iter().filter(|it| it.last_request_at.is_none());
     let unused: Vec<_> = unused.map(|it| (it.connection, it.warnings.len())).collect();
     assert_eq!(unused, [(ConnectionKind::ReverseProxy, 0), (ConnectionKind::Radius, 0)]);
-    assert!(!app.portal.admin.applications().get("Banking").await.done().refusals.is_empty());
+    assert!(!app.portal.organisation.management.applications().get("Banking").await.done().refusals.is_empty());
     assert!(app.emails().await.is_empty(), "no email is queued");
 }
 
@@ -168,7 +178,7 @@ async fn concurrent_creations_produce_one_sample_company() {
 async fn second_instance_is_refused_while_the_first_creates_the_sample_company() {
     let app = TestApp::with(Settings { is_store_shared: true, ..demo_settings() }).await;
     let other = app.second_instance().await;
-    let ((), second) = tokio::join!(create(&app), after(100, other.portal.sample_company.create()));
+    let ((), second) = tokio::join!(create(&app), after(100, other.portal.organisation.sample_company.create()));
     assert!(matches!(second, Err(UseCaseError::Refused(CompanyRefusal::Busy))), "{second:?}");
     create(&other).await;
     assert_one_company(&other).await;
@@ -177,7 +187,7 @@ async fn second_instance_is_refused_while_the_first_creates_the_sample_company()
 #[tokio::test]
 async fn sample_company_reset_undoes_changes_without_duplicating_audit_events() {
     let app = company().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let sign_ins = count_events(&app, "session.signed_in").await;
     assert!(sign_ins > 150, "{sign_ins}");
     admin.accounts().delete(&ZOE).await.done();
@@ -197,7 +207,7 @@ async fn sample_company_reset_undoes_changes_without_duplicating_audit_events() 
 #[tokio::test]
 async fn sample_employee_can_still_sign_in_and_use_the_demo_passkey_after_a_month() {
     let app = TestApp::with(Settings { trust_browser_for: None, require_second_factor: true, ..demo_settings() }).await;
-    let company = &app.portal.sample_company;
+    let company = &app.portal.organisation.sample_company;
     let employee = company.employee(&[]).await.expect("an employee");
     app.advance(31 * DAY);
     let mut visitor = app.visitor().await;
@@ -240,7 +250,7 @@ async fn demo_creates_no_sample_company_in_a_store_that_a_production_portal_uses
     let real = demo.restarted(Settings::default()).await;
     real.portal.maintenance.claim_store().await.expect("an unmarked store");
 
-    let created = demo.portal.sample_company.create().await;
+    let created = demo.portal.organisation.sample_company.create().await;
     assert!(matches!(created, Err(UseCaseError::Refused(CompanyRefusal::NotCreated))), "{created:?}");
     assert!(!is_refused_as_real_portal(&demo.store).await);
     assert_eq!(demo.portal.maintenance.check_store().await, Err(NotReady::UsedByPortal));
@@ -273,7 +283,7 @@ mod slow {
             app.advance(Duration::from_mins(2));
             create(&other).await;
         };
-        let (first, ()) = tokio::join!(app.portal.sample_company.create(), after(100, take_over));
+        let (first, ()) = tokio::join!(app.portal.organisation.sample_company.create(), after(100, take_over));
 
         assert!(first.is_err());
         assert_one_company(&other).await;
@@ -283,7 +293,7 @@ mod slow {
     async fn interrupted_sample_company_creation_is_redone_after_a_restart() {
         let app = TestApp::with(demo_settings()).await;
         app.store.fail_after(CALLS_OF_A_PART);
-        app.portal.sample_company.create().await.expect_err("an outage");
+        app.portal.organisation.sample_company.create().await.expect_err("an outage");
         app.store.set_down(false);
         assert!(count_people(&app, None).await > 0);
         assert!(is_refused_as_real_portal(&app.store).await);
@@ -300,13 +310,13 @@ mod slow {
         let own_wiki = register(&app, "Wiki", "group:finance").await;
         create(&app).await;
         let member = invite(&app, "new@alder-finch.example", &["sales"]).await;
-        app.portal.admin.hardware_tokens().assign_free("AF-1004", &member).await.done();
+        app.portal.organisation.management.hardware_tokens().assign_free("AF-1004", &member).await.done();
         let own_forge = register(&app, "Forge", "group:engineering").await;
         let groups = group_names(&app).await;
         assert_eq!(groups, ["engineering", "finance", "finance-2", "it", "sales", "staff", "support"]);
 
         reset(&app).await;
-        let admin = &app.portal.admin;
+        let admin = &app.portal.organisation.management;
         assert_eq!(group_names(&app).await, groups);
         assert_eq!(count_people(&app, None).await, PEOPLE + 2);
         assert_eq!((count_tokens(&app, true).await, count_tokens(&app, false).await), (4, 3));
@@ -317,10 +327,10 @@ mod slow {
         assert!(application_names(&app).await.contains(&"Wiki 2".to_owned()));
         let who = admin.applications().get(&own_forge).await.done().application.settings.who;
         assert_eq!(who, Some(vec!["group:engineering".to_owned()]));
-        let employee = app.portal.sample_company.employee(&[]).await.expect("an employee");
+        let employee = app.portal.organisation.sample_company.employee(&[]).await.expect("an employee");
         assert_eq!(employee.address.to_string(), "zoe2@alder-finch.example");
 
-        let added = app.portal.sample_company.employee(&[]).await.expect("an employee");
+        let added = app.portal.organisation.sample_company.employee(&[]).await.expect("an employee");
         let groups = admin.inspection().account(&added.address).await.done().groups;
         assert!(groups.contains(&"finance-2".parse().expect("a name")), "{groups:?}");
     }
@@ -330,7 +340,7 @@ mod slow {
         let app = company().await;
         let mut employees = Vec::new();
         for _ in 0..61 {
-            employees.push(app.portal.sample_company.employee(&[]).await.expect("an employee").id);
+            employees.push(app.portal.organisation.sample_company.employee(&[]).await.expect("an employee").id);
         }
         assert_eq!(employees.iter().collect::<BTreeSet<_>>().len(), 60);
         assert_eq!(employees[60], employees[0]);

@@ -34,7 +34,7 @@ async fn portal_with_key() -> (TestApp, TestApiKey) {
 #[tokio::test]
 async fn api_key_suspended_by_an_admin_stays_suspended_when_its_owner_is_enabled_again() {
     let (app, shop) = portal_with_key().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
 
     admin.api_keys().suspend(&handle(&shop)).await.done();
     admin.accounts().disable(&ADA).await.done();
@@ -219,7 +219,7 @@ async fn restoring_a_backup_does_not_undo_an_api_keys_suspension_or_change_of_ow
 #[tokio::test]
 async fn api_key_cannot_be_handed_over_to_an_invited_or_disabled_account() {
     let (app, shop) = portal_with_key().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let invited = "joiner@example.org";
     admin.invitations().invite(Invitee::new(address(invited), Language::English)).await.done();
     admin.accounts().disable(&BOB).await.done();

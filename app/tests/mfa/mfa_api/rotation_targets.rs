@@ -269,7 +269,7 @@ async fn only_an_admin_can_restart_a_key_rotation_whose_new_api_key_was_suspende
 async fn new_api_key_stops_working_if_the_owner_of_the_old_key_is_disabled_during_rotation() {
     let (old, _, _, _) = fixture().await;
     let outside = old.app.service("ada@home.example").await;
-    let admin = &old.app.portal.admin;
+    let admin = &old.app.portal.organisation.management;
     old.app.account(ADA).await;
     interrupt_rotation(&old, &outside, 10).await;
     let source = admin.api_keys().get(&handle(&old)).await.done();

@@ -1,10 +1,10 @@
 //! The link in an invitation, which replaces the first email code.
 
-use postern_admin::Administration;
 use postern_core::factor::{email_code, recovery_codes, totp};
 use postern_core::model::{EventKind, Language, Refusal, Role};
 use postern_identity::admission::Invitee;
 use postern_identity::people::LifecycleState;
+use postern_management::Management;
 
 use crate::harness::accounts::{BOB, HOUR, MILLISECOND, invitation_token, link_token_in, report};
 use crate::harness::{ADA, ResultExt, TestApp, concurrently, sign_in_admin};
@@ -12,12 +12,12 @@ use crate::harness::{ADA, ResultExt, TestApp, concurrently, sign_in_admin};
 const INVITER: &str = "grace@example.org";
 
 /// Invites Ada, and returns the token of her link.
-async fn invite(app: &TestApp, admin: &Administration) -> String {
+async fn invite(app: &TestApp, admin: &Management) -> String {
     admin.invitations().invite(Invitee::new(ADA.parse().expect("an address"), Language::English)).await.done();
     invitation_token(app).await
 }
 
-async fn administrator(app: &TestApp) -> Administration {
+async fn administrator(app: &TestApp) -> Management {
     sign_in_admin(app, INVITER, Role::Administrator).await.0.as_admin().await.expect("a role")
 }
 
@@ -31,7 +31,7 @@ async fn assert_void(app: &TestApp, token: &str, expected: &Refusal, case: &str)
 #[tokio::test]
 async fn invited_account_stays_inactive_until_the_invitation_is_accepted() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let token = invite(&app, admin).await;
     let invited = admin.inspection().account(&ADA).await.done();
     app.advance_to_just_before(HOUR * 24 * 7);
@@ -50,7 +50,7 @@ async fn invited_account_stays_inactive_until_the_invitation_is_accepted() {
 #[tokio::test]
 async fn only_one_of_several_concurrent_requests_can_accept_an_invitation() {
     let app = TestApp::open().await;
-    let token = invite(&app, &app.portal.admin).await;
+    let token = invite(&app, &app.portal.organisation.management).await;
     let browsers = [app.visitor().await, app.visitor().await, app.visitor().await];
 
     let attempts = browsers.map(|browser| {
@@ -88,7 +88,7 @@ async fn new_account_takes_the_invitations_language_unless_the_user_chose_anothe
 #[tokio::test]
 async fn invitation_link_is_invalid_after_sign_in_by_email_code() {
     let app = TestApp::open().await;
-    let token = invite(&app, &app.portal.admin).await;
+    let token = invite(&app, &app.portal.organisation.management).await;
     let ada = app.visitor().await.sign_in(ADA).await;
     assert_void(&app, &token, &Refusal::LinkUsed, "without a second factor").await;
     ada.enrol_totp().await;
@@ -99,7 +99,7 @@ async fn invitation_link_is_invalid_after_sign_in_by_email_code() {
 async fn inviting_someone_again_does_not_reactivate_their_old_invitation_link() {
     for end in ["resend", "set address", "revoke", "disable", "delete", "expire", "revoke role", "disable inviter"] {
         let app = TestApp::open().await;
-        let admin = &app.portal.admin;
+        let admin = &app.portal.organisation.management;
         let token = invite(&app, &administrator(&app).await).await;
         let ada = ADA.parse().expect("an address");
         match end {
@@ -109,7 +109,7 @@ async fn inviting_someone_again_does_not_reactivate_their_old_invitation_link() 
             "disable" => admin.accounts().disable(&ADA).await.done(),
             "delete" => admin.accounts().delete(&ada).await.done(),
             "expire" => app.advance(HOUR * 24 * 7),
-            "revoke role" => admin.accounts().revoke_role(&INVITER).await.done(),
+            "revoke role" => admin.roles().revoke_role(&INVITER).await.done(),
             _ => admin.accounts().disable(&INVITER).await.done(),
         }
         assert_void(&app, &token, &Refusal::LinkExpired, end).await;
@@ -132,7 +132,7 @@ async fn inviting_someone_again_does_not_reactivate_their_old_invitation_link() 
 #[tokio::test]
 async fn moving_the_clock_back_does_not_revive_an_invitation_sent_to_a_former_address() {
     let app = TestApp::open().await;
-    let token = invite(&app, &app.portal.admin).await;
+    let token = invite(&app, &app.portal.organisation.management).await;
     app.advance(HOUR * 24 * 7);
     app.portal.admin.accounts().set_address(&ADA, &BOB.parse().expect("an address")).await.done();
     app.clock.set(app.now() - MILLISECOND);
@@ -142,7 +142,7 @@ async fn moving_the_clock_back_does_not_revive_an_invitation_sent_to_a_former_ad
 #[tokio::test]
 async fn invitation_link_with_a_malformed_or_unrelated_token_is_rejected() {
     let app = TestApp::open().await;
-    let token = invite(&app, &app.portal.admin).await;
+    let token = invite(&app, &app.portal.organisation.management).await;
     app.visitor().await.sign_in(BOB).await;
     let report = app.emails().await.iter().find_map(link_token_in).expect("a link");
     for other in ["", &token[..token.len() - 4], &report, &app.issue_recovery_token(BOB).await] {
@@ -173,7 +173,7 @@ async fn invitation_email_says_who_wrote_its_personal_note() {
 #[tokio::test]
 async fn invitation_hides_the_inviters_name_if_the_name_contains_a_url() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let token = invite(&app, &administrator(&app).await).await;
     assert_eq!(app.portal.sign_in.read_invitation(&token).await.done().inviter.as_deref(), Some(INVITER));
 
@@ -190,7 +190,7 @@ async fn invitation_hides_the_inviters_name_if_the_name_contains_a_url() {
 #[tokio::test]
 async fn invitation_token_is_neither_returned_to_the_admin_nor_stored_in_plaintext() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
 
     let sent =
         admin.invitations().invite(Invitee::new(ADA.parse().expect("an address"), Language::English)).await.done();
@@ -206,7 +206,7 @@ async fn invitation_token_is_neither_returned_to_the_admin_nor_stored_in_plainte
 #[tokio::test]
 async fn invited_user_is_notified_only_once_after_setting_up_totp_and_recovery_codes() {
     let app = TestApp::open().await;
-    let token = invite(&app, &app.portal.admin).await;
+    let token = invite(&app, &app.portal.organisation.management).await;
     let visitor = app.visitor().await;
     let ada = visitor.with_session(visitor.accept_invitation(&token).await.done());
     ada.enrol_totp().await;

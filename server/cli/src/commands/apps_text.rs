@@ -2,11 +2,11 @@
 
 use std::net::SocketAddr;
 
-use postern_admin::{
+use postern_applications::{ApplicationFields, SentGroups, Source, Warning};
+use postern_management::{
     AffectedPeople, AffectedPerson, ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView,
     ConnectionKind, GroupView, RefusalView,
 };
-use postern_applications::{ApplicationFields, SentGroups, Source, Warning};
 
 use super::apps::{format_path_rule, format_seconds};
 use super::recipes;

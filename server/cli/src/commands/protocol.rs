@@ -4,10 +4,11 @@ use std::net::IpAddr;
 
 use clap::{Args, Subcommand};
 use itertools::Itertools;
-use postern_admin::{AccountSummary, DirectoryRequest, RunResult};
+use postern_admin::AccountSummary;
 use postern_core::model::{ApiKey, EmailAddress, GroupName, Language, Role, Secret, UserName};
 use postern_directory::{EntryProblem, Progress};
 use postern_identity::settings::parse::from_str;
+use postern_management::{DirectoryRequest, RunResult};
 use postern_mfa_api::{PortableApiKey, PortableUser};
 use postern_web::ui::decode_text;
 use serde::{Deserialize, Serialize};

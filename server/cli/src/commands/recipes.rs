@@ -1,7 +1,7 @@
 //! Formats recipes for a terminal.
 
-use postern_admin::recipes::{Recipe, RecipeSetup, RecipeStep};
 use postern_core::model::GroupName;
+use postern_management::recipes::{Recipe, RecipeSetup, RecipeStep};
 use serde_json::{Value, json};
 
 use super::protocol::Output;

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use itertools::Itertools;
 use postern_admin::{
-    AccountSummary, AccountView, AdminTokenView, DisabledBy, EventView, FactorView, Field, HardwareTokenView,
-    Invitation, IssuedRecoveryLink,
+    AccountSummary, AccountView, AdminTokenView, DisabledBy, EventView, FactorView, Field, Invitation,
+    IssuedRecoveryLink,
 };
 use postern_applications::{LinkStatus, LinkView};
 use postern_backup::{OLD_KEY_GRACE_PERIOD, RotationCounts};
@@ -16,6 +16,7 @@ use postern_core::model::{
 };
 use postern_identity::DeviceView;
 use postern_identity::audit::Verification;
+use postern_management::HardwareTokenView;
 use postern_mfa_api::{AddedFactor, ApiKeySummary, Review};
 use postern_platform::shell;
 use postern_setup::IssuedSetupLink;

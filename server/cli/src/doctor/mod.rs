@@ -10,7 +10,6 @@ mod settings;
 
 use anyhow::{Result, ensure};
 use clap::Args;
-use postern_admin::ApplicationView;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Finding};
 use postern_applications::{Catalog, Source, Warning};
@@ -20,6 +19,7 @@ use postern_config::{CertificateFiles, Config};
 use postern_core::model::Timestamp;
 use postern_core::port::Clock as _;
 use postern_listener::Certificate;
+use postern_management::ApplicationView;
 use postern_platform::{SystemClock, happy_eyeballs};
 use rsntp::AsyncSntpClient;
 use serde_json::json;

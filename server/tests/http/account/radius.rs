@@ -29,7 +29,8 @@ async fn portal() -> (TestApp, RadiusClient) {
         radius_clients: Some(vec!["127.0.0.1".into()]),
         ..ApplicationFields::default()
     };
-    let credentials = app.services().admin.applications().register(&fields).await.expect("an application");
+    let credentials =
+        app.services().organisation.management.applications().register(&fields).await.expect("an application");
     let secret = credentials.secret.expect("a shared secret");
     let client = RadiusClient::connect(app.radius.expect("a listener"), secret.expose()).await;
     (app, client)
@@ -61,7 +62,7 @@ async fn tile_says_how_to_connect_only_to_those_who_are_admitted() {
     let (app, client) = portal().await;
     let mut ada = Owner::sign_up(&app, ADA).await;
     let only_ada = ApplicationFields { who: Some(vec![ADA.into()]), ..ApplicationFields::default() };
-    app.services().admin.applications().change("VPN", &only_ada).await.expect("a change");
+    app.services().organisation.management.applications().change("VPN", &only_ada).await.expect("a change");
 
     let page = open_tile(&mut ada.browser, "How to connect").await;
     assert!(page.text().contains("enter a new code") && !page.has_form(UNLOCK), "{}", page.text());

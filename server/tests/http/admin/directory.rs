@@ -27,7 +27,7 @@ impl Api {
     }
 
     async fn connect(app: TestApp) -> Self {
-        let directory = FakeDirectory::connect(&app.services().directory, &["staff"]);
+        let directory = FakeDirectory::connect(&app.services().organisation.directory, &["staff"]);
         directory.set_entries([entry(BOB, &["staff"])]);
         let token = create_token(&mut sign_in_admin(&app, Some(Role::Administrator)).await, Role::Administrator).await;
         Self { app, directory, token }

@@ -57,11 +57,11 @@ pub async fn sign_in_admin_with_key(app: &TestApp, role: Option<Role>) -> (Brows
     let mut browser = signed_in(app, ADA).await;
     let mut key = admin_key();
     add_key(&mut browser, &mut key).await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     let factors = admin.inspection().account(&ADA).await.expect("an account").factors;
     if let Some(role) = role {
         let approval_code = factors.iter().find_map(|factor| factor.approval_code.as_deref());
-        admin.accounts().grant_role(&ADA, role, approval_code).await.expect("a role");
+        admin.roles().grant_role(&ADA, role, approval_code).await.expect("a role");
     }
     let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
     let assertion = key.get(&options, &browser.origin, |_| {});
@@ -81,7 +81,7 @@ pub fn application_fields(name: &str) -> ApplicationFields {
 /// Registers an OpenID Connect application and returns its client id.
 pub async fn register_application(app: &TestApp, name: &str, is_public: bool) -> String {
     let fields = ApplicationFields { public: Some(is_public), ..application_fields(name) };
-    app.services().admin.applications().register(&fields).await.expect("an application").id
+    app.services().organisation.management.applications().register(&fields).await.expect("an application").id
 }
 
 /// Submits a form that needs Ada's console passkey each time, and returns the page after that.
@@ -309,7 +309,7 @@ async fn step_up_resumes_and_names_only_the_form_of_its_own_browser() {
 #[tokio::test]
 async fn each_use_of_a_role_is_granted_by_its_own_assertion_and_emailed_to_administrators() {
     let app = TestApp::open(Backend::Embedded).await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     add_key(&mut signed_in(&app, GRACE).await, &mut Authenticator::new(2)).await;
     let grace = async || admin.inspection().account(&GRACE).await.expect("an account");
     let approval_code = grace().await.factors.into_iter().find_map(|factor| factor.approval_code).expect("a key");
@@ -413,6 +413,6 @@ async fn approval_code_is_shown_only_to_a_session_that_used_the_key() {
     assert_eq!(shown(phisher.open("/security-keys").await), [false, true]);
     assert_eq!(shown(ada.open("/admin/people/person?id=grace.hopper").await), [false, false]);
     assert_eq!(shown(call(&app, &token, &Method::GET, "/accounts/grace.hopper", &Value::Null).await), [false, false]);
-    app.services().admin.accounts().grant_role(&GRACE, Auditor, None).await.expect("a role");
+    app.services().organisation.management.roles().grant_role(&GRACE, Auditor, None).await.expect("a role");
     assert_eq!(shown(grace.browser.open("/admin").await), [true, false]);
 }

@@ -1,9 +1,10 @@
 //! Changing who may open an application: the forms, their review, and saving it.
 
-use postern_admin::{GroupFields, Reason};
+use postern_admin::Reason;
 use postern_applications::ApplicationFields;
 use postern_core::model::{EnrolmentWindow, Language, Role};
 use postern_identity::admission::Invitee;
+use postern_management::GroupFields;
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
 use testkit::account::{ADA, GRACE, signed_in};
@@ -36,7 +37,7 @@ impl Console {
         let (app, rules) = flow::open(Backend::Embedded, &[]).await;
         signed_in(&app, GRACE).await;
         let browser = sign_in_admin(&app, Some(role)).await;
-        let admin = &app.services().admin;
+        let admin = &app.services().organisation.management;
         for name in ["staff", "it"] {
             admin.groups().create(&GroupFields { name: Some(name.into()), description: None }).await.expect("a group");
         }
@@ -50,7 +51,14 @@ impl Console {
 
     /// Changes the application as another administrator would.
     async fn change(&self, settings: Value) {
-        self.app.services().admin.applications().change(&self.id, &fields(settings)).await.expect("a change");
+        self.app
+            .services()
+            .organisation
+            .management
+            .applications()
+            .change(&self.id, &fields(settings))
+            .await
+            .expect("a change");
     }
 
     async fn close_window_of_grace(&self) {
@@ -70,7 +78,18 @@ impl Console {
     }
 
     async fn settings(&self) -> Value {
-        json!(self.app.services().admin.applications().get(&self.id).await.expect("Notes").application.settings)
+        json!(
+            self.app
+                .services()
+                .organisation
+                .management
+                .applications()
+                .get(&self.id)
+                .await
+                .expect("Notes")
+                .application
+                .settings
+        )
     }
 
     async fn paths(&self) -> Vec<Value> {
@@ -191,7 +210,7 @@ async fn adding_a_level_3_application_opens_enrolment_windows_by_choice() {
         let response = console.browser.post(&page, &format!("/forms/admin/applications/{form}"), &inputs).await;
         let added = console.browser.follow(response).await;
 
-        console.app.services().admin.applications().get(name).await.expect(name);
+        console.app.services().organisation.management.applications().get(name).await.expect(name);
         assert_eq!(added.text().contains("The enrolment window of 1 person is open."), opens, "{name}");
         assert_eq!(console.grace_needs_approval().await, !opens, "{name}");
     }
@@ -433,7 +452,15 @@ async fn review_is_shown_again_if_its_group_name_has_passed_to_another_group() {
     let review = console.review_overview(&[("group", "it")]).await;
     for (old, new) in [("it", "former-it"), ("staff", "it")] {
         let renamed = GroupFields { name: Some(new.into()), description: None };
-        console.app.services().admin.groups().change(&old.parse().expect("a name"), &renamed).await.expect("a group");
+        console
+            .app
+            .services()
+            .organisation
+            .management
+            .groups()
+            .change(&old.parse().expect("a name"), &renamed)
+            .await
+            .expect("a group");
     }
     let before = console.settings().await;
     let review = console.save(&review, &[]).await;

@@ -142,7 +142,8 @@ async fn refused_form_keeps_its_values_and_marks_the_field() {
     assert!(!page.has_form(REPLACE_SECRET));
     assert_shows(&page, "Nobody is allowed.");
 
-    let saved = app.services().admin.applications().get("App").await.expect("an application").application;
+    let saved =
+        app.services().organisation.management.applications().get("App").await.expect("an application").application;
     assert_eq!((saved.settings.public, saved.level), (Some(true), 3));
 }
 
@@ -191,7 +192,7 @@ async fn portal_without_https_says_what_a_proxy_needs_instead_of_a_form() {
 async fn settings_allow_app_passwords_at_level_3_and_withdraw_that() {
     let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
     let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
-    let applications = app.services().admin.applications();
+    let applications = app.services().organisation.management.applications();
     applications.register(&behind_proxy("Git", "git.example.org", 3)).await.expect("an application");
 
     for (value, expected) in [("yes", true), ("", false)] {
@@ -208,7 +209,7 @@ async fn settings_allow_app_passwords_at_level_3_and_withdraw_that() {
 async fn settings_save_and_show_the_choice_of_remote_user() {
     let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
     let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
-    let applications = app.services().admin.applications();
+    let applications = app.services().organisation.management.applications();
     applications.register(&behind_proxy("Git", "git.example.org", 2)).await.expect("an application");
     let page = open(&mut browser, "settings", &[("id", "Git")]).await;
 
@@ -223,7 +224,7 @@ async fn deleting_an_application_behind_a_proxy_warns_that_app_passwords_end() {
     let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
     let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let fields = behind_proxy("Notes", "notes.example.org", 2);
-    app.services().admin.applications().register(&fields).await.expect("an application");
+    app.services().organisation.management.applications().register(&fields).await.expect("an application");
     Client::register(&app, settings("Forge")).await;
 
     for (name, warns) in [("Notes", true), ("Forge", false)] {
@@ -240,7 +241,7 @@ async fn list_has_stored_and_declared_applications_and_filters_them() {
     Client::register(&app, settings("Forge")).await;
     for number in 10..60 {
         let fields = behind_proxy(&format!("Tool {number}"), &format!("tool{number}.example.org"), 2);
-        app.services().admin.applications().register(&fields).await.expect("an application");
+        app.services().organisation.management.applications().register(&fields).await.expect("an application");
     }
 
     let mut names = async |query: &str| browser.open(&format!("{LIST}?{query}")).await.texts("tbody .named");
@@ -360,7 +361,7 @@ async fn check_behind_the_proxy_follows_the_path_rules() {
     signed_in(&app, GRACE).await;
     let paths = serde_json::from_str(r#"[{ "path": "/admin", "level": 3 }]"#).expect("a rule");
     let fields = ApplicationFields { paths, ..behind_proxy("Notes", "notes.example.org", 1) };
-    app.services().admin.applications().register(&fields).await.expect("an application");
+    app.services().organisation.management.applications().register(&fields).await.expect("an application");
     let grace = [("id", "Notes"), ("person", GRACE)];
 
     assert_shows(&open(&mut browser, "check", &grace).await, "grace.hopper can open it.");
@@ -404,7 +405,7 @@ async fn application_of_the_configuration_file_cannot_be_changed() {
 #[tokio::test]
 async fn form_that_was_opened_before_another_change_does_not_undo_it() {
     let (app, mut browser) = console().await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     let client = Client::register(&app, settings("Wiki")).await;
     let old_page = open(&mut browser, "settings", &[("id", &client.id)]).await;
     let described = ApplicationFields { description: Some("Handbook".into()), ..ApplicationFields::default() };
@@ -422,7 +423,7 @@ async fn form_that_was_opened_before_another_change_does_not_undo_it() {
 #[tokio::test]
 async fn conflict_keeps_what_was_typed_and_shows_what_was_saved() {
     let (app, mut browser) = console().await;
-    let applications = app.services().admin.applications();
+    let applications = app.services().organisation.management.applications();
     let client = Client::register(&app, settings("Wiki")).await;
     let old_page = open(&mut browser, "settings", &[("id", &client.id)]).await;
     let scopes = Some(vec!["email".to_owned()]);
@@ -440,7 +441,7 @@ async fn conflict_keeps_what_was_typed_and_shows_what_was_saved() {
 #[tokio::test]
 async fn conflict_does_not_revive_an_entry_that_somebody_else_has_removed() {
     let (app, mut browser) = console().await;
-    let applications = app.services().admin.applications();
+    let applications = app.services().organisation.management.applications();
     let [kept, removed, added] = ["kept", "removed", "added"].map(|path| format!("https://wiki.example.org/{path}"));
     let with_uris = |uris| ApplicationFields { redirect_uris: Some(uris), ..settings("Wiki") };
     let client = Client::register(&app, with_uris(vec![kept.clone(), removed.clone()])).await;
@@ -466,7 +467,16 @@ async fn refused_settings_keep_the_longest_lists_that_are_valid() {
     let page = browser.submit(&form, CHANGE, &fields).await;
     browser.submit(&page, CHANGE, &[("name", "Wiki")]).await;
 
-    let saved = app.services().admin.applications().get("Wiki").await.expect("an application").application.settings;
+    let saved = app
+        .services()
+        .organisation
+        .management
+        .applications()
+        .get("Wiki")
+        .await
+        .expect("an application")
+        .application
+        .settings;
     assert_eq!(saved.redirect_uris.as_ref(), Some(&uris));
     assert_eq!(saved.post_logout_redirect_uris, Some(uris));
 }
@@ -486,7 +496,16 @@ async fn application_is_added_with_its_logout_uris() {
     assert_eq!(refused.attributes("details[open] [aria-invalid]", "name"), ["backchannel_logout_uri"]);
 
     browser.post(&refused, ADD_OPENID, &[("backchannel_logout_uri", logout)]).await;
-    let saved = app.services().admin.applications().get("Wiki").await.expect("an application").application.settings;
+    let saved = app
+        .services()
+        .organisation
+        .management
+        .applications()
+        .get("Wiki")
+        .await
+        .expect("an application")
+        .application
+        .settings;
     assert_eq!(saved.post_logout_redirect_uris.expect("a list"), [home]);
     assert_eq!(saved.backchannel_logout_uri.as_deref(), Some(logout));
 }
@@ -495,7 +514,7 @@ async fn application_is_added_with_its_logout_uris() {
 async fn scopes_and_refresh_lifetime_are_set_and_survive_other_changes() {
     let (app, mut browser) = console().await;
     Client::register(&app, settings("Wiki")).await;
-    let applications = app.services().admin.applications();
+    let applications = app.services().organisation.management.applications();
     let saved = async || applications.get("Wiki").await.expect("an application").application.settings;
     let required = [("id", "Wiki"), ("name", "Wiki"), ("redirect_uris", CALLBACK)];
     let scopes = ["profile", "email", "groups", "offline_access"];
@@ -543,7 +562,8 @@ async fn application_without_a_checked_group_is_added_after_a_step_up() {
     let answer = key.get(&options, &browser.origin, |_| {}).to_string();
     browser.post(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
 
-    let added = app.services().admin.applications().get("Wiki").await.expect("an application").application;
+    let added =
+        app.services().organisation.management.applications().get("Wiki").await.expect("an application").application;
     assert_eq!(added.settings.who, Some(vec!["everyone".to_owned()]));
 }
 
@@ -568,8 +588,18 @@ async fn values_of_a_new_application_include_the_scopes() {
 async fn url_is_accepted_as_a_host_only_if_it_has_nothing_but_the_host() {
     let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
     let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
-    let hosts =
-        async || app.services().admin.applications().get("Notes").await.expect("Notes").application.settings.hosts;
+    let hosts = async || {
+        app.services()
+            .organisation
+            .management
+            .applications()
+            .get("Notes")
+            .await
+            .expect("Notes")
+            .application
+            .settings
+            .hosts
+    };
     let mut form = browser.open(NEW_PROXY).await;
     for url in [
         "https://notes.example.org/admin",

@@ -28,7 +28,7 @@ fn sentences(page: &TestResponse) -> Vec<String> {
 #[tokio::test]
 async fn sentence_links_to_a_person_until_the_account_is_deleted() {
     let (app, mut browser) = portal().await;
-    let admin = app.services().admin.for_command("root");
+    let admin = app.services().organisation.management.for_command("root");
     admin.accounts().set_display_name(&GRACE, "Grace <b>Hopper").await.expect("a name");
     admin.accounts().disable(&GRACE).await.expect("a change");
     let id = admin.inspection().account(&GRACE).await.expect("an account").id;
@@ -49,7 +49,7 @@ async fn sentence_links_to_a_person_until_the_account_is_deleted() {
 #[tokio::test]
 async fn refused_attempts_name_their_action_and_target_but_no_secret() {
     let (app, mut browser) = portal().await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     let id = admin.inspection().account(&GRACE).await.expect("an account").id;
     let token = create_token(&mut browser, Role::Auditor).await;
 
@@ -78,7 +78,7 @@ async fn renamed_application_is_shown_and_found_by_its_current_name_and_host() {
     let (app, mut browser) = portal().await;
     let id = register_application(&app, "Notes", false).await;
     let renamed = ApplicationFields { name: Some("Handbook".to_owned()), ..ApplicationFields::default() };
-    app.services().admin.applications().change(&id, &renamed).await.expect("a change");
+    app.services().organisation.management.applications().change(&id, &renamed).await.expect("a change");
 
     for query in [&format!("application={id}&action=settings"), "search=HANDB", "search=wiki.example"] {
         let found = sentences(&browser.open(&format!("/admin/audit?{query}")).await);

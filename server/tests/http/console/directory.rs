@@ -1,9 +1,9 @@
 //! The directory's page, and what the overview says about the directory.
 
-use postern_admin::DirectoryRequest;
 use postern_core::model::Role;
 use postern_directory::{Entry, ReadError, ReadErrorKind};
 use postern_identity::people::LifecycleState;
+use postern_management::DirectoryRequest;
 use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
@@ -32,7 +32,7 @@ impl DirectoryConsole {
     async fn open(role: Role, entries: impl IntoIterator<Item = Entry>) -> Self {
         let app = TestApp::open(Backend::Embedded).await;
         let browser = sign_in_admin(&app, Some(role)).await;
-        let directory = FakeDirectory::connect(&app.services().directory, &["staff"]);
+        let directory = FakeDirectory::connect(&app.services().organisation.directory, &["staff"]);
         directory.set_entries(entries);
         Self { app, directory, browser }
     }
@@ -57,7 +57,8 @@ impl DirectoryConsole {
 
     /// Returns the page once no run is in progress.
     async fn result(&mut self) -> TestResponse {
-        let status = async || self.app.services().directory.status().await.expect("a store").expect("a directory");
+        let status =
+            async || self.app.services().organisation.directory.status().await.expect("a store").expect("a directory");
         wait::until("the end of the run", async || status().await.running.is_none()).await;
         self.browser.open(PAGE).await
     }
@@ -94,7 +95,7 @@ async fn sidebar_has_the_directory_only_if_one_is_connected() {
         assert_says(&browser.open(path).await, "Set ldap.url");
     }
 
-    FakeDirectory::connect(&app.services().directory, &[]);
+    FakeDirectory::connect(&app.services().organisation.directory, &[]);
     assert!(has_link(browser.open("/admin").await));
 }
 
@@ -152,7 +153,7 @@ async fn long_run_outlives_its_request_and_the_page_follows_it() {
 async fn page_does_not_reload_while_a_scheduled_run_reads() {
     let mut portal = DirectoryConsole::open(Role::Administrator, []).await;
     portal.directory.hold();
-    let admin = portal.app.services().admin.clone();
+    let admin = portal.app.services().organisation.management.clone();
     let run = tokio::spawn(async move { admin.directory().run_if_due().await });
     portal.directory.wait_for_reads(1).await;
 
@@ -283,7 +284,15 @@ async fn release_page_is_filled_in_from_its_link() {
 async fn help_desk_and_auditor_see_the_report_without_controls() {
     for role in [Role::HelpDesk, Role::Auditor] {
         let mut portal = DirectoryConsole::open(role, [entry(BRUNO, &[]), entry(ADA, &[])]).await;
-        portal.app.services().admin.directory().run(DirectoryRequest::Preview).await.expect("a preview");
+        portal
+            .app
+            .services()
+            .organisation
+            .management
+            .directory()
+            .run(DirectoryRequest::Preview)
+            .await
+            .expect("a preview");
 
         let page = portal.browser.open(PAGE).await;
         for text in [BRUNO, "Conflicts", "Only an administrator can confirm"] {

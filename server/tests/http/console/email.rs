@@ -21,7 +21,7 @@ const REJECTION: &str = "550 5.1.1 not wanted";
 
 /// Invites Grace, and returns the URL of her page.
 async fn invite_grace(app: &TestApp) -> String {
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     admin
         .invitations()
         .invite(Invitee::new(GRACE.parse().expect("an address"), Language::English))
@@ -130,7 +130,7 @@ async fn auditor_can_neither_see_nor_submit_the_test_forms() {
         let response = browser.post_form(form, &[field]).await;
         assert!(browser.follow(response).await.text().contains("You do not have permission"), "{form}");
     }
-    assert_eq!(app.services().admin.email().status().await.expect("a status").tested_at, None);
+    assert_eq!(app.services().organisation.management.email().status().await.expect("a status").tested_at, None);
 }
 
 #[tokio::test]

@@ -1,8 +1,8 @@
 //! The console's pages of groups.
 
-use postern_admin::GroupFields;
 use postern_applications::ApplicationFields;
 use postern_core::model::Role::{Administrator, Auditor, HelpDesk};
+use postern_management::GroupFields;
 use testkit::account::{GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
@@ -16,7 +16,7 @@ const DELETE: &str = "/forms/admin/groups/delete";
 
 async fn create_group(app: &TestApp, name: &str) -> String {
     let fields = GroupFields { name: Some(name.into()), description: None };
-    app.services().admin.groups().create(&fields).await.expect("a group").id
+    app.services().organisation.management.groups().create(&fields).await.expect("a group").id
 }
 
 /// Returns a portal in which Grace is in `staff`, the browser of its administrator, and the id of the group.
@@ -24,7 +24,13 @@ async fn portal_with_staff() -> (TestApp, Browser, String) {
     let app = TestApp::open(Backend::Embedded).await;
     signed_in(&app, GRACE).await;
     let id = create_group(&app, "staff").await;
-    app.services().admin.groups().add_member(&GRACE, &"staff".parse().expect("a name")).await.expect("a member");
+    app.services()
+        .organisation
+        .management
+        .groups()
+        .add_member(&GRACE, &"staff".parse().expect("a name"))
+        .await
+        .expect("a member");
     let browser = sign_in_admin(&app, Some(Administrator)).await;
     (app, browser, id)
 }
@@ -34,7 +40,16 @@ fn admitting_staff(name: &str) -> ApplicationFields {
 }
 
 async fn group_names(app: &TestApp) -> Vec<String> {
-    app.services().admin.groups().list().await.expect("groups").into_iter().map(|group| group.name).collect()
+    app.services()
+        .organisation
+        .management
+        .groups()
+        .list()
+        .await
+        .expect("groups")
+        .into_iter()
+        .map(|group| group.name)
+        .collect()
 }
 
 #[tokio::test]
@@ -67,7 +82,13 @@ async fn only_administrators_get_the_controls_pages_and_forms_that_change_groups
 #[tokio::test]
 async fn renamed_group_keeps_its_url_members_and_applications() {
     let (app, mut browser, id) = portal_with_staff().await;
-    app.services().admin.applications().register(&admitting_staff("Wiki")).await.expect("an application");
+    app.services()
+        .organisation
+        .management
+        .applications()
+        .register(&admitting_staff("Wiki"))
+        .await
+        .expect("an application");
 
     let form = browser.open(&format!("/admin/groups/edit?id={id}")).await;
     let page = browser.submit(&form, CHANGE, &[("name", "team")]).await;
@@ -118,7 +139,13 @@ async fn deletion_names_the_members_and_cannot_reach_a_new_group_of_the_same_nam
 #[tokio::test]
 async fn group_that_an_application_admits_is_not_offered_for_deletion() {
     let (app, mut browser, id) = portal_with_staff().await;
-    app.services().admin.applications().register(&admitting_staff("Wiki")).await.expect("an application");
+    app.services()
+        .organisation
+        .management
+        .applications()
+        .register(&admitting_staff("Wiki"))
+        .await
+        .expect("an application");
     let page = browser.open(&format!("/admin/groups/delete?id={id}")).await;
     assert!(!page.has_form(DELETE));
     assert_eq!(page.texts("main a.named"), ["Wiki"]);

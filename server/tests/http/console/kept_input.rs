@@ -176,7 +176,7 @@ async fn large_import_waits_for_the_passkey_and_needs_one_touch() {
     assert_eq!(summary, ["Send 2 invitations", "jose@example.org, zoe@example.org", "finance"]);
 
     verify_key(&mut browser, &mut key, interrupted).await;
-    assert_eq!(app.services().admin.groups().list().await.expect("a store")[0].members, 2);
+    assert_eq!(app.services().organisation.management.groups().list().await.expect("a store")[0].members, 2);
 }
 
 #[tokio::test]

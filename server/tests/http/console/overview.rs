@@ -93,7 +93,7 @@ async fn figures_agree_with_the_lists_that_they_link_to() {
 async fn previous_secret_needs_attention_until_it_is_removed() {
     let app = TestApp::open(Backend::Embedded).await;
     register_application(&app, "Wiki", false).await;
-    app.services().admin.applications().replace_secret("Wiki").await.expect("a secret");
+    app.services().organisation.management.applications().replace_secret("Wiki").await.expect("a secret");
     let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     assert_eq!(problems(&mut browser).await, ["1 application’s previous secret still works", SINGLE_ADMINISTRATOR]);
 
@@ -106,7 +106,7 @@ async fn previous_secret_needs_attention_until_it_is_removed() {
 #[tokio::test]
 async fn year_old_signing_keys_need_attention_until_they_are_rotated() {
     let app = TestApp::open(Backend::Embedded).await;
-    app.services().admin.applications().rotate_signing_keys(true).await.expect("keys");
+    app.services().organisation.management.applications().rotate_signing_keys(true).await.expect("keys");
     app.advance(365 * 24 * 3600);
     let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     assert_eq!(problems(&mut browser).await, [SINGLE_ADMINISTRATOR], "no application uses them");
@@ -122,7 +122,7 @@ async fn year_old_signing_keys_need_attention_until_they_are_rotated() {
 #[tokio::test]
 async fn month_without_sign_ins_has_no_chart() {
     let app = TestApp::demo(Backend::Embedded).await;
-    app.services().sample_company.create().await.expect("a company");
+    app.services().organisation.sample_company.create().await.expect("a company");
 
     app.advance(31 * 24 * 3600);
     let mut browser = app.browser();
@@ -176,10 +176,10 @@ async fn steps_without_a_form_of_their_own_lead_to_instructions() {
 async fn second_administrator_counts_only_with_a_console_passkey() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     let mut grace = signed_in(&app, GRACE).await;
     add_key(&mut grace, &mut Authenticator::new(2)).await;
-    admin.accounts().grant_role(&GRACE, Role::Administrator, None).await.expect("a role");
+    admin.roles().grant_role(&GRACE, Role::Administrator, None).await.expect("a role");
     let account = admin.inspection().account(&GRACE).await.expect("an account");
     let expected = ("Approve passkey".to_owned(), format!("/admin/people/person?id={}", account.id));
     assert_eq!(links(&browser.open("/admin").await, ".overview .item a"), [expected]);
@@ -198,7 +198,9 @@ async fn rejected_invitation_needs_attention() {
     app.mail.set_behavior(SmtpBehavior::RejectsRecipient(550));
     invite(&app, GRACE).await;
 
-    while app.services().admin.overview().load().await.expect("a store").rejected_invitations.total == 0 {
+    while app.services().organisation.management.overview().load().await.expect("a store").rejected_invitations.total
+        == 0
+    {
         tokio::time::sleep(POLL_INTERVAL).await;
     }
     assert_eq!(problems(&mut browser).await, ["An invitation was rejected"]);
@@ -247,7 +249,7 @@ async fn refused_page_says_why_within_the_console() {
         assert_eq!(page.texts(".sidebar").len(), 1, "{path}");
     }
 
-    app.services().admin.accounts().revoke_role(&ADA).await.expect("a role");
+    app.services().organisation.management.roles().revoke_role(&ADA).await.expect("a role");
     let page = browser.open("/admin").await;
     page.page(403, "You do not have access to this page");
     assert_eq!(page.texts(".sidebar").len(), 0);

@@ -142,7 +142,7 @@ async fn permission_is_checked_for_each_person_when_the_form_is_posted() {
     signed_in(&app, "colleague@example.org").await;
     let page = browser.open("/admin/people/change?action=disable&all=yes").await;
     assert_eq!(page.texts("h1"), ["Disable 2 people?"]);
-    app.services().admin.accounts().grant_role(&GRACE, Role::Auditor, None).await.expect("a role");
+    app.services().organisation.management.roles().grant_role(&GRACE, Role::Auditor, None).await.expect("a role");
 
     let result = browser.submit(&page, CHANGE, &[]).await;
     assert_eq!(result.texts(NAMES), ["grace.hopper", "colleague"]);
@@ -174,10 +174,10 @@ async fn one_assertion_covers_the_largest_selection_and_nobody_changes_before_it
     let app = TestApp::open(Backend::Embedded).await;
     let (mut browser, mut key) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
     import(&app, &format!("email\nbruno@example.org\n{GRACE}")).await;
-    app.services().admin.accounts().grant_role(&GRACE, Role::Auditor, None).await.expect("a role");
+    app.services().organisation.management.roles().grant_role(&GRACE, Role::Auditor, None).await.expect("a role");
 
     let mut ids = vec![id_of(&app, "bruno@example.org").await, id_of(&app, GRACE).await];
-    ids.extend((2..postern_admin::MAX_BULK).map(|number| format!("{number:021}A")));
+    ids.extend((2..postern_management::MAX_BULK).map(|number| format!("{number:021}A")));
     let fields = [("action", "disable"), ("page", "action=disable&all=yes"), ("people", &ids.join(" "))];
     let interrupted = browser.post_form(CHANGE, &fields).await;
 
@@ -192,7 +192,7 @@ async fn one_assertion_covers_the_largest_selection_and_nobody_changes_before_it
 #[tokio::test]
 async fn results_of_the_largest_selection_are_all_reported() {
     let (_app, mut browser) = portal(Role::Administrator).await;
-    let ids: Vec<String> = (0..postern_admin::MAX_BULK).map(|number| format!("{number:021}A")).collect();
+    let ids: Vec<String> = (0..postern_management::MAX_BULK).map(|number| format!("{number:021}A")).collect();
     let people = ids.join(" ");
 
     let fields = [("action", "remind"), ("page", "action=remind&all=yes"), ("next", "cursor"), ("people", &people)];
@@ -212,7 +212,7 @@ async fn import_is_previewed_and_then_does_what_the_preview_said() {
         grace.hopper@example.org,,,3";
     let (app, mut browser) = portal(Role::Administrator).await;
     import(&app, "email,groups\nearlier@example.org,interns\nother@example.org,staff").await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
 
     let page = browser.post_form(PREVIEW, &[("file", FILE), ("groups", "staff")]).await;
     assert_eq!(page.texts("h1"), ["Invite 2 people?"]);
@@ -242,7 +242,7 @@ async fn import_that_would_differ_from_its_preview_is_previewed_again() {
     const FILE: &str = "email,groups\nearlier@example.org,finance\nnew@example.org,finance";
     let (app, mut browser) = portal(Role::Administrator).await;
     import(&app, "email,groups\nearlier@example.org,finance").await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     let page = browser.post_form(PREVIEW, &[("file", FILE)]).await;
     assert_eq!(page.texts("h1"), ["Invite 1 person?"]);
     admin.invitations().revoke(&"earlier@example.org".parse().expect("an address")).await.expect("an invitation");

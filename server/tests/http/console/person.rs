@@ -139,7 +139,7 @@ async fn recovery_that_removes_no_factor_names_those_that_remain() {
 #[tokio::test]
 async fn each_application_says_why_it_is_allowed_or_refused() {
     let (app, mut browser, _) = portal(Role::Auditor).await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     admin.groups().add_member(&GRACE, &group("staff")).await.expect("a group");
     admin.groups().add_member(&ADA, &group("it")).await.expect("a group");
     for (name, who, level) in
@@ -160,7 +160,7 @@ async fn each_application_says_why_it_is_allowed_or_refused() {
 #[tokio::test]
 async fn groups_form_applies_only_its_own_changes_and_audits_each() {
     let (app, mut browser, _) = portal(Role::Administrator).await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     admin.groups().add_member(&GRACE, &group("interns")).await.expect("a group");
     admin.groups().add_member(&ADA, &group("staff")).await.expect("a group");
     let form = browser.open("/admin/people/person/groups?id=grace.hopper").await;
@@ -271,7 +271,7 @@ async fn step_up_names_the_groups_to_join_and_resumes_the_form() {
     let app = TestApp::open(Backend::Embedded).await;
     Owner::sign_up(&app, GRACE).await;
     let (mut browser, mut key) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
-    app.services().admin.groups().add_member(&ADA, &group("staff")).await.expect("a group");
+    app.services().organisation.management.groups().add_member(&ADA, &group("staff")).await.expect("a group");
 
     app.advance(STALE_SECS);
     let interrupted = browser.post_form(SET_GROUPS, &[("id", GRACE), ("group", "staff")]).await;
@@ -287,7 +287,7 @@ async fn step_up_names_the_groups_to_join_and_resumes_the_form() {
 #[tokio::test]
 async fn leaving_a_group_that_was_renamed_meanwhile_is_refused_and_not_reported_as_done() {
     let (app, mut browser, _) = portal(Role::Administrator).await;
-    app.services().admin.groups().add_member(&GRACE, &group("trainees")).await.expect("a group");
+    app.services().organisation.management.groups().add_member(&GRACE, &group("trainees")).await.expect("a group");
     let response = browser.post_form(SET_GROUPS, &[("id", GRACE), ("shown", "interns")]).await;
     let text = browser.follow(response).await.text();
     assert!(text.contains("no group") && !text.contains("was removed"), "{text}");

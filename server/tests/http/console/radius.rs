@@ -32,7 +32,7 @@ async fn add_ssh(browser: &mut Browser) -> TestResponse {
 }
 
 async fn saved(app: &TestApp) -> ApplicationFields {
-    app.services().admin.applications().get("SSH").await.expect("an application").application.settings
+    app.services().organisation.management.applications().get("SSH").await.expect("an application").application.settings
 }
 
 #[tokio::test]
@@ -145,7 +145,8 @@ async fn ssh_and_grace() -> (TestApp, RadiusClient, Owner) {
         radius_clients: Some(vec!["127.0.0.1".into()]),
         ..ApplicationFields::default()
     };
-    let secret = app.services().admin.applications().register(&fields).await.expect("an application").secret;
+    let secret =
+        app.services().organisation.management.applications().register(&fields).await.expect("an application").secret;
     let client = RadiusClient::connect(app.radius.expect("a listener"), secret.expect("a secret").expose()).await;
     let grace = Owner::sign_up(&app, GRACE).await;
     (app, client, grace)

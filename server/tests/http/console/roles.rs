@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
-use postern_admin::{AuditQuery, GroupFields};
+use postern_admin::AuditQuery;
 use postern_core::model::Language;
 use postern_core::model::Role::{self, Administrator, Auditor, HelpDesk};
 use postern_identity::admission::Invitee;
+use postern_management::GroupFields;
 use scraper::{ElementRef, Selector};
 use serde_json::json;
 use tempfile::NamedTempFile;
@@ -212,13 +213,13 @@ struct PopulatedConsole {
 impl PopulatedConsole {
     async fn open(role: Option<Role>) -> Self {
         let (app, rules) = flow::open(Backend::Embedded, &[]).await;
-        FakeDirectory::connect(&app.services().directory, &[]);
-        let admin = &app.services().admin;
+        FakeDirectory::connect(&app.services().organisation.directory, &[]);
+        let admin = &app.services().organisation.management;
         Owner::sign_up(&app, GRACE).await;
         for address in [COLLEAGUE, "unenrolled@example.org", "leaver@example.org"] {
             signed_in(&app, address).await;
         }
-        admin.accounts().grant_role(&COLLEAGUE, Auditor, None).await.expect("a role");
+        admin.roles().grant_role(&COLLEAGUE, Auditor, None).await.expect("a role");
         admin.accounts().disable(&"leaver@example.org").await.expect("an account");
         let invitee = Invitee::new("joiner@example.org".parse().expect("an address"), Language::English);
         admin.invitations().invite(invitee).await.expect("an invitation");

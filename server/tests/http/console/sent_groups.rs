@@ -1,7 +1,7 @@
 //! Changing the groups that an application receives.
 
-use postern_admin::GroupFields;
 use postern_core::model::Role;
+use postern_management::GroupFields;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
@@ -14,7 +14,7 @@ async fn tab_with_list() -> (TestApp, Browser, TestResponse) {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let group = GroupFields { name: Some("it".to_owned()), description: None };
-    app.services().admin.groups().create(&group).await.expect("a group");
+    app.services().organisation.management.groups().create(&group).await.expect("a group");
     register_application(&app, "Wiki", false).await;
 
     let page = browser.open("/admin/applications/application?id=Wiki&tab=connection").await;
@@ -23,7 +23,7 @@ async fn tab_with_list() -> (TestApp, Browser, TestResponse) {
 }
 
 async fn saved(app: &TestApp) -> Vec<String> {
-    let details = app.services().admin.applications().get("Wiki").await.expect("an application");
+    let details = app.services().organisation.management.applications().get("Wiki").await.expect("an application");
     details.application.settings.send_groups.expect("a setting")
 }
 
@@ -65,7 +65,7 @@ async fn refused_first_row_is_no_conflict() {
 async fn outdated_form_does_not_give_its_names_to_other_rows() {
     let (app, mut browser, page) = tab_with_list().await;
     let change = serde_json::from_str(r#"{ "send_groups": ["*=user"] }"#).expect("settings");
-    app.services().admin.applications().change("Wiki", &change).await.expect("valid settings");
+    app.services().organisation.management.applications().change("Wiki", &change).await.expect("valid settings");
 
     let page = browser.submit(&page, FORM, &[("sent_as", "owner")]).await;
 
@@ -78,7 +78,7 @@ async fn outdated_form_does_not_give_its_names_to_other_rows() {
 async fn entered_names_follow_their_rows_after_another_change() {
     let (app, mut browser, page) = tab_with_list().await;
     let change = serde_json::from_str(r#"{ "send_groups": ["*=user", "it=admin"] }"#).expect("settings");
-    app.services().admin.applications().change("Wiki", &change).await.expect("valid settings");
+    app.services().organisation.management.applications().change("Wiki", &change).await.expect("valid settings");
 
     let page = browser.submit(&page, FORM, &[("sent_as", "owner"), ("new_group", "it"), ("new_name", "staff")]).await;
     assert_eq!(saved(&app).await, ["*=user", "it=admin"]);

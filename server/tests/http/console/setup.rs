@@ -15,8 +15,13 @@ const NEEDS_LINK: &str = "You need a valid set-up link";
 /// Returns the path and the query of a new link.
 pub async fn issue_link(app: &TestApp) -> String {
     let services = app.services();
-    let link =
-        services.setup.issue_link(services.admin.caller().actor()).await.expect("a store").expect("no administrator");
+    let link = services
+        .organisation
+        .setup
+        .issue_link(services.admin.caller().actor())
+        .await
+        .expect("a store")
+        .expect("no administrator");
     link.url.expose().strip_prefix(&app.origin).expect("a link to the portal").to_owned()
 }
 

@@ -1,8 +1,9 @@
 //! The pages about people and groups that follow the directory.
 
-use postern_admin::{AccountView, DirectoryRequest, DisabledBy};
+use postern_admin::{AccountView, DisabledBy};
 use postern_core::model::Role;
 use postern_directory::Entry;
+use postern_management::DirectoryRequest;
 use testkit::account::{GRACE, Owner};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
@@ -27,7 +28,7 @@ impl SyncedPersonConsole {
         let app = TestApp::open(Backend::Embedded).await;
         let grace = Owner::sign_up(&app, GRACE).await;
         let administrator = sign_in_admin(&app, Some(Role::Administrator)).await;
-        let directory = FakeDirectory::connect(&app.services().directory, &["staff"]);
+        let directory = FakeDirectory::connect(&app.services().organisation.directory, &["staff"]);
         let portal = Self { app, directory, administrator, grace };
         portal.sync([graces_entry()]).await;
         portal
@@ -36,7 +37,7 @@ impl SyncedPersonConsole {
     async fn sync<const N: usize>(&self, entries: [Entry; N]) {
         self.directory.set_entries(entries);
         for request in [DirectoryRequest::Preview, DirectoryRequest::ConfirmPrinted] {
-            Box::pin(self.app.services().admin.directory().run(request)).await.expect("a run");
+            Box::pin(self.app.services().organisation.management.directory().run(request)).await.expect("a run");
         }
     }
 
@@ -67,7 +68,8 @@ async fn groups_form_keeps_the_groups_from_the_directory_and_changes_the_others(
     portal
         .app
         .services()
-        .admin
+        .organisation
+        .management
         .groups()
         .add_member(&GRACE, &"local".parse().expect("a group"))
         .await
@@ -113,7 +115,15 @@ async fn admin_can_add_and_lift_only_their_own_mark_of_disabling() {
 #[tokio::test]
 async fn returned_leaver_with_a_role_needs_attention_and_is_enabled_after_a_warning() {
     let mut portal = SyncedPersonConsole::open().await;
-    portal.app.services().admin.accounts().grant_role(&GRACE, Role::Auditor, None).await.expect("a role");
+    portal
+        .app
+        .services()
+        .organisation
+        .management
+        .roles()
+        .grant_role(&GRACE, Role::Auditor, None)
+        .await
+        .expect("a role");
     portal.sync([Entry { is_disabled: true, ..graces_entry() }]).await;
     portal.sync([graces_entry()]).await;
     assert!(portal.administrator.open("/admin").await.text().contains("1 leaver is back in the directory"));

@@ -17,7 +17,7 @@ const DELETE: &str = "/forms/admin/hardware-tokens/delete";
 async fn portal_with_tokens() -> TestApp {
     let app = TestApp::open(Backend::Embedded).await;
     signed_in(&app, GRACE).await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     let file = format!("TK1,{}\nTK2,{}", "1".repeat(40), "2".repeat(40));
     admin.hardware_tokens().import(file.into(), String::new().into()).await.expect("a valid file");
     admin.hardware_tokens().assign("TK1", Some(&GRACE)).await.expect("a free token");
@@ -26,7 +26,7 @@ async fn portal_with_tokens() -> TestApp {
 
 /// Returns each serial number with the user name of its assignee.
 async fn inventory(app: &TestApp) -> Vec<String> {
-    let tokens = app.services().admin.hardware_tokens().list(None).await.expect("tokens").items;
+    let tokens = app.services().organisation.management.hardware_tokens().list(None).await.expect("tokens").items;
     tokens.into_iter().map(|token| format!("{}:{}", token.serial, token.user.unwrap_or_default())).collect()
 }
 
@@ -73,7 +73,7 @@ async fn token_is_taken_only_from_the_person_whom_the_confirmation_named() {
     let mut browser = sign_in_admin(&app, Some(Administrator)).await;
     let confirmation = browser.open("/admin/hardware-tokens/take-back?id=TK1").await;
     assert_eq!(confirmation.texts("main a.named"), ["grace.hopper"]);
-    app.services().admin.hardware_tokens().assign("TK1", Some(&ADA)).await.expect("a token");
+    app.services().organisation.management.hardware_tokens().assign("TK1", Some(&ADA)).await.expect("a token");
     let page = browser.submit(&confirmation, TAKE_BACK, &[]).await;
     assert!(page.text().contains("This person no longer has the token."), "{}", page.text());
     browser.post_form(ASSIGN, &[("serial", "TK1"), ("account", GRACE)]).await;

@@ -142,7 +142,7 @@ async fn walkthrough_and_own_session_end_only_after_a_confirmation() {
 #[tokio::test(flavor = "multi_thread")]
 async fn changed_employee_is_reported_until_a_reset() {
     let app = TestApp::demo(Backend::Embedded).await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     let mut browser = app.browser();
     enter(&mut browser, EMPLOYEE).await;
     let mut assert_reported = async || {
@@ -166,7 +166,7 @@ async fn changed_employee_is_reported_until_a_reset() {
 #[tokio::test(flavor = "multi_thread")]
 async fn own_account_signs_in_to_a_sample_application_steps_up_and_signs_out() {
     let app = TestApp::demo(Backend::Embedded).await;
-    app.services().sample_company.create().await.expect("a company");
+    app.services().organisation.sample_company.create().await.expect("a company");
     let mut browser = app.browser();
     let page = navigate(&mut browser, "/sample-application?id=canteen&sign-in").await;
     let page = browser.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
@@ -191,7 +191,7 @@ async fn own_account_signs_in_to_a_sample_application_steps_up_and_signs_out() {
     arrive(&mut browser, back).await.page(200, "You are not signed in here");
     assert_eq!(browser.open("/account").await.path, "/sign-in");
 
-    app.services().admin.applications().remove("Canteen").await.expect("an application");
+    app.services().organisation.management.applications().remove("Canteen").await.expect("an application");
     assert_shows(&browser.open("/sample-application?id=canteen").await, "This sample application was deleted");
 }
 
@@ -373,10 +373,16 @@ mod slow {
     #[tokio::test(flavor = "multi_thread")]
     async fn spare_token_is_confirmed_with_its_shown_codes_and_joins_the_demo_authenticator() {
         let app = TestApp::demo(Backend::Embedded).await;
-        app.services().sample_company.create().await.expect("a company");
+        app.services().organisation.sample_company.create().await.expect("a company");
         let mut browser = visitor(&app).await;
         verify_email(&mut browser, "/sign-in").await;
-        app.services().admin.hardware_tokens().assign_free("AF-1004", &ADDRESS).await.expect("a spare token");
+        app.services()
+            .organisation
+            .management
+            .hardware_tokens()
+            .assign_free("AF-1004", &ADDRESS)
+            .await
+            .expect("a spare token");
 
         let page = browser.open("/account/hardware-token").await;
         assert_eq!(page.texts(".demo-panel .digits").len(), 2);
@@ -388,7 +394,7 @@ mod slow {
     #[tokio::test(flavor = "multi_thread")]
     async fn employee_signs_in_with_her_address_and_the_demo_key_in_a_new_browser() {
         let app = TestApp::demo(Backend::Embedded).await;
-        app.services().sample_company.create().await.expect("a company");
+        app.services().organisation.sample_company.create().await.expect("a company");
         let mut browser = app.browser();
 
         let page = browser.open("/sign-in").await;
@@ -416,13 +422,13 @@ mod slow {
     async fn reset_deletes_the_api_keys_of_sample_people_only() {
         let app = TestApp::demo(Backend::Embedded).await;
         let services = app.services();
-        services.sample_company.create().await.expect("a company");
+        services.organisation.sample_company.create().await.expect("a company");
         let owners = [ZOE, ADDRESS].map(|address| address.parse::<EmailAddress>().expect("an address"));
         for owner in &owners {
             services.mfa_api.create_for_admin(owner, &Actor::ANONYMOUS).await.expect("a key");
         }
 
-        services.sample_company.reset().await.expect("a new company");
+        services.organisation.sample_company.reset().await.expect("a new company");
 
         for (owner, count) in owners.iter().zip([0, 1]) {
             assert_eq!(services.mfa_api.list_owned(owner).await.expect("a list").len(), count, "{owner}");

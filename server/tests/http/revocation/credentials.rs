@@ -313,6 +313,7 @@ async fn issue_recovery_link(app: &TestApp, browser: &mut Browser) -> String {
 async fn radius_client(app: &TestApp) -> RadiusClient {
     let fields = json!({ "name": "SSH", "radius_clients": ["127.0.0.1"], "who": ["everyone"] });
     let fields = serde_json::from_value(fields).expect("settings");
-    let registered = app.services().admin.applications().register(&fields).await.expect("valid settings");
+    let registered =
+        app.services().organisation.management.applications().register(&fields).await.expect("valid settings");
     RadiusClient::connect(app.radius.expect("a listener"), registered.secret.expect("a secret").expose()).await
 }

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use postern_admin::DirectoryRequest;
 use postern_core::model::Role;
 use postern_directory::{Entry, Outcome};
+use postern_management::DirectoryRequest;
 use postern_testing::Authenticator;
 use strum::VariantArray;
 use testkit::account::{ADA, SECURITY, codes_sent_to, emailed_link, factor_id, forms, signed_in, wait_for_code};
@@ -95,7 +95,7 @@ impl Ending {
                 *address = NEW_ADDRESS;
                 accounts.set_address(&ADA, &NEW_ADDRESS.parse().expect("an address")).await.expect("an account");
             }
-            Self::RevokeRole => accounts.revoke_role(&ADA).await.expect("a role"),
+            Self::RevokeRole => app.services().organisation.management.roles().revoke_role(&ADA).await.expect("a role"),
             Self::Disable => accounts.disable(&ADA).await.expect("an account"),
             Self::DisableInDirectory => disable_in_directory(app).await,
             Self::DisableAndEnable => {
@@ -147,12 +147,12 @@ async fn recover(app: &TestApp, link: &str) {
 
 /// Appoints a successor first, because the last administrator gets no end date. Does not run the upkeep.
 async fn pass_end_date(app: &TestApp) {
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     let successor = "successor@example.org";
     add_key(&mut signed_in(app, successor).await, &mut Authenticator::new(9)).await;
     let factors = admin.inspection().account(&successor).await.expect("an account").factors;
     let approval_code = factors.iter().find_map(|factor| factor.approval_code.as_deref());
-    admin.accounts().grant_role(&successor, Role::Administrator, approval_code).await.expect("a role");
+    admin.roles().grant_role(&successor, Role::Administrator, approval_code).await.expect("a role");
 
     let ends_at = app.services().backend.now() + Duration::from_secs(1);
     admin.accounts().set_end_date(&ADA, Some(ends_at)).await.expect("an account");
@@ -160,8 +160,8 @@ async fn pass_end_date(app: &TestApp) {
 }
 
 async fn disable_in_directory(app: &TestApp) {
-    let directory = FakeDirectory::connect(&app.services().directory, &[]);
-    let service = app.services().admin.directory();
+    let directory = FakeDirectory::connect(&app.services().organisation.directory, &[]);
+    let service = app.services().organisation.management.directory();
     let ada = entry(ADA, &[]);
     directory.set_entries([ada.clone(), entry("joiner@example.org", &[])]);
     let link =

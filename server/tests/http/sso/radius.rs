@@ -27,7 +27,8 @@ impl RadiusApp {
         let app = TestApp::with(backend, &settings).await;
         let fields = json!({ "name": "SSH", "radius_clients": ["127.0.0.1"], "who": ["everyone"] });
         let fields = serde_json::from_value(fields).expect("settings");
-        let credentials = app.services().admin.applications().register(&fields).await.expect("valid settings");
+        let credentials =
+            app.services().organisation.management.applications().register(&fields).await.expect("valid settings");
         let secret = credentials.secret.expect("a shared secret").expose().clone();
         let ada = Owner::sign_up(&app, ADA).await;
         Self { app, ada, secret }

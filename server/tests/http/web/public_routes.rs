@@ -58,7 +58,7 @@ async fn take_public(app: &TestApp, routes: &mut BTreeSet<Route>) -> String {
 }
 
 /// If this test fails because of a new route, decide whether strangers may use it. If they may not, let its handler or
-/// server function extract `SignedIn`, or the console's `Administration`.
+/// server function extract `SignedIn`, or the console's `Management`.
 #[tokio::test]
 async fn only_these_pages_and_forms_answer_a_visitor() {
     let mut routes = pages_and_forms(false).await;

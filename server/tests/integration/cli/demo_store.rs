@@ -11,7 +11,7 @@ const REAL_PORTAL: [(&str, &str); 2] =
 async fn real_portal_refuses_a_store_with_the_sample_company_and_says_what_to_do() {
     for postern in [Postern::without_store(), Postern::redis()] {
         let (services, store) = postern.services().await;
-        services.sample_company.create().await.expect("a company");
+        services.organisation.sample_company.create().await.expect("a company");
         drop((services, store));
 
         for command in [&["serve"][..], &["check-config", "--connect"]] {
@@ -119,7 +119,7 @@ fn demo_stops_when_a_real_portal_joins_it_on_redis() {
 #[tokio::test(flavor = "multi_thread")]
 async fn backup_of_the_sample_company_does_not_replace_a_real_portal_on_redis() {
     let demo = Postern::without_store();
-    demo.services().await.0.sample_company.create().await.expect("a company");
+    demo.services().await.0.organisation.sample_company.create().await.expect("a company");
     let file = demo.process.data_dir().join("demo.backup");
     let file = file.to_str().expect("a path");
     let (status, output) = demo.run(&["backup", file], &[], &[]);

@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use postern_admin::recipes::{Recipe, RecipeStep, RegisteredClient, SECRET_PLACEHOLDER};
 use postern_applications::{ApplicationFields, RecipeChoice};
+use postern_management::recipes::{Recipe, RecipeStep, RegisteredClient, SECRET_PLACEHOLDER};
 
 const CLIENT: RegisteredClient<'_> =
     RegisteredClient { issuer: "https://mfa.example.org", id: "CLIENT_ID", secret: None };
@@ -17,7 +17,7 @@ fn path(relative: &str) -> PathBuf {
 
 fn read_recipes() -> Vec<Recipe> {
     let mut recipes = Vec::new();
-    for entry in fs::read_dir(path("app/organisation/admin/recipes")).expect("a folder") {
+    for entry in fs::read_dir(path("app/organisation/management/recipes")).expect("a folder") {
         let file = entry.expect("an entry").path();
         let id = file.file_stem().expect("a name").to_string_lossy();
         let recipe = Recipe::parse(&id, &fs::read(&file).expect("a file"));
@@ -46,7 +46,7 @@ fn guide(recipe: &Recipe) -> String {
     format!(
         "# Connect {name}
 
-<!-- Generated from app/organisation/admin/recipes/{id}.toml. -->
+<!-- Generated from app/organisation/management/recipes/{id}.toml. -->
 
 Let people sign in to {name} with Postern.{version}
 {status}.
@@ -141,7 +141,7 @@ fn index(recipes: &[Recipe]) -> String {
     format!(
         "# Recipes
 
-<!-- Generated from app/organisation/admin/recipes. -->
+<!-- Generated from app/organisation/management/recipes. -->
 
 A recipe registers an application with OpenID Connect, and gives you its own settings, ready to paste. A test runs each tested recipe
 with the real application, but imitates kubelogin and the web interfaces of Argo CD and HashiCorp Vault. The others follow the

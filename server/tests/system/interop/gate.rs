@@ -475,7 +475,7 @@ pub async fn portal_with_stored_applications() -> TestApp {
     let app = TestApp::with(Backend::Embedded, &SETTINGS).await;
     for settings in stored_applications() {
         let fields = serde_json::from_value(settings).expect("settings");
-        app.services().admin.applications().register(&fields).await.expect("valid settings");
+        app.services().organisation.management.applications().register(&fields).await.expect("valid settings");
     }
     app
 }

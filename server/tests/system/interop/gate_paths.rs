@@ -91,7 +91,7 @@ async fn public_paths<'p>(app: &TestApp, host: &str, paths: &'p BTreeSet<String>
             shared_cookies: &[],
             network: Network::LOCAL,
         };
-        if app.services().gate.check(request).await.is_ok() {
+        if app.services().organisation.gate.check(request).await.is_ok() {
             public.insert(path);
         }
     }

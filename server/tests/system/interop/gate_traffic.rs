@@ -49,7 +49,7 @@ async fn application(file: Bytes) -> SocketAddr {
 async fn join_groups(app: &TestApp) {
     for number in 0..32 {
         let group = format!("group-{number:026}").parse().expect("a group name");
-        app.services().admin.groups().add_member(&ADA, &group).await.expect("a change");
+        app.services().organisation.management.groups().add_member(&ADA, &group).await.expect("a change");
     }
 }
 

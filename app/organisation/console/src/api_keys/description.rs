@@ -64,7 +64,7 @@ fn item(key: &ApiKeyView, now: Timestamp, action: Option<AnyView>) -> AnyView {
 }
 
 /// Describes a change to the key with this handle for a step-up.
-pub async fn summarize_change(admin: &Administration, handle: &Text, action: String) -> UiResult<ActionSummary> {
+pub async fn summarize_change(admin: &Management, handle: &Text, action: String) -> UiResult<ActionSummary> {
     let key = admin.api_keys().get(handle.text()).await?;
     Ok(ActionSummary::new(action)
         .detail(t!("console-api-key"), key.label())

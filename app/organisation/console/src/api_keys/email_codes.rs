@@ -12,7 +12,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page)).merge(form::<AllowEmail>(PAGE).summary(summarize))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let key = admin.api_keys().get(&requested_id()).await?;
     Ok(page_reply(t!("console-key-email"), view(frame, key)))
@@ -20,7 +20,7 @@ async fn load_page(admin: Administration, frame: Frame) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/email-codes", protocol = HtmlForm<Console>)]
 async fn allow_email(id: Text, name: Text, per_day: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&AllowEmail::state()).await?;
+    let admin: Management = extract_with_state(&AllowEmail::state()).await?;
     let keys = admin.api_keys();
     let per_day = per_day.text().trim().parse().map_err(|_| AdminRefusal::EmailPermission(PerDay))?;
     keys.allow_email(id.text(), name.text(), per_day).await?;
@@ -29,7 +29,7 @@ async fn allow_email(id: Text, name: Text, per_day: Text) -> UiResult {
     Ok(done(paths::API_KEYS, t!("console-key-email", "done", name = name)))
 }
 
-async fn summarize(admin: Administration, form: AllowEmail) -> UiResult<ActionSummary> {
+async fn summarize(admin: Management, form: AllowEmail) -> UiResult<ActionSummary> {
     let summary = summarize_change(&admin, &form.id, t!("console-key-email", "save")).await?;
     Ok(summary
         .detail(t!("console-key-email", "name"), form.name.text())

@@ -12,7 +12,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page)).merge(form::<HandOverKey>(PAGE).summary(summarize))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
 
     let key = admin.api_keys().get(&requested_id()).await?;
@@ -25,7 +25,7 @@ async fn load_page(admin: Administration, frame: Frame) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/hand-over", protocol = HtmlForm<Console>)]
 async fn hand_over_key(id: Text, account: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&HandOverKey::state()).await?;
+    let admin: Management = extract_with_state(&HandOverKey::state()).await?;
     admin.caller().require(ManageApplications)?;
 
     let account = account.optional().ok_or(AdminRefusal::InactiveRecipient)?;
@@ -36,7 +36,7 @@ async fn hand_over_key(id: Text, account: Text) -> UiResult {
     Ok(done(paths::API_KEYS, t!("console-hand-over-key", "done", name = key.label(), address = key.owner.as_str())))
 }
 
-async fn summarize(admin: Administration, form: HandOverKey) -> UiResult<ActionSummary> {
+async fn summarize(admin: Management, form: HandOverKey) -> UiResult<ActionSummary> {
     let account = describe_chosen_account(&admin, &form.account).await?;
     let summary = summarize_change(&admin, &form.id, t!("console-hand-over-key")).await?;
     Ok(summary.detail(t!("console-hand-over-key", "new-owner"), account))

@@ -17,7 +17,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let is_suspended_only = query("status").as_deref() == Some(SUSPENDED);
     let filter = ApiKeyFilter { search: query("search").unwrap_or_default(), is_suspended_only };
     let cursor = query("cursor");

@@ -29,7 +29,7 @@ fn button(action: &'static str, id: (&'static str, String), label: String, key: 
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/suspend", protocol = HtmlForm<Console>)]
 async fn suspend_key(id: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&SuspendKey::state()).await?;
+    let admin: Management = extract_with_state(&SuspendKey::state()).await?;
     let keys = admin.api_keys();
     keys.suspend(id.text()).await?;
 
@@ -37,14 +37,14 @@ async fn suspend_key(id: Text) -> UiResult {
     Ok(done(LIST, t!("console-suspend-key", "done", name = name)))
 }
 
-async fn summarize_suspend(admin: Administration, form: SuspendKey) -> UiResult<ActionSummary> {
+async fn summarize_suspend(admin: Management, form: SuspendKey) -> UiResult<ActionSummary> {
     let summary = summarize_change(&admin, &form.id, t!("console-suspend-key")).await?;
     Ok(summary.consequence(t!("console-suspend-key", "text")).destructive())
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/resume", protocol = HtmlForm<Console>)]
 async fn resume_key(id: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&ResumeKey::state()).await?;
+    let admin: Management = extract_with_state(&ResumeKey::state()).await?;
     let keys = admin.api_keys();
     keys.resume(id.text()).await?;
 
@@ -52,7 +52,7 @@ async fn resume_key(id: Text) -> UiResult {
     Ok(done(LIST, t!("console-resume-key", "done", name = name)))
 }
 
-async fn summarize_resume(admin: Administration, form: ResumeKey) -> UiResult<ActionSummary> {
+async fn summarize_resume(admin: Management, form: ResumeKey) -> UiResult<ActionSummary> {
     let key = admin.api_keys().get(form.id.text()).await?;
     let warning = if key.status == ApiKeyStatus::Suspended(ForgottenAddress) {
         Some(t!("console-resume-key", "former-address"))

@@ -5,8 +5,8 @@ use axum::extract::Query;
 use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::get;
 use http::header::{CONTENT_DISPOSITION, CONTENT_TYPE};
-use postern_admin::ReviewFormat;
 use postern_core::model::Permission::ReadAuditLog;
+use postern_management::ReviewFormat;
 use serde::Deserialize;
 
 use crate::download::download;
@@ -33,9 +33,9 @@ struct Selection {
     id: Option<String>,
 }
 
-async fn export(admin: UiResult<Administration>, Query(Selection { id }): Query<Selection>) -> UiResult<Response> {
+async fn export(admin: UiResult<Management>, Query(Selection { id }): Query<Selection>) -> UiResult<Response> {
     let page = id.as_deref().map_or_else(|| paths::APPLICATIONS.to_string(), application_url);
-    let file = async |admin: Administration| {
+    let file = async |admin: Management| {
         if !admin.caller().has(ReadAuditLog) {
             // Unlike `page`, this one needs the same permission, and says so.
             return Ok(Redirect::to(paths::AUDIT.path()).into_response());

@@ -1,8 +1,9 @@
 //! `/admin/applications/check`: whether a person can open an application, and what it learns about them.
 
-use postern_admin::{AccountPage, ApplicationView, ConnectionKind};
+use postern_admin::AccountPage;
 use postern_applications::AccessVerdict;
 use postern_identity::people::LifecycleState;
+use postern_management::{ApplicationView, ConnectionKind};
 use postern_sso::oidc::Claims;
 
 use super::page::{address, parents};
@@ -33,7 +34,7 @@ pub struct Answer {
     pub claims: Claims,
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
+async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
     let application = admin.applications().get(&requested_id()).await?.application;
     let url = (application.connection == ConnectionKind::ReverseProxy)
         .then(|| query("url").unwrap_or_else(|| format!("https://{}/", address(&application).replace('*', "www"))));
@@ -49,12 +50,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
     Ok(page_reply(t!("console-app-check"), view(frame, check)))
 }
 
-async fn answer(
-    admin: &Administration,
-    application: &ApplicationView,
-    person: &str,
-    url: Option<&str>,
-) -> Result<Answer> {
+async fn answer(admin: &Management, application: &ApplicationView, person: &str, url: Option<&str>) -> Result<Answer> {
     let account = admin.inspection().account(&person).await?;
     let (verdict, claims) = match url {
         Some(url) => (admin.diagnosis().check_access(&account.id, url).await?, Claims::default()),

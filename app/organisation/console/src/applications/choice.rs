@@ -1,6 +1,6 @@
 //! `/admin/applications/new`: chooses a recipe, or how an application without one connects.
 
-use postern_admin::recipes::Recipe;
+use postern_management::recipes::Recipe;
 
 use crate::prelude::*;
 
@@ -10,7 +10,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     Ok(page_reply(t!("console-app-add"), view(frame, Recipe::all())))
 }

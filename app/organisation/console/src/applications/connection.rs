@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use itertools::Itertools;
-use postern_admin::{
+use postern_applications::{RemoteUser, Scope};
+use postern_management::{
     ApplicationProfile, ApplicationView, ConnectionKind, ConnectionSettings, PortalAddress, RefusalView,
 };
-use postern_applications::{RemoteUser, Scope};
 use postern_sso::oidc::path;
 use strum::IntoEnumIterator as _;
 

@@ -1,7 +1,7 @@
 //! `/admin/applications/delete`: says whom deleting an application affects, and deletes it.
 
-use postern_admin::{AdmittedPeople, ApplicationView, ConnectionKind};
 use postern_applications::Source;
+use postern_management::{AdmittedPeople, ApplicationView, ConnectionKind};
 
 use super::page::{Tab, parents, summarize};
 use crate::prelude::*;
@@ -15,7 +15,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page)).merge(form::<Remove>(paths::APPLICATION).summary(summarize_remove))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let application = admin.applications().get(&requested_id()).await?.application;
     if application.source != Source::Store {
@@ -27,13 +27,13 @@ async fn load_page(admin: Administration, frame: Frame) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove", protocol = HtmlForm<Console>)]
 async fn remove(id: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&Remove::state()).await?;
+    let admin: Management = extract_with_state(&Remove::state()).await?;
     let name = admin.applications().get(id.text()).await?.application.name;
     admin.applications().remove(id.text()).await?;
     Ok(done(paths::APPLICATIONS, t!("console-app-deleted", name = name)))
 }
 
-async fn summarize_remove(admin: Administration, form: Remove) -> UiResult<ActionSummary> {
+async fn summarize_remove(admin: Management, form: Remove) -> UiResult<ActionSummary> {
     Ok(summarize(&admin, t!("console-app-delete"), &form.id).await?.destructive())
 }
 

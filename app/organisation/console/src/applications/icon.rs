@@ -1,7 +1,7 @@
 //! `/admin/applications/icon`: uploading and removing the icon of an application.
 
-use postern_admin::ApplicationView;
 use postern_applications::{IconImage, Source};
+use postern_management::ApplicationView;
 
 use super::page::{Tab, parents, summarize};
 use crate::prelude::*;
@@ -15,7 +15,7 @@ pub fn routes() -> Router<Console> {
         .merge(form::<RemoveIcon>(paths::APPLICATION).summary(summarize_remove_icon))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let application = admin.applications().get(&requested_id()).await?.application;
     if application.source != Source::Store {
@@ -28,24 +28,24 @@ async fn load_page(admin: Administration, frame: Frame) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/applications/upload-icon", protocol = HtmlForm<Console>)]
 pub(crate) async fn upload_icon(id: Text, file: SecretText) -> UiResult {
-    let admin: Administration = extract_with_state(&UploadIcon::state()).await?;
+    let admin: Management = extract_with_state(&UploadIcon::state()).await?;
     let file = file.bytes().unwrap_or_default();
     admin.applications().set_icon(id.text(), Some(file)).await?;
     Ok(done(paths::APPLICATION, t!("console-app-icon", "saved")).for_id(id.text()))
 }
 
-async fn summarize_upload_icon(admin: Administration, form: UploadIcon) -> UiResult<ActionSummary> {
+async fn summarize_upload_icon(admin: Management, form: UploadIcon) -> UiResult<ActionSummary> {
     summarize(&admin, t!("console-app-icon", "upload"), &form.id).await
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove-icon", protocol = HtmlForm<Console>)]
 async fn remove_icon(id: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&RemoveIcon::state()).await?;
+    let admin: Management = extract_with_state(&RemoveIcon::state()).await?;
     admin.applications().set_icon(id.text(), None).await?;
     Ok(done(paths::APPLICATION, t!("console-app-icon", "removed")).for_id(id.text()))
 }
 
-async fn summarize_remove_icon(admin: Administration, form: RemoveIcon) -> UiResult<ActionSummary> {
+async fn summarize_remove_icon(admin: Management, form: RemoveIcon) -> UiResult<ActionSummary> {
     summarize(&admin, t!("console-app-icon", "remove"), &form.id).await
 }
 

@@ -1,7 +1,7 @@
 //! `/admin/applications`: the list.
 
-use postern_admin::{ApplicationView, ConnectionKind};
 use postern_identity::search::fold;
+use postern_management::{ApplicationView, ConnectionKind};
 
 use super::access::who_tags;
 use super::access_review::review_link;
@@ -82,7 +82,7 @@ impl ListQuery {
     }
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let show = query("show").unwrap_or_default();
     let list_query = ListQuery {
         search: query("search").unwrap_or_default(),

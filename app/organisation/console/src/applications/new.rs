@@ -1,8 +1,8 @@
 //! The forms below `/admin/applications/new` that add an application without a recipe.
 
 use itertools::Itertools;
-use postern_admin::{ApplicationAdmins, ApplicationCredentials, ConnectionSettings, GroupView};
 use postern_applications::ApplicationFields;
+use postern_management::{ApplicationAdmins, ApplicationCredentials, ConnectionSettings, GroupView};
 
 use super::access::{initial_fields, initial_radius_fields, parse_initial_fields};
 use super::fields::{Fields, entries, host_entries, yes_if_checked};
@@ -43,18 +43,18 @@ pub fn client_type(is_public: bool) -> String {
     if is_public { t!("console-app-client-type", "public") } else { t!("console-app-client-type", "confidential") }
 }
 
-async fn load_proxy_form(admin: Administration, frame: Frame) -> UiResult {
+async fn load_proxy_form(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let page = proxy_view(frame, admin.groups().list().await?, &admin.applications().connection_settings().await?);
     Ok(page_reply(t!("console-app-add"), page))
 }
 
-async fn load_openid_form(admin: Administration, frame: Frame) -> UiResult {
+async fn load_openid_form(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     Ok(page_reply(t!("console-app-add"), openid_view(frame, admin.groups().list().await?)))
 }
 
-async fn load_radius_form(admin: Administration, frame: Frame) -> UiResult {
+async fn load_radius_form(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     Ok(page_reply(t!("console-app-add"), radius_view(frame, admin.groups().list().await?)))
 }
@@ -68,7 +68,7 @@ async fn add_proxy(
     everyone: Text,
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
-    let admin: Administration = extract_with_state(&AddProxy::state()).await?;
+    let admin: Management = extract_with_state(&AddProxy::state()).await?;
     let fields = ApplicationFields {
         name: Some(name.text().to_owned()),
         hosts: Some(host_entries(&hosts)),
@@ -100,7 +100,7 @@ async fn add_openid(
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
     let console = AddOpenid::state();
-    let admin: Administration = extract_with_state(&console).await?;
+    let admin: Management = extract_with_state(&console).await?;
 
     let name = name.text().trim().to_owned();
     let fields = ApplicationFields {
@@ -135,7 +135,7 @@ async fn add_radius(
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
     let console = AddRadius::state();
-    let admin: Administration = extract_with_state(&console).await?;
+    let admin: Management = extract_with_state(&console).await?;
 
     let name = name.text().trim().to_owned();
     let fields = ApplicationFields {
@@ -156,7 +156,7 @@ async fn summarize_add_radius(_: SignedIn, form: AddRadius) -> UiResult<ActionSu
 /// Registers the application from the form on `page`. A public client has no secret, and gets its connection tab.
 pub async fn register_and_show_secret(
     console: &Console,
-    admin: &Administration,
+    admin: &Management,
     page: Page,
     name: String,
     fields: &ApplicationFields,
@@ -179,7 +179,7 @@ pub async fn register_and_show_secret(
 
 /// Registers an application. Also returns a sentence about the enrolment windows, if there were any to open.
 async fn register(
-    admin: &Administration,
+    admin: &Management,
     fields: &ApplicationFields,
     administrators: Option<&ApplicationAdmins>,
     opens_enrolment: bool,

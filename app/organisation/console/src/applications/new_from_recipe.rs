@@ -1,8 +1,8 @@
 //! `/admin/applications/new/recipe`: adds an application with a recipe.
 
-use postern_admin::recipes::Recipe;
-use postern_admin::{ApplicationAdmins, GroupView};
 use postern_applications::{ApplicationFields, InvalidField, RecipeChoice};
+use postern_management::recipes::Recipe;
+use postern_management::{ApplicationAdmins, GroupView};
 
 use super::access::{initial_fields, parse_initial_fields};
 use super::fields::{Fields, yes_if_checked};
@@ -20,7 +20,7 @@ pub fn routes() -> Router<Console> {
         .merge(form::<AddFromRecipe>(PAGE).summary(summarize_add_from_recipe))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let Some(recipe) = Recipe::find(&requested_id()) else {
         return Ok(Reply::redirect_to(paths::NEW_APPLICATION.path()));
@@ -44,7 +44,7 @@ async fn add_from_recipe(
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
     let console = AddFromRecipe::state();
-    let admin: Administration = extract_with_state(&console).await?;
+    let admin: Management = extract_with_state(&console).await?;
 
     let recipe = Recipe::find(id.text()).ok_or(AdminRefusal::InvalidApplication(InvalidField::Recipe))?;
 

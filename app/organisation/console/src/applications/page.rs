@@ -1,7 +1,7 @@
 //! The header and the tabs of an application's page.
 
-use postern_admin::{ApplicationProfile, ApplicationView, ConnectionKind};
 use postern_applications::{Source, Warning};
+use postern_management::{ApplicationProfile, ApplicationView, ConnectionKind};
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 
 use super::previous_secret;
@@ -73,7 +73,7 @@ pub fn parents(application: &ApplicationView) -> Vec<NavLink> {
 }
 
 /// Describes an action on the application with this id for a step-up.
-pub async fn summarize(admin: &Administration, action: String, id: &Text) -> UiResult<ActionSummary> {
+pub async fn summarize(admin: &Management, action: String, id: &Text) -> UiResult<ActionSummary> {
     let application = admin.applications().get(id.text()).await?.application;
     Ok(ActionSummary::new(action).detail(t!("console-app"), application.name))
 }

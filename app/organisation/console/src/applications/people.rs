@@ -1,7 +1,7 @@
 //! The tab with the people whom an application admits.
 
-use postern_admin::{AdmittedPeople, AdmittedPerson, ApplicationView};
 use postern_identity::people::AccountStatus;
+use postern_management::{AdmittedPeople, AdmittedPerson, ApplicationView};
 
 use super::access_review::review_link;
 use super::page::Tab;

@@ -14,12 +14,12 @@ pub fn remove_button(id: &str) -> AnyView {
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove-previous-secret", protocol = HtmlForm<Console>)]
 async fn remove_previous_secret(id: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&RemovePreviousSecret::state()).await?;
+    let admin: Management = extract_with_state(&RemovePreviousSecret::state()).await?;
     admin.applications().remove_previous_secret(id.text()).await?;
     Ok(done(paths::APPLICATION, t!("console-app-remove-secret", "done")).for_id(id.text()))
 }
 
-async fn summarize(admin: Administration, form: RemovePreviousSecret) -> UiResult<ActionSummary> {
+async fn summarize(admin: Management, form: RemovePreviousSecret) -> UiResult<ActionSummary> {
     let name = admin.applications().get(form.id.text()).await?.application.name;
     Ok(ActionSummary::new(t!("console-app-remove-secret"))
         .detail(t!("console-app"), &name)

@@ -3,7 +3,7 @@
 //! nginx gets one block for each application. It has its own copy of those files, so that it needs no other file and
 //! can stand beside the blocks of other applications. Caddy's sites all import one file.
 
-use postern_admin::PortalAddress;
+use postern_management::PortalAddress;
 use strum::{EnumIter, EnumString, IntoStaticStr};
 
 /// The portal's address in those files.

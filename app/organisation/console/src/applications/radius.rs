@@ -1,6 +1,6 @@
 //! What to enter in the RADIUS clients of an application.
 
-use postern_admin::{ApplicationView, RadiusServer};
+use postern_management::{ApplicationView, RadiusServer};
 use postern_web::ui::prelude::*;
 
 use crate::components::{Bullets, Panel, Tags, hint_line};

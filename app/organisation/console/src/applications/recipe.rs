@@ -1,9 +1,9 @@
 //! The panels of an application that was added with a recipe: its steps, and what the recipe has set.
 
-use postern_admin::recipes::{Recipe, RecipeSetup, RecipeStep, RegisteredClient, SECRET_PLACEHOLDER, Snippet};
-use postern_admin::{ApplicationProfile, ApplicationView, ConnectionSettings};
 use postern_applications::{InvalidField, RecipeChoice, is_local_url};
 use postern_core::model::Secret;
+use postern_management::recipes::{Recipe, RecipeSetup, RecipeStep, RegisteredClient, SECRET_PLACEHOLDER, Snippet};
+use postern_management::{ApplicationProfile, ApplicationView, ConnectionSettings};
 
 use super::page::{Tab, can_change, replace_secret_button};
 use super::sent_groups::{PanelOptions, groups_panel};

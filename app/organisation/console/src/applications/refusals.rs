@@ -1,7 +1,8 @@
 //! An application's last refusals, with their reasons.
 
-use postern_admin::{NamedPerson, RefusalView};
+use postern_admin::NamedPerson;
 use postern_core::rules::level;
+use postern_management::RefusalView;
 
 use crate::prelude::*;
 
@@ -11,11 +12,7 @@ pub struct RefusedRequest {
 }
 
 /// Finds the people of the first `limit` refusals.
-pub async fn load_refusals(
-    admin: &Administration,
-    requests: &[RefusalView],
-    limit: usize,
-) -> Result<Vec<RefusedRequest>> {
+pub async fn load_refusals(admin: &Management, requests: &[RefusalView], limit: usize) -> Result<Vec<RefusedRequest>> {
     let mut refusals = Vec::new();
     for request in requests.iter().take(limit) {
         refusals.push(RefusedRequest {

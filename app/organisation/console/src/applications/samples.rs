@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use postern_admin::recipes::Recipe;
-use postern_admin::{
-    AccountPage, AdmittedPeople, AdmittedPerson, ApplicationCredentials, ApplicationProfile, ApplicationView,
-    ConnectionKind, ConnectionSettings, LevelCoverage, PortalAddress, RadiusServer, RefusalView,
-};
+use postern_admin::AccountPage;
 use postern_applications::{AccessVerdict, ApplicationFields, RecipeChoice, RemoteUser, Source, Warning};
 use postern_core::model::Role;
 use postern_identity::people::AccountStatus;
+use postern_management::recipes::Recipe;
+use postern_management::{
+    AdmittedPeople, AdmittedPerson, ApplicationCredentials, ApplicationProfile, ApplicationView, ConnectionKind,
+    ConnectionSettings, LevelCoverage, PortalAddress, RadiusServer, RefusalView,
+};
 use postern_web::ui::samples::{Samples, at};
 
 use super::access::{self, access_column};

@@ -1,7 +1,7 @@
 //! Showing a new secret once, and replacing one.
 
-use postern_admin::{ApplicationCredentials, ConnectionSettings};
 use postern_applications::Warning;
+use postern_management::{ApplicationCredentials, ConnectionSettings};
 
 use super::connection::{client_values, copy, recipe_tab, scopes};
 use super::page::{self, Tab, summarize};
@@ -16,7 +16,7 @@ pub fn routes() -> Router<Console> {
 #[server(prefix = "/forms", endpoint = "admin/applications/replace-secret", protocol = HtmlForm<Console>)]
 async fn replace_secret(id: Text) -> UiResult {
     let console = ReplaceSecret::state();
-    let admin: Administration = extract_with_state(&console).await?;
+    let admin: Management = extract_with_state(&console).await?;
 
     // Nothing may fail after the change, because the secret cannot be shown later.
     let frame = Frame::load(&console, &admin, paths::APPLICATION).await?;
@@ -26,7 +26,7 @@ async fn replace_secret(id: Text) -> UiResult {
     Ok(show_credentials(&admin, frame, name, credentials, None, &settings).await)
 }
 
-async fn summarize_replace_secret(admin: Administration, form: ReplaceSecret) -> UiResult<ActionSummary> {
+async fn summarize_replace_secret(admin: Management, form: ReplaceSecret) -> UiResult<ActionSummary> {
     let summary = summarize(&admin, t!("console-app-replace-secret"), &form.id).await?;
     Ok(summary
         .consequence(t!("console-app-replace-secret", "both"))
@@ -35,7 +35,7 @@ async fn summarize_replace_secret(admin: Administration, form: ReplaceSecret) ->
 
 /// Answers a form with the values of the application of this name. A secret is never put into a redirect.
 pub async fn show_credentials(
-    admin: &Administration,
+    admin: &Management,
     mut frame: Frame,
     name: String,
     credentials: ApplicationCredentials,

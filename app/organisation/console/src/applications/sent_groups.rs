@@ -1,8 +1,8 @@
 //! The panel of the groups that an application receives, and its form.
 
 use itertools::Itertools;
-use postern_admin::{ApplicationView, ConnectionKind};
 use postern_applications::{ApplicationFields, GroupAttribute, InvalidField, SentGroup, SentGroups};
+use postern_management::{ApplicationView, ConnectionKind};
 use strum::IntoEnumIterator as _;
 
 use super::baseline::Baseline;
@@ -27,7 +27,7 @@ async fn send_groups(
     #[server(default)] remove: Vec<String>,
     #[server(default)] sent_as: Vec<String>,
 ) -> UiResult {
-    let admin: Administration = extract_with_state(&SendGroups::state()).await?;
+    let admin: Management = extract_with_state(&SendGroups::state()).await?;
 
     let form = SendGroups { id, tab, baseline, radius_groups, new_group, new_name, send_all, remove, sent_as };
     admin.caller().require(ManageApplications)?;
@@ -69,7 +69,7 @@ impl SendGroups {
     }
 }
 
-async fn summarize(admin: Administration, form: SendGroups) -> UiResult<ActionSummary> {
+async fn summarize(admin: Management, form: SendGroups) -> UiResult<ActionSummary> {
     let saved = admin.applications().get(form.id.text()).await?.application;
     let groups = match form.apply(&saved.settings)? {
         SentGroups::All => t!("console-sent-groups", "all"),

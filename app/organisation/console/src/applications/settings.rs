@@ -2,8 +2,8 @@
 
 use std::iter;
 
-use postern_admin::{ApplicationView, ConnectionKind};
 use postern_applications::{ApplicationFields, InvalidField, RemoteUser, Source};
+use postern_management::{ApplicationView, ConnectionKind};
 
 use super::baseline::Baseline;
 use super::fields::{Fields, after_last_use, entries, host_entries, remote_user_label, words, yes_if_checked};
@@ -27,7 +27,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page)).merge(form::<Change>(PAGE).summary(summarize_change))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let profile = admin.applications().profile(&requested_id()).await?;
     if can_change(&frame, &profile.application) {
         admin.caller().require(ManageApplications)?;
@@ -58,7 +58,7 @@ async fn change(
     radius_clients: Text,
     allow_missing_message_authenticator: Text,
 ) -> UiResult {
-    let admin: Administration = extract_with_state(&Change::state()).await?;
+    let admin: Management = extract_with_state(&Change::state()).await?;
     admin.caller().require(ManageApplications)?;
     let saved = admin.applications().get(id.text()).await?.application;
     // The form sends every setting, so an old one would undo what somebody else has changed.
@@ -112,7 +112,7 @@ fn parse_lifetime(input: &Text) -> Result<Option<u64>, AdminRefusal> {
         .map_err(|_| AdminRefusal::InvalidApplication(InvalidField::RefreshLifetime))
 }
 
-async fn summarize_change(admin: Administration, form: Change) -> UiResult<ActionSummary> {
+async fn summarize_change(admin: Management, form: Change) -> UiResult<ActionSummary> {
     let lifetime = parse_lifetime(&form.refresh_lifetime)?.map(after_last_use);
     let remote_user = RemoteUser::from_name(form.remote_user.text()).map(remote_user_label);
     // Only the form for OpenID Connect has redirect URIs.

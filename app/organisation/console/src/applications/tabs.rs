@@ -1,7 +1,8 @@
 //! `/admin/applications/application`: the tabs that only show an application.
 
-use postern_admin::{ApplicationProfile, AuditEntry, AuditQuery, ConnectionSettings};
+use postern_admin::{AuditEntry, AuditQuery};
 use postern_core::model::Permission::ReadAuditLog;
+use postern_management::{ApplicationProfile, ConnectionSettings};
 
 use super::access::access_column;
 use super::connection::{connection_panel, connection_tab, recipe_tab};
@@ -23,7 +24,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
+async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
     let profile = admin.applications().profile(&requested_id()).await?;
     let id = &profile.application.id;
     let tab = Tab::from_name(&query("tab").unwrap_or_default());

@@ -23,8 +23,9 @@ pub use samples::{sample_entries, samples};
 use self::filters::{AuditFilters, FORM_ID, filter_form};
 use super::download::download;
 use crate::prelude::*;
-use postern_admin::{AuditChoices, AuditEntry, ExportQuery, PAGE_SIZE, export_response};
+use postern_admin::{AuditChoices, AuditEntry, PAGE_SIZE};
 use postern_identity::audit::time_of_id;
+use postern_management::{ExportQuery, export_response};
 
 const PAGE: Page = paths::AUDIT;
 const EXPORT: &str = "/admin/audit/export";
@@ -45,7 +46,7 @@ struct Listing {
     is_first_page: bool,
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
+async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
     admin.caller().require(Permission::ReadAuditLog)?;
     let filters = AuditFilters::of_page();
     let cursor = query("cursor");
@@ -60,7 +61,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
 }
 
 async fn find_events(
-    admin: &Administration,
+    admin: &Management,
     filters: &AuditFilters,
     cursor: Option<String>,
     now: Timestamp,
@@ -69,19 +70,19 @@ async fn find_events(
 }
 
 async fn export(
-    admin: UiResult<Administration>,
+    admin: UiResult<Management>,
     Query(filters): Query<AuditFilters>,
     Query(format): Query<ExportQuery>,
 ) -> UiResult<Response> {
     let page = filters.url("");
     let now = site().now();
-    let file = async |admin: Administration| export_response(&admin, &filters.to_query(now)?, format).await;
+    let file = async |admin: Management| export_response(&admin, &filters.to_query(now)?, format).await;
     download(admin, &page, file).await
 }
 
 #[server(prefix = "/forms", endpoint = "admin/audit/verify", protocol = HtmlForm<Console>)]
 async fn verify() -> UiResult {
-    let admin: Administration = extract_with_state(&Verify::state()).await?;
+    let admin: Management = extract_with_state(&Verify::state()).await?;
     let result = admin.audit().verify().await?;
     if !result.problems.is_empty() {
         return Err(AdminRefusal::AuditLogModified(result.problems).into());

@@ -1,7 +1,9 @@
 //! Fields for choosing groups and people.
 
-use postern_admin::{AccountPage, AccountQuery, AccountSummary, Administration, GroupView, Result};
+use postern_admin::{AccountPage, AccountQuery, AccountSummary, Result};
 use postern_identity::people::{AccountOrder, LifecycleState};
+use postern_management::GroupView;
+use postern_management::Management;
 use postern_web::ui::prelude::*;
 
 use super::forms::CheckboxChip;
@@ -81,7 +83,7 @@ fn more_groups(chips: Vec<AnyView>) -> AnyView {
 /// # Errors
 ///
 /// Fails if the admin may not read accounts.
-pub async fn find_people(admin: &Administration, search: &str) -> Result<AccountPage> {
+pub async fn find_people(admin: &Management, search: &str) -> Result<AccountPage> {
     let sort = Some(AccountOrder::Name.name().to_owned());
     admin
         .inspection()

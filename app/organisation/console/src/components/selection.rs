@@ -3,8 +3,9 @@
 //! The list and its controls are one `GET` form, so the selection is in the URL. It needs no script, belongs to one tab,
 //! and does not expire.
 
-use postern_admin::{AccountSummary, Administration, Result};
+use postern_admin::{AccountSummary, Result};
 use postern_identity::search::fold;
+use postern_management::Management;
 use postern_web::ui::prelude::*;
 use url::form_urlencoded;
 
@@ -36,7 +37,7 @@ impl TickedPeople {
     /// # Errors
     ///
     /// Fails if the admin may not read accounts.
-    pub async fn load(admin: &Administration, query: &str) -> Result<Self> {
+    pub async fn load(admin: &Management, query: &str) -> Result<Self> {
         let mut ids = ticked_ids(query);
         if ids.is_empty() {
             return Ok(Self::default());

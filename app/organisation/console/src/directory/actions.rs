@@ -1,7 +1,7 @@
 //! The forms that start a run: test, preview, run now, and the confirmation of what waits.
 
-use postern_admin::DirectoryRequest;
 use postern_directory::{Health, Hold, Outcome, Report, Run, RunKind};
+use postern_management::DirectoryRequest;
 use strum::{EnumIter, EnumString, IntoEnumIterator as _, IntoStaticStr};
 
 use super::counts::counts_in_words;
@@ -51,22 +51,22 @@ impl Action {
 
 #[server(prefix = "/forms", endpoint = "admin/directory/run", protocol = HtmlForm<Console>)]
 async fn start_run(action: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&StartRun::state()).await?;
+    let admin: Management = extract_with_state(&StartRun::state()).await?;
     start(&admin, Action::parse(action.text())?.request()).await
 }
 
-async fn summarize_run(admin: Administration, form: StartRun) -> UiResult<ActionSummary> {
+async fn summarize_run(admin: Management, form: StartRun) -> UiResult<ActionSummary> {
     directory_summary(&admin, Action::parse(form.action.text())?.label())
 }
 
 #[server(prefix = "/forms", endpoint = "admin/directory/confirm", protocol = HtmlForm<Console>)]
 async fn confirm_changes(digest: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&ConfirmChanges::state()).await?;
+    let admin: Management = extract_with_state(&ConfirmChanges::state()).await?;
     start(&admin, DirectoryRequest::Confirm(digest.text().to_owned())).await
 }
 
 /// Fails for another plan than the latest, whose changes can no longer be named.
-async fn summarize_confirmation(admin: Administration, form: ConfirmChanges) -> UiResult<ActionSummary> {
+async fn summarize_confirmation(admin: Management, form: ConfirmChanges) -> UiResult<ActionSummary> {
     let report =
         admin.directory().report().await?.filter(|report| report.digest.as_deref() == Some(form.digest.text()));
     let report = report.ok_or(AdminRefusal::Invalid(Field::Digest))?;
@@ -75,14 +75,14 @@ async fn summarize_confirmation(admin: Administration, form: ConfirmChanges) -> 
     Ok(if takes_access_away(&report) { summary.destructive() } else { summary })
 }
 
-fn directory_summary(admin: &Administration, action: String) -> UiResult<ActionSummary> {
+fn directory_summary(admin: &Management, action: String) -> UiResult<ActionSummary> {
     let directory = admin.directory();
     let settings = directory.settings().ok_or(AdminRefusal::NoDirectory)?;
     Ok(ActionSummary::new(action).detail(t!("console-directory"), &settings.url))
 }
 
 /// Starts a run, and redirects to the page. That shows the result of a short run, and the progress of a long one.
-pub async fn start(admin: &Administration, request: DirectoryRequest) -> UiResult {
+pub async fn start(admin: &Management, request: DirectoryRequest) -> UiResult {
     let result = admin.directory().begin_run(request).await?.finish_in_background().await?;
     Ok(match result.and_then(|result| success_message(&result.run)) {
         Some(message) => done(PAGE, message),

@@ -1,7 +1,8 @@
 //! Resolves a conflict: an entry gets the account with its address, or a new one.
 
-use postern_admin::{AccountSummary, DirectoryRequest};
+use postern_admin::AccountSummary;
 use postern_directory::Conflict;
+use postern_management::DirectoryRequest;
 
 use super::actions::start;
 use crate::prelude::*;
@@ -25,7 +26,7 @@ pub struct Candidate {
 
 impl Candidate {
     /// Returns `None` unless the latest report has such a conflict.
-    async fn find(admin: &Administration, entry: &str, address: &str) -> Result<Option<Self>> {
+    async fn find(admin: &Management, entry: &str, address: &str) -> Result<Option<Self>> {
         let is_wanted = |Conflict { kind, person }: &Conflict| {
             kind.is_resolvable() && person.entry == entry && person.address.as_deref() == Some(address)
         };
@@ -48,7 +49,7 @@ impl Candidate {
     }
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     let entry = query("entry").unwrap_or_default();
     let address = query("address").unwrap_or_default();
@@ -61,13 +62,13 @@ async fn load_page(admin: Administration, frame: Frame) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/directory/link", protocol = HtmlForm<Console>)]
 async fn link_entry(entry: Text, address: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&LinkEntry::state()).await?;
+    let admin: Management = extract_with_state(&LinkEntry::state()).await?;
     admin.caller().require(ManageAccounts)?;
     let address = parse(address.text(), Field::Address)?;
     start(&admin, DirectoryRequest::Link { entry: entry.text().to_owned(), address }).await
 }
 
-async fn summarize(admin: Administration, form: LinkEntry) -> UiResult<ActionSummary> {
+async fn summarize(admin: Management, form: LinkEntry) -> UiResult<ActionSummary> {
     let candidate = Candidate::find(&admin, form.entry.text(), form.address.text()).await?;
     let candidate = candidate.ok_or(AdminRefusal::Invalid(Field::Entry))?;
     Ok(ActionSummary::new(t!("console-directory-link"))

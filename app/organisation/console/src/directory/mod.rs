@@ -33,7 +33,7 @@ pub(super) struct Directory {
 
 impl Directory {
     /// Returns `None` if the portal has no directory.
-    pub async fn load(admin: &Administration) -> Result<Option<Self>> {
+    pub async fn load(admin: &Management) -> Result<Option<Self>> {
         // The status comes first: once it shows that a run has ended, that run's report is stored.
         let Some(status) = admin.directory().status().await? else { return Ok(None) };
         Ok(Some(Self { status, report: admin.directory().report().await? }))
@@ -56,7 +56,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page)).merge(actions::routes()).merge(link::routes())
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let title = t!("console-directory");
     let Some(directory) = Directory::load(&admin).await? else {
         return Ok(page_reply(title, not_connected_view(frame)));

@@ -1,6 +1,7 @@
 //! Deleting a group.
 
-use postern_admin::{AccountSummary, GroupDetails, GroupView};
+use postern_admin::AccountSummary;
+use postern_management::{GroupDetails, GroupView};
 
 use super::{application_list, explain_in_file, members_of, parents, requested_group};
 use crate::prelude::*;
@@ -11,7 +12,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page)).merge(form::<DeleteGroup>(paths::GROUPS).summary(summarize))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     let details = requested_group(&admin).await?;
     let members = members_of(&admin, &details.name, "", None).await?.items;
@@ -20,14 +21,14 @@ async fn load_page(admin: Administration, frame: Frame) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/groups/delete", protocol = HtmlForm<Console>)]
 async fn delete_group(group: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&DeleteGroup::state()).await?;
+    let admin: Management = extract_with_state(&DeleteGroup::state()).await?;
     admin.caller().require(ManageAccounts)?;
     let name = admin.groups().get(group.text()).await?.name;
     let deleted = admin.groups().delete(&name).await?;
     Ok(done(paths::GROUPS, t!("console-group-deleted", name = deleted.name)))
 }
 
-async fn summarize(admin: Administration, form: DeleteGroup) -> UiResult<ActionSummary> {
+async fn summarize(admin: Management, form: DeleteGroup) -> UiResult<ActionSummary> {
     let group = admin.groups().get(form.group.text()).await?.group;
     Ok(ActionSummary::new(t!("console-delete-group"))
         .detail(t!("console-group"), group.name)

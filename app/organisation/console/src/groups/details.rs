@@ -1,6 +1,7 @@
 //! A group, with its members and the applications that it opens.
 
-use postern_admin::{AccountPage, AccountSummary, GroupApplication, GroupDetails, GroupView};
+use postern_admin::{AccountPage, AccountSummary};
+use postern_management::{GroupApplication, GroupDetails, GroupView};
 
 use super::{application_list, members_of, requested_group};
 use crate::prelude::*;
@@ -18,7 +19,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
+async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
     let details = requested_group(&admin).await?;
     let search = query("search").unwrap_or_default();
     let cursor = query("cursor");

@@ -1,6 +1,6 @@
 //! Creating a group, and changing its name or description.
 
-use postern_admin::{GroupDetails, GroupFields};
+use postern_management::{GroupDetails, GroupFields};
 
 use super::{explain_in_file, parents, requested_group};
 use crate::prelude::*;
@@ -16,19 +16,19 @@ pub fn routes() -> Router<Console> {
         .merge(form::<ChangeGroup>(EDIT).summary(summarize_change))
 }
 
-async fn load_new(admin: Administration, frame: Frame) -> UiResult {
+async fn load_new(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     Ok(page_reply(t!("console-create-group"), new_view(frame)))
 }
 
-async fn load_edit(admin: Administration, frame: Frame) -> UiResult {
+async fn load_edit(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     Ok(page_reply(t!("console-edit-group"), edit_view(frame, requested_group(&admin).await?)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/groups/create", protocol = HtmlForm<Console>)]
 async fn create_group(name: Text, description: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&CreateGroup::state()).await?;
+    let admin: Management = extract_with_state(&CreateGroup::state()).await?;
     let group = admin.groups().create(&fields(&name, &description)).await?;
     Ok(done(paths::GROUP, t!("console-group-created", name = group.name)).for_id(&group.id))
 }
@@ -41,7 +41,7 @@ async fn summarize_create(_: SignedIn, form: CreateGroup) -> UiResult<ActionSumm
 
 #[server(prefix = "/forms", endpoint = "admin/groups/change", protocol = HtmlForm<Console>)]
 async fn change_group(id: Text, name: Text, description: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&ChangeGroup::state()).await?;
+    let admin: Management = extract_with_state(&ChangeGroup::state()).await?;
     admin.caller().require(ManageAccounts)?;
     let old = admin.groups().get(id.text()).await?.name;
     let group = admin.groups().change(&old, &fields(&name, &description)).await?;
@@ -53,7 +53,7 @@ async fn change_group(id: Text, name: Text, description: Text) -> UiResult {
     Ok(done(paths::GROUP, outcome).for_id(&group.id))
 }
 
-async fn summarize_change(admin: Administration, form: ChangeGroup) -> UiResult<ActionSummary> {
+async fn summarize_change(admin: Management, form: ChangeGroup) -> UiResult<ActionSummary> {
     let current = admin.groups().get(form.id.text()).await?;
     Ok(ActionSummary::new(t!("console-edit-group"))
         .detail(t!("console-group"), current.name)

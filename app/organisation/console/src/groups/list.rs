@@ -1,7 +1,7 @@
 //! The list of groups.
 
-use postern_admin::GroupView;
 use postern_identity::search::fold;
+use postern_management::GroupView;
 
 use crate::prelude::*;
 
@@ -14,7 +14,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let search = query("search").unwrap_or_default();
     let offset = requested_offset();
     Ok(page_reply(t!("console-groups"), view(frame, admin.groups().list().await?, &search, offset)))

@@ -1,6 +1,7 @@
 //! Choosing people to add to a group. The bulk action of the list of people then confirms and adds them.
 
-use postern_admin::{AccountPage, AccountSummary, GroupDetails};
+use postern_admin::{AccountPage, AccountSummary};
+use postern_management::GroupDetails;
 
 use super::{parents, requested_group};
 use crate::prelude::*;
@@ -12,7 +13,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     let details = requested_group(&admin).await?;
     let search = query("search").unwrap_or_default();

@@ -8,9 +8,10 @@ mod members;
 #[cfg(debug_assertions)]
 pub mod samples;
 
-use postern_admin::{AccountPage, AccountQuery, GroupApplication, GroupDetails, GroupView};
+use postern_admin::{AccountPage, AccountQuery};
 use postern_core::model::GroupName;
 use postern_identity::people::AccountOrder;
+use postern_management::{GroupApplication, GroupDetails, GroupView};
 
 use super::components::{Item, Items, NavLink, application_link, group_url};
 use crate::prelude::*;
@@ -25,13 +26,13 @@ pub fn routes() -> Router<Console> {
 }
 
 /// Returns the group that the URL of the page names.
-async fn requested_group(admin: &Administration) -> Result<GroupDetails> {
+async fn requested_group(admin: &Management) -> Result<GroupDetails> {
     admin.groups().get(&requested_id()).await
 }
 
 /// Returns a page of the members of a group, by name.
 async fn members_of(
-    admin: &Administration,
+    admin: &Management,
     group: &GroupName,
     search: &str,
     cursor: Option<String>,

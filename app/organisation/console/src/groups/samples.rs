@@ -1,8 +1,9 @@
 //! The pages of groups with fixture data.
 
-use postern_admin::{AccountPage, AccountSummary, GroupApplication, GroupDetails, GroupView};
+use postern_admin::{AccountPage, AccountSummary};
 use postern_core::model::Role::{Administrator, Auditor};
 use postern_identity::people::{AccountStatus, LifecycleState};
+use postern_management::{GroupApplication, GroupDetails, GroupView};
 use postern_web::ui::samples::Samples;
 
 use super::details::Members;

@@ -1,7 +1,7 @@
 //! Adding tokens to the inventory: from a key file, or one at a time.
 
-use postern_identity::hardware_tokens::{SeedEncoding, SeedFields, SeedFile};
 use postern_identity::import::FileProblem;
+use postern_management::{SeedEncoding, SeedFields, SeedFile};
 
 use crate::IMPORT_SUMMARY_LIMIT;
 use crate::prelude::*;
@@ -19,26 +19,26 @@ pub fn routes() -> Router<Console> {
         .merge(form::<Add>(NEW).summary(summarize_add))
 }
 
-async fn load_import(admin: Administration, frame: Frame) -> UiResult {
+async fn load_import(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     Ok(page_reply(t!("console-import-tokens"), import_view(frame)))
 }
 
-async fn load_new(admin: Administration, frame: Frame) -> UiResult {
+async fn load_new(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     Ok(page_reply(t!("console-add-token"), new_view(frame)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/import", protocol = HtmlForm<Console>)]
 pub(crate) async fn import(file: SecretText, password: SecretText) -> UiResult {
-    let admin: Administration = extract_with_state(&Import::state()).await?;
+    let admin: Management = extract_with_state(&Import::state()).await?;
     let file = file.text().to_owned().into();
     let password = password.text().to_owned().into();
     let report = admin.hardware_tokens().import(file, password).await?;
     Ok(done(LIST, report.describe(IMPORT_SUMMARY_LIMIT)))
 }
 
-async fn summarize_import(admin: Administration, form: Import) -> UiResult<ActionSummary> {
+async fn summarize_import(admin: Management, form: Import) -> UiResult<ActionSummary> {
     let [file, password] = [&form.file, &form.password].map(|field| field.text().to_owned().into());
     let file = admin.hardware_tokens().read_file(file, password).await?;
     let serials: Vec<_> = file.tokens.iter().map(|token| token.serial.as_str()).collect();
@@ -51,7 +51,7 @@ async fn summarize_import(admin: Administration, form: Import) -> UiResult<Actio
 /// `kind` is `hotp`, or `totp-` and the period.
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/add", protocol = HtmlForm<Console>)]
 async fn add(serial: Text, seed: SecretText, encoding: Text, kind: Text, algorithm: Text, digits: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&Add::state()).await?;
+    let admin: Management = extract_with_state(&Add::state()).await?;
     admin.caller().require(ManageAccounts)?;
 
     let encoding = if encoding.text() == "hex" { SeedEncoding::Hex } else { SeedEncoding::Base32 };

@@ -1,7 +1,8 @@
 //! Assigning a token to a person. The URL can name the token (`id`) or the person (`person`).
 
-use postern_admin::{AccountPage, InventoryToken, TokenFilter};
+use postern_admin::AccountPage;
 use postern_core::engine::Paged;
+use postern_management::{InventoryToken, TokenFilter};
 
 use crate::describe_chosen_account;
 use crate::prelude::*;
@@ -21,7 +22,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page)).merge(form::<Assign>(PAGE).summary(summarize))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(SupportAccounts)?;
     let given = |field, parameter| frame.entered(Assign::PATH, field, &query(parameter).unwrap_or_default());
     let serial = given(field!(Assign.serial), "id");
@@ -37,7 +38,7 @@ async fn load_page(admin: Administration, frame: Frame) -> UiResult {
 /// The search is a part of the form, so that it keeps the token. `find` is its button.
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/assign", protocol = HtmlForm<Console>)]
 async fn assign(serial: Text, account: Text, search: Text, find: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&Assign::state()).await?;
+    let admin: Management = extract_with_state(&Assign::state()).await?;
     if find.is_checked() {
         let query = url("", &[("id", serial.text()), ("search", search.text())]);
         return Ok(Reply::redirect(PAGE).with_query(query.trim_start_matches('?')));
@@ -51,7 +52,7 @@ async fn assign(serial: Text, account: Text, search: Text, find: Text) -> UiResu
     Ok(done(paths::HARDWARE_TOKENS, t!("console-assign-token", "done", serial = serial, name = name)))
 }
 
-async fn summarize(admin: Administration, form: Assign) -> UiResult<ActionSummary> {
+async fn summarize(admin: Management, form: Assign) -> UiResult<ActionSummary> {
     let account = describe_chosen_account(&admin, &form.account).await?;
     Ok(ActionSummary::new(t!("console-assign-token"))
         .detail(t!("console-token-serial"), form.serial.text())

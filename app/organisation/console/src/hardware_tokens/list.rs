@@ -1,7 +1,7 @@
 //! The inventory.
 
-use postern_admin::{InventoryToken, TokenFilter};
 use postern_core::engine::Paged;
+use postern_management::{InventoryToken, TokenFilter};
 
 use crate::prelude::*;
 
@@ -11,7 +11,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let is_assigned = query("assigned").filter(|value| !value.is_empty()).map(|value| value != "no");
     let filter = TokenFilter { search: query("search").unwrap_or_default(), is_assigned };
     let cursor = query("cursor");

@@ -1,6 +1,6 @@
 //! Taking a token back from its assignee, and deleting one from the inventory.
 
-use postern_admin::TokenAssignee;
+use postern_management::TokenAssignee;
 
 use crate::prelude::*;
 use crate::{describe_chosen_account, require_to_change};
@@ -17,7 +17,7 @@ pub fn routes() -> Router<Console> {
         .merge(form::<DeleteToken>(LIST).summary(summarize_delete))
 }
 
-async fn load_take_back(admin: Administration, frame: Frame) -> UiResult {
+async fn load_take_back(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(SupportAccounts)?;
     let token = admin.hardware_tokens().get(&requested_id()).await?;
     let Some(assignee) = token.assignee else { return Ok(show_in_list(&token.serial)) };
@@ -25,7 +25,7 @@ async fn load_take_back(admin: Administration, frame: Frame) -> UiResult {
     Ok(page_reply(t!("console-take-back-token", "submit"), take_back_view(frame, token.serial, assignee)))
 }
 
-async fn load_delete(admin: Administration, frame: Frame) -> UiResult {
+async fn load_delete(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     let token = admin.hardware_tokens().get(&requested_id()).await?;
     if token.assignee.is_some() {
@@ -42,7 +42,7 @@ fn show_in_list(serial: &str) -> Reply {
 /// `account` is the assignee whom the confirmation has named.
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/unassign", protocol = HtmlForm<Console>)]
 async fn take_back(serial: Text, account: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&TakeBack::state()).await?;
+    let admin: Management = extract_with_state(&TakeBack::state()).await?;
     admin.caller().require(SupportAccounts)?;
     let person = admin.inspection().account(&account.text()).await?;
     admin.hardware_tokens().take_back(serial.text(), &person.id).await?;
@@ -50,7 +50,7 @@ async fn take_back(serial: Text, account: Text) -> UiResult {
     Ok(done(LIST, t!("console-take-back-token", "done", serial = serial.text(), name = name)))
 }
 
-async fn summarize_take_back(admin: Administration, form: TakeBack) -> UiResult<ActionSummary> {
+async fn summarize_take_back(admin: Management, form: TakeBack) -> UiResult<ActionSummary> {
     let account = describe_chosen_account(&admin, &form.account).await?;
     Ok(ActionSummary::new(t!("console-take-back-token", "submit"))
         .detail(t!("console-token-serial"), form.serial.text())
@@ -60,7 +60,7 @@ async fn summarize_take_back(admin: Administration, form: TakeBack) -> UiResult<
 
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/delete", protocol = HtmlForm<Console>)]
 async fn delete_token(serial: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&DeleteToken::state()).await?;
+    let admin: Management = extract_with_state(&DeleteToken::state()).await?;
     admin.hardware_tokens().delete(serial.text()).await?;
     Ok(done(LIST, t!("console-delete-token", "done", serial = serial.text())))
 }

@@ -1,8 +1,9 @@
 //! The pages of hardware tokens with fixture data.
 
-use postern_admin::{AccountPage, InventoryToken, TokenAssignee, TokenFilter};
+use postern_admin::AccountPage;
 use postern_core::engine::Paged;
 use postern_core::model::Role::{Administrator, Auditor};
+use postern_management::{InventoryToken, TokenAssignee, TokenFilter};
 use postern_web::ui::samples::Samples;
 
 use super::assign::Choices;

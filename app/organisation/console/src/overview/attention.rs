@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
+use postern_admin::AccountSummary;
 use postern_admin::checks::{Check, Severity};
-use postern_admin::{AccountSummary, Administrators, Overview};
 use postern_core::model::Permission;
 use postern_directory::EntryProblemKind;
 use postern_identity::people::{StatusFilter, StatusMatches};
+use postern_management::{Administrators, Overview};
 use strum::VariantArray as _;
 
 use super::Report;

@@ -1,10 +1,10 @@
 //! Numbers, each with a link to the list of what it counts.
 
-use postern_admin::Overview;
 use postern_core::model::Permission;
 use postern_core::rules::level;
 use postern_identity::audit::DailyCounts;
 use postern_identity::people::{Coverage, StatusFilter};
+use postern_management::Overview;
 
 use super::chart;
 use crate::audit::Category;

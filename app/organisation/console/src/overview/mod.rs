@@ -8,10 +8,10 @@ mod health;
 #[cfg(debug_assertions)]
 pub mod samples;
 
-use postern_admin::Overview;
 use postern_admin::status_api::BackupStatus;
 use postern_core::model::Permission;
 use postern_core::port::StoreMemory;
+use postern_management::Overview;
 
 use super::directory::Directory;
 use super::health::Health;
@@ -34,7 +34,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page)).merge(checklist::routes())
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let process = &frame.process;
     let report = Report {
         overview: admin.overview().load().await?,

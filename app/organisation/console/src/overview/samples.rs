@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use postern_admin::checks::{Check, Severity};
 use postern_admin::status_api::BackupStatus;
-use postern_admin::{Administrators, Overview};
 use postern_core::model::Role;
 use postern_identity::audit::{DailyCounts, Usage};
 use postern_identity::people::{Coverage, StatusMatches};
+use postern_management::{Administrators, Overview};
 use postern_web::ui::samples::{Samples, at};
 
 use super::{PAGE, Report, view};

@@ -1,8 +1,9 @@
 //! Confirms an action on several people. Its form posts the ids of those whom the page names, so nobody is changed who
 //! has begun to match the list's filters since.
 
-use postern_admin::{AccountAction, AdminError, ApiKeyView, BulkEntry, BulkPreview, GroupView, Selection};
+use postern_admin::{AccountAction, AdminError, ApiKeyView};
 use postern_core::model::{GroupName, UserId};
+use postern_management::{BulkEntry, BulkPreview, GroupView, Selection};
 use postern_web::ui::path::parameter;
 use url::form_urlencoded;
 
@@ -35,7 +36,7 @@ pub struct Proposal {
     pub query: String,
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
+async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
     let list_query = ListQuery::parse(&query_string());
     let proposal = match propose(&admin, &list_query).await {
         Err(AdminError::Refused(refusal)) if refusal.is_step_up() => return Err(refusal.into()),
@@ -49,7 +50,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
 }
 
 /// Returns `None` if nobody is selected.
-async fn propose(admin: &Administration, list_query: &ListQuery) -> Result<Option<Proposal>> {
+async fn propose(admin: &Management, list_query: &ListQuery) -> Result<Option<Proposal>> {
     let Some(action) = query("action") else { return Ok(None) };
     let action = parse(&action, Field::Action)?;
     let group = parse_group(action, &query("to").unwrap_or_default())?;
@@ -82,7 +83,7 @@ fn parse_group(action: AccountAction, name: &str) -> Result<Option<GroupName>, A
 /// confirmation's query string, and `next` the cursor of the people who did not fit on it.
 #[server(prefix = "/forms", endpoint = "admin/people/change", protocol = HtmlForm<Console>)]
 async fn change_people(action: Text, to: Text, people: Text, page: Text, next: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&ChangePeople::state()).await?;
+    let admin: Management = extract_with_state(&ChangePeople::state()).await?;
     let ticked = if parameter(page.text(), "all").is_some() { "" } else { people.text() };
     let query = with_people(page.text(), ticked);
 
@@ -95,7 +96,7 @@ async fn change_people(action: Text, to: Text, people: Text, page: Text, next: T
     }
 }
 
-async fn summarize(admin: Administration, form: ChangePeople) -> UiResult<ActionSummary> {
+async fn summarize(admin: Management, form: ChangePeople) -> UiResult<ActionSummary> {
     let action = parse(form.action.text(), Field::Action)?;
     let mut addresses = admin.people().addresses_of(&parse_people(form.people.text())?).await?;
 
@@ -122,7 +123,7 @@ fn parse_people(ids: &str) -> Result<Vec<UserId>, AdminRefusal> {
     ids.split_whitespace().map(|id| parse(id, Field::Person)).collect()
 }
 
-async fn apply(admin: &Administration, action: &str, group: &str, people: &str) -> Result<BulkReport> {
+async fn apply(admin: &Management, action: &str, group: &str, people: &str) -> Result<BulkReport> {
     let action = parse(action, Field::Action)?;
     let group = parse_group(action, group)?;
     let people = parse_people(people)?;

@@ -1,6 +1,7 @@
 //! What an action has done to each of several people.
 
-use postern_admin::{AccountAction, BulkEntry, BulkResults};
+use postern_admin::AccountAction;
+use postern_management::{BulkEntry, BulkResults};
 use serde::{Deserialize, Serialize};
 
 use super::list_query::ListQuery;
@@ -30,7 +31,7 @@ pub fn redirect(report: &BulkReport, list_query: &ListQuery, next: &str) -> Repl
     Reply::flash(FlashMessage::custom(report), PAGE).with_query(query.trim_start_matches('?'))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let list_query = ListQuery::parse(&query_string());
     let Some(BulkReport { action, group, results }) = frame.flash.get() else {
         return Ok(Reply::redirect_to(&list_query.back_url()));

@@ -5,7 +5,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use http::Uri;
 use http::header::{CONTENT_DISPOSITION, CONTENT_TYPE};
-use postern_admin::Administration;
+use postern_management::Management;
 
 use super::list_query::ListQuery;
 use crate::download::download;
@@ -17,10 +17,10 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PATH, get(export).layer(Extension(StartSession::Never)))
 }
 
-async fn export(admin: UiResult<Administration>, uri: Uri) -> UiResult<Response> {
+async fn export(admin: UiResult<Management>, uri: Uri) -> UiResult<Response> {
     let query = ListQuery::parse(uri.query().unwrap_or_default());
     let page = query.url(paths::PEOPLE, &[]);
-    let file = async |admin: Administration| {
+    let file = async |admin: Management| {
         let body = Body::from_stream(admin.people().export(&query.to_account_query()).await?);
         let headers =
             [(CONTENT_TYPE, "text/csv; charset=utf-8"), (CONTENT_DISPOSITION, "attachment; filename=\"people.csv\"")];

@@ -1,8 +1,8 @@
 //! The search, the filters and the orders of the list. A phone has room for fewer chips, and gets the others in a menu.
 
-use postern_admin::GroupView;
 use postern_core::rules::level;
 use postern_identity::people::{AccountOrder, AccountSort, StatusCounts, StatusFilter};
+use postern_management::GroupView;
 use strum::IntoEnumIterator as _;
 
 use super::export;

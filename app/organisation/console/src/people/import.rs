@@ -3,10 +3,9 @@
 use std::collections::BTreeMap;
 
 use itertools::Itertools as _;
-use postern_admin::{
-    AdminError, GroupView, ImportPreview, InvitationReport, PlannedInvitation, first_entries, parse_groups,
-};
+use postern_admin::{AdminError, ImportPreview, InvitationReport, PlannedInvitation, first_entries, parse_groups};
 use postern_core::model::GroupName;
+use postern_management::GroupView;
 
 use crate::IMPORT_SUMMARY_LIMIT;
 use crate::end_date::last_moment;
@@ -26,7 +25,7 @@ pub fn routes() -> Router<Console> {
         .merge(form::<Import>(PAGE).upload(FileKind::Text).summary(summarize))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(SupportAccounts)?;
     Ok(page_reply(t!("console-import"), view(frame, admin.groups().list().await?)))
 }
@@ -34,7 +33,7 @@ async fn load_page(admin: Administration, frame: Frame) -> UiResult {
 #[server(prefix = "/forms", endpoint = "admin/invitations/preview", protocol = HtmlForm<Console>)]
 pub(crate) async fn preview(file: SecretText, #[server(default)] groups: Vec<String>) -> UiResult {
     let console = Preview::state();
-    let admin: Administration = extract_with_state(&console).await?;
+    let admin: Management = extract_with_state(&console).await?;
     let groups = parse_groups(&groups.join(","), &[])?;
     show_preview(&console, &admin, file.text(), &groups, FlashMessage::default()).await
 }
@@ -42,7 +41,7 @@ pub(crate) async fn preview(file: SecretText, #[server(default)] groups: Vec<Str
 #[server(prefix = "/forms", endpoint = "admin/invitations/import", protocol = HtmlForm<Console>)]
 pub(crate) async fn import(file: SecretText, digest: Text, #[server(default)] groups: Vec<String>) -> UiResult {
     let console = Import::state();
-    let admin: Administration = extract_with_state(&console).await?;
+    let admin: Management = extract_with_state(&console).await?;
 
     let groups = parse_groups(&groups.join(","), &[])?;
     let refusal =
@@ -56,7 +55,7 @@ pub(crate) async fn import(file: SecretText, digest: Text, #[server(default)] gr
     show_preview(&console, &admin, file.text(), &groups, refusal.into()).await
 }
 
-async fn summarize(admin: Administration, form: Import) -> UiResult<ActionSummary> {
+async fn summarize(admin: Management, form: Import) -> UiResult<ActionSummary> {
     let groups = parse_groups(&form.groups.join(","), &[])?;
     let ImportPreview { people, report, .. } =
         admin.invitations().preview_import(form.file.text(), &groups, i18n::current()).await?;
@@ -73,7 +72,7 @@ async fn summarize(admin: Administration, form: Import) -> UiResult<ActionSummar
 
 async fn show_preview(
     console: &Console,
-    admin: &Administration,
+    admin: &Management,
     file: &str,
     groups: &[GroupName],
     flash: FlashMessage,

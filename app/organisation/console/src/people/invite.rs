@@ -3,9 +3,10 @@
 //! If somebody would get a random user name, the form comes back with a proposal, which the administrator confirms by
 //! submitting it again.
 
-use postern_admin::{GroupView, Invitation, InviteeFields};
+use postern_admin::{Invitation, InviteeFields};
 use postern_core::model::{EmailAddress, Language, UserName};
 use postern_identity::admission::Invitee;
+use postern_management::GroupView;
 
 use crate::IMPORT_SUMMARY_LIMIT;
 use crate::end_date::{end_date_field, last_moment};
@@ -23,7 +24,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page)).merge(form::<Invite>(PAGE).summary(summarize))
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
+async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
     admin.caller().require(SupportAccounts)?;
     if let Some(id) = query("id") {
         let account = admin.inspection().account(&id).await?;
@@ -50,7 +51,7 @@ async fn invite(
     #[server(default)] groups: Vec<String>,
     #[server(default)] user_names: Vec<String>,
 ) -> UiResult {
-    let admin: Administration = extract_with_state(&Invite::state()).await?;
+    let admin: Management = extract_with_state(&Invite::state()).await?;
     admin.caller().require(SupportAccounts)?;
     let fields = InviteeFields {
         address: address.text().to_owned(),

@@ -1,9 +1,10 @@
 //! The list of people.
 
-use postern_admin::{EmailStatus, GroupView, ListedPerson, PeopleList};
+use postern_admin::EmailStatus;
 use postern_core::model::Permission::ManageRoles;
 use postern_identity::i18n::time;
 use postern_identity::people::{AccountOrder, AccountSort, LifecycleState};
+use postern_management::{GroupView, ListedPerson, PeopleList};
 use postern_web::ui::path::parameter;
 
 use super::export;
@@ -25,7 +26,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
+async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
     let submitted = query_string();
     let requested = query(VIEW_FIELD).unwrap_or_else(|| submitted.clone());
     let list_query = ListQuery::parse(&requested);

@@ -8,14 +8,14 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page)).merge(form::<Release>(PAGE).summary(summarize))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageAccounts)?;
     Ok(page_reply(t!("console-release"), view(frame)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/release-address", protocol = HtmlForm<Console>)]
 async fn release(address: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&Release::state()).await?;
+    let admin: Management = extract_with_state(&Release::state()).await?;
     admin.accounts().release_address(&parse(address.text(), Field::Address)?).await?;
     Ok(done(paths::INVITE, t!("console-release", "done", address = address.text().trim())))
 }

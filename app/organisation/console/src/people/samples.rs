@@ -3,12 +3,13 @@
 use std::time::Duration;
 
 use postern_admin::{
-    AccountAction, AccountSummary, BulkEntry, BulkPreview, EmailStatus, GroupView, ImportPreview, Invitation,
-    InvitationReport, LastEmail, ListedPerson, NamedPerson, PeopleList, PlannedInvitation, Skip,
+    AccountAction, AccountSummary, EmailStatus, ImportPreview, Invitation, InvitationReport, LastEmail, NamedPerson,
+    PlannedInvitation,
 };
 use postern_core::model::{EmailKind, Role};
 use postern_identity::import::{FileProblem, invalid};
 use postern_identity::people::{AccountStatus, LifecycleState, StatusCounts};
+use postern_management::{BulkEntry, BulkPreview, GroupView, ListedPerson, PeopleList, Skip};
 use postern_web::ui::samples::{Samples, at};
 
 use super::bulk::{self, Proposal};

@@ -1,8 +1,9 @@
 //! Choosing people in the list. The filters, the table and the bar of actions are one form, and an action leads to a
 //! confirmation. The stylesheet shows the bar and counts the checkboxes.
 
-use postern_admin::{AccountAction, AccountSummary, ListedPerson, PeopleList};
+use postern_admin::{AccountAction, AccountSummary};
 use postern_identity::people::StatusFilter;
+use postern_management::{ListedPerson, PeopleList};
 
 use super::list_query::ListQuery;
 use crate::person::actions::label;

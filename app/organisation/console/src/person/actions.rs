@@ -6,11 +6,12 @@ use postern_admin::AccountAction::{
     ResetFactors, RevokeInvitation, RevokeRole, SendInvitation, SetAddress, SetEndDate, SetName, SignOutDevice,
     Unblock, Unlink,
 };
-use postern_admin::{AccountView, DisabledBy, Reason, SignInMethod, Skip};
+use postern_admin::{AccountView, DisabledBy, Reason, SignInMethod};
 use postern_core::model::EnrolmentWindow;
 use postern_core::model::Permission::ManageAccounts;
 use postern_core::rules::limits::INVITATION_LIFETIME;
 use postern_identity::people::{AccountStatus, LifecycleState};
+use postern_management::Skip;
 use postern_web::ui::activity::device_heading;
 use postern_web::ui::prelude::Kind;
 

@@ -55,7 +55,7 @@ pub fn button(action: AccountAction, context: &PersonContext, kind: Kind) -> Opt
 
 #[server(prefix = "/forms", endpoint = "admin/person/change", protocol = HtmlForm<Console>)]
 pub(crate) async fn change_person(id: Text, action: Text, item: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&ChangePerson::state()).await?;
+    let admin: Management = extract_with_state(&ChangePerson::state()).await?;
     let action = parse_action(action.text()).ok_or(UiError::BadRequest)?;
     admin.caller().require(action.permission())?;
     let account = admin.inspection().account(&id.text()).await?;
@@ -66,7 +66,7 @@ pub(crate) async fn change_person(id: Text, action: Text, item: Text) -> UiResul
     Ok(if action == AccountAction::Delete { done(paths::PEOPLE, report) } else { changed(&account, report) })
 }
 
-async fn summarize_change(admin: Administration, form: ChangePerson) -> UiResult<ActionSummary> {
+async fn summarize_change(admin: Management, form: ChangePerson) -> UiResult<ActionSummary> {
     let action = parse_action(form.action.text()).ok_or(UiError::BadRequest)?;
     let (summary, account) = summarize(&admin, &form.id, label(action)).await?;
     let item = || describe_item(&account, form.item.text()).ok_or(UiError::BadRequest);

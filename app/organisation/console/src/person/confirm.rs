@@ -16,7 +16,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let action = query("action").as_deref().and_then(change::parse_action);
     let action = action.ok_or(AdminRefusal::Invalid(Field::Action))?;
     let context = PersonContext::load_to_change(&admin, frame, action.permission()).await?;

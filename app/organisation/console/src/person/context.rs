@@ -5,6 +5,7 @@ use postern_admin::{AccountAction, AccountView, DisabledBy, FactorView, Person, 
 use postern_applications::LinkView;
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{DisplayAddress, Permission};
+use postern_management::GroupView;
 use postern_web::ui::activity::{method_added, method_used};
 
 use crate::prelude::*;
@@ -13,18 +14,25 @@ use crate::{describe_account, require_to_change};
 pub struct PersonContext {
     pub frame: Frame,
     pub person: Person,
+    /// The groups that the person is in.
+    pub groups: Vec<GroupView>,
 }
 
 impl PersonContext {
     /// Loads the person whom the parameter `id` names.
-    pub async fn load(admin: &Administration, frame: Frame) -> Result<Self> {
+    pub async fn load(admin: &Management, frame: Frame) -> Result<Self> {
         let id = query("id").ok_or(AdminRefusal::NoAccount)?;
         let mail_failure = frame.process.mail_failure();
-        Ok(Self { frame, person: admin.diagnosis().person(&id, mail_failure).await? })
+        let person = admin.diagnosis().person(&id, mail_failure).await?;
+
+        let names = &person.account.groups;
+        let mut groups = if names.is_empty() { Vec::new() } else { admin.groups().list().await? };
+        groups.retain(|group| names.iter().any(|name| name.as_str() == group.name));
+        Ok(Self { frame, person, groups })
     }
 
     /// Like [`Self::load`], for a page with a form that needs this permission.
-    pub async fn load_to_change(admin: &Administration, frame: Frame, permission: Permission) -> Result<Self> {
+    pub async fn load_to_change(admin: &Management, frame: Frame, permission: Permission) -> Result<Self> {
         let context = Self::load(admin, frame).await?;
         require_to_change(admin, context.account().role.is_some(), permission)?;
         Ok(context)
@@ -171,7 +179,7 @@ pub fn changed(account: &AccountView, text: String) -> Reply {
 }
 
 /// Describes a change to the person with this id for a step-up.
-pub async fn summarize(admin: &Administration, id: &Text, action: String) -> UiResult<(ActionSummary, AccountView)> {
+pub async fn summarize(admin: &Management, id: &Text, action: String) -> UiResult<(ActionSummary, AccountView)> {
     let account = admin.inspection().account(&id.text()).await?;
     Ok((ActionSummary::new(action).detail(t!("console-person"), describe_account(&account)), account))
 }

@@ -14,7 +14,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page)).merge(form::<SetDetails>(PAGE).summary(summarize_details))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
     Ok(view(&context).into_reply())
 }
@@ -80,7 +80,7 @@ fn is_name_refused(context: &PersonContext) -> bool {
 /// `shown_name` is the name with which the page was loaded. A blank `address` keeps the current one.
 #[server(prefix = "/forms", endpoint = "admin/person/details", protocol = HtmlForm<Console>)]
 async fn set_details(id: Text, name: Text, shown_name: Text, address: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&SetDetails::state()).await?;
+    let admin: Management = extract_with_state(&SetDetails::state()).await?;
     let name = edited_name(&name, &shown_name);
     let address = address.optional();
     admin.caller().require(if address.is_some() { ManageAccounts } else { SupportAccounts })?;
@@ -108,7 +108,7 @@ fn edited_name<'a>(name: &'a Text, shown: &Text) -> Option<&'a str> {
     (name.optional() != shown.optional()).then(|| name.text().trim())
 }
 
-async fn summarize_details(admin: Administration, form: SetDetails) -> UiResult<ActionSummary> {
+async fn summarize_details(admin: Management, form: SetDetails) -> UiResult<ActionSummary> {
     let address = form.address.optional();
     let action = if address.is_some() { AccountAction::SetAddress } else { AccountAction::SetName };
     let (mut summary, account) = summarize(&admin, &form.id, label(action)).await?;

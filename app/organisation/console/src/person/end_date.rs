@@ -19,7 +19,7 @@ pub fn routes() -> Router<Console> {
         .merge(form::<RemoveEndDate>(PAGE).summary(summarize_removal))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
     Ok(view(&context).into_reply())
 }
@@ -68,7 +68,7 @@ fn removal_form(context: &PersonContext) -> AnyView {
 
 #[server(prefix = "/forms", endpoint = "admin/person/end-date", protocol = HtmlForm<Console>)]
 async fn set_end_date(id: Text, end_date: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&SetEndDate::state()).await?;
+    let admin: Management = extract_with_state(&SetEndDate::state()).await?;
     admin.caller().require(SupportAccounts)?;
     let ends_at = parse_end_date(end_date.text(), admin.time_zone())?;
     save(&admin, id.text(), Some(ends_at)).await
@@ -76,12 +76,12 @@ async fn set_end_date(id: Text, end_date: Text) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/person/remove-end-date", protocol = HtmlForm<Console>)]
 async fn remove_end_date(id: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&RemoveEndDate::state()).await?;
+    let admin: Management = extract_with_state(&RemoveEndDate::state()).await?;
     admin.caller().require(SupportAccounts)?;
     save(&admin, id.text(), None).await
 }
 
-async fn save(admin: &Administration, id: &str, ends_at: Option<Timestamp>) -> UiResult {
+async fn save(admin: &Management, id: &str, ends_at: Option<Timestamp>) -> UiResult {
     let account = admin.inspection().account(&id).await?;
     let state = admin.accounts().set_end_date(&id, ends_at).await?;
 
@@ -95,12 +95,12 @@ async fn save(admin: &Administration, id: &str, ends_at: Option<Timestamp>) -> U
     Ok(changed(&account, lines.join("\n")))
 }
 
-async fn summarize_date(admin: Administration, form: SetEndDate) -> UiResult<ActionSummary> {
+async fn summarize_date(admin: Management, form: SetEndDate) -> UiResult<ActionSummary> {
     let (summary, _) = summarize(&admin, &form.id, label(AccountAction::SetEndDate)).await?;
     Ok(summary.detail(t!("console-end-date"), form.end_date.text()))
 }
 
-async fn summarize_removal(admin: Administration, form: RemoveEndDate) -> UiResult<ActionSummary> {
+async fn summarize_removal(admin: Management, form: RemoveEndDate) -> UiResult<ActionSummary> {
     let (summary, _) = summarize(&admin, &form.id, t!("console-end-date", "remove")).await?;
     Ok(summary)
 }

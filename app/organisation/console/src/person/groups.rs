@@ -1,8 +1,8 @@
 //! Changes a person's groups.
 
 use itertools::Itertools;
-use postern_admin::GroupView;
 use postern_core::model::GroupName;
+use postern_management::GroupView;
 
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::prelude::*;
@@ -13,7 +13,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page)).merge(form::<SetGroups>(PAGE).summary(summarize_groups))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let context = PersonContext::load_to_change(&admin, frame, ManageAccounts).await?;
     let groups = admin.groups().list().await?;
     Ok(view(&context, groups).into_reply())
@@ -46,7 +46,7 @@ async fn set_groups(
     #[server(default)] group: Vec<String>,
     #[server(default)] shown: Vec<String>,
 ) -> UiResult {
-    let admin: Administration = extract_with_state(&SetGroups::state()).await?;
+    let admin: Management = extract_with_state(&SetGroups::state()).await?;
     admin.caller().require(ManageAccounts)?;
     let account = admin.inspection().account(&id.text()).await?;
 
@@ -66,7 +66,7 @@ async fn set_groups(
     Ok(changed(&account, report))
 }
 
-async fn summarize_groups(admin: Administration, form: SetGroups) -> UiResult<ActionSummary> {
+async fn summarize_groups(admin: Management, form: SetGroups) -> UiResult<ActionSummary> {
     let (summary, _) = summarize(&admin, &form.id, t!("console-person-set-groups")).await?;
     let join = difference(&form.group, &form.shown)?;
     let leave = difference(&form.shown, &form.group)?;

@@ -20,7 +20,7 @@ pub fn offers_approval(context: &PersonContext) -> bool {
         && keys.any(|key| key.needs_approval || key.suspended || (has_role && !key.confirmed_for_role))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
     Ok(view(&context).into_reply())
 }
@@ -48,13 +48,13 @@ pub fn view(context: &PersonContext) -> Subpage {
 
 #[server(prefix = "/forms", endpoint = "admin/person/approve-key", protocol = HtmlForm<Console>)]
 async fn approve_person_key(id: Text, fingerprint: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&ApprovePersonKey::state()).await?;
+    let admin: Management = extract_with_state(&ApprovePersonKey::state()).await?;
     let account = admin.inspection().account(&id.text()).await?;
     admin.accounts().approve_key(&id.text(), fingerprint.text().trim()).await?;
     Ok(changed(&account, t!("console-person-approve-key", "done", name = account.name())))
 }
 
-async fn summarize_key(admin: Administration, form: ApprovePersonKey) -> UiResult<ActionSummary> {
+async fn summarize_key(admin: Management, form: ApprovePersonKey) -> UiResult<ActionSummary> {
     let (summary, _) = summarize(&admin, &form.id, label(AccountAction::ApproveKey)).await?;
     Ok(summary.detail(t!("admin-approval-code"), form.fingerprint.text()))
 }

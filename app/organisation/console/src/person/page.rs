@@ -27,7 +27,7 @@ pub enum Tab {
     Activity,
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     if query("id").is_none() {
         return Ok(Reply::redirect(paths::PEOPLE));
     }
@@ -41,7 +41,7 @@ async fn load_page(admin: Administration, frame: Frame) -> UiResult {
     Ok(page_reply(context.name(), view(&context, tab, &catalog())))
 }
 
-async fn check_url(admin: &Administration, context: &mut PersonContext) -> Result<CheckedUrl> {
+async fn check_url(admin: &Management, context: &mut PersonContext) -> Result<CheckedUrl> {
     let Some(url) = query("url").filter(|url| !url.trim().is_empty()) else { return Ok(CheckedUrl::default()) };
     let verdict = admin.diagnosis().check_access(&context.account().id, &url).await;
     Ok(CheckedUrl { url, verdict: context.frame.or_show(verdict)? })
@@ -173,7 +173,7 @@ fn groups(context: &PersonContext) -> AnyView {
     let change =
         context.may(ManageAccounts).then(|| section_link(t!("console-person-set-groups", "link"), &title, href));
 
-    let groups = context.person.groups.iter();
+    let groups = context.groups.iter();
     let choices: Vec<_> = groups.map(|it| NavLink::new(&it.name, group_url(&it.id)).count(it.members)).collect();
     let content = if choices.is_empty() {
         empty_line(t!("console-person-no-groups"))

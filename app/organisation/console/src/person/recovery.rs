@@ -22,7 +22,7 @@ pub fn is_offered(context: &PersonContext) -> bool {
     can_be_locked_out && context.may_take(AccountAction::RecoveryLink)
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
     if is_offered(&context) {
         return Ok(view(&context).into_reply());
@@ -70,13 +70,15 @@ pub fn view(context: &PersonContext) -> Subpage {
 #[server(prefix = "/forms", endpoint = "admin/person/recover", protocol = HtmlForm<Console>)]
 async fn recover(id: Text, #[server(default)] lost: Vec<String>) -> UiResult {
     let console = Recover::state();
-    let admin: Administration = extract_with_state(&console).await?;
+    let admin: Management = extract_with_state(&console).await?;
 
     admin.caller().require(SupportAccounts)?;
     // Nothing may fail between issuing the link and showing it.
     let context = PersonContext {
         frame: Frame::load(&console, &admin, PAGE).await?,
         person: admin.diagnosis().person(&id.text(), None).await?,
+        // This page does not show them.
+        groups: Vec::new(),
     };
     let ids =
         lost.iter().filter(|id| !id.is_empty()).map(|id| parse(id, Field::Factor)).collect::<Result<Vec<_>, _>>()?;
@@ -84,7 +86,7 @@ async fn recover(id: Text, #[server(default)] lost: Vec<String>) -> UiResult {
     Ok(link_view(&context, &link, &lost).into_reply())
 }
 
-async fn summarize_recovery(admin: Administration, form: Recover) -> UiResult<ActionSummary> {
+async fn summarize_recovery(admin: Management, form: Recover) -> UiResult<ActionSummary> {
     let (summary, account) = summarize(&admin, &form.id, label(AccountAction::RecoveryLink)).await?;
     let lost: Vec<_> = account.factors.iter().filter(|it| form.lost.contains(&it.id)).map(factor_name).collect();
     Ok(summary.detail(t!("console-person-recovery", "lost"), lost.join(", ")))

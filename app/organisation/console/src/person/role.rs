@@ -14,7 +14,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page)).merge(form::<GrantRole>(PAGE).summary(summarize_role))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let context = PersonContext::load_to_change(&admin, frame, ManageRoles).await?;
     Ok(view(&context).into_reply())
 }
@@ -56,16 +56,16 @@ pub fn role_label(context: &PersonContext) -> String {
 
 #[server(prefix = "/forms", endpoint = "admin/person/role", protocol = HtmlForm<Console>)]
 async fn grant_role(id: Text, role: Text, fingerprint: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&GrantRole::state()).await?;
+    let admin: Management = extract_with_state(&GrantRole::state()).await?;
     admin.caller().require(ManageRoles)?;
     let account = admin.inspection().account(&id.text()).await?;
     let role = parse(role.text(), Field::Role)?;
-    admin.accounts().grant_role(&id.text(), role, fingerprint.optional()).await?;
+    admin.roles().grant_role(&id.text(), role, fingerprint.optional()).await?;
     let report = t!("console-person-grant-role", "done", name = account.name(), role = i18n::role(role));
     Ok(changed(&account, report))
 }
 
-async fn summarize_role(admin: Administration, form: GrantRole) -> UiResult<ActionSummary> {
+async fn summarize_role(admin: Management, form: GrantRole) -> UiResult<ActionSummary> {
     let (summary, _) = summarize(&admin, &form.id, label(AccountAction::GrantRole)).await?;
     Ok(summary
         .detail(t!("console-person-role"), i18n::role(parse(form.role.text(), Field::Role)?))

@@ -10,6 +10,7 @@ use postern_core::factor::{email_code, recovery_codes, security_key, totp};
 use postern_core::model::{BrowserName, Event, EventKind, EventSource, Role, Secret};
 use postern_identity::Device;
 use postern_identity::people::{AccountStatus, LifecycleState};
+use postern_management::GroupView;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::samples::{Samples, at};
 
@@ -24,7 +25,7 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog) {
     let mut add =
         |name: &str, page: Page, role: Role, person: fn() -> Person, view: &dyn Fn(&PersonContext) -> AnyView| {
             samples.add(format!("admin-person{name}"), page, || {
-                view(&PersonContext { frame: frame(page, role), person: person() })
+                view(&PersonContext { frame: frame(page, role), person: person(), groups: groups_of_bruno() })
             });
         };
     let overview = |context: &PersonContext| page::view(context, Tab::Overview, catalog);
@@ -39,7 +40,7 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog) {
     add("-leaver", paths::PERSON, Role::Administrator, leaver, &overview);
     add("-synced-details", paths::PERSON_DETAILS, Role::Administrator, synced, &|it| details::view(it).view);
     add("-synced-groups", paths::PERSON_GROUPS, Role::Administrator, synced, &|it| {
-        groups::view(it, bruno().groups).view
+        groups::view(it, groups_of_bruno()).view
     });
     for (name, action, item) in [
         ("-synced-address", AccountAction::ConfirmAddress, "bruno.keller@example.org"),
@@ -80,7 +81,7 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog) {
         recovery::link_view(context, &link, &["app".into()]).view
     });
     add("-details", paths::PERSON_DETAILS, Role::Administrator, bruno, &|it| details::view(it).view);
-    add("-groups", paths::PERSON_GROUPS, Role::Administrator, bruno, &|it| groups::view(it, bruno().groups).view);
+    add("-groups", paths::PERSON_GROUPS, Role::Administrator, bruno, &|it| groups::view(it, groups_of_bruno()).view);
     add("-ended", paths::PERSON, Role::Administrator, former_contractor, &overview);
     add("-end-date", paths::PERSON_END_DATE, Role::Administrator, former_contractor, &|it| end_date::view(it).view);
     add("-role", paths::PERSON_ROLE, Role::Administrator, locked_admin, &|it| role::view(it).view);
@@ -173,7 +174,6 @@ fn bruno() -> Person {
             Event::new(at(), EventKind::WrongAnswers, totp::KIND, EventSource::Network("192.0.2.7".into())),
             Event::new(at(), EventKind::Removed, email_code::KIND, EventSource::Admin),
         ],
-        groups: vec![group("staff", 34)],
         token_factors: Vec::new(),
         inviter: None,
         has_administrators_grants: true,
@@ -259,4 +259,8 @@ fn invited() -> Person {
         inviter: Some("Ada Okafor".into()),
         ..bruno()
     }
+}
+
+fn groups_of_bruno() -> Vec<GroupView> {
+    vec![group("staff", 34)]
 }

@@ -3,13 +3,13 @@
 use std::time::Duration;
 
 use futures::StreamExt as _;
-use postern_admin::ReviewFormat;
 use postern_core::model::Language;
 use postern_core::port::Store as _;
 use postern_core::rules::SessionTimeouts;
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
 use postern_identity::people::tables::rebuild_marker;
+use postern_management::ReviewFormat;
 use serde_json::{Value, json};
 
 use super::setup::{
@@ -25,7 +25,7 @@ const DAY: Duration = Duration::from_hours(24);
 #[tokio::test]
 async fn review_gives_reasons_and_methods_and_leaves_out_who_is_not_admitted() {
     let app = portal().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     with_key(&app).await;
     member(&app, BOB, &["it"]).await.enrol_totp().await;
     member(&app, CAROL, &["it"]).await;
@@ -116,7 +116,7 @@ async fn start_of_a_level_and_end_of_an_account_are_announced_and_then_applied()
 
     app.advance(MINUTE);
     assert!(app.access_review(&columns).await.is_empty());
-    assert_eq!(app.portal.admin.applications().profile("Wiki").await.done().coverage.total(), 0);
+    assert_eq!(app.portal.organisation.management.applications().profile("Wiki").await.done().coverage.total(), 0);
 }
 
 #[tokio::test]
@@ -186,7 +186,7 @@ async fn outage_ends_the_review_with_an_error_and_without_its_ending() {
     add(&app, json!({})).await.done();
 
     for (format, ending) in [(ReviewFormat::Csv, "# End"), (ReviewFormat::Json, "]")] {
-        let review = app.portal.admin.access_review().export(None, format).await.expect("a review");
+        let review = app.portal.organisation.management.access_review().export(None, format).await.expect("a review");
         app.store.set_down(true);
         let chunks: Vec<_> = review.collect().await;
         app.store.set_down(false);
@@ -206,7 +206,7 @@ async fn damaged_or_unfinished_list_of_people_hides_nobody() {
     assert_eq!(app.access_review(&["email"]).await, [CAROL]);
 
     app.store.put(rebuild_marker(), vec![1], None, app.now()).await.expect("a store");
-    assert!(app.portal.admin.access_review().export(None, ReviewFormat::Csv).await.is_err());
+    assert!(app.portal.organisation.management.access_review().export(None, ReviewFormat::Csv).await.is_err());
 }
 
 mod slow {
@@ -215,7 +215,7 @@ mod slow {
     #[tokio::test]
     async fn review_has_everybody_once_and_a_preview_the_first_thousand() {
         let app = portal().await;
-        let admin = &app.portal.admin;
+        let admin = &app.portal.organisation.management;
         add(&app, json!({})).await.done();
         let addresses: Vec<String> = (0..1_100).map(|number| format!("p{number:04}@example.org")).collect();
         for address in &addresses {

@@ -37,7 +37,7 @@ async fn every_role_reads_and_previews_and_only_administrators_change() {
     for role in [Role::Administrator, Role::HelpDesk, Role::Auditor] {
         let app = portal().await;
         member(&app, CAROL, &[]).await;
-        app.portal.admin.groups().create(&named("staff")).await.done();
+        app.portal.organisation.management.groups().create(&named("staff")).await.done();
         add(&app, json!({})).await.done();
         let admin = sign_in_admin(&app, ADA, role).await.0.as_admin_with_assertion().await;
         let stricter = fields(json!({ "level": 2 }));
@@ -78,7 +78,7 @@ async fn only_the_command_line_names_a_local_logout_uri() {
     let refused = AdminRefusal::InvalidApplication(InvalidField::LocalBackchannelLogoutUri);
 
     assert_eq!(admin.applications().register(&local).await.refusal(), refused);
-    app.portal.admin.applications().register(&local).await.done();
+    app.portal.organisation.management.applications().register(&local).await.done();
 
     assert_eq!(admin.applications().change("Forge", &forge("http://localhost:2019/stop")).await.refusal(), refused);
     admin.applications().change("Forge", &fields(json!({ "level": 1 }))).await.done();
@@ -94,7 +94,7 @@ async fn every_change_is_audited_unless_it_changes_nothing() {
         change_wiki(&app, json!({ "level": 2 })).await.done();
     }
 
-    app.portal.admin.applications().remove("Wiki").await.done();
+    app.portal.organisation.management.applications().remove("Wiki").await.done();
 
     let expected = ["application.registered wiki", "application.changed wiki", "application.removed wiki"];
     assert_eq!(audited(&app, "application").await, expected);
@@ -188,6 +188,6 @@ async fn audit_log_follows_an_application_through_a_rename_and_tells_it_from_the
         assert_eq!(count(AuditQuery { search: Some(text.to_owned()), ..opened.clone() }).await, expected, "{text}");
     }
 
-    app.portal.admin.applications().remove(&old).await.done();
+    app.portal.organisation.management.applications().remove(&old).await.done();
     assert_eq!(count(AuditQuery { application: Some(old), ..opened }).await, 1);
 }

@@ -1,7 +1,8 @@
 //! Applications of the configuration files, beside stored ones.
 
-use postern_admin::{AdminRefusal, ConnectionKind};
+use postern_admin::AdminRefusal;
 use postern_applications::{HostProblem, ReloadError, Source, Warning};
+use postern_management::ConnectionKind;
 use serde_json::json;
 
 use super::setup::{ADMITTED, CAROL, SECOND, WIKI, add, audited, fields, file, member, open, portal, with_file};
@@ -11,7 +12,7 @@ use crate::harness::{ResultExt, TestApp};
 #[tokio::test]
 async fn applications_of_files_are_in_the_same_list_and_read_only() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     declare(&app, file(&[("notes.example.org", "everyone")]).gate, &[Client { id: "forge", level: 1, who: None }])
         .await;
     add(&app, json!({})).await.done();
@@ -56,7 +57,7 @@ async fn stored_host_that_a_file_covers_at_a_start_admits_nobody() {
     let carol = member(&app, CAROL, &[]).await;
     add(&app, json!({ "who": [CAROL], "paths": [{ "path": "/assets", "public": true }] })).await.done();
     let restarted = with_file(app.second_instance().await, &[("*.example.org", "everyone")]);
-    let admin = &restarted.portal.admin;
+    let admin = &restarted.portal.organisation.management;
     let carol = carol.via(&restarted);
     assert!(open(&carol, WIKI).await.is_err());
     assert!(open(&carol, "https://wiki.example.org/assets").await.is_err());

@@ -21,13 +21,22 @@ use crate::harness::{ResultExt, TestApp, after};
 
 /// Returns each group's name and its number of members.
 async fn groups(app: &TestApp) -> Vec<(String, usize)> {
-    app.portal.admin.groups().list().await.done().into_iter().map(|group| (group.name, group.members)).collect()
+    app.portal
+        .organisation
+        .management
+        .groups()
+        .list()
+        .await
+        .done()
+        .into_iter()
+        .map(|group| (group.name, group.members))
+        .collect()
 }
 
 #[tokio::test]
 async fn name_keeps_its_case_and_is_unique_without_it() {
     let app = portal().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
 
     admin.groups().create(&named("GrafanaAdmin")).await.done();
     admin.groups().create(&named("staff")).await.done();
@@ -43,7 +52,7 @@ async fn name_keeps_its_case_and_is_unique_without_it() {
 #[tokio::test]
 async fn adding_a_member_reports_that_it_created_the_group_and_removing_one_creates_none() {
     let app = portal().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
 
     member(&app, CAROL, &[]).await;
 
@@ -71,7 +80,7 @@ async fn application_cannot_name_an_unknown_group() {
 #[tokio::test]
 async fn group_cannot_be_deleted_while_an_application_or_a_path_rule_uses_it() {
     let app = portal().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     member(&app, CAROL, &["staff", "it"]).await;
     add(&app, json!({ "who": ["group:staff"], "paths": [{ "path": "/admin", "who": ["group:it"] }] })).await.done();
 
@@ -92,7 +101,7 @@ async fn group_cannot_be_deleted_while_an_application_or_a_path_rule_uses_it() {
 #[tokio::test]
 async fn name_in_a_rules_file_is_neither_given_up_nor_given_by_a_rename() {
     let app = with_file(TestApp::open().await, &[("a.example.org", "group:staff"), ("b.example.org", "group:finance")]);
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     member(&app, CAROL, &["staff", "interns"]).await;
     let in_file = |name| AdminRefusal::GroupInFile(group(name));
     assert_eq!(admin.groups().delete(&group("staff")).await.refusal(), in_file("staff"));
@@ -104,15 +113,15 @@ async fn name_in_a_rules_file_is_neither_given_up_nor_given_by_a_rename() {
 async fn group_of_an_application_in_the_configuration_file_cannot_be_renamed() {
     let app = TestApp::open().await;
     register(&app, &[Client { id: "forge", level: 1, who: Some("group:staff") }]).await;
-    app.portal.admin.groups().create(&named("staff")).await.done();
-    let renamed = app.portal.admin.groups().change(&group("staff"), &named("employees")).await;
+    app.portal.organisation.management.groups().create(&named("staff")).await.done();
+    let renamed = app.portal.organisation.management.groups().change(&group("staff"), &named("employees")).await;
     assert_eq!(renamed.refusal(), AdminRefusal::GroupInFile(group("staff")));
 }
 
 #[tokio::test]
 async fn renamed_group_keeps_its_members_and_applications() {
     let app = portal().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let carol = member(&app, CAROL, &["staff"]).await;
     add(&app, json!({ "who": ["group:staff"] })).await.done();
     let gate_cookie = gate_cookie(&carol, WIKI).await.expect("a gate cookie");
@@ -131,7 +140,7 @@ async fn renamed_group_keeps_its_members_and_applications() {
 #[tokio::test]
 async fn group_that_is_deleted_and_created_again_has_no_members() {
     let app = portal().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let carol = member(&app, CAROL, &["staff"]).await;
     admin.groups().delete(&group("staff")).await.done();
     admin.groups().create(&named("staff")).await.done();
@@ -153,10 +162,10 @@ async fn deleting_a_group_and_using_it_at_once_never_both_succeed() {
         let app = portal().await;
         let other = with_file(app.second_instance().await, &[]);
         let staff = group("staff");
-        app.portal.admin.groups().create(&named("staff")).await.done();
+        app.portal.organisation.management.groups().create(&named("staff")).await.done();
 
         let (deleted, used) = tokio::join!(
-            after(delay, async { app.portal.admin.groups().delete(&staff).await }),
+            after(delay, async { app.portal.organisation.management.groups().delete(&staff).await }),
             after(40 - delay, add(&other, json!({ "who": ["group:staff"] }))),
         );
 
@@ -169,7 +178,7 @@ async fn deleting_a_group_and_using_it_at_once_never_both_succeed() {
 #[tokio::test]
 async fn every_change_to_a_group_is_audited_unless_it_changes_nothing() {
     let app = portal().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     member(&app, CAROL, &[]).await;
 
     admin.groups().create(&named("staff")).await.done();
@@ -201,7 +210,7 @@ async fn restore_over_a_store_that_has_lost_data_does_not_revive_a_deleted_group
     member(&app, CAROL, &["staff"]).await;
     let bob = member(&app, BOB, &[]).await;
     let backup = back_up(&app.portal, app.now()).await;
-    app.portal.admin.groups().delete(&group("staff")).await.done();
+    app.portal.organisation.management.groups().delete(&group("staff")).await.done();
 
     // Once an account is missing, a restore takes no missing record for a deleted one.
     app.store.remove(&tables::user(bob.context.session.user).untyped(), app.now()).await.expect("a store");
@@ -216,11 +225,11 @@ async fn member_of_a_corrupt_group_is_admitted_nowhere_and_stays_a_member() {
     let app = portal().await;
     let carol = member(&app, CAROL, &["contractors"]).await;
     let bob = member(&app, BOB, &[]).await;
-    let id = app.portal.admin.groups().list().await.done().remove(0).id;
+    let id = app.portal.organisation.management.groups().list().await.done().remove(0).id;
     let key = Key::ordered(Key::identity_slot("applications"), "group", &id);
     app.store.put(key, b"corrupt".to_vec(), None, app.now()).await.expect("a store");
     add(&app, json!({})).await.done();
-    app.portal.admin.groups().add_member(&CAROL, &group("staff")).await.done();
+    app.portal.organisation.management.groups().add_member(&CAROL, &group("staff")).await.done();
 
     let result = gate_cookie(&carol, WIKI).await;
 

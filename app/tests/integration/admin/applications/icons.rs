@@ -20,7 +20,7 @@ fn png() -> Vec<u8> {
 
 /// Gives the wiki an icon, and returns its id.
 async fn upload(app: &TestApp) -> String {
-    app.portal.admin.applications().set_icon("Wiki", Some(png())).await.done();
+    app.portal.organisation.management.applications().set_icon("Wiki", Some(png())).await.done();
     app.portal.applications.last_known().icon_id("Wiki").expect("an icon").to_owned()
 }
 
@@ -53,7 +53,8 @@ async fn icon_survives_a_refused_upload_a_new_name_and_a_restore() {
     add(&app, json!({})).await.done();
     let icon_id = upload(&app).await;
 
-    let refusal = app.portal.admin.applications().set_icon("Wiki", Some(b"<svg/>".to_vec())).await.refusal();
+    let refusal =
+        app.portal.organisation.management.applications().set_icon("Wiki", Some(b"<svg/>".to_vec())).await.refusal();
     assert_eq!(refusal, AdminRefusal::InvalidIcon(InvalidIcon::Format));
     change_wiki(&app, json!({ "name": "Handbook" })).await.done();
 
@@ -71,13 +72,13 @@ async fn removing_the_icon_or_its_application_deletes_the_image() {
     let id = add(&app, json!({})).await.done().id;
 
     upload(&app).await;
-    app.portal.admin.applications().set_icon("Wiki", None).await.done();
+    app.portal.organisation.management.applications().set_icon("Wiki", None).await.done();
     assert_eq!(app.portal.applications.last_known().icon_id("Wiki"), None);
     assert!(!is_stored(&app, &id).await);
 
     upload(&app).await;
     assert!(is_stored(&app, &id).await);
-    app.portal.admin.applications().remove("Wiki").await.done();
+    app.portal.organisation.management.applications().remove("Wiki").await.done();
     assert!(!is_stored(&app, &id).await);
 }
 

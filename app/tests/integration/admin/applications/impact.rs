@@ -1,9 +1,10 @@
 //! Whom a change to an application affects, as a dry run says before it is made.
 
-use postern_admin::{AdminRefusal, AffectedPeople, Field, Impact};
+use postern_admin::{AdminRefusal, Field};
 use postern_core::model::Language;
 use postern_core::rules::limits::INVITATION_LIFETIME;
 use postern_identity::admission::Invitee;
+use postern_management::{AffectedPeople, Impact};
 use serde_json::{Value, json};
 
 use super::setup::{CAROL, add, change_wiki, fields, group, member, portal};
@@ -14,7 +15,7 @@ use crate::harness::{ResultExt, TestApp};
 /// only her mailbox. Dan is disabled, and Ida is invited. Bob and Carol are in the group `it`.
 async fn organisation() -> TestApp {
     let app = portal().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     with_key(&app).await;
     member(&app, BOB, &["it"]).await.enrol_totp().await;
     member(&app, CAROL, &["it"]).await;
@@ -30,7 +31,7 @@ async fn organisation() -> TestApp {
 }
 
 async fn preview(app: &TestApp, settings: Value) -> Impact {
-    app.portal.admin.applications().preview_change("Wiki", &fields(settings)).await.done().impact
+    app.portal.organisation.management.applications().preview_change("Wiki", &fields(settings)).await.done().impact
 }
 
 /// Returns the local parts of those who lose access, who have to add a factor, and who gain access.
@@ -82,7 +83,7 @@ async fn stricter_level_lists_those_who_have_to_add_a_factor() {
 async fn stricter_level_counts_the_active_people_who_are_ready() {
     let app = organisation().await;
 
-    let coverage = app.portal.admin.applications().profile("Wiki").await.done().coverage;
+    let coverage = app.portal.organisation.management.applications().profile("Wiki").await.done().coverage;
     assert_eq!((coverage.active, coverage.by_level), (3, [3, 2, 1]));
 
     for level in [2, 3] {
@@ -91,25 +92,28 @@ async fn stricter_level_counts_the_active_people_who_are_ready() {
     }
 
     change_wiki(&app, json!({ "who": ["group:it"] })).await.done();
-    assert_eq!(app.portal.admin.applications().profile("Wiki").await.done().coverage.by_level, [2, 1, 0]);
+    assert_eq!(
+        app.portal.organisation.management.applications().profile("Wiki").await.done().coverage.by_level,
+        [2, 1, 0]
+    );
 }
 
 #[tokio::test]
 async fn invited_people_are_counted_separately_if_they_are_admitted() {
     let app = organisation().await;
-    assert_eq!(app.portal.admin.applications().profile("Wiki").await.done().coverage.invited, 1);
+    assert_eq!(app.portal.organisation.management.applications().profile("Wiki").await.done().coverage.invited, 1);
     assert_eq!(preview(&app, json!({ "level": 3 })).await.invited, 1);
     assert_eq!(preview(&app, json!({ "level": 3, "who": ["group:it"] })).await.invited, 0);
 
     app.advance(INVITATION_LIFETIME * 2);
-    let coverage = app.portal.admin.applications().profile("Wiki").await.done().coverage;
+    let coverage = app.portal.organisation.management.applications().profile("Wiki").await.done().coverage;
     assert_eq!((coverage.invited, coverage.lapsed, coverage.total()), (0, 1, 4));
 }
 
 #[tokio::test]
 async fn second_change_to_the_same_version_is_refused() {
     let app = organisation().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let version = admin.applications().get("Wiki").await.done().application.settings.version();
     admin.applications().change_version("Wiki", &version, &fields(json!({ "level": 3 }))).await.done();
     let second = admin.applications().change_version("Wiki", &version, &fields(json!({ "level": 1 }))).await;
@@ -130,7 +134,7 @@ async fn new_path_rule_lists_those_whom_it_affects_with_its_url() {
 #[tokio::test]
 async fn change_to_an_openid_application_lists_the_same_people() {
     let app = organisation().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let uri = "https://forge.example.org/callback";
     let forge = json!({ "name": "Forge", "redirect_uris": [uri], "who": ["everyone"], "level": 1 });
     admin.applications().register(&fields(forge)).await.done();
@@ -150,7 +154,7 @@ async fn change_of_the_name_affects_nobody() {
 #[tokio::test]
 async fn dry_run_writes_nothing_and_refuses_what_the_change_would() {
     let app = organisation().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let before = app.store.records();
 
     let change = admin.applications().preview_change("Wiki", &fields(json!({ "who": [], "level": 3 }))).await.done();
@@ -266,7 +270,7 @@ async fn raised_level_names_the_paths_that_keep_a_weaker_rule() {
 #[tokio::test]
 async fn preview_names_the_redirect_uris_whose_tokens_end() {
     let app = portal().await;
-    let applications = app.portal.admin.applications();
+    let applications = app.portal.organisation.management.applications();
     let uris = ["https://chat.example.org/old", "https://chat.example.org/new"];
     applications.register(&fields(json!({ "name": "Chat", "redirect_uris": uris }))).await.done();
 

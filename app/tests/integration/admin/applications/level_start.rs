@@ -30,7 +30,7 @@ async fn old_level_applies_until_the_start_and_the_new_one_from_then_on() {
         for url in [WIKI, "https://wiki.example.org/guests"] {
             assert_eq!(outcome(check(&app, "GET", url, &[&gate_cookie]).await), expected, "{url}");
         }
-        assert_eq!(app.portal.admin.applications().get("Wiki").await.done().application.level, level);
+        assert_eq!(app.portal.organisation.management.applications().get("Wiki").await.done().application.level, level);
     };
 
     app.advance_to_just_before(MINUTE * 10);
@@ -124,7 +124,7 @@ async fn removing_the_start_cancels_the_upcoming_level() {
 async fn wrong_clock_neither_starts_a_level_for_good_nor_takes_it_back() {
     let app = portal().await;
     let from = add_wiki_with_upcoming_level(&app).await;
-    let level = async || app.portal.admin.applications().get("Wiki").await.done().application.level;
+    let level = async || app.portal.organisation.management.applications().get("Wiki").await.done().application.level;
 
     assert_eq!(app.with_wrong_clock(from + DECADE, level()).await, 2);
     assert_eq!(level().await, 1);

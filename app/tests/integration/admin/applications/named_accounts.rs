@@ -33,7 +33,7 @@ async fn address_without_an_account_is_refused() {
 #[tokio::test]
 async fn list_loads_the_named_accounts_of_all_applications_together() {
     let app = portal().await;
-    let applications = app.portal.admin.applications();
+    let applications = app.portal.organisation.management.applications();
 
     let mut calls = Vec::new();
     for (host, address) in [("a.example.org", BOB), ("b.example.org", CAROL)] {

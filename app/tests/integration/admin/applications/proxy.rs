@@ -41,7 +41,7 @@ async fn application_admits_its_people_at_its_level_on_its_hosts_until_it_is_rem
     assert_eq!(open(&carol, "https://files.example.org/a").await, ADMITTED);
     assert_eq!(open(&carol, "https://old.wiki.example.org/").await, NO_RULE);
 
-    app.portal.admin.applications().remove("Wiki").await.done();
+    app.portal.organisation.management.applications().remove("Wiki").await.done();
     assert_eq!(open(&carol, WIKI).await, NO_RULE);
 }
 
@@ -51,7 +51,7 @@ async fn leaving_the_group_ends_access_with_the_next_request() {
     let carol = member(&app, CAROL, &["staff"]).await;
     add(&app, json!({ "who": ["group:staff"] })).await.done();
     let gate_cookie = gate_cookie(&carol, WIKI).await.expect("a gate cookie");
-    app.portal.admin.groups().remove_member(&CAROL, &group("staff")).await.done();
+    app.portal.organisation.management.groups().remove_member(&CAROL, &group("staff")).await.done();
     assert_eq!(outcome(check(&app, "GET", WIKI, &[&gate_cookie]).await), NOT_LISTED);
 }
 
@@ -94,7 +94,7 @@ async fn empty_or_missing_who_admits_nobody() {
     let carol = member(&app, CAROL, &[]).await;
     add(&app, json!({ "who": [] })).await.done();
     let without_who = fields(json!({ "name": "Files", "hosts": ["files.example.org"], "level": 1 }));
-    app.portal.admin.applications().register(&without_who).await.done();
+    app.portal.organisation.management.applications().register(&without_who).await.done();
     assert_eq!(open(&carol, WIKI).await, NOT_LISTED);
     assert_eq!(open(&carol, "https://files.example.org/").await, NOT_LISTED);
 }

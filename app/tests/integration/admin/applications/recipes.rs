@@ -1,10 +1,12 @@
 //! Applications that are added with a recipe.
 
-use postern_admin::recipes::{Recipe, RecipeStep, RegisteredClient};
-use postern_admin::{AdminError, AdminRefusal, Administration, ApplicationAdmins, ApplicationCredentials};
+use postern_admin::{AdminError, AdminRefusal};
 use postern_applications::{ApplicationFields, InvalidField};
 use postern_core::model::Permission::ManageApplications;
 use postern_core::model::Role;
+use postern_management::Management;
+use postern_management::recipes::{Recipe, RecipeStep, RegisteredClient};
+use postern_management::{ApplicationAdmins, ApplicationCredentials};
 use serde_json::{Value, json};
 
 use super::setup::{fields, named, portal, with_file};
@@ -13,11 +15,11 @@ use crate::harness::accounts::BOB;
 use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
 
 async fn add(app: &TestApp, settings: Value) -> Result<ApplicationCredentials, AdminError> {
-    app.portal.admin.applications().register(&fields(settings)).await
+    app.portal.organisation.management.applications().register(&fields(settings)).await
 }
 
 async fn saved(app: &TestApp, name: &str) -> ApplicationFields {
-    app.portal.admin.applications().get(name).await.expect("an application").application.settings
+    app.portal.organisation.management.applications().get(name).await.expect("an application").application.settings
 }
 
 fn nextcloud(url: &str) -> Value {
@@ -81,7 +83,7 @@ async fn recipe_sets_no_local_logout_uri_for_an_admin_who_may_not() {
 #[tokio::test]
 async fn recipe_cannot_be_changed_and_stays_until_the_application_moves() {
     let app = portal().await;
-    let applications = app.portal.admin.applications();
+    let applications = app.portal.organisation.management.applications();
     add(&app, nextcloud("https://example.org")).await.expect("an application");
 
     let refusal = applications.change("Nextcloud", &fields(nextcloud("https://example.com"))).await.refusal();
@@ -97,7 +99,7 @@ async fn recipe_cannot_be_changed_and_stays_until_the_application_moves() {
 #[tokio::test]
 async fn admitted_group_with_the_name_of_the_admin_role_is_sent_only_if_it_is_listed() {
     let app = portal().await;
-    app.portal.admin.groups().create(&named("admin")).await.done();
+    app.portal.organisation.management.groups().create(&named("admin")).await.done();
     let id = add(&app, nextcloud("https://example.org")).await.expect("an application").id;
 
     for (settings, sent) in [
@@ -105,7 +107,13 @@ async fn admitted_group_with_the_name_of_the_admin_role_is_sent_only_if_it_is_li
         (json!({ "redirect_uris": ["https://moved.example.org/callback"] }), "no-groups"),
         (json!({ "send_groups": ["admin"] }), "admin"),
     ] {
-        app.portal.admin.applications().change("Nextcloud", &fields(settings)).await.expect("a change");
+        app.portal
+            .organisation
+            .management
+            .applications()
+            .change("Nextcloud", &fields(settings))
+            .await
+            .expect("a change");
 
         let catalog = app.portal.applications.current().await.expect("a store");
         let application = catalog.find(&id).expect("an application");
@@ -113,7 +121,7 @@ async fn admitted_group_with_the_name_of_the_admin_role_is_sent_only_if_it_is_li
     }
 }
 
-async fn add_for(admin: &Administration, account: &str, settings: Value) -> Result<ApplicationCredentials, AdminError> {
+async fn add_for(admin: &Management, account: &str, settings: Value) -> Result<ApplicationCredentials, AdminError> {
     let administrators = ApplicationAdmins::Account(account.to_owned());
     admin.applications().register_with(&fields(settings), Some(&administrators)).await
 }
@@ -121,7 +129,7 @@ async fn add_for(admin: &Administration, account: &str, settings: Value) -> Resu
 #[tokio::test]
 async fn administrator_gets_a_new_group_whose_name_no_group_or_file_has() {
     let app = with_file(TestApp::open().await, &[("wiki.example.org", "group:immich-admins-2")]);
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     app.account(ADA).await;
     app.account(BOB).await;
     admin.groups().add_member(&BOB, &"Immich-Admins".parse().expect("a group")).await.done();
@@ -141,7 +149,7 @@ async fn administrator_gets_a_new_group_whose_name_no_group_or_file_has() {
 #[tokio::test]
 async fn refused_application_with_an_administrator_leaves_nothing_behind() {
     let app = portal().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let token = with_scopes(&ada, &[ManageApplications]).await;
     add(&app, nextcloud("example.org")).await.expect("an application");

@@ -2,7 +2,7 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 
-use postern_admin::RefusalView;
+use postern_management::RefusalView;
 use postern_sso::oidc::Parameters;
 use serde_json::json;
 
@@ -14,11 +14,11 @@ use crate::harness::{ResultExt, TestApp};
 const BOB: &str = "bob@example.org";
 
 async fn refusals(app: &TestApp) -> Vec<RefusalView> {
-    app.portal.admin.applications().get("Wiki").await.done().refusals
+    app.portal.organisation.management.applications().get("Wiki").await.done().refusals
 }
 
 async fn last_request(app: &TestApp) -> Option<String> {
-    app.portal.admin.applications().get("Wiki").await.done().application.last_request_at
+    app.portal.organisation.management.applications().get("Wiki").await.done().application.last_request_at
 }
 
 #[tokio::test]
@@ -98,7 +98,7 @@ async fn refusals_of_strangers_are_bounded_and_do_not_push_out_those_of_accounts
         let query = Parameters::from_iter([("client_id", "wiki"), ("redirect_uri", uri.as_str())]);
         let address = IpAddr::V4(Ipv4Addr::new(203, 0, 113, number));
         app.advance(SECOND);
-        assert!(app.portal.oidc.find_callback(&query, address.into()).await.is_err());
+        assert!(app.portal.organisation.oidc.find_callback(&query, address.into()).await.is_err());
     }
 
     let mut refusals = refusals(&app).await;

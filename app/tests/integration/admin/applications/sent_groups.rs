@@ -19,7 +19,7 @@ async fn received(browser: &Visitor) -> String {
 async fn list_selects_and_renames_and_adds_no_group_that_gives_access() {
     let app = portal().await;
     let carol = member(&app, CAROL, &["staff", "it", "hr", "union"]).await;
-    app.portal.admin.groups().create(&named("board")).await.done();
+    app.portal.organisation.management.groups().create(&named("board")).await.done();
     add(&app, json!({ "who": ["group:staff"], "paths": [{ "path": "/hr", "who": ["group:hr"] }] })).await.done();
 
     for (list, expected) in [
@@ -37,7 +37,7 @@ async fn list_selects_and_renames_and_adds_no_group_that_gives_access() {
 #[tokio::test]
 async fn former_administrator_is_never_sent_without_groups_even_if_the_scope_is_left_out() {
     let app = portal().await;
-    let admin = &app.portal.admin;
+    let admin = &app.portal.organisation.management;
     let client = Client { id: "Chat", level: 1, who: None };
     register(&app, &[]).await;
     client.store(&app, REDIRECT_URI).await;
@@ -50,7 +50,7 @@ async fn former_administrator_is_never_sent_without_groups_even_if_the_scope_is_
     assert_eq!(claims_of(&tokens.id_token)["groups"], json!(["admin"]));
 
     admin.groups().remove_member(&CAROL, &group("it")).await.done();
-    let claims = app.portal.oidc.userinfo(tokens.access_token.expose()).await.expect("claims");
+    let claims = app.portal.organisation.oidc.userinfo(tokens.access_token.expose()).await.expect("claims");
     assert_eq!(claims["groups"], json!(["no-groups"]));
     assert_eq!(admin.applications().preview_claims("Chat", &CAROL).await.done().1["groups"], claims["groups"]);
 }
@@ -58,7 +58,7 @@ async fn former_administrator_is_never_sent_without_groups_even_if_the_scope_is_
 #[tokio::test]
 async fn renaming_a_group_neither_changes_nor_takes_a_name_of_the_list() {
     let app = portal().await;
-    let groups = app.portal.admin.groups();
+    let groups = app.portal.organisation.management.groups();
     let carol = member(&app, CAROL, &["staff", "hr"]).await;
     groups.create(&named("it")).await.done();
     add(&app, json!({ "who": ["group:staff"], "send_groups": ["it=admin", "hr"] })).await.done();
@@ -72,7 +72,7 @@ async fn renaming_a_group_neither_changes_nor_takes_a_name_of_the_list() {
 #[tokio::test]
 async fn listed_group_must_exist_and_cannot_be_deleted() {
     let app = portal().await;
-    let groups = app.portal.admin.groups();
+    let groups = app.portal.organisation.management.groups();
     let settings = json!({ "send_groups": ["it=admin"] });
     let unknown = AdminRefusal::UnknownGroup { field: Field::SendGroups, name: group("it") };
     assert_eq!(add(&app, settings.clone()).await.refusal(), unknown);
@@ -94,14 +94,14 @@ async fn list_of_a_rules_file_covers_the_hosts_of_its_wildcard_and_reserves_its_
     let carol = member(&app, CAROL, &["it", "union"]).await;
 
     assert_eq!(received(&carol).await, "admin");
-    let renamed = app.portal.admin.groups().change(&group("union"), &named("board")).await;
+    let renamed = app.portal.organisation.management.groups().change(&group("union"), &named("board")).await;
     assert_eq!(renamed.refusal(), AdminRefusal::GroupInFile(group("board")));
 }
 
 #[tokio::test]
 async fn file_is_warned_of_a_group_that_it_admits_but_does_not_send() {
     let app = portal().await;
-    app.portal.admin.groups().create(&named("staff")).await.done();
+    app.portal.organisation.management.groups().create(&named("staff")).await.done();
 
     for (entry, is_warned) in [("*=user", true), ("staff=user", false)] {
         let mut declarations = file(&[("wiki.example.org", "group:staff")]);
@@ -109,7 +109,7 @@ async fn file_is_warned_of_a_group_that_it_admits_but_does_not_send() {
         declarations.gate.sent_groups.push((HostPattern::parse("wiki.example.org").expect("a host"), list));
         app.portal.applications.declare(declarations);
 
-        let warnings = app.portal.admin.applications().list().await.done().remove(0).warnings;
+        let warnings = app.portal.organisation.management.applications().list().await.done().remove(0).warnings;
         assert_eq!(warnings.contains(&Warning::UnsentGroup { group: group("staff") }), is_warned, "{entry}");
     }
 }

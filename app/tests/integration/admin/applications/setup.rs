@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
-use postern_admin::{AdminError, ApplicationChange, ApplicationCredentials, AuditQuery, GroupFields};
+use postern_admin::{AdminError, AuditQuery};
 use postern_applications::rules::{Access, HostPattern, Method, Requirement, Rule, Rules, Shortfall};
 use postern_applications::{ApplicationFields, Declarations, GateSettings};
 use postern_core::model::Target;
 use postern_core::model::{GroupName, Network};
+use postern_management::{ApplicationChange, ApplicationCredentials, GroupFields};
 use postern_sso::gate::{self, GateRefusal, GateRequest, Identity, UseCaseError};
 use serde_json::{Value, json};
 
@@ -62,11 +63,11 @@ pub async fn add(app: &TestApp, mut settings: Value) -> Result<ApplicationCreden
     for (name, default) in defaults {
         settings.as_object_mut().expect("an object").entry(name).or_insert(default);
     }
-    app.portal.admin.applications().register(&fields(settings)).await
+    app.portal.organisation.management.applications().register(&fields(settings)).await
 }
 
 pub async fn change_wiki(app: &TestApp, settings: Value) -> Result<ApplicationChange, AdminError> {
-    app.portal.admin.applications().change("Wiki", &fields(settings)).await
+    app.portal.organisation.management.applications().change("Wiki", &fields(settings)).await
 }
 
 pub fn group(name: &str) -> GroupName {
@@ -81,7 +82,7 @@ pub fn named(name: &str) -> GroupFields {
 pub async fn member(app: &TestApp, address: &str, groups: &[&str]) -> Visitor {
     let browser = app.visitor().await.sign_in(address).await;
     for name in groups {
-        app.portal.admin.groups().add_member(&address, &group(name)).await.done();
+        app.portal.organisation.management.groups().add_member(&address, &group(name)).await.done();
     }
     browser
 }
@@ -91,7 +92,8 @@ pub async fn gate_cookie(browser: &Visitor, url: &str) -> gate::Result<String> {
     let portal = &browser.app.portal;
     let state = portal.identity.sessions.load_state(&browser.context).await.done();
     let target: Target = url.parse().expect(url);
-    let cookie = portal.gate.issue_cookie(&target, &Method::get(), &state, browser.context.network).await?;
+    let cookie =
+        portal.organisation.gate.issue_cookie(&target, &Method::get(), &state, browser.context.network).await?;
     Ok(cookie.map(|cookie| cookie.value).unwrap_or_default())
 }
 
@@ -100,6 +102,7 @@ pub async fn check(app: &TestApp, method: &str, url: &str, host_cookies: &[&str]
     let target: Target = url.parse().expect(url);
     let method = Method::parse(method).expect(method);
     app.portal
+        .organisation
         .gate
         .check(GateRequest {
             target: &target,

@@ -9,7 +9,7 @@ use super::setup::{ADMITTED, CAROL, NOT_LISTED, WIKI, add, group, member, named,
 use crate::harness::{ResultExt, TestApp};
 
 async fn warnings(app: &TestApp, application: &str) -> Vec<Warning> {
-    app.portal.admin.applications().get(application).await.done().application.warnings
+    app.portal.organisation.management.applications().get(application).await.done().application.warnings
 }
 
 #[tokio::test]
@@ -34,7 +34,7 @@ async fn warnings_depend_on_who_is_admitted_and_who_can_sign_up() {
         (SignUp::Closed, json!({ "who": ["everyone"], "level": 3 }), None),
     ] {
         let app = with_file(TestApp::with(Settings { sign_up, ..Settings::default() }).await, &[]);
-        app.portal.admin.groups().create(&named("staff")).await.done();
+        app.portal.organisation.management.groups().create(&named("staff")).await.done();
         let expected = Vec::from_iter(expected);
         assert_eq!(add(&app, settings.clone()).await.done().warnings, expected, "{settings}");
         assert_eq!(warnings(&app, "Wiki").await, expected, "{settings}");
@@ -53,7 +53,7 @@ async fn unknown_group_in_a_file_is_a_warning_until_it_is_created() {
     let carol = member(&app, CAROL, &[]).await;
     assert_eq!(warnings(&app, "wiki.example.org").await, [Warning::UnknownGroup { group: group("staff") }]);
     assert_eq!(open(&carol, WIKI).await, NOT_LISTED);
-    app.portal.admin.groups().add_member(&CAROL, &group("Staff")).await.done();
+    app.portal.organisation.management.groups().add_member(&CAROL, &group("Staff")).await.done();
     assert!(warnings(&app, "wiki.example.org").await.is_empty());
     assert_eq!(open(&carol, WIKI).await, ADMITTED);
 }

@@ -23,7 +23,7 @@ async fn removed_application_gets_no_response_from_any_instance() {
     let (ssh, _, phone) = ssh_and_ada().await;
     let other = ssh.via(&ssh.app.second_instance().await);
     assert_eq!(other.status().await, Accept);
-    ssh.app.portal.admin.applications().remove("SSH").await.done();
+    ssh.app.portal.organisation.management.applications().remove("SSH").await.done();
     assert_eq!(ssh.log_in_with(&phone).await, Silence);
     ssh.app.advance(STEP);
     assert_eq!(other.log_in_with(&phone).await, Silence);
@@ -71,7 +71,7 @@ async fn only_level_2_is_possible() {
 
     at_level(2).await.done();
     let raise = serde_json::from_value(json!({ "level": 3 })).expect("settings");
-    let refusal = app.portal.admin.applications().change("SSH", &raise).await.refusal();
+    let refusal = app.portal.organisation.management.applications().change("SSH", &raise).await.refusal();
     assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::RadiusLevel));
 }
 
@@ -142,7 +142,7 @@ async fn proxy_states_are_returned_in_their_order() {
 #[tokio::test]
 async fn previous_secret_works_until_it_is_removed() {
     let (ssh, _, phone) = ssh_and_ada().await;
-    let admin = &ssh.app.portal.admin;
+    let admin = &ssh.app.portal.organisation.management;
     let old = Client::legacy(&ssh.app).await;
     let new =
         old.with_secret(admin.applications().replace_secret("Legacy").await.done().secret.expect("a secret").expose());
@@ -181,7 +181,7 @@ async fn accounting_is_acknowledged_only_for_a_client_with_the_secret_and_uses_n
     let request = ssh.right_request(&phone).with(PROXY_STATE, "hop").into_accounting(&ssh.secret);
 
     let calls = ssh.app.store.calls();
-    let response = ssh.app.portal.radius.respond(ssh.source, &request.encode()).await.expect("a response");
+    let response = ssh.app.portal.organisation.radius.respond(ssh.source, &request.encode()).await.expect("a response");
     assert!(ssh.app.store.calls() - calls <= 1, "more than the catalog was read");
 
     let response = Message::decode(&response.datagram).expect("a packet");

@@ -125,7 +125,7 @@ async fn enrolment_cannot_be_confirmed() {
 async fn what_cannot_be_a_code_is_not_counted_and_the_admin_is_told_once() {
     let (ssh, ada, phone) = ssh_and_ada().await;
     assert_eq!(ssh.log_in(ADA, format!("Winter.2026{}", phone.code(ssh.app.now()))).await, Reject);
-    let shown = ssh.app.portal.admin.applications().get(&ssh.id).await.done().refusals;
+    let shown = ssh.app.portal.organisation.management.applications().get(&ssh.id).await.done().refusals;
     assert_eq!(shown[0].error, "not_a_code");
     assert!(!format!("{shown:?}").contains("Winter"));
 

@@ -184,7 +184,7 @@ fn has_right_code(request: &Message, client: &Client, name: &str, phone: &Phone)
 
 async fn check_login(login: &Login, client: &Client, name: &str, phone: &Phone) -> Outcome {
     let datagram = login.datagram(name, &client.secret);
-    let Some(response) = client.app.portal.radius.respond(client.source, &datagram).await else {
+    let Some(response) = client.app.portal.organisation.radius.respond(client.source, &datagram).await else {
         return Outcome::Silence;
     };
     let request = Message::decode(&datagram).expect("only a well-formed request is answered");

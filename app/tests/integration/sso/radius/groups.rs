@@ -12,7 +12,7 @@ async fn firewall_and_ada(groups: &[String], settings: Value) -> (Client, Phone)
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
     for group in groups {
-        app.portal.admin.groups().add_member(&ADA, &group.parse().expect("a name")).await.done();
+        app.portal.organisation.management.groups().add_member(&ADA, &group.parse().expect("a name")).await.done();
     }
     (Client::add(&app, "Firewall", "192.0.2.1", settings).await, phone)
 }
@@ -34,7 +34,7 @@ async fn accept_and_its_repetition_have_groups_only_in_the_chosen_attribute() {
         (json!({ "radius_groups": "" }), ["", ""]),
     ] {
         let fields = serde_json::from_value(change.clone()).expect("settings");
-        client.app.portal.admin.applications().change(&client.id, &fields).await.done();
+        client.app.portal.organisation.management.applications().change(&client.id, &fields).await.done();
         client.app.advance(STEP);
 
         let request = client.right_request(&phone).signed(&client.secret);

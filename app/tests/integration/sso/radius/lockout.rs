@@ -145,12 +145,12 @@ async fn owner_unlocks_after_step_up_and_the_count_begins_again() {
     lock(&ssh, &phone).await;
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     app.advance(STEP_UP_WINDOW);
-    let refusal = app.portal.radius.unlock(&ada.signed_in(), &ssh.id).await.refusal();
+    let refusal = app.portal.organisation.radius.unlock(&ada.signed_in(), &ssh.id).await.refusal();
     assert!(matches!(refusal, Refusal::StepUp { .. }), "{refusal:?}");
     assert_eq!(ssh.log_in_with(&phone).await, Reject);
 
     app.portal.sign_in.step_up(&ada.context, &totp(&phone.code(app.now()))).await.done();
-    assert_eq!(app.portal.radius.unlock(&ada.signed_in(), &ssh.id).await.done().as_deref(), Some("SSH"));
+    assert_eq!(app.portal.organisation.radius.unlock(&ada.signed_in(), &ssh.id).await.done().as_deref(), Some("SSH"));
     let activity = app.portal.accounts.activity(&ada.context).await.done();
     for kind in [EventKind::ApplicationLocked, EventKind::ApplicationUnlocked] {
         assert_eq!(activity.iter().filter(|event| event.kind == kind).count(), 1, "{kind:?}");
@@ -183,10 +183,10 @@ async fn unlocking_lifts_no_other_lockout() {
     lock(&vpn, &phone).await;
     let bob = app.visitor().await.sign_in(BOB).await;
 
-    assert_eq!(app.portal.radius.unlock(&bob.signed_in(), &ssh.id).await.done(), None);
+    assert_eq!(app.portal.organisation.radius.unlock(&bob.signed_in(), &ssh.id).await.done(), None);
 
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
-    app.portal.radius.unlock(&ada.signed_in(), &vpn.id).await.done();
+    app.portal.organisation.radius.unlock(&ada.signed_in(), &vpn.id).await.done();
     assert_eq!([ssh.log_in_with(&phone).await, vpn.log_in_with(&phone).await], [Reject, Accept]);
 }
 

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use postern_admin::DirectoryRequest;
 use postern_directory::{Entry, EntryProblemKind};
+use postern_management::DirectoryRequest;
 use postern_testing::MemoryStore;
 
 use super::setup::{Client, Outcome, STEP};
@@ -66,7 +66,7 @@ async fn name_may_have_the_domain_of_its_entry_and_no_other() {
     ssh.app.sync_directory().await;
 
     assert!(!passes(&ssh, r"OTHER\asmith", &anna).await);
-    let refusals = ssh.app.portal.admin.applications().get(&ssh.id).await.done().refusals;
+    let refusals = ssh.app.portal.organisation.management.applications().get(&ssh.id).await.done().refusals;
     assert_eq!(refusals[0].value.as_deref(), Some(r"OTHER\asmith"));
 
     for name in ["asmith@corp.example.org", "asmith@corp", r"\asmith", r"CORP\anna@example.org"] {
@@ -146,7 +146,7 @@ async fn principal_name_reaches_nobody_while_it_is_the_address_of_a_later_accoun
     assert!(!passes(&ssh, NAME, &adam).await);
     assert!(passes(&ssh, "u1017", &adam).await);
 
-    let admin = &ssh.app.portal.admin;
+    let admin = &ssh.app.portal.organisation.management;
     assert_eq!(admin.directory().contested_names().await.done(), [(NAME.to_owned(), ADAM.to_owned())]);
     assert_eq!(ssh.app.sync_directory().await.problems[0].kind, EntryProblemKind::LoginNameUnavailable);
 

@@ -115,7 +115,7 @@ async fn logs_and_the_store_hold_no_secret_code_or_password() {
     }
     assert_eq!(ssh.send_unsigned(&ssh.request(ADA, PASSWORD)).await, Silence);
 
-    let details = ssh.app.portal.admin.applications().get("SSH").await.done();
+    let details = ssh.app.portal.organisation.management.applications().get("SSH").await.done();
     // Each line begins with a time, whose microseconds have as many digits as a code.
     let lines = log.text().lines().filter_map(|line| Some(line.split_once(' ')?.1.to_owned())).collect::<Vec<_>>();
     let text = format!("{} {}", lines.join("\n"), serde_json::json!(details));

@@ -3,9 +3,10 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use postern_admin::{AdminError, ApplicationCredentials};
+use postern_admin::AdminError;
 use postern_applications::ApplicationFields;
 use postern_core::model::RadiusRefusal;
+use postern_management::ApplicationCredentials;
 use serde_json::{Value, json};
 
 use super::wire::{ACCESS_REQUEST, Message, STATE, STATUS_SERVER, USER_NAME};
@@ -54,7 +55,7 @@ pub async fn register(app: &TestApp, name: &str, mut settings: Value) -> Result<
     settings["name"] = json!(name);
     settings.as_object_mut().expect("an object").entry("who").or_insert(json!(["everyone"]));
     let fields: ApplicationFields = serde_json::from_value(settings).expect("settings");
-    app.portal.admin.applications().register(&fields).await
+    app.portal.organisation.management.applications().register(&fields).await
 }
 
 /// Returns the client of the application "SSH", and Ada with her authenticator app.
@@ -124,7 +125,7 @@ impl Client {
 
     /// Sends a request as it is, and checks the response.
     pub async fn exchange(&self, request: &Message) -> Option<Message> {
-        let response = self.app.portal.radius.respond(self.source, &request.encode()).await?;
+        let response = self.app.portal.organisation.radius.respond(self.source, &request.encode()).await?;
         let message = request.check_response(&response.datagram, &self.secret);
         assert_eq!(response.is_reject, Outcome::of(Some(&message)) == Outcome::Reject);
         Some(message)
@@ -173,7 +174,7 @@ impl Client {
 
     /// Returns the errors in the application's list of refusals, sorted.
     pub async fn errors(&self) -> Vec<String> {
-        let refusals = self.app.portal.admin.applications().get(&self.id).await.done().refusals;
+        let refusals = self.app.portal.organisation.management.applications().get(&self.id).await.done().refusals;
         let mut errors: Vec<_> = refusals.into_iter().map(|refusal| refusal.error).collect();
         errors.sort_unstable();
         errors

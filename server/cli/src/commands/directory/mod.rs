@@ -6,9 +6,9 @@ mod status_text;
 
 use anyhow::{Context as _, Result};
 use indicatif::ProgressBar;
-use postern_admin::{DirectoryDetails, RunResult};
 use postern_config::Config;
 use postern_directory::{Hold, Outcome, Progress, RunKind};
+use postern_management::{DirectoryDetails, RunResult};
 
 pub(crate) use self::report_text::{read_problem, read_summary};
 pub(crate) use super::protocol::DirectorySummary;

@@ -2,11 +2,11 @@
 //! suggested command is quoted.
 
 use itertools::Itertools;
-use postern_admin::RunResult;
 use postern_checks::directory::hold_text;
 use postern_directory::{
     ChangeCounts, ChangeKind, Conflict, EntryProblem, Person, PlannedChange, Proposal, ReadSummary, Report,
 };
+use postern_management::RunResult;
 use postern_platform::shell;
 
 use crate::commands::text::{lines, list};

@@ -1,8 +1,8 @@
 //! Formats the state of the directory runs, for `directory status`.
 
-use postern_admin::DirectoryDetails;
 use postern_checks::directory::health_text;
 use postern_directory::{Failure, Outcome, Progress, Report, Run, RunKind};
+use postern_management::DirectoryDetails;
 
 use super::report_text::change_counts;
 use crate::commands::text::{lines, or_never, sanitize, table};

@@ -1,9 +1,9 @@
-use postern_admin::DirectoryRequest;
 use postern_checks::directory::health_text;
 use postern_directory::{
     ChangeCounts, ChangeKind, Conflict, ConflictKind, Counts, DirectoryStatus, EntryProblem, EntryProblemKind, Failure,
     Health, Person, PlannedChange, Proposal, ReadSummary, Report, Run,
 };
+use postern_management::DirectoryRequest;
 
 use super::report_text::MAX_LISTED_JOINERS;
 use super::*;

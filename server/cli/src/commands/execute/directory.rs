@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-use postern_admin::{Administration, DirectoryRequest, DirectoryRun, RunResult};
 use postern_core::engine::InternalError;
+use postern_management::Management;
+use postern_management::{DirectoryRequest, DirectoryRun, RunResult};
 use tokio::sync::mpsc::Sender;
 use tokio::time::sleep;
 
@@ -14,7 +15,7 @@ const PROGRESS_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The result of a run is sent to `replies`. A run goes on if the caller disconnects.
 pub async fn execute(
-    admin: &Administration,
+    admin: &Management,
     command: DirectoryCommand,
     replies: &Sender<Reply>,
 ) -> postern_admin::Result<Output> {
@@ -53,7 +54,7 @@ async fn finish_with_progress(run: DirectoryRun, replies: &Sender<Reply>) -> Res
 }
 
 /// Returns a [`DirectorySummary`].
-pub async fn summarize(admin: &Administration) -> postern_admin::Result<Output> {
+pub async fn summarize(admin: &Management) -> postern_admin::Result<Output> {
     let summary = DirectorySummary {
         is_connected: admin.directory().status().await?.is_some(),
         linked_accounts: admin.directory().linked_accounts().await?,

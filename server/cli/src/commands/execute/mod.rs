@@ -1,6 +1,6 @@
 //! Executes the requests of commands, either in the server or directly in the CLI process.
 //!
-//! `organisation` and `directory` call only [`Administration`]. This file has what only the command line may do: it
+//! `organisation` and `directory` call only [`Management`]. This file has what only the command line may do: it
 //! handles the store as a whole, the first administrator, and the secrets and users of MFA API keys.
 
 mod checks;
@@ -11,12 +11,13 @@ mod organisation;
 
 use data_encoding::BASE64;
 use postern_admin::status_api::Process;
-use postern_admin::{AdminError, AdminRefusal, Administration};
+use postern_admin::{AdminError, AdminRefusal};
 use postern_backup_files::Export;
 use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::metrics::best_effort;
 use postern_core::model::Refusal;
 use postern_identity::audit::Action;
+use postern_management::Management;
 use postern_mfa_api::{AdminRotation, ApiCredentials, MfaApi, MfaApiRefusal};
 use postern_store::Reads;
 use postern_tasks::upkeep;
@@ -39,7 +40,7 @@ pub(super) async fn execute(
     replies: Sender<Reply>,
 ) {
     let command = request.name();
-    let admin = services.admin.for_command(user);
+    let admin = services.admin.clone().map(|admin| admin.for_command(user));
     let is_read_only = request.is_read_only();
 
     let (mut outcome, reads) = Reads::track(Box::pin(dispatch(services, &admin, request, process, &replies))).await;
@@ -67,7 +68,7 @@ pub(super) async fn execute(
 /// Returns the last reply. Streaming stops early if the caller disconnects.
 async fn dispatch(
     services: &CommandServices,
-    admin: &Administration,
+    admin: &Management,
     request: Request,
     process: Option<&dyn Process>,
     replies: &Sender<Reply>,
@@ -157,14 +158,14 @@ async fn dispatch(
     }))
 }
 
-async fn setup_link(services: &CommandServices, admin: &Administration) -> Result<Output, CommandError> {
+async fn setup_link(services: &CommandServices, admin: &Management) -> Result<Output, CommandError> {
     match services.setup.issue_link(admin.caller().actor()).await? {
         Some(link) => Ok(Output::new(&link, text::setup_link)),
         None => Err(CommandError::Refused { code: "has-administrator", message: text::HAS_ADMINISTRATOR.to_owned() }),
     }
 }
 
-async fn api_keys(mfa_api: &MfaApi, admin: &Administration, command: ApiKeysCommand) -> Result<Output, CommandError> {
+async fn api_keys(mfa_api: &MfaApi, admin: &Management, command: ApiKeysCommand) -> Result<Output, CommandError> {
     let service = admin.api_keys();
     let actor = admin.caller().actor();
     let done = |()| Output::done();

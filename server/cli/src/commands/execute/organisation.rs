@@ -1,5 +1,5 @@
 //! Executes the commands for people, applications and the audit log. Like the console and the admin API, they get
-//! nothing but an [`Administration`], so its rules and audit events apply to them too.
+//! nothing but an [`Management`], so its rules and audit events apply to them too.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
@@ -8,8 +8,7 @@ use std::net::SocketAddr;
 use futures::TryStreamExt as _;
 use futures::stream::BoxStream;
 use postern_admin::{
-    AccountAction, AccountOperation, AccountQuery, ActionOutcome, Administration, ApplicationAdmins,
-    ApplicationCredentials, AuditQuery, ExportFormat, GroupFields, Result, ReviewFormat, parse_end_date,
+    AccountAction, AccountOperation, AccountQuery, ActionOutcome, AuditQuery, ExportFormat, Result, parse_end_date,
 };
 use postern_applications::{ApplicationFields, RecipeChoice};
 use postern_core::engine::{InternalError, Paged};
@@ -17,6 +16,8 @@ use postern_core::metrics::best_effort;
 use postern_core::model::{Language, Secret};
 use postern_identity::admission::Invitee;
 use postern_identity::people::{AccountOrder, LifecycleState};
+use postern_management::Management;
+use postern_management::{ApplicationAdmins, ApplicationCredentials, GroupFields, ReviewFormat};
 use serde_json::json;
 use tokio::sync::mpsc::Sender;
 
@@ -28,7 +29,7 @@ use crate::commands::protocol::{
 use crate::commands::{apps_text, recipes, text};
 
 pub async fn accounts(
-    admin: &Administration,
+    admin: &Management,
     command: AccountsCommand,
     mail_failure: Option<String>,
     replies: &Sender<Reply>,
@@ -75,13 +76,13 @@ pub async fn accounts(
             Output::new(&groups, text::groups)
         }
         Command::Role(RoleCommand::Grant { account, role, key }) => {
-            done(admin.accounts().grant_role(&account.name, role, key.as_deref()).await?)
+            done(admin.roles().grant_role(&account.name, role, key.as_deref()).await?)
         }
-        Command::Role(RoleCommand::Revoke(account)) => done(admin.accounts().revoke_role(&account.name).await?),
+        Command::Role(RoleCommand::Revoke(account)) => done(admin.roles().revoke_role(&account.name).await?),
     })
 }
 
-async fn apply(admin: &Administration, account: &str, operation: &AccountOperation) -> Result<Output> {
+async fn apply(admin: &Management, account: &str, operation: &AccountOperation) -> Result<Output> {
     let action = operation.action;
     if action == AccountAction::Delete {
         let lookup = admin.diagnosis().applications_without_logout(&account).await;
@@ -117,7 +118,7 @@ fn account_state(state: LifecycleState, remedy: &str) -> Output {
     Output { text: format!("Done. The account is still disabled: {remedy} to let it sign in.\n"), ..Output::done() }
 }
 
-async fn invite(admin: &Administration, args: InviteArgs) -> Result<Output> {
+async fn invite(admin: &Management, args: InviteArgs) -> Result<Output> {
     let InviteArgs { addresses, file, username: user_name, mut groups, language, until } = args;
     let ends_at = until.map(|text| parse_end_date(&text, admin.time_zone())).transpose()?;
     groups.sort();
@@ -144,7 +145,7 @@ async fn invite(admin: &Administration, args: InviteArgs) -> Result<Output> {
 }
 
 pub async fn apps(
-    admin: &Administration,
+    admin: &Management,
     command: AppsCommand,
     radius_address: Option<SocketAddr>,
     replies: &Sender<Reply>,
@@ -193,7 +194,7 @@ pub async fn apps(
     })
 }
 
-pub async fn groups(admin: &Administration, command: GroupsCommand) -> Result<Output> {
+pub async fn groups(admin: &Management, command: GroupsCommand) -> Result<Output> {
     let service = admin.groups();
     Ok(match command {
         GroupsCommand::Create { name, description } => {
@@ -216,7 +217,7 @@ pub async fn groups(admin: &Administration, command: GroupsCommand) -> Result<Ou
     })
 }
 
-pub async fn invitations(admin: &Administration, command: InvitationsCommand) -> Result<Output> {
+pub async fn invitations(admin: &Management, command: InvitationsCommand) -> Result<Output> {
     let service = admin.invitations();
     Ok(match command {
         InvitationsCommand::List => {
@@ -229,7 +230,7 @@ pub async fn invitations(admin: &Administration, command: InvitationsCommand) ->
     })
 }
 
-pub async fn hardware_tokens(admin: &Administration, command: HardwareTokensCommand) -> Result<Output> {
+pub async fn hardware_tokens(admin: &Management, command: HardwareTokensCommand) -> Result<Output> {
     let service = admin.hardware_tokens();
     let done = |()| Output::done();
     Ok(match command {
@@ -247,7 +248,7 @@ pub async fn hardware_tokens(admin: &Administration, command: HardwareTokensComm
     })
 }
 
-pub async fn audit(admin: &Administration, command: AuditCommand, replies: &Sender<Reply>) -> Result<Output> {
+pub async fn audit(admin: &Management, command: AuditCommand, replies: &Sender<Reply>) -> Result<Output> {
     let AuditCommand::Export { account, application, action, since, until, csv } = command else {
         let result = admin.audit().verify().await?;
         return Ok(Output { has_failed: !result.problems.is_empty(), ..Output::new(&result, text::verification) });
@@ -268,7 +269,7 @@ async fn send_chunks(
     Ok(Output::done())
 }
 
-pub async fn gate(admin: &Administration, GateCommand::Check { account, url }: GateCommand) -> Result<Output> {
+pub async fn gate(admin: &Management, GateCommand::Check { account, url }: GateCommand) -> Result<Output> {
     let verdict = admin.diagnosis().check_access(&account.name, &url).await?;
     Ok(Output { has_failed: !verdict.is_allowed(), ..Output::new(&verdict, |it| text::lines([it.describe()])) })
 }

@@ -11,7 +11,7 @@ async fn outage_gives_503_for_a_stored_application_and_leaves_public_paths_of_th
     let paths = json!([{ "path": "/public", "public": true }]);
     let notes = json!({ "name": "Notes", "hosts": ["notes.example.org"], "paths": paths });
     let notes = serde_json::from_value(notes).expect("settings");
-    app.services().admin.applications().register(&notes).await.expect("valid settings");
+    app.services().organisation.management.applications().register(&notes).await.expect("valid settings");
     app.redis().stop();
 
     app.advance(2);

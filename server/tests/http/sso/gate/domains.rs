@@ -187,7 +187,7 @@ async fn frames_of_an_application_with_several_hosts_use_up_no_codes() {
     let hosts = ["cam.example.org", "cam-api.example.org"];
     let camera = json!({ "name": "Camera", "hosts": hosts, "who": ["@example.org"], "level": 1 });
     let camera = serde_json::from_value(camera).expect("settings");
-    app.services().admin.applications().register(&camera).await.expect("valid settings");
+    app.services().organisation.management.applications().register(&camera).await.expect("valid settings");
     app.advance(2);
     let mut ada = signed_in(&app, ADA).await;
 

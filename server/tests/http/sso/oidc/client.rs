@@ -5,8 +5,8 @@ use std::net::SocketAddr;
 
 use axum::routing::post;
 use data_encoding::BASE64URL_NOPAD;
-use postern_admin::{ApplicationCredentials, GroupFields};
 use postern_applications::{ApplicationFields, Declarations, Source};
+use postern_management::{ApplicationCredentials, GroupFields};
 use reqwest::{Method, StatusCode};
 use ring::signature::{ECDSA_P256_SHA256_FIXED, RSA_PKCS1_2048_8192_SHA256, RsaPublicKeyComponents, UnparsedPublicKey};
 use serde_json::Value;
@@ -64,7 +64,7 @@ pub fn declare(app: &TestApp, id: &str, secret: Option<&str>, fields: Applicatio
 /// Creates a group without members.
 pub async fn create_group(app: &TestApp, name: &str) {
     let fields = GroupFields { name: Some(name.to_owned()), description: None };
-    app.services().admin.groups().create(&fields).await.expect("a new group");
+    app.services().organisation.management.groups().create(&fields).await.expect("a new group");
 }
 
 /// Returns the settings of an application that admits every account at level 1.
@@ -211,7 +211,7 @@ impl Client {
 
     pub async fn register_without_signing_keys(app: &TestApp, fields: ApplicationFields) -> Self {
         let ApplicationCredentials { id, client_secret, .. } =
-            app.services().admin.applications().register(&fields).await.expect("valid settings");
+            app.services().organisation.management.applications().register(&fields).await.expect("valid settings");
         let secret = client_secret.as_ref().map_or("", |secret| secret.expose());
         let redirect_uri = fields.redirect_uris.expect("redirect URIs").remove(0);
         Self { redirect_uri, ..Self::new(app.api_client(), &id, secret) }

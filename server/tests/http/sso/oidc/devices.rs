@@ -307,7 +307,7 @@ async fn account_page_signs_out_one_device_whose_session_has_timed_out() {
 #[tokio::test]
 async fn admin_signs_out_one_device_of_the_named_account() {
     let (app, receiver, notes, mut lost) = portal_with_logouts().await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     let ended = notes.sign_in(&mut lost, &[ALL_SCOPES]).await;
     let device = device_with(&app, "Notes").await.parse().expect("a handle");
     let mut laptop = signed_in(&app, ADA).await;
@@ -433,7 +433,7 @@ mod slow {
                 pass_email_step(&app, &mut laptop, ADA).await.page(200, "Your applications");
                 wiki.sign_in(&mut laptop, &[ALL_SCOPES]).await;
             }
-            app.services().oidc.end_invalid_grants().await.expect("a store");
+            app.services().organisation.oidc.end_invalid_grants().await.expect("a store");
             for (client, tokens) in &mut in_daily_use {
                 if day % 7 == 0 {
                     // The response is lost.

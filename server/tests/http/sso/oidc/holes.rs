@@ -152,7 +152,10 @@ async fn script_cannot_be_a_target() {
             ApplicationFields { backchannel_logout_uri: Some(uri.into()), ..settings("Evil") },
             ApplicationFields { url: Some(uri.into()), ..settings("Evil") },
         ] {
-            assert!(app.services().admin.applications().register(&fields).await.is_err(), "{fields:?}");
+            assert!(
+                app.services().organisation.management.applications().register(&fields).await.is_err(),
+                "{fields:?}"
+            );
         }
 
         for client in client.in_both_modes() {
@@ -177,7 +180,7 @@ async fn refresh_does_not_outlive_rights() {
     let mut grace = signed_in(&app, GRACE).await;
     let fields = ApplicationFields { who: Some(vec!["group:staff".into(), GRACE.into()]), ..settings("Notes") };
     let client = Client::register(&app, fields).await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     let staff = "staff".parse();
     let staff = staff.expect("a group name");
     admin.groups().add_member(&ADA, &staff).await.expect("an account");
@@ -242,7 +245,7 @@ async fn request_cannot_be_changed_after_it_was_checked() {
     }
 
     let moved = ApplicationFields { redirect_uris: Some(vec!["https://new.example.org/".into()]), ..settings("Wiki") };
-    app.services().admin.applications().change("Wiki", &moved).await.expect("valid settings");
+    app.services().organisation.management.applications().change("Wiki", &moved).await.expect("valid settings");
     assert_error_page(&browser.get(&resume).await);
 }
 

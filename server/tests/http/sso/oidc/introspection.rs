@@ -50,7 +50,8 @@ async fn token_of_another_client_is_inactive_and_admins_see_why() {
     assert_eq!(introspect(&mail, &tokens.access).await, inactive());
     assert_eq!(introspect(&wiki, &tokens.access).await["active"], true);
 
-    let refusals = app.services().admin.applications().get("Mail").await.expect("an application").refusals;
+    let refusals =
+        app.services().organisation.management.applications().get("Mail").await.expect("an application").refusals;
     let values: Vec<_> = refusals.iter().map(|refusal| refusal.value.as_deref()).collect();
     assert_eq!(values, [Some(wiki.id.as_str())]);
 }

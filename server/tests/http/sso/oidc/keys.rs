@@ -42,7 +42,7 @@ async fn instances_share_their_keys_and_keep_them_across_a_restart() {
     let (jwks, other) = tokio::join!(first.get(JWKS), second.get(JWKS));
     assert_eq!(jwks, other, "both have generated keys at once");
 
-    app.services().admin.applications().rotate_signing_keys(false).await.expect("new keys");
+    app.services().organisation.management.applications().rotate_signing_keys(false).await.expect("new keys");
     let rotated = second.get(JWKS).await;
     assert_eq!((&key_ids(&rotated)[..2], key_ids(&rotated).len()), (&key_ids(&jwks)[..], 4));
 
@@ -56,7 +56,8 @@ async fn rotation_publishes_keys_a_day_before_they_sign_and_keeps_the_old_ones()
     let old = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
     let before = client.get(JWKS).await;
 
-    let signs_from = app.services().admin.applications().rotate_signing_keys(false).await.expect("new keys");
+    let signs_from =
+        app.services().organisation.management.applications().rotate_signing_keys(false).await.expect("new keys");
     assert_eq!(signs_from.unix_secs(), app.unix_time() + DAY);
 
     let announced = client.get(JWKS).await;
@@ -80,7 +81,7 @@ async fn rotation_publishes_keys_a_day_before_they_sign_and_keeps_the_old_ones()
 async fn dropping_old_keys_withdraws_them_at_once() {
     let (app, client, mut browser) = portal().await;
     let old = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
-    app.services().admin.applications().rotate_signing_keys(true).await.expect("new keys");
+    app.services().organisation.management.applications().rotate_signing_keys(true).await.expect("new keys");
     let jwks = client.get(JWKS).await;
     assert_eq!((key_ids(&jwks).len(), verify(&jwks, &old.id_token)), (2, None));
     assert_eq!(client.error(&mut browser, &[("id_token_hint", &old.id_token)]).await, "invalid_request");

@@ -17,7 +17,7 @@ enum Departure {
 
 impl Departure {
     async fn apply(self, app: &TestApp, address: &str) {
-        let admin = &app.services().admin;
+        let admin = &app.services().organisation.management;
         match self {
             Self::Disabled => admin.accounts().disable(&address).await.expect("an account"),
             Self::Deleted => admin.accounts().delete(&address).await.expect("an account"),
@@ -52,7 +52,7 @@ async fn every_application_gets_a_logout_with_sub_however_long_ago_the_person_si
                 sign_ins.push(client.sign_in(&mut browser, &[]).await);
             }
             app.advance(days * DAY);
-            app.services().oidc.end_invalid_grants().await.expect("a store");
+            app.services().organisation.oidc.end_invalid_grants().await.expect("a store");
             departure.apply(&app, &address).await;
             for ((client, receiver), tokens) in applications.iter().zip(&sign_ins) {
                 receiver.expect_account_logout(&app, client, tokens).await;
@@ -102,6 +102,7 @@ async fn logout_is_delivered_while_those_for_a_hanging_application_are_still_wai
     app.advance(1);
     grace.post_form(forms::SIGN_OUT, &[]).await;
     receiver.expect_logout(&app, &notes, &tokens).await;
-    let failures = app.services().admin.applications().get("Hanging").await.expect("an application").refusals;
+    let failures =
+        app.services().organisation.management.applications().get("Hanging").await.expect("an application").refusals;
     assert!(failures.is_empty(), "the logout has waited until a request to the other application failed");
 }

@@ -198,7 +198,7 @@ async fn freshness_cannot_be_relaxed_by_max_age_or_bypassed_by_refresh() {
     let earlier = client.sign_in(&mut owner.browser, &[ALL_SCOPES]).await;
 
     let fresh = ApplicationFields { fresh: Some(600), ..settings("Wiki") };
-    app.services().admin.applications().change("Wiki", &fresh).await.expect("valid settings");
+    app.services().organisation.management.applications().change("Wiki", &fresh).await.expect("valid settings");
     assert_error(&client.refresh(&earlier.refresh).await, 400, "invalid_grant");
 
     app.advance(600);
@@ -220,7 +220,7 @@ async fn freshness_cannot_be_relaxed_by_max_age_or_bypassed_by_refresh() {
 #[tokio::test]
 async fn who_admits_addresses_domains_and_groups() {
     let (app, client, mut browser) = portal().await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     admin.groups().add_member(&ADA, &"staff".parse().expect("a group name")).await.expect("an account");
     create_group(&app, "payroll").await;
     signed_in(&app, GRACE).await;

@@ -37,7 +37,7 @@ async fn confirmation_is_asked_again_if_more_scopes_were_allowed_meanwhile() {
     let allowing =
         |scope: &str| ApplicationFields { allowed_scopes: Some(vec![scope.to_owned()]), ..Default::default() };
     let terminal = Client::register_program(&app, settings("Terminal")).await;
-    let applications = app.services().admin.applications();
+    let applications = app.services().organisation.management.applications();
     applications.change("Terminal", &allowing("profile")).await.expect("a change");
     let page = terminal.authorize(&mut browser, &[PKCE[0], PKCE[1], ALL_SCOPES]).await;
 
@@ -171,7 +171,7 @@ async fn recent_code_gives_a_program_no_level_3_from_an_older_key() {
     let tokens = lenient.sign_in_public(&mut owner.browser).await;
     assert_eq!(tokens.claims["acr"], LEVELS[1]);
     let stricter = ApplicationFields { level: Some(3), ..ApplicationFields::default() };
-    app.services().admin.applications().change("Terminal", &stricter).await.expect("valid settings");
+    app.services().organisation.management.applications().change("Terminal", &stricter).await.expect("valid settings");
     lenient.assert_revoked(&tokens).await;
 }
 

@@ -45,7 +45,7 @@ async fn provider_is_off_while_no_application_is_registered() {
     Client::register(&app, settings("Wiki")).await;
     assert_eq!(statuses().await, [200; 2]);
 
-    app.services().admin.applications().remove("Wiki").await.expect("an application");
+    app.services().organisation.management.applications().remove("Wiki").await.expect("an application");
     assert_eq!(statuses().await, [404; 2]);
 }
 
@@ -116,7 +116,13 @@ async fn user_names_are_unique_and_claims_are_current() {
     let root = client.sign_in(&mut signed_in(&app, "root@example.org").await, &[ALL_SCOPES]).await;
     assert_eq!(root.claims["preferred_username"], "user", "applications give rights to some names");
     assert_eq!(first.claims["groups"], json!([]));
-    app.services().admin.groups().add_member(&ADA, &"staff".parse().expect("a group name")).await.expect("an account");
+    app.services()
+        .organisation
+        .management
+        .groups()
+        .add_member(&ADA, &"staff".parse().expect("a group name"))
+        .await
+        .expect("an account");
     assert_eq!(client.userinfo(&first.access).await.expect(200)["groups"], json!(["staff"]));
     let second = client.renew(&first).await;
     assert_eq!(second.claims["groups"], json!(["staff"]));

@@ -166,7 +166,7 @@ on_each_store! {
         let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
 
         let staff = "staff".parse().expect("a group name");
-        app.services().admin.groups().add_member(&ADA, &staff).await.expect("an account");
+        app.services().organisation.management.groups().add_member(&ADA, &staff).await.expect("an account");
 
         assert_eq!(client_of_second.renew(&tokens).await.claims["groups"], json!(["staff"]));
     }

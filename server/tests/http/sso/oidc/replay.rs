@@ -5,8 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use postern_admin::recipes::Recipe;
 use postern_applications::{ApplicationFields, RecipeChoice};
+use postern_management::recipes::Recipe;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use testkit::account::{ADA, signed_in};
@@ -15,7 +15,7 @@ use testkit::browser::Browser;
 
 use super::client::{CONFIRM, Client, PKCE, TOKEN, Tokens, VERIFIER};
 
-const RECIPES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../app/organisation/admin/recipes");
+const RECIPES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../app/organisation/management/recipes");
 
 /// The group whose members administer the application.
 const ADMINISTRATORS: &str = "it";
@@ -104,7 +104,8 @@ async fn register(app: &TestApp, recipe: &Recipe, replay: &Replay) -> Vec<Client
         level: Some(1),
         ..ApplicationFields::default()
     };
-    let registered = app.services().admin.applications().register(&fields).await.expect("a valid recipe");
+    let registered =
+        app.services().organisation.management.applications().register(&fields).await.expect("a valid recipe");
     let secret = registered.client_secret.as_ref().map_or("", |secret| secret.expose());
     let client = Client::new(app.api_client(), &registered.id, secret);
 
@@ -139,7 +140,13 @@ mod slow {
             let app = TestApp::open(Backend::Embedded).await;
             app.preload_signing_keys().await;
             let mut browser = signed_in(&app, ADA).await;
-            app.services().admin.groups().add_member(&ADA, &administrators).await.expect("an account");
+            app.services()
+                .organisation
+                .management
+                .groups()
+                .add_member(&ADA, &administrators)
+                .await
+                .expect("an account");
             let clients = register(&app, recipe, &replay).await;
 
             for client in &clients {
@@ -148,7 +155,13 @@ mod slow {
                 assert_roles(recipe, &tokens.claims["groups"], true);
             }
 
-            app.services().admin.groups().remove_member(&ADA, &administrators).await.expect("a member");
+            app.services()
+                .organisation
+                .management
+                .groups()
+                .remove_member(&ADA, &administrators)
+                .await
+                .expect("a member");
             let tokens = replay.sign_in(&clients[0], &mut browser, Credentials::Body).await;
             replay.assert_sufficient(&clients[0], &tokens).await;
             assert_roles(recipe, &tokens.claims["groups"], false);

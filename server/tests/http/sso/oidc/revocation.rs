@@ -33,7 +33,7 @@ enum Cause {
 
 impl Cause {
     async fn apply(self, app: &TestApp, owner: &mut Owner, address: &str) {
-        let admin = &app.services().admin;
+        let admin = &app.services().organisation.management;
         match self {
             Self::Disabled => admin.accounts().disable(&address).await.expect("an account"),
             Self::LeftGroup => {
@@ -83,7 +83,7 @@ async fn loss_of_access_stops_tokens_at_once_and_sends_a_logout() {
         let address = format!("{cause:?}@example.org").to_lowercase();
         let mut owner = Owner::sign_up(&app, &address).await;
         let staff = "staff".parse().expect("a group name");
-        app.services().admin.groups().add_member(&address, &staff).await.expect("an account");
+        app.services().organisation.management.groups().add_member(&address, &staff).await.expect("an account");
         let tokens = client.sign_in(&mut owner.browser, &[ALL_SCOPES]).await;
         let code = client.code(&mut owner.browser, &[]).await;
         cause.apply(&app, &mut owner, &address).await;
@@ -238,7 +238,7 @@ async fn stricter_settings_stop_tokens_at_once_and_send_logouts() {
         ApplicationFields { level: Some(2), ..receiver.settings("Notes") },
         ApplicationFields { who: Some(vec![GRACE.into()]), ..receiver.settings("Notes") },
     ] {
-        app.services().admin.applications().change("Notes", &stricter).await.expect("valid settings");
+        app.services().organisation.management.applications().change("Notes", &stricter).await.expect("valid settings");
         client.assert_revoked(&tokens).await;
     }
 
@@ -249,7 +249,8 @@ async fn stricter_settings_stop_tokens_at_once_and_send_logouts() {
 async fn wait_for_refusal(app: &TestApp, status: &str) {
     app.services().upkeep.catch_up().await.expect("a store");
     until("the failure is shown to admins", async || {
-        let refusals = app.services().admin.applications().get("Notes").await.expect("an application").refusals;
+        let refusals =
+            app.services().organisation.management.applications().get("Notes").await.expect("an application").refusals;
         refusals.iter().any(|refusal| refusal.value.as_deref() == Some(status))
     })
     .await;

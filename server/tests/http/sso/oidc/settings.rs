@@ -16,13 +16,19 @@ fn fields(settings: Value) -> ApplicationFields {
 }
 
 async fn change_wiki(app: &TestApp, settings: Value) {
-    app.services().admin.applications().change("Wiki", &fields(settings)).await.expect("valid settings");
+    app.services()
+        .organisation
+        .management
+        .applications()
+        .change("Wiki", &fields(settings))
+        .await
+        .expect("valid settings");
 }
 
 #[tokio::test]
 async fn http_redirect_uri_works_only_on_a_private_address_and_with_the_switch() {
     let (app, _, mut browser) = portal().await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     let photos = |host: &str, allow_http: Option<bool>| {
         fields(json!({
             "name": "Photos",
@@ -61,7 +67,13 @@ async fn application_that_cannot_ask_for_offline_access_gets_it_by_its_settings(
 async fn application_with_fixed_scopes_gets_the_groups_as_written_by_its_settings() {
     let (app, client, mut browser) = portal().await;
     for group in ["staff", "GrafanaAdmin"] {
-        app.services().admin.groups().add_member(&ADA, &group.parse().expect(group)).await.expect("an account");
+        app.services()
+            .organisation
+            .management
+            .groups()
+            .add_member(&ADA, &group.parse().expect(group))
+            .await
+            .expect("an account");
     }
     let fixed = [("scope", "openid profile email")];
 
@@ -81,7 +93,8 @@ async fn application_gets_only_its_allowed_scopes() {
     let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
 
     assert_eq!((tokens.body["scope"].as_str(), tokens.refresh.as_str()), (Some("openid email"), ""));
-    let (_, preview) = app.services().admin.applications().preview_claims("Wiki", &ADA).await.expect("claims");
+    let (_, preview) =
+        app.services().organisation.management.applications().preview_claims("Wiki", &ADA).await.expect("claims");
     for claims in [client.userinfo(&tokens.access).await.expect(200), tokens.claims, json!(preview)] {
         assert_eq!(["email", "name", "groups"].map(|name| claims.get(name).is_some()), [true, false, false]);
     }
@@ -122,7 +135,8 @@ async fn allowed_scopes_must_include_what_the_application_always_gets() {
 
     for mut settings in [json!({ "scopes": ["groups"] }), json!({ "send_groups": ["*=user"] })] {
         settings["allowed_scopes"] = json!(["email"]);
-        let result = app.services().admin.applications().change("Wiki", &fields(settings)).await.map(drop);
+        let result =
+            app.services().organisation.management.applications().change("Wiki", &fields(settings)).await.map(drop);
 
         let Err(AdminError::Refused(AdminRefusal::InvalidApplication(field))) = result else { panic!("{result:?}") };
         assert_eq!(field.name(), "allowed_scopes");
@@ -146,7 +160,7 @@ async fn unused_refresh_token_works_for_the_lifetime_of_its_application() {
 #[tokio::test]
 async fn previous_secret_works_beside_the_new_one_until_it_is_removed() {
     let (app, old, mut browser) = portal().await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     let tokens = old.sign_in(&mut browser, &[ALL_SCOPES]).await;
     let secret = admin.applications().replace_secret("Wiki").await.expect("a change").client_secret.expect("a secret");
     let new = Client { secret: secret.expose().clone(), ..old.clone() };

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use postern_admin::GroupFields;
 use postern_core::model::Role;
 use postern_core::rules::limits::MAX_APPS;
+use postern_management::GroupFields;
 use postern_testing::Authenticator;
 use serde_json::json;
 use testkit::account::{ADA, GRACE, Owner, factor_id, pending_sign_in, signed_in, wait_for_code};
@@ -109,13 +109,13 @@ async fn every_form_rejection_shows_a_distinct_message() {
 async fn check_own_end_date(collector: &mut ErrorCollector) {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
 
     // The last administrator gets no end date.
     add_key(&mut signed_in(&app, GRACE).await, &mut Authenticator::new(2)).await;
     let factors = admin.inspection().account(&GRACE).await.expect("an account").factors;
     let approval_code = factors.iter().find_map(|factor| factor.approval_code.as_deref());
-    admin.accounts().grant_role(&GRACE, Role::Administrator, approval_code).await.expect("a role");
+    admin.roles().grant_role(&GRACE, Role::Administrator, approval_code).await.expect("a role");
     let ends_at = "2100-01-01T00:00:00Z".parse().expect("a time");
     admin.accounts().set_end_date(&ADA, Some(ends_at)).await.expect("an end date");
 
@@ -145,7 +145,7 @@ async fn check_setup(collector: &mut ErrorCollector) {
 async fn check_adding_methods(collector: &mut ErrorCollector) {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = signed_in(&app, ADA).await;
-    let admin = &app.services().admin;
+    let admin = &app.services().organisation.management;
     admin.applications().register(&settings("Wiki")).await.expect("valid settings");
     let stricter = serde_json::from_value(json!({ "level": 3, "level_from": "2002-03-22" })).expect("settings");
     admin.applications().change("Wiki", &stricter).await.expect("valid settings");
@@ -177,7 +177,7 @@ async fn check_administrator(collector: &mut ErrorCollector) {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let interns = GroupFields { name: Some("interns".into()), description: None };
-    let interns = app.services().admin.groups().create(&interns).await.expect("a group");
+    let interns = app.services().organisation.management.groups().create(&interns).await.expect("a group");
     let id = &*app.services().admin.inspection().account(&ADA).await.expect("an account").id;
     let change = |action| [("id", id), ("action", action)];
     let key = create_key(&app).await;

@@ -1,7 +1,7 @@
 //! The main column of an application's first tab.
 
-use postern_admin::{ApplicationProfile, ApplicationView, ConnectionKind, GroupView, LevelCoverage};
 use postern_core::rules::level;
+use postern_management::{ApplicationProfile, ApplicationView, ConnectionKind, GroupView, LevelCoverage};
 
 use super::draft::{ChangeKind, Draft, NO_FRESHNESS_LIMIT};
 use super::fields::{Candidates, DraftForm, fresh_field, level_field, radius_level, who_fields};

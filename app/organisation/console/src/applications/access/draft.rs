@@ -2,10 +2,12 @@
 
 use std::time::Duration;
 
-use postern_admin::{AdminRefusal, Administration, ApplicationView, Field, Result};
+use postern_admin::{AdminRefusal, Field, Result};
 use postern_applications::rules::{Member, PathPrefix};
 use postern_applications::{ApplicationFields, InvalidField, MAX_MEMBERS, PathRuleFields};
 use postern_core::rules::AllowListEntry;
+use postern_management::ApplicationView;
+use postern_management::Management;
 use serde::{Deserialize, Serialize};
 
 use crate::applications::baseline::Baseline;
@@ -208,7 +210,7 @@ impl Draft {
     /// # Errors
     /// `ChangedMeanwhile` unless the draft was made for these settings. A field that is missing or that
     /// contradicts another is refused, because a default could open something.
-    pub async fn settings(&self, admin: &Administration, application: &ApplicationView) -> Result<ApplicationFields> {
+    pub async fn settings(&self, admin: &Management, application: &ApplicationView) -> Result<ApplicationFields> {
         if self.version != application.settings.version() {
             return Err(AdminRefusal::ApplicationChanged.into());
         }
@@ -251,7 +253,7 @@ impl Draft {
         Duration::from_secs(self.fresh.unwrap_or_default())
     }
 
-    async fn who(&self, admin: &Administration, application: &ApplicationView) -> Result<Vec<String>> {
+    async fn who(&self, admin: &Management, application: &ApplicationView) -> Result<Vec<String>> {
         let saved = self.saved_who(application);
         let mut members = Vec::from_iter(self.everyone.then_some(Member::Everyone));
         members.extend(self.group.iter().map(Member::Group));

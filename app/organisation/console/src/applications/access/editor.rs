@@ -1,7 +1,7 @@
 //! A draft's form on a page of its own: always for a path rule, and for the application after a search or a mistake.
 
 use http::StatusCode;
-use postern_admin::{ApplicationView, ConnectionKind};
+use postern_management::{ApplicationView, ConnectionKind};
 
 use super::column::application_form;
 use super::draft::{ChangeKind, Draft, INHERITED_LEVEL, RuleAudience};
@@ -17,7 +17,7 @@ pub fn routes() -> Router<Console> {
     Router::new().route(paths::PATH_RULE.path(), get(load_page))
 }
 
-async fn load_page(admin: Administration, frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let (link, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
@@ -36,7 +36,7 @@ async fn load_page(admin: Administration, frame: Frame) -> UiResult {
 
 /// Responds with the form for a draft, and the reason for which it was refused.
 pub async fn reply(
-    admin: &Administration,
+    admin: &Management,
     mut frame: Frame,
     application: &ApplicationView,
     draft: Draft,

@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-use postern_admin::{AccountSummary, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView, Impact};
+use postern_admin::AccountSummary;
 use postern_applications::Warning;
+use postern_management::{AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView, Impact};
 
 use super::draft::Draft;
 use super::words::{age, announcement, rules_table, uncounted, who_tags};
@@ -26,7 +27,7 @@ pub struct Review {
 }
 
 impl Review {
-    pub async fn load(admin: &Administration, draft: &Draft, before: &ApplicationView) -> Result<Self> {
+    pub async fn load(admin: &Management, draft: &Draft, before: &ApplicationView) -> Result<Self> {
         let settings = draft.settings(admin, before).await?;
         let ApplicationChange { application, impact, digest, .. } =
             admin.applications().preview_change(&before.id, &settings).await?;

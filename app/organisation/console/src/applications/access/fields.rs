@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
-use postern_admin::{AccountPage, AccountSummary, ApplicationView, GroupView};
+use postern_admin::{AccountPage, AccountSummary};
 use postern_applications::rules::Member;
 use postern_applications::{ApplicationFields, DEFAULT_LEVEL, InvalidField, RADIUS_LEVEL};
 use postern_core::model::EnrolmentWindow;
 use postern_core::rules::{AllowListEntry, level};
+use postern_management::{ApplicationView, GroupView};
 
 use super::draft::{ChangeKind, Draft, NO_FRESHNESS_LIMIT};
 use super::words::{age, domain_label, entry_label};
@@ -84,7 +85,7 @@ pub struct Candidates {
 }
 
 impl Candidates {
-    pub async fn load(admin: &Administration, draft: &Draft) -> Result<Self> {
+    pub async fn load(admin: &Management, draft: &Draft) -> Result<Self> {
         let found = match draft.search.trim() {
             "" => None,
             search => Some(find_people(admin, search).await?),

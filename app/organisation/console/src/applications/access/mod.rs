@@ -26,7 +26,7 @@ pub(super) use fields::{initial_fields, initial_radius_fields, parse_initial_fie
 pub(super) use samples::samples;
 pub(super) use words::who_tags;
 
-use postern_admin::ApplicationView;
+use postern_management::ApplicationView;
 
 use self::draft::Draft;
 use crate::prelude::*;
@@ -37,7 +37,7 @@ pub(super) fn routes() -> Router<Console> {
 }
 
 /// Returns the draft in the URL of the page that is being loaded, and its application.
-async fn load_draft(admin: &Administration) -> Result<(Draft, ApplicationView)> {
+async fn load_draft(admin: &Management) -> Result<(Draft, ApplicationView)> {
     let draft = Draft::parse(&query_string()).ok_or(AdminRefusal::Invalid(Field::Query))?;
     let application = admin.applications().get(&draft.id).await?.application;
     Ok((draft, application))

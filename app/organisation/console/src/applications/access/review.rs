@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-use postern_admin::{AdminError, ChangeReport, LevelStart, ReviewedChange};
+use postern_admin::AdminError;
 use postern_applications::{InvalidField, PathRuleFields};
+use postern_management::{ChangeReport, LevelStart, ReviewedChange};
 use postern_web::ui::flash::{FlashContent, truncate_fields};
 use postern_web::ui::{RefusedForm, handle_refusal};
 
@@ -61,7 +62,7 @@ impl Review {
     }
 }
 
-async fn load_page(admin: Administration, mut frame: Frame) -> UiResult {
+async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
     admin.caller().require(ManageApplications)?;
     let (draft, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
@@ -177,7 +178,7 @@ fn remind_field(frame: &Frame, review: &Review) -> Option<AnyView> {
 
 #[server(prefix = "/forms", endpoint = "admin/applications/access", protocol = HtmlForm<Console>)]
 async fn save_access(draft: Text, digest: Text, start: Text, date: Text, remind: Text, enrol: Text) -> UiResult {
-    let admin: Administration = extract_with_state(&SaveAccess::state()).await?;
+    let admin: Management = extract_with_state(&SaveAccess::state()).await?;
 
     let draft = Draft::parse(draft.text()).ok_or(UiError::BadRequest)?;
     let level_start = match start.text() {
@@ -221,7 +222,7 @@ async fn save_access(draft: Text, digest: Text, start: Text, date: Text, remind:
     Ok(handle_refusal(&extract().await?, form, refusal.into()).await?)
 }
 
-async fn summarize(admin: Administration, form: SaveAccess) -> UiResult<ActionSummary> {
+async fn summarize(admin: Management, form: SaveAccess) -> UiResult<ActionSummary> {
     let draft = Draft::parse(form.draft.text()).ok_or(UiError::BadRequest)?;
     let application = admin.applications().get(&draft.id).await?.application;
     let review = Review::load(&admin, &draft, &application).await?;
@@ -248,7 +249,7 @@ async fn summarize(admin: Administration, form: SaveAccess) -> UiResult<ActionSu
 
 /// Saves a draft if it still does what the review with this `digest` has shown.
 async fn save(
-    admin: &Administration,
+    admin: &Management,
     draft: &Draft,
     digest: &str,
     start: Option<LevelStart<'_>>,

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use postern_admin::{
-    AccountPage, AccountSummary, AffectedPeople, AffectedPerson, ApplicationProfile, ApplicationView, ConnectionKind,
-    Impact, LevelCoverage,
-};
+use postern_admin::{AccountPage, AccountSummary};
 use postern_applications::{ApplicationFields, PathRuleFields, Source};
+use postern_management::{
+    AffectedPeople, AffectedPerson, ApplicationProfile, ApplicationView, ConnectionKind, Impact, LevelCoverage,
+};
 use postern_web::ui::samples::Samples;
 
 use super::column::access_column;

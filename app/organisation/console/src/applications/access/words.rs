@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use postern_admin::ApplicationView;
 use postern_applications::rules::Member;
 use postern_applications::{PathRuleFields, UpcomingLevel};
 use postern_core::rules::AllowListEntry;
 use postern_identity::i18n::time;
+use postern_management::ApplicationView;
 
 use crate::prelude::*;
 

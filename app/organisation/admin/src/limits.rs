@@ -1,7 +1,0 @@
-//! Limits on the records that every instance keeps in memory.
-
-/// The maximum number of applications in the store.
-pub(crate) const MAX_APPLICATIONS: usize = 1_000;
-
-/// The maximum number of groups.
-pub(crate) const MAX_GROUPS: usize = 5_000;

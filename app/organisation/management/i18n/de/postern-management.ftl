@@ -1,0 +1,17 @@
+import-empty = Die Datei hat keine Einträge.
+import-unknown-column = Die Spalte „{ $name }“ ist unbekannt.
+import-not-xml = Das XML ist fehlerhaft oder hat eine Dokumenttypdeklaration (Zeile { $line }).
+import-unsupported = „{ $name }“ wird nicht unterstützt.
+import-password-needed = Die Datei ist verschlüsselt. Geben Sie ihr Passwort oder ihren Transportschlüssel ein.
+import-wrong-password = Das Passwort oder der Transportschlüssel ist falsch, oder die Datei wurde verändert.
+import-token-expired = Das Token ist abgelaufen.
+import-too-many-attributes = Das XML hat zu viele oder zu lange Attribute. Erlaubt sind { $count } Attribute je Element, { $count } Namensraumpräfixe und { $bytes } Bytes je Wert.
+import-not-a-token = Der Schlüssel liefert keine reinen TOTP- oder HOTP-Codes.
+import-serial-rounded = Eine Tabellenkalkulation hat die Seriennummer auf „{ $serial }“ gerundet. Importieren Sie die Originaldatei, ohne sie in einer Tabellenkalkulation zu speichern.
+import-duplicate = Ein früherer Eintrag hat dieselbe Seriennummer oder denselben Seed.
+import-settings-differ = Das Token ist mit anderem Typ, Algorithmus, anderer Stellenzahl oder Periode bekannt. Wenn es nie bestätigt wurde, nehmen Sie es zurück und importieren Sie es erneut.
+import-seed-in-use = Token { $serial } hat denselben Seed.
+import-seed-retired = Dieses Token wurde benutzt und dann gelöscht. Es kann nicht wieder importiert werden.
+import-serial-in-use = Ein Token mit dieser Seriennummer und einem anderen Seed wird oder wurde verwendet.
+
+admin-token-report = Importiert: { $imported }. Schon bekannt: { $already_known }. Übersprungen: { $skipped }.

@@ -1,0 +1,95 @@
+//! The file formats of an access review. Both have an ending, because a proxy or a shell can hide that a transfer broke
+//! off, and a shorter list of people looks plausible.
+
+use postern_core::model::Timestamp;
+
+use super::row::Row;
+use postern_admin::spreadsheet::csv_lines;
+
+const COLUMNS: [&str; 17] = [
+    "email",
+    "name",
+    "username",
+    "application",
+    "path",
+    "closed_paths",
+    "access",
+    "admitted_by",
+    "required_level",
+    "strongest_method",
+    "level",
+    "last_used_at",
+    "recorded_since",
+    "needs_factor_by",
+    "account_ends_at",
+    "account_id",
+    "application_id",
+];
+
+/// The format of an access review.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReviewFormat {
+    /// CSV (RFC 4180), with a header, and a last line that counts the rows.
+    Csv,
+    /// One array.
+    Json,
+}
+
+impl ReviewFormat {
+    pub(super) fn beginning(self) -> String {
+        match self {
+            Self::Csv => csv_lines([COLUMNS]),
+            Self::Json => "[".to_owned(),
+        }
+    }
+
+    /// `written` is the number of rows before these.
+    pub(super) fn encode(self, rows: Vec<Row>, written: usize) -> String {
+        match self {
+            Self::Csv => csv_lines(rows.into_iter().map(cells)),
+            Self::Json => {
+                let mut text = String::new();
+                for (number, row) in (written..).zip(rows) {
+                    text.push_str(if number == 0 { "\n" } else { ",\n" });
+                    // Serialising these plain fields cannot fail.
+                    text.push_str(&serde_json::to_string(&row).unwrap_or_default());
+                }
+                text
+            }
+        }
+    }
+
+    pub(super) fn ending(self, rows: usize, started_at: Timestamp) -> String {
+        match self {
+            Self::Csv => {
+                let empty_cells = ",".repeat(COLUMNS.len() - 1);
+                format!("# End of the access review of {}. Rows: {rows}{empty_cells}\n", started_at.rfc3339())
+            }
+            Self::Json => "\n]\n".to_owned(),
+        }
+    }
+}
+
+fn cells(row: Row) -> [String; COLUMNS.len()] {
+    let level = |level: Option<u8>| level.map(|level| level.to_string()).unwrap_or_default();
+    [
+        row.email.unwrap_or_default(),
+        row.name.unwrap_or_default(),
+        row.username.unwrap_or_default(),
+        row.application,
+        row.path.unwrap_or_default(),
+        row.closed_paths.join(";"),
+        row.access.to_owned(),
+        row.admitted_by.join(";"),
+        level(row.required_level),
+        row.strongest_method.unwrap_or_default(),
+        level(row.level),
+        // An empty cell would be read as "never".
+        row.last_used_at.unwrap_or_else(|| "no record".to_owned()),
+        row.recorded_since.unwrap_or_default(),
+        row.needs_factor_by.unwrap_or_default(),
+        row.account_ends_at.unwrap_or_default(),
+        row.account_id.unwrap_or_default(),
+        row.application_id,
+    ]
+}

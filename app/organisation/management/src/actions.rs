@@ -1,0 +1,111 @@
+//! Runs the use cases of the [`AccountAction`]s that only an organisation has, and says whom an action leaves out.
+
+use postern_admin::{AccountAction, AccountOperation, AccountRef, ActionOutcome, AdminRefusal, Field, Result, parse};
+use postern_core::assurance;
+use postern_core::model::{FactorLevel, Group, Timestamp, User};
+use postern_identity::accounts::FoundAccount;
+use postern_identity::import::non_blank;
+use serde::{Deserialize, Serialize};
+
+use crate::email::Reminder;
+use crate::management::Management;
+
+/// Why an action on several people leaves one of them unchanged.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Skip {
+    AlreadyMember,
+    NotMember,
+    /// The directory gives the person this group.
+    GroupFromDirectory,
+    AlreadyDisabled,
+    /// The person has signed in, so there is no invitation any more.
+    Accepted,
+    /// The person has never signed in.
+    NotAccepted,
+    /// The invitation was revoked, or has ended with its sender's role.
+    Revoked,
+    /// The person has been sent an invitation before.
+    AlreadySent,
+    /// The person has never been sent an invitation.
+    NotSent,
+    /// The person has had an approved key, so an enrolment window would allow nothing.
+    HasHadKey,
+    /// Admins who disabled themselves could not finish the action.
+    OwnAccount,
+    /// The account has a role, and the admin may not manage roles.
+    HasRole,
+    Refused(AdminRefusal),
+}
+
+impl Management {
+    /// Runs the use case of any action, which checks the admin's permissions.
+    ///
+    /// # Errors
+    ///
+    /// As [`Administration::apply`](postern_admin::Administration::apply).
+    pub async fn apply(&self, account: AccountRef<'_>, operation: &AccountOperation) -> Result<ActionOutcome> {
+        let value = operation.value.as_deref().unwrap_or_default().trim();
+        let approval_code = non_blank(operation.approval_code.as_ref());
+
+        match operation.action {
+            AccountAction::AssignToken => self.hardware_tokens().assign(value, Some(account)).await?,
+            AccountAction::AddGroup => {
+                self.groups().change_memberships(account, &[parse(value, Field::Group)?], &[]).await?;
+            }
+            AccountAction::RemoveGroup => self.groups().remove_member(account, &parse(value, Field::Group)?).await?,
+            AccountAction::GrantRole => {
+                self.roles().grant_role(account, parse(value, Field::Role)?, approval_code).await?;
+            }
+            AccountAction::RevokeRole => self.roles().revoke_role(account).await?,
+            AccountAction::Remind => self.email().remind(account, &Reminder::SECOND_FACTOR).await?,
+            AccountAction::RemindPasskey => self.email().remind(account, &Reminder::PASSKEY).await?,
+            AccountAction::Unlink => self.directory().unlink(account).await?,
+            _ => return self.administration.apply(account, operation).await,
+        }
+        Ok(ActionOutcome::Done)
+    }
+
+    /// Returns why an action on several people makes no sense for one of them.
+    pub(crate) fn skip(&self, action: AccountAction, group: Option<&Group>, found: &FoundAccount) -> Option<Skip> {
+        let user = &found.user;
+        let account = user.account.as_ref()?;
+        let is_member = group.map(|group| account.organisation.groups.contains(&group.id));
+
+        match action {
+            AccountAction::AddGroup => is_member?.then_some(Skip::AlreadyMember),
+            AccountAction::RemoveGroup if account.organisation.has_group_from_directory(group?.id) => {
+                Some(Skip::GroupFromDirectory)
+            }
+            AccountAction::RemoveGroup => (!is_member?).then_some(Skip::NotMember),
+            AccountAction::SendInvitation | AccountAction::ResendInvitation | AccountAction::RevokeInvitation => {
+                skip_invitation(action, user, self.shared.backend.now())
+            }
+            AccountAction::Remind => {
+                let refusal = self.email().check_reminder(user, &Reminder::SECOND_FACTOR).err()?;
+                Some(Skip::Refused(refusal))
+            }
+            AccountAction::OpenEnrolment if user.is_disabled() => Some(Skip::AlreadyDisabled),
+            AccountAction::OpenEnrolment if user.is_invited() => Some(Skip::NotAccepted),
+            AccountAction::OpenEnrolment => {
+                (assurance::required_level(user) == FactorLevel::Key).then_some(Skip::HasHadKey)
+            }
+            // An account that only the directory has disabled would be enabled again with its entry.
+            AccountAction::Disable if account.disabled_at.is_some() => Some(Skip::AlreadyDisabled),
+            AccountAction::Disable => (self.caller().actor().id == Some(found.id)).then_some(Skip::OwnAccount),
+            _ => None,
+        }
+    }
+}
+
+/// Returns why an action on invitations makes no sense for a person.
+fn skip_invitation(action: AccountAction, user: &User, now: Timestamp) -> Option<Skip> {
+    match user.invitation() {
+        _ if user.is_disabled_or_ended(now) => Some(Skip::AlreadyDisabled),
+        None => Some(Skip::Accepted),
+        Some(invitation) if invitation.is_revoked => Some(Skip::Revoked),
+        Some(invitation) if action == AccountAction::SendInvitation => {
+            (!invitation.is_unsent).then_some(Skip::AlreadySent)
+        }
+        Some(invitation) => invitation.is_unsent.then_some(Skip::NotSent),
+    }
+}

@@ -1,0 +1,138 @@
+//! Admin tokens, which let a program use a part of a role.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::factor::email_code;
+use postern_core::model::{
+    AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, Permission, Secret, SessionContext,
+};
+use postern_identity::accounts::checked_name;
+use postern_identity::audit::{Action, AuditValue};
+use postern_identity::email::AccountChange;
+use strum::VariantArray as _;
+
+use crate::management::Management;
+use postern_admin::Admin;
+use postern_admin::Dependencies;
+use postern_admin::Field;
+use postern_admin::admin::step_up;
+use postern_admin::targets::account_mut;
+use postern_admin::{AdminRefusal, Result};
+
+/// The maximum number of admin tokens of an account.
+const MAX_TOKENS: usize = 10;
+
+/// The longest lifetime of an admin token, in days.
+const MAX_TOKEN_DAYS: u64 = 365;
+
+/// The parameters of a new admin token.
+#[derive(Clone, Copy, Debug)]
+pub struct NewAdminToken<'a> {
+    pub name: &'a str,
+    /// A subset of the creator's permissions. Not empty.
+    pub scopes: &'a [Permission],
+    /// The lifetime: 1 to 365 days.
+    pub days: u64,
+}
+
+/// Creates and revokes the caller's admin tokens.
+#[derive(Clone)]
+pub struct AdminTokenService {
+    admin: Admin,
+    shared: Arc<Dependencies>,
+}
+
+impl Management {
+    /// Returns the use cases for admin tokens.
+    pub fn admin_tokens(&self) -> AdminTokenService {
+        AdminTokenService { admin: self.caller().clone(), shared: self.shared.clone() }
+    }
+}
+
+impl AdminTokenService {
+    /// Returns the admin's session and key. Only a session with a fresh key manages tokens, never another token.
+    ///
+    /// # Errors
+    ///
+    /// `Forbidden` unless the admin is a session, and a step-up unless it is fresh.
+    pub fn owner(&self) -> Result<(&SessionContext, FactorId), AdminRefusal> {
+        let identity = &self.admin.identity;
+        let owner = identity.session.as_ref().zip(identity.key).ok_or(AdminRefusal::Forbidden)?;
+        if identity.is_stale { Err(step_up()) } else { Ok(owner) }
+    }
+
+    /// Creates an admin token for the caller, notifies them, and returns its value, which is not stored.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a parameter is invalid, the account has 10 tokens, or the admin is not a session that has verified its
+    /// key for this request.
+    pub async fn create(&self, new: NewAdminToken<'_>) -> Result<Secret<String>> {
+        let (context, key) = self.owner()?;
+        let id = context.session.user;
+        let name = checked_name(new.name)?;
+        if new.scopes.is_empty() || !new.scopes.iter().all(|scope| self.admin.has(*scope)) {
+            return Err(AdminRefusal::Invalid(Field::Scope).into());
+        }
+        if !(1..=MAX_TOKEN_DAYS).contains(&new.days) {
+            return Err(AdminRefusal::Invalid(Field::Days).into());
+        }
+        let entropy = &*self.shared.backend.entropy;
+        let value = AdminTokenValue(AppPasswordValue::new(id, entropy.id(), entropy.id()));
+        let scopes: Vec<_> = Permission::VARIANTS.iter().copied().filter(|scope| new.scopes.contains(scope)).collect();
+
+        self.admin
+            .transact(async |tx| {
+                let mut edit = self.shared.editor.edit(tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
+                // The session may have been ended since it was authorised, and the token must not outlive that.
+                let is_current = self.admin.is_still_authorised(&edit.user);
+                let grant = account_mut(&mut edit.user)?.organisation.role.as_mut().filter(|_| is_current);
+                let tokens = &mut grant.ok_or(AdminRefusal::Forbidden)?.tokens;
+
+                let time = tx.time_bounds();
+                tokens.retain(|token| token.is_live(time.earliest) || token.is_live(time.latest));
+                if tokens.len() >= MAX_TOKENS {
+                    return Err(AdminRefusal::TooManyAdminTokens.into());
+                }
+
+                let expires_at = tx.now + Duration::from_hours(24 * new.days);
+                tokens.push(AdminToken::new(&value, name.clone(), scopes.clone(), key, tx.now..expires_at));
+
+                let change = AccountChange::AdminTokenCreated(name.clone());
+                edit.effects.record(&edit.user, context, &email_code::KIND, &change)?;
+                edit.effects.add_values(scopes.iter().map(|scope| AuditValue::new("scopes", scope.scope())));
+                edit.effects.add_values([
+                    AuditValue::new("expires_at", &expires_at.rfc3339()),
+                    AuditValue::new("id", &value.0.id.to_string()),
+                ]);
+
+                // A token outlives the session, so every role needs an assertion to create one.
+                self.admin.require_assertion()?;
+                self.admin.save(tx, edit).await?;
+                Ok(value.to_text())
+            })
+            .await
+    }
+
+    /// Revokes one of the caller's admin tokens, with the invitations and recovery links that it has issued. Does
+    /// nothing if there is none with this id.
+    ///
+    /// # Errors
+    ///
+    /// Fails unless the admin is a session with a fresh key.
+    pub async fn revoke(&self, token: AppPasswordId) -> Result<()> {
+        let (context, _) = self.owner()?;
+        let id = context.session.user;
+        let revoked = self.shared.editor.update_account(id, |user, effects| {
+            if let Some(token) = user.admin_tokens().iter().find(|it| it.id == token) {
+                effects.audit.push(self.admin.event(Action::AdminTokenRevoked).about(id, user).detail(&token.name));
+            }
+            if let Some(account) = &mut user.account {
+                account.revoke_admin_tokens_if(|it| it.id == token);
+            }
+            Ok(())
+        });
+        Ok(revoked.await?)
+    }
+}

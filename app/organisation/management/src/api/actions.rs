@@ -1,0 +1,44 @@
+//! The route of the admin API that takes an action on an account.
+
+use postern_web::api::prelude::*;
+
+use super::AccountPath;
+use super::problems::{AccountUpdate, MembershipUpdate, TargetAccount, TokenAssignment, TokenRoute};
+use crate::authorizer::Authorizer;
+use crate::management::Management;
+use postern_admin::AccountOperation;
+use postern_admin::ActionOutcome;
+use postern_admin::IssuedRecoveryLink;
+
+pub(super) fn routes() -> ApiRouter<Authorizer> {
+    routes!(change_account)
+}
+
+/// Change an account
+#[utoipa::path(
+    post,
+    path = "/accounts/{account}/actions",
+    operation_id = "changeAccount",
+    security(("adminToken" = ["accounts:support"])),
+    params(AccountPath),
+    request_body(content = AccountOperation, description = "The change."),
+    responses(
+        (status = OK, description = "For `recovery-link`: the link and its code.", body = IssuedRecoveryLink),
+        (status = NO_CONTENT, description = "Done."),
+        ErrorResponses<(TokenRoute, TargetAccount, AccountUpdate, MembershipUpdate, TokenAssignment, StateChange, JsonBody)>,
+    ),
+)]
+async fn change_account(
+    admin: Management,
+    Path(path): Path<AccountPath>,
+    Json(operation): Json<AccountOperation>,
+) -> ApiResult<Response> {
+    // A refusal is recorded with the names that the console's forms use.
+    let value = operation.action.input().zip(operation.value.as_deref());
+    let admin = admin.with_parameters([("action", operation.action.name())]).with_parameters(value);
+
+    Ok(match admin.apply(&path.account, &operation).await? {
+        ActionOutcome::RecoveryLink(link) => Json(link).into_response(),
+        ActionOutcome::Done | ActionOutcome::State(_) => StatusCode::NO_CONTENT.into_response(),
+    })
+}

@@ -1,0 +1,191 @@
+//! The routes of the admin API for applications.
+
+use axum::extract::Query;
+use postern_applications::ApplicationFields;
+use postern_web::api::prelude::*;
+
+use super::NoParameters;
+use super::problems::{
+    ApplicationCreation, ApplicationLookup, ApplicationUpdate, SecretCreation, SecretRemoval, StoredApplication,
+    TokenRoute,
+};
+use crate::applications::ApplicationChange;
+use crate::applications::ApplicationCredentials;
+use crate::applications::ApplicationDetails;
+use crate::applications::ApplicationView;
+use crate::authorizer::Authorizer;
+use crate::management::Management;
+
+pub(super) fn routes() -> ApiRouter<Authorizer> {
+    routes!(list_applications, register_application)
+        .merge(routes!(get_application, change_application, remove_application))
+        .merge(routes!(replace_secret))
+        .merge(routes!(remove_previous_secret))
+}
+
+#[derive(Deserialize, IntoParams)]
+struct ApplicationPath {
+    /// An id or a name.
+    #[param(example = "Wiki")]
+    application: String,
+}
+
+#[derive(Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+struct DryRun {
+    /// Whether to only say what would happen.
+    dry_run: Option<bool>,
+}
+
+/// All applications.
+#[derive(Serialize, ToSchema)]
+struct ApplicationList {
+    /// The applications, by name.
+    items: Vec<ApplicationView>,
+}
+
+/// List applications
+///
+/// Includes those of the configuration files.
+#[utoipa::path(
+    get,
+    path = "/applications",
+    operation_id = "listApplications",
+    security(("adminToken" = ["accounts:read"])),
+    responses(
+        (status = OK, description = "The applications.", body = ApplicationList),
+        ErrorResponses<TokenRoute>,
+    ),
+)]
+async fn list_applications(admin: Management) -> ApiResult<Json<ApplicationList>> {
+    Ok(Json(ApplicationList { items: admin.applications().list().await? }))
+}
+
+/// Add an application
+#[utoipa::path(
+    post,
+    path = "/applications",
+    operation_id = "addApplication",
+    security(("adminToken" = ["applications:manage"])),
+    request_body(content = ApplicationFields, description = "The settings."),
+    responses(
+        (status = CREATED, description = "What the application is configured with.", body = ApplicationCredentials),
+        ErrorResponses<(TokenRoute, ApplicationCreation, StateChange, JsonBody)>,
+    ),
+)]
+async fn register_application(
+    admin: Management,
+    _: Query<NoParameters>,
+    Json(fields): Json<ApplicationFields>,
+) -> ApiResult<(StatusCode, Json<ApplicationCredentials>)> {
+    let admin = admin.with_parameters(fields.name.iter().map(|name| ("name", name)));
+    Ok((StatusCode::CREATED, Json(admin.applications().register(&fields).await?)))
+}
+
+/// Get an application
+#[utoipa::path(
+    get,
+    path = "/applications/{application}",
+    operation_id = "getApplication",
+    security(("adminToken" = ["accounts:read"])),
+    params(ApplicationPath),
+    responses(
+        (status = OK, description = "The application and its last refusals.", body = ApplicationDetails),
+        ErrorResponses<(TokenRoute, ApplicationLookup)>,
+    ),
+)]
+async fn get_application(admin: Management, Path(path): Path<ApplicationPath>) -> ApiResult<Json<ApplicationDetails>> {
+    Ok(Json(admin.applications().get(&path.application).await?))
+}
+
+/// Change an application
+///
+/// Says who loses access, and who has to add a factor. A dry run needs only `accounts:read`.
+#[utoipa::path(
+    patch,
+    path = "/applications/{application}",
+    operation_id = "changeApplication",
+    security(("adminToken" = ["applications:manage"])),
+    params(ApplicationPath, DryRun),
+    request_body(content = ApplicationFields, description = "The settings that change."),
+    responses(
+        (status = OK, description = "The changed application, and whom the change affects.", body = ApplicationChange),
+        ErrorResponses<(TokenRoute, StoredApplication, ApplicationUpdate, StateChange, JsonBody)>,
+    ),
+)]
+async fn change_application(
+    admin: Management,
+    Path(path): Path<ApplicationPath>,
+    Query(query): Query<DryRun>,
+    Json(fields): Json<ApplicationFields>,
+) -> ApiResult<Json<ApplicationChange>> {
+    if query.dry_run == Some(true) {
+        return Ok(Json(admin.applications().preview_change(&path.application, &fields).await?));
+    }
+    Ok(Json(admin.applications().change(&path.application, &fields).await?))
+}
+
+/// Remove an application
+#[utoipa::path(
+    delete,
+    path = "/applications/{application}",
+    operation_id = "removeApplication",
+    security(("adminToken" = ["applications:manage"])),
+    params(ApplicationPath),
+    responses(
+        (status = NO_CONTENT, description = "Done."),
+        ErrorResponses<(TokenRoute, StoredApplication, StateChange)>,
+    ),
+)]
+async fn remove_application(
+    admin: Management,
+    _: Query<NoParameters>,
+    Path(path): Path<ApplicationPath>,
+) -> ApiResult<StatusCode> {
+    admin.applications().remove(&path.application).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Create a new client secret
+///
+/// For a RADIUS application, this is its shared secret. The previous secret works until it is removed.
+#[utoipa::path(
+    post,
+    path = "/applications/{application}/secrets",
+    operation_id = "createClientSecret",
+    security(("adminToken" = ["applications:manage"])),
+    params(ApplicationPath),
+    responses(
+        (status = CREATED, description = "The new secret.", body = ApplicationCredentials),
+        ErrorResponses<(TokenRoute, StoredApplication, SecretCreation, StateChange)>,
+    ),
+)]
+async fn replace_secret(
+    admin: Management,
+    _: Query<NoParameters>,
+    Path(path): Path<ApplicationPath>,
+) -> ApiResult<(StatusCode, Json<ApplicationCredentials>)> {
+    Ok((StatusCode::CREATED, Json(admin.applications().replace_secret(&path.application).await?)))
+}
+
+/// Remove the previous client secret
+#[utoipa::path(
+    delete,
+    path = "/applications/{application}/secrets/previous",
+    operation_id = "removePreviousClientSecret",
+    security(("adminToken" = ["applications:manage"])),
+    params(ApplicationPath),
+    responses(
+        (status = NO_CONTENT, description = "Done."),
+        ErrorResponses<(TokenRoute, StoredApplication, SecretRemoval, StateChange)>,
+    ),
+)]
+async fn remove_previous_secret(
+    admin: Management,
+    _: Query<NoParameters>,
+    Path(path): Path<ApplicationPath>,
+) -> ApiResult<StatusCode> {
+    admin.applications().remove_previous_secret(&path.application).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

@@ -1,0 +1,557 @@
+//! Registering, changing and inspecting applications.
+
+use std::sync::Arc;
+
+use data_encoding::{BASE32_NOPAD, HEXLOWER};
+use itertools::Itertools;
+use postern_applications::{
+    AccessVerdict, Application, ApplicationFields, Catalog, Connection, Groups, IconImage, InvalidField, SecretHash,
+    Source, changed_values, is_local_url, tables,
+};
+use postern_core::engine::Transaction;
+use postern_core::model::Permission::{ManageApplications, ReadAccounts};
+use postern_core::model::{GroupId, GroupName, Secret, Timestamp};
+use postern_identity::audit::{Action, AuditEvent, AuditValue, detail};
+use postern_sso::oidc::{Claims, Provider};
+use serde_json::json;
+
+use super::administrators::ApplicationAdmins;
+use super::named_accounts::{Addresses, load_named_account_addresses, named_addresses, resolve_addresses};
+use super::views::{ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView, ConnectionKind};
+use crate::email::EmailService;
+use crate::groups::GroupService;
+use crate::management::Management;
+use crate::recipes::{Recipe, RegisteredClient, apply_recipe};
+use postern_admin::AccountRef;
+use postern_admin::AccountService;
+use postern_admin::Admin;
+use postern_admin::Dependencies;
+use postern_admin::Field;
+use postern_admin::digest::plan_digest;
+use postern_admin::limits::MAX_APPLICATIONS;
+use postern_admin::targets::Targets;
+use postern_admin::{AdminRefusal, Result};
+
+/// Registers, changes and shows applications.
+#[derive(Clone)]
+pub struct ApplicationService {
+    pub(super) admin: Admin,
+    pub(super) targets: Targets,
+    pub(super) accounts: AccountService,
+    groups: GroupService,
+    pub(super) email_service: EmailService,
+    pub(super) shared: Arc<Dependencies>,
+    pub(super) provider: Provider,
+}
+
+impl Management {
+    /// Returns the use cases for applications.
+    pub fn applications(&self) -> ApplicationService {
+        ApplicationService {
+            admin: self.caller().clone(),
+            targets: self.targets(),
+            accounts: self.accounts(),
+            groups: self.groups(),
+            email_service: self.email(),
+            shared: self.shared.clone(),
+            provider: self.provider.clone(),
+        }
+    }
+}
+
+impl ApplicationService {
+    /// Returns all applications, ordered by name.
+    ///
+    /// # Errors
+    /// Fails if the admin may not read accounts.
+    pub async fn list(&self) -> Result<Vec<ApplicationView>> {
+        self.admin.require(ReadAccounts)?;
+        let catalog = self.shared.registry.refresh().await?;
+        let applications: Vec<&Application> = catalog.applications().collect();
+        let ids: Vec<&str> = applications.iter().map(|application| application.id.as_str()).collect();
+        let last_requests = self.shared.monitor.last_requests(&ids).await?;
+        let addresses = load_named_account_addresses(&self.shared.repository, &applications).await?;
+
+        let rows = applications.into_iter().zip(last_requests);
+        Ok(rows.map(|(application, last_request)| self.view(&catalog, application, last_request, &addresses)).collect())
+    }
+
+    /// Returns an application. Here and below, `application` is an id or a name.
+    ///
+    /// # Errors
+    /// Fails if the admin may not read accounts, or there is no such application.
+    pub async fn get(&self, application: &str) -> Result<ApplicationDetails> {
+        self.admin.require(ReadAccounts)?;
+        let catalog = self.shared.registry.refresh().await?;
+        let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
+        let refusals = self.shared.monitor.refusals(&application.id).await?.into_iter().map(Into::into).collect();
+        Ok(ApplicationDetails { application: self.load_view(&catalog, application).await?, refusals })
+    }
+
+    /// Returns whether an account can use an application, and the claims about it with all scopes. There are none unless
+    /// the application uses OpenID Connect.
+    ///
+    /// # Errors
+    /// Fails if the admin may not read accounts, or there is no such application or account.
+    pub async fn preview_claims(&self, application: &str, account: AccountRef<'_>) -> Result<(AccessVerdict, Claims)> {
+        self.admin.require(ReadAccounts)?;
+        let catalog = self.shared.registry.refresh().await?;
+        let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
+        let found = self.targets.find_account(account).await?;
+        let verdict =
+            self.targets.principal(&found, &catalog)?.explain_application(application, self.shared.backend.now());
+        let claims = match application.connection {
+            Connection::OpenId(_) => Provider::preview_claims(found.id, &found.user, &catalog, &application.id)?,
+            Connection::ReverseProxy(_) | Connection::Radius(_) => Claims::default(),
+        };
+        Ok((verdict, claims))
+    }
+
+    /// Registers an application under a new id. A recipe gives the settings that `fields` leave out.
+    ///
+    /// # Errors
+    /// Fails if the admin may not manage applications, a field is invalid, a group or an address is unknown, or the
+    /// name or a host is not available.
+    pub async fn register(&self, fields: &ApplicationFields) -> Result<ApplicationCredentials> {
+        self.register_with(fields, None).await
+    }
+
+    /// Like [`Self::register`]. The same commit lets the `administrators` open the application with its recipe's role.
+    ///
+    /// # Errors
+    /// Also `NoAdminRole`, and for an account as [`GroupService::add_member`].
+    pub async fn register_with(
+        &self,
+        fields: &ApplicationFields,
+        administrators: Option<&ApplicationAdmins>,
+    ) -> Result<ApplicationCredentials> {
+        self.admin.require(ManageApplications)?;
+        let fields = resolve_addresses(&self.shared.repository, fields, self.shared.backend.now()).await?;
+        let fields = apply_recipe(fields, &self.shared.backend.settings.name, self.admin.is_command_line())
+            .map_err(AdminRefusal::InvalidApplication)?;
+        let id = HEXLOWER.encode(&self.shared.backend.entropy.id::<[u8; 16]>());
+        let secret = if fields.radius_clients.is_some() {
+            Some(self.new_shared_secret())
+        } else {
+            (fields.hosts.is_none() && fields.public != Some(true)).then(|| self.new_client_secret())
+        };
+
+        self.admin
+            .transact(async |tx| {
+                let catalog = self.shared.registry.read(tx).await?;
+                if catalog.applications().filter(|other| other.source == Source::Store).count() >= MAX_APPLICATIONS {
+                    return Err(AdminRefusal::TooManyApplications.into());
+                }
+
+                let mut fields = fields.clone();
+                let (admin_group, groups) = match administrators {
+                    Some(chosen) => {
+                        let (group, all) = Box::pin(chosen.stage(tx, &self.groups, &catalog, &mut fields)).await?;
+                        (Some(group), all)
+                    }
+                    None => (None, Arc::clone(catalog.groups())),
+                };
+
+                let application =
+                    fields.create(id.clone(), Source::Store, secret.as_ref().map(|it| it.expose().as_str()));
+                let application = application.map_err(AdminRefusal::InvalidApplication)?;
+                let stored = self.check_application(&catalog, &groups, &application, None)?;
+                let need_passkey = self.need_passkey(&application, &groups).await?;
+
+                let mut event = self.application_event(Action::ApplicationRegistered, &application);
+                event.values = changed_values(None, Some(&application));
+                self.stage_application(tx, &stored, event).await?;
+
+                let credentials = self.credentials(&catalog, &application, secret.clone());
+                Ok(ApplicationCredentials { need_passkey, admin_group, ..credentials })
+            })
+            .await
+    }
+
+    /// Says what [`Self::change`] would do, and changes nothing.
+    ///
+    /// # Errors
+    /// Fails as that does, except that reading accounts is permission enough.
+    pub async fn preview_change(&self, application: &str, fields: &ApplicationFields) -> Result<ApplicationChange> {
+        self.admin.require(ReadAccounts)?;
+        let catalog = self.shared.registry.refresh().await?;
+        let current = find_stored(&catalog, application)?;
+        let fields = resolve_addresses(&self.shared.repository, fields, self.shared.backend.now()).await?;
+        let zone = &self.shared.backend.settings.time_zone;
+        let changed =
+            fields.change(current, self.shared.backend.now(), zone).map_err(AdminRefusal::InvalidApplication)?;
+        self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;
+        self.describe_change(&catalog, current, &changed).await
+    }
+
+    /// Changes those settings of an application that `fields` gives. They apply to sessions and tokens with their next
+    /// use.
+    ///
+    /// # Errors
+    /// Fails as [`Self::register`] does, or if the application is not in the store.
+    pub async fn change(&self, application: &str, fields: &ApplicationFields) -> Result<ApplicationChange> {
+        self.commit_change(application, None, None, fields).await
+    }
+
+    /// Like [`Self::change`], for a form that has shown this [version](ApplicationFields::version) of the
+    /// settings, and would undo a later one.
+    ///
+    /// # Errors
+    /// Also `ApplicationChanged`, if the settings have another version.
+    pub async fn change_version(
+        &self,
+        application: &str,
+        version: &str,
+        fields: &ApplicationFields,
+    ) -> Result<ApplicationChange> {
+        self.commit_change(application, Some(version), None, fields).await
+    }
+
+    /// Like [`Self::change_version`], and if `digest` is given, after a preview that had this
+    /// [digest](ApplicationChange::digest).
+    ///
+    /// # Errors
+    /// Also `ChangedSincePreview`, if the change would admit other groups or accounts than in the preview.
+    pub(super) async fn commit_change(
+        &self,
+        application: &str,
+        version: Option<&str>,
+        digest: Option<&str>,
+        fields: &ApplicationFields,
+    ) -> Result<ApplicationChange> {
+        self.admin.require(ManageApplications)?;
+
+        self.admin
+            .transact(async |tx| {
+                let catalog = self.shared.registry.read(tx).await?;
+                let current = find_stored(&catalog, application)?;
+                if version.is_some_and(|shown| shown != ApplicationFields::from(current).version()) {
+                    return Err(AdminRefusal::ApplicationChanged.into());
+                }
+
+                let fields = resolve_addresses(&self.shared.repository, fields, self.shared.backend.now()).await?;
+                let zone = &self.shared.backend.settings.time_zone;
+                let changed = fields.change(current, tx.now, zone).map_err(AdminRefusal::InvalidApplication)?;
+                let stored = self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;
+
+                let change =
+                    ApplicationChange { saved: true, ..self.describe_change(&catalog, current, &changed).await? };
+                if digest.is_some_and(|shown| shown != change.digest) {
+                    return Err(AdminRefusal::ChangedSincePreview.into());
+                }
+                if changed == *current {
+                    return tx.rollback_with(change);
+                }
+
+                let mut event = self.application_event(Action::ApplicationChanged, &changed);
+                event.values = changed_values(Some(current), Some(&changed));
+                self.stage_application(tx, &stored, event.detail(changed_settings(current, &changed))).await?;
+                Ok(change)
+            })
+            .await
+    }
+
+    /// Sets the icon of an application, or removes it.
+    ///
+    /// # Errors
+    /// Fails if the admin may not manage applications, the file cannot be an icon, or the application is not in the
+    /// store.
+    pub async fn set_icon(&self, application: &str, file: Option<Vec<u8>>) -> Result<()> {
+        self.admin.require(ManageApplications)?;
+        let image = file.map(IconImage::new).transpose().map_err(AdminRefusal::InvalidIcon)?;
+        let icon_id = image.is_some().then(|| HEXLOWER.encode(&self.shared.backend.entropy.id::<[u8; 16]>()));
+
+        self.admin
+            .transact(async |tx| {
+                let catalog = self.shared.registry.read(tx).await?;
+                let current = find_stored(&catalog, application)?;
+                if current.icon_id == icon_id {
+                    return tx.rollback_with(());
+                }
+
+                let key = tables::icon(&current.id);
+                match &image {
+                    Some(image) => tx.put(&key, image, None)?,
+                    None => tx.delete(&key),
+                }
+
+                let changed = Application { icon_id: icon_id.clone(), ..current.clone() };
+                let mut event = self.application_event(Action::ApplicationChanged, &changed).detail("icon");
+                event.values = vec![AuditValue::change("icon", current.icon_id.as_deref(), icon_id.as_deref())];
+                self.stage_application(tx, &with_group_ids(catalog.groups(), &changed)?, event).await?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// Gives an application a new secret. The previous one works until it is [removed](Self::remove_previous_secret).
+    ///
+    /// # Errors
+    /// Fails if the admin may not manage applications, or the application is not in the store, has no secret, or
+    /// still has a previous one.
+    pub async fn replace_secret(&self, application: &str) -> Result<ApplicationCredentials> {
+        let replace = |connection: &mut Connection| match connection {
+            Connection::OpenId(openid) if !openid.is_public() && openid.previous_secret.is_none() => {
+                let secret = self.new_client_secret();
+                openid.previous_secret = openid.secret.replace(SecretHash::of(secret.expose()));
+                Ok(secret)
+            }
+            Connection::Radius(radius) if radius.previous_secret.is_none() => {
+                let secret = self.new_shared_secret();
+                radius.previous_secret = Some(std::mem::replace(&mut radius.secret, secret.clone()));
+                Ok(secret)
+            }
+            _ => Err(AdminRefusal::PreviousSecretExists),
+        };
+
+        let (changed, secret) = self.change_secrets(application, Action::ApplicationSecretReplaced, replace).await?;
+        Ok(self.credentials(&self.shared.registry.last_known(), &changed, Some(secret)))
+    }
+
+    /// Ends the secret that an application had before its current one.
+    ///
+    /// # Errors
+    /// Fails if the admin may not manage applications, or the application is not in the store or has no such secret.
+    pub async fn remove_previous_secret(&self, application: &str) -> Result<()> {
+        let remove = |connection: &mut Connection| {
+            let removed = match connection {
+                Connection::OpenId(openid) => openid.previous_secret.take().map(drop),
+                Connection::Radius(radius) => radius.previous_secret.take().map(drop),
+                Connection::ReverseProxy(_) => None,
+            };
+            removed.ok_or(AdminRefusal::NoPreviousSecret)
+        };
+        self.change_secrets(application, Action::ApplicationSecretRemoved, remove).await.map(drop)
+    }
+
+    async fn change_secrets<T: Send>(
+        &self,
+        application: &str,
+        action: Action,
+        change: impl Fn(&mut Connection) -> Result<T, AdminRefusal> + Sync,
+    ) -> Result<(Application, T)> {
+        self.admin.require(ManageApplications)?;
+
+        self.admin
+            .transact(async |tx| {
+                let catalog = self.shared.registry.read(tx).await?;
+                let mut changed = find_stored(&catalog, application)?.clone();
+                if !changed.connection.has_secret() {
+                    return Err(AdminRefusal::NoSecret.into());
+                }
+                let outcome = change(&mut changed.connection)?;
+                let event = self.application_event(action, &changed);
+                self.stage_application(tx, &with_group_ids(catalog.groups(), &changed)?, event).await?;
+                Ok((changed, outcome))
+            })
+            .await
+    }
+
+    /// Removes an application. Its OpenID Connect tokens end, and no rule of its own covers its hosts any more.
+    ///
+    /// # Errors
+    /// Fails if the admin may not manage applications, or the application is not in the store.
+    pub async fn remove(&self, application: &str) -> Result<()> {
+        self.admin.require(ManageApplications)?;
+
+        self.admin
+            .transact(async |tx| {
+                self.admin.authorise_again(tx).await?;
+                let catalog = self.shared.registry.read(tx).await?;
+                let application = find_stored(&catalog, application)?;
+                self.shared.registry.delete_application(tx, &application.id)?;
+                let mut event = self.application_event(Action::ApplicationRemoved, application);
+                event.values = changed_values(Some(application), None);
+                self.shared.audit.stage(tx, event)?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// Publishes new signing keys, and returns when they begin to sign: after a day, so that no sign-in fails. With
+    /// `drop_old`, they sign at once and all others are withdrawn.
+    ///
+    /// # Errors
+    /// Fails if the admin may not manage applications.
+    pub async fn rotate_signing_keys(&self, drop_old: bool) -> Result<Timestamp> {
+        self.admin.require(ManageApplications)?;
+        self.admin.require_assertion_if_needed()?;
+        Ok(self.provider.rotate_keys(drop_old, self.admin.event(Action::SigningKeysRotated)).await?)
+    }
+
+    /// Checks an application against the others, the groups and the configuration, and returns its stored form. What it
+    /// keeps of `current` is not checked again, so that a new file never stands in the way of another change.
+    fn check_application(
+        &self,
+        catalog: &Catalog,
+        groups: &Groups,
+        application: &Application,
+        current: Option<&Application>,
+    ) -> Result<Application<GroupId>, AdminRefusal> {
+        let name = application.audit_name();
+        let keeps_name = current.is_some_and(|current| current.audit_name() == name);
+        if !keeps_name && catalog.applications().any(|other| other.audit_name() == name) {
+            return Err(AdminRefusal::ApplicationNameTaken);
+        }
+
+        let known_problems = current.map(|current| catalog.host_problems(current)).unwrap_or_default();
+        if let Some((host, problem)) =
+            catalog.host_problems(application).into_iter().find(|it| !known_problems.contains(it))
+        {
+            return Err(AdminRefusal::InvalidHost { host, problem });
+        }
+
+        let was_contested = current.and_then(|current| catalog.contested_radius_client(current));
+        if let Some((client, name)) =
+            catalog.contested_radius_client(application).filter(|it| Some(it) != was_contested.as_ref())
+        {
+            return Err(AdminRefusal::RadiusClientTaken { client, name });
+        }
+
+        if current.is_none()
+            && application.proxy().is_some()
+            && !self.shared.backend.settings.origin.starts_with("https:")
+        {
+            return Err(AdminRefusal::GateNeedsHttps);
+        }
+        // Otherwise an admin could make the portal post to a service that trusts this machine.
+        let new_uri = logout_uri(application).filter(|uri| Some(*uri) != current.and_then(logout_uri));
+        if new_uri.is_some_and(is_local_url) && !self.admin.is_command_line() {
+            return Err(AdminRefusal::InvalidApplication(InvalidField::LocalBackchannelLogoutUri));
+        }
+
+        with_group_ids(groups, application)
+    }
+
+    async fn stage_application(
+        &self,
+        tx: &mut Transaction<'_>,
+        application: &Application<GroupId>,
+        event: AuditEvent,
+    ) -> Result<()> {
+        self.admin.authorise_again(tx).await?;
+        self.shared.registry.put_application(tx, application)?;
+        Ok(self.shared.audit.stage(tx, event)?)
+    }
+
+    async fn describe_change(
+        &self,
+        catalog: &Catalog,
+        current: &Application,
+        changed: &Application,
+    ) -> Result<ApplicationChange> {
+        let impact = self.impact(current, changed, catalog.groups()).await?;
+        let application = self.load_view(catalog, changed).await?;
+        let admitted = json!([application.settings.who, application.settings.paths]);
+        let digest = plan_digest(&admitted, changed.groups(), catalog.groups());
+        Ok(ApplicationChange { application, impact, saved: false, digest })
+    }
+
+    async fn load_view(&self, catalog: &Catalog, application: &Application) -> Result<ApplicationView> {
+        let last_request = self.shared.monitor.last_requests(&[&application.id]).await?.pop().flatten();
+        let addresses = load_named_account_addresses(&self.shared.repository, &[application]).await?;
+        Ok(self.view(catalog, application, last_request, &addresses))
+    }
+
+    fn view(
+        &self,
+        catalog: &Catalog,
+        application: &Application,
+        last_request: Option<Timestamp>,
+        addresses: &Addresses,
+    ) -> ApplicationView {
+        ApplicationView {
+            id: application.id.clone(),
+            name: application.name.clone(),
+            client_id: application.openid().map(|_| application.id.clone()),
+            connection: match application.connection {
+                Connection::OpenId(_) => ConnectionKind::OpenId,
+                Connection::ReverseProxy(_) => ConnectionKind::ReverseProxy,
+                Connection::Radius(_) => ConnectionKind::Radius,
+            },
+            source: application.source,
+            level: application.requirement.level,
+            last_request_at: last_request.map(Timestamp::rfc3339),
+            warnings: catalog.warnings(application, &self.shared.backend.settings),
+            settings: application.into(),
+            addresses: named_addresses(application, addresses),
+        }
+    }
+
+    fn application_event(&self, action: Action, application: &Application) -> AuditEvent {
+        self.admin.event(action).application(application.audited()).detail(&application.id)
+    }
+
+    /// Returns 256 random bits in letters and digits, which every client sends unchanged.
+    fn new_client_secret(&self) -> Secret<String> {
+        let bytes = Secret::new([(); 2].map(|()| self.shared.backend.entropy.id::<[u8; 16]>()).concat());
+        Secret::new(HEXLOWER.encode(bytes.expose()))
+    }
+
+    /// Returns 160 random bits in 32 letters and digits. Some RADIUS clients take no more characters.
+    fn new_shared_secret(&self) -> Secret<String> {
+        let mut bytes = zeroize::Zeroizing::new([0; 20]);
+        self.shared.backend.entropy.fill(&mut *bytes);
+        Secret::new(BASE32_NOPAD.encode(&*bytes))
+    }
+
+    fn credentials(
+        &self,
+        catalog: &Catalog,
+        application: &Application,
+        secret: Option<Secret<String>>,
+    ) -> ApplicationCredentials {
+        let (client_secret, secret) = if application.radius().is_some() { (None, secret) } else { (secret, None) };
+        let client =
+            RegisteredClient { issuer: self.provider.issuer(), id: &application.id, secret: client_secret.as_ref() };
+        let choice = application.openid().and_then(|openid| openid.recipe.as_ref());
+        let recipe = choice.and_then(|choice| Recipe::find(&choice.id));
+        let setup =
+            recipe.and_then(|recipe| recipe.setup(&application.into(), &self.shared.backend.settings.name, client));
+
+        ApplicationCredentials {
+            id: application.id.clone(),
+            issuer: application.openid().map(|_| self.provider.issuer().to_owned()),
+            client_id: application.openid().map(|_| application.id.clone()),
+            client_secret,
+            secret,
+            need_passkey: None,
+            admin_group: None,
+            setup,
+            warnings: catalog.warnings(application, &self.shared.backend.settings),
+        }
+    }
+}
+
+fn logout_uri(application: &Application) -> Option<&str> {
+    application.openid()?.backchannel_logout_uri.as_deref()
+}
+
+fn find_stored<'c>(catalog: &'c Catalog, text: &str) -> Result<&'c Application, AdminRefusal> {
+    let application = catalog.find(text).ok_or(AdminRefusal::NoApplication)?;
+    if application.source == Source::Store { Ok(application) } else { Err(AdminRefusal::ApplicationReadOnly) }
+}
+
+fn with_group_ids(groups: &Groups, application: &Application) -> Result<Application<GroupId>, AdminRefusal> {
+    let id = |name: &GroupName| groups.find(name).map(|group| group.id);
+    match application.groups().into_iter().find(|name| id(name).is_none()) {
+        Some(name) => {
+            let field = if application.admits_group(&name) { Field::Who } else { Field::SendGroups };
+            Err(AdminRefusal::UnknownGroup { field, name })
+        }
+        None => Ok(application.map_groups(&id)),
+    }
+}
+
+/// Names the settings that differ, for the process log. Only the level comes with its value, because others hold addresses.
+fn changed_settings(before: &Application, after: &Application) -> String {
+    let before = json!(ApplicationFields::from(before));
+    let settings = ApplicationFields::from(after);
+    let after = json!(settings);
+    let changed = after.as_object().into_iter().flatten().filter(|(name, value)| before[name] != **value);
+    let mut names = changed.map(|(name, _)| match settings.level {
+        Some(level) if name == "level" => detail::new_level(level),
+        _ => name.clone(),
+    });
+    names.join(", ")
+}

@@ -1,0 +1,149 @@
+//! Decides who an admin is and what they may do.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::extract::{FromRequestParts, RawPathParams};
+use axum::response::{IntoResponse, Response};
+use http::header;
+use http::request::Parts;
+use postern_core::engine::InternalError;
+use postern_core::model::{AdminTokenValue, Network, Permission, SessionContext};
+use postern_core::rules::step_up::MAX_PROOF_AGE;
+use postern_core::{assurance, metrics};
+use postern_identity::audit::{Actor, ActorKind, ActorToken};
+use postern_identity::sessions::SessionState;
+use postern_web::api::ToProblem;
+use postern_web::api::header::bearer_token;
+use postern_web::session::Notes;
+use strum::VariantArray as _;
+
+use crate::management::Management;
+use postern_admin::admin::{Identity, step_up};
+use postern_admin::has_console_passkey;
+use postern_admin::{AdminRefusal, Result};
+
+/// How often the use of an admin token is written.
+const LAST_USE_PRECISION: Duration = Duration::from_hours(24);
+
+/// Hands out the [`Management`] with the permissions of a request. Routes get nothing else, so they cannot forget to
+/// authenticate.
+#[derive(Clone)]
+pub struct Authorizer(Management);
+
+impl Authorizer {
+    pub fn new(admin: &Management) -> Self {
+        Self(admin.clone())
+    }
+
+    /// Authorises a session. Its role works only if a console passkey has proved it.
+    ///
+    /// # Errors
+    ///
+    /// `Forbidden` without a role, `KeyNotConfirmed` without a console passkey, and otherwise a step-up with that key.
+    pub fn for_session(&self, context: &SessionContext, state: &SessionState) -> Result<Management, AdminRefusal> {
+        let user = state.user();
+        let grant = user.role().ok_or(AdminRefusal::Forbidden)?;
+        let Some(proof) = assurance::role_proof(user, context.session.handle) else {
+            return Err(if has_console_passkey(user) { step_up() } else { AdminRefusal::KeyNotConfirmed });
+        };
+        Ok(self.acting_as(Identity {
+            actor: Actor::account(ActorKind::Session, context.session.user, user),
+            permissions: grant.role.permissions().to_vec(),
+            network: Some(context.network),
+            is_stale: state.now > proof.at + MAX_PROOF_AGE,
+            key: Some(proof.factor),
+            session: Some(context.clone()),
+        }))
+    }
+
+    /// Authorises an admin token.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidToken`, or `TooManyInvalidTokens` once the network is rate limited. A valid token is never limited.
+    pub async fn for_token(&self, text: &str, network: Network) -> Result<Management> {
+        let backend = &self.0.shared.backend;
+        let value = text.parse::<AdminTokenValue>().ok();
+        if let Some(value) = &value
+            && let Some((user, _)) = self.0.shared.repository.load(value.0.user, backend.now()).await?
+            && let Some(grant) = user.role()
+            && let Some(token) = assurance::valid_admin_tokens(&user, backend.now()).find(|token| token.matches(value))
+        {
+            if !token.last_used_at.is_some_and(|at| backend.time_bounds().latest.is_within(at, LAST_USE_PRECISION)) {
+                metrics::best_effort("last use", Box::pin(self.record_use(value)).await);
+            }
+
+            let permissions = token.scopes.iter().copied().filter(|scope| grant.role.permissions().contains(scope));
+            return Ok(self.acting_as(Identity {
+                actor: Actor {
+                    token: Some(ActorToken { id: token.id, name: token.name.clone() }),
+                    ..Actor::account(ActorKind::AdminToken, value.0.user, &user)
+                },
+                permissions: permissions.collect(),
+                network: Some(network),
+                is_stale: false,
+                key: None,
+                session: None,
+            }));
+        }
+
+        let id = value.map(|value| value.0.id.to_string()).unwrap_or_default();
+        let count = backend.count_auth_failure(network, "admin-token-refusals", &id, backend.now()).await?;
+        count.or_refuse(|until| AdminRefusal::TooManyInvalidTokens { until })?;
+        tracing::info!(target: "postern::auth", result = "refused", %network, "admin token");
+        Err(AdminRefusal::InvalidToken.into())
+    }
+
+    fn acting_as(&self, identity: Identity) -> Management {
+        self.0.clone().map(|admin| admin.acting_as(identity))
+    }
+
+    /// Notes that a token is in use, so that its owner is told before it expires.
+    async fn record_use(&self, value: &AdminTokenValue) -> Result<(), InternalError> {
+        let editor = &self.0.shared.editor;
+        let mut tx = self.0.shared.backend.begin();
+        let Some(mut edit) = editor.edit(&mut tx, value.0.user).await? else { return Ok(()) };
+
+        let grant = edit.user.account.as_mut().and_then(|account| account.organisation.role.as_mut());
+        let token = grant.and_then(|grant| grant.tokens.iter_mut().find(|token| token.id == value.0.id));
+        let Some(token) = token else { return Ok(()) };
+        token.last_used_at = Some(tx.time_bounds().latest);
+        editor.save_without_refusal(&mut tx, edit).await?;
+
+        // After a conflict, a later request records its use.
+        tx.commit().await?.ignore_conflict();
+        Ok(())
+    }
+
+    /// Returns the demo's administrator, if the portal is a demo and the session was admitted. It cannot manage roles,
+    /// because that needs a key that was confirmed for the role.
+    pub async fn for_demo(&self, context: &SessionContext) -> Result<Option<Management>, InternalError> {
+        let notes = Notes::new(Arc::clone(&self.0.shared.backend));
+        if !notes.is_demo_administrator(context).await? {
+            return Ok(None);
+        }
+        let permissions = Permission::VARIANTS.iter().copied().filter(|it| *it != Permission::ManageRoles).collect();
+        let network = Some(context.network);
+        Ok(Some(self.acting_as(Identity { permissions, network, ..Identity::unrestricted(ActorKind::Demo, None) })))
+    }
+}
+
+/// Authenticates by a bearer token (RFC 6750 §2.1), and challenges for one after a refusal (§3).
+impl FromRequestParts<Authorizer> for Management {
+    type Rejection = Response;
+
+    async fn from_request_parts(request: &mut Parts, authorizer: &Authorizer) -> Result<Self, Response> {
+        let network = request.extensions.get().copied().unwrap_or(Network::LOCAL);
+        let admin = match bearer_token(&request.headers) {
+            Some(token) => authorizer.for_token(token, network).await,
+            None => Err(AdminRefusal::InvalidToken.into()),
+        };
+        let admin =
+            admin.map_err(|error| ([(header::WWW_AUTHENTICATE, "Bearer")], error.to_problem()).into_response())?;
+
+        // The handler's own extractor reports a malformed path.
+        let parameters = RawPathParams::from_request_parts(request, authorizer).await;
+        Ok(admin.map(|admin| admin.for_request(request).with_parameters(parameters.iter().flatten())))
+    }
+}

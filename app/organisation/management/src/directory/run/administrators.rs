@@ -1,0 +1,44 @@
+//! Notices that the directory has left the portal without an administrator who stays.
+
+use postern_core::engine::InternalError;
+use postern_core::model::Role;
+use postern_directory::plan::KnownAccount;
+use postern_directory::{EntryProblem, EntryProblemKind, Person};
+use postern_identity::accounts::{FoundAccount, address_of};
+
+use super::DirectoryRun;
+use postern_admin::has_console_passkey;
+
+impl DirectoryRun {
+    /// Reports the administrator whom the directory has disabled last, for as long as every other who can use the
+    /// console has an end date.
+    pub(super) async fn lost_administrator(
+        &self,
+        accounts: &[KnownAccount],
+    ) -> Result<Option<EntryProblem>, InternalError> {
+        let ids: Vec<_> = accounts.iter().filter(|account| account.has_role).map(|account| account.id).collect();
+        let mut administrators = self.service.shared.repository.load_accounts(&ids).await?;
+        administrators.retain(|it| it.user.role().is_some_and(|grant| grant.role == Role::Administrator));
+        if administrators.iter().any(|it| has_console_passkey(&it.user) && it.user.ends_at().is_none()) {
+            return Ok(None);
+        }
+
+        let links = administrators
+            .iter()
+            .filter_map(|it| Some((it, it.user.account.as_ref()?.organisation.directory.as_ref()?)));
+        let last =
+            links.filter(|(_, link)| link.disabled_at.is_some()).max_by_key(|(it, link)| (link.disabled_at, it.id));
+        let Some((FoundAccount { id, user }, link)) = last else { return Ok(None) };
+
+        let kind = EntryProblemKind::NoAdministrator;
+        tracing::warn!(advice = kind.message(), "the portal has no administrator without an end date");
+        let person = Person {
+            entry: link.entry.id.clone(),
+            dn: link.entry.dn.clone(),
+            name: link.entry.display_name.clone(),
+            address: address_of(user).ok().flatten().map(|address| address.normalized()),
+            account: Some(id.to_string()),
+        };
+        Ok(Some(EntryProblem { kind, person }))
+    }
+}

@@ -1,0 +1,62 @@
+//! Decides whether the admin has confirmed the changes that wait in a plan, and records that they have.
+
+use postern_core::engine::InternalError;
+use postern_directory::plan::Plan;
+use postern_identity::audit::Action;
+
+use super::{DirectoryRequest, DirectoryRun};
+use crate::directory::service::DirectoryService;
+use postern_admin::{AdminError, Result};
+
+/// What a request means for the changes that wait.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Confirmation {
+    /// The admin has confirmed nothing, or nothing waits any more.
+    Absent,
+    /// The admin has confirmed exactly these changes.
+    Valid,
+    /// The admin has confirmed other changes, or has lost their role since the run began.
+    Outdated,
+}
+
+impl DirectoryRun {
+    /// Returns what the request means for `plan`. A valid confirmation is stored and audited first.
+    pub(super) async fn record_confirmation(&self, plan: &Plan<'_>) -> Result<Confirmation, InternalError> {
+        let confirmation = self.confirmation_of(plan);
+        if confirmation != Confirmation::Valid {
+            return Ok(confirmation);
+        }
+        match self.commit_confirmation(plan.waiting_count()).await {
+            Ok(()) => Ok(Confirmation::Valid),
+            Err(AdminError::Refused(_)) => Ok(Confirmation::Outdated),
+            Err(AdminError::InternalError(error)) => Err(error),
+        }
+    }
+
+    fn confirmation_of(&self, plan: &Plan<'_>) -> Confirmation {
+        let compare_with = |confirmed: Option<&str>| match plan.digest() {
+            None => Confirmation::Absent,
+            Some(digest) if confirmed == Some(digest.as_str()) => Confirmation::Valid,
+            Some(_) => Confirmation::Outdated,
+        };
+        match &self.request {
+            DirectoryRequest::Confirm(digest) => compare_with(Some(digest)),
+            DirectoryRequest::ConfirmPrinted => compare_with(self.active.printed_digest.as_deref()),
+            // Nothing waits that could be confirmed instead, so the portal would never get past its first run.
+            DirectoryRequest::Link { .. } if plan.is_first_run_with_only_a_resolution() => Confirmation::Valid,
+            _ => Confirmation::Absent,
+        }
+    }
+
+    async fn commit_confirmation(&self, changes: usize) -> Result<()> {
+        let DirectoryService { admin, shared, .. } = &self.service;
+        admin
+            .transact(async |tx| {
+                admin.authorise_again(tx).await?;
+                self.active.stage_confirmation(tx).await?;
+                shared.audit.stage(tx, admin.event(Action::DirectoryConfirmed).detail(changes))?;
+                Ok(())
+            })
+            .await
+    }
+}

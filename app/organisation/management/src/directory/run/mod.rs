@@ -1,0 +1,249 @@
+//! A directory run: read, plan, apply, and remember the result.
+
+mod administrators;
+mod background;
+mod confirmation;
+mod planning;
+
+use std::sync::Arc;
+
+use postern_core::engine::InternalError;
+use postern_core::model::EmailAddress;
+use postern_core::model::Permission::ManageAccounts;
+use postern_directory::plan::{Entries, Plan};
+use postern_directory::{
+    ActiveRun, EntryProblem, EntryProblemKind, Failure, Hold, Outcome, Progress, Report, Run, RunKind,
+};
+use serde::{Deserialize, Serialize};
+use tokio::sync::watch;
+
+use self::confirmation::Confirmation;
+use super::service::DirectoryService;
+use postern_admin::{AdminRefusal, Result};
+
+/// What an admin wants of a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum DirectoryRequest {
+    /// Read the directory, and count what it has.
+    Test,
+    /// Make a plan, and apply nothing.
+    Preview,
+    /// Do what a scheduled run does.
+    Sync,
+    /// Also apply the changes that are waiting, if they still have this [digest](Report::digest).
+    Confirm(String),
+    /// Like `Confirm`, for the plan that the command line has printed last. A scheduled run does not replace that one.
+    ConfirmPrinted,
+    /// Also resolve a conflict: the entry with this stable id gets the account with this address, or a new one.
+    Link { entry: String, address: EmailAddress },
+}
+
+impl DirectoryRequest {
+    const fn kind(&self) -> RunKind {
+        match self {
+            Self::Test => RunKind::Test,
+            Self::Preview => RunKind::Preview,
+            Self::Sync => RunKind::Manual,
+            Self::Confirm(_) | Self::ConfirmPrinted => RunKind::Confirmation,
+            Self::Link { .. } => RunKind::Link,
+        }
+    }
+}
+
+/// The result of a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RunResult {
+    pub run: Run,
+    /// With complete lists. Null after a test, or a failure that has stopped the run.
+    pub report: Option<Report>,
+}
+
+/// A run that has begun, and keeps others out. It borrows nothing, so it can be finished in a task of its own.
+#[must_use = "a run does nothing until it is finished"]
+pub struct DirectoryRun {
+    service: DirectoryService,
+    request: DirectoryRequest,
+    active: ActiveRun,
+}
+
+impl DirectoryService {
+    /// Begins a run.
+    ///
+    /// # Errors
+    /// `NoDirectory`, or `DirectoryBusy` during another run. Fails if the admin may not manage accounts, or may not
+    /// change the account that is to be linked.
+    pub async fn begin_run(&self, request: DirectoryRequest) -> Result<DirectoryRun> {
+        match request {
+            DirectoryRequest::Test | DirectoryRequest::Preview => {
+                self.admin.require_without_assertion(ManageAccounts)?;
+            }
+            _ => self.admin.require(ManageAccounts)?,
+        }
+        self.sync.settings().ok_or(AdminRefusal::NoDirectory)?;
+        if let DirectoryRequest::Link { address, .. } = &request
+            && let Some(found) = self.shared.repository.find_by_address(address, self.shared.backend.now()).await?
+        {
+            self.admin.check_target(&found.user)?;
+        }
+
+        // The run goes on in the background, so it has to ask for the assertion before it begins.
+        self.admin.require_assertion_if_needed()?;
+        let active = self.sync.begin(request.kind(), self.admin.actor().name.clone()).await?;
+        Ok(DirectoryRun { service: self.clone(), request, active: active.ok_or(AdminRefusal::DirectoryBusy)? })
+    }
+
+    /// Begins and finishes a run.
+    ///
+    /// # Errors
+    /// As [`Self::begin_run`] and [`DirectoryRun::finish`].
+    pub async fn run(&self, request: DirectoryRequest) -> Result<RunResult> {
+        Ok(self.begin_run(request).await?.finish().await?)
+    }
+
+    /// Does the scheduled run if `ldap.every` has passed since the last one of any instance, and none is in progress.
+    ///
+    /// # Errors
+    /// As [`DirectoryRun::finish`].
+    pub async fn run_if_due(&self) -> Result<Option<RunResult>, InternalError> {
+        let Some(active) = self.sync.begin(RunKind::Scheduled, None).await? else { return Ok(None) };
+
+        // Nobody has asked for this run, so the directory is its actor too.
+        let admin = self.as_directory.admin.clone();
+        let service = Self { admin, as_admin: Arc::clone(&self.as_directory), ..self.clone() };
+        DirectoryRun { service, request: DirectoryRequest::Sync, active }.finish().await.map(Some)
+    }
+}
+
+impl DirectoryRun {
+    /// Returns a receiver that follows the run's progress.
+    pub fn progress(&self) -> watch::Receiver<Progress> {
+        self.active.progress.subscribe()
+    }
+
+    /// Does the run and stores its result. A directory that cannot be read is a result, not an error. Dropping the future
+    /// leaves each account either as it was or in line with its entry.
+    pub async fn finish(self) -> Result<RunResult, InternalError> {
+        let mut run = self.active.run.clone();
+        let result = tokio::select! {
+            result = Box::pin(self.read_and_apply(&mut run)) => result,
+            error = self.active.keep_lease() => Err(error),
+        };
+        let report = result.unwrap_or_else(|error| {
+            tracing::error!(%error, "a directory run was stopped by the store");
+            run.fail(Failure::Store);
+            None
+        });
+        let run = self.active.end(run, report.as_ref(), self.service.admin.is_command_line()).await?;
+        log(&run);
+        Ok(RunResult { run, report })
+    }
+
+    /// Fills in `run`. Returns the report, unless the run is a test or the directory cannot be read.
+    async fn read_and_apply(&self, run: &mut Run) -> Result<Option<Report>, InternalError> {
+        let (entries, summary) = match self.active.read().await {
+            Ok(read) => read,
+            Err(error) => {
+                run.fail(Failure::Read(error));
+                return Ok(None);
+            }
+        };
+        run.read = Some(summary);
+
+        let entries = Entries::new(entries);
+        let catalog = self.service.shared.registry.refresh().await?;
+        let accounts = self.known_accounts(&catalog).await?;
+        if let Err(error) = entries.check_id_attribute(&accounts) {
+            run.fail(Failure::Read(error));
+            return Ok(None);
+        }
+        if self.request == DirectoryRequest::Test {
+            run.outcome = Outcome::Completed;
+            return Ok(None);
+        }
+
+        let mut plan = self.plan(&entries, &accounts, catalog.groups()).await?;
+        let is_preview = self.request == DirectoryRequest::Preview;
+        if is_preview {
+            run.outcome = plan.outcome();
+        } else {
+            self.confirm_and_apply(&mut plan, run).await?;
+        }
+        plan.problems.extend(self.lost_administrator(&accounts).await?);
+        let report = plan.into_report(is_preview);
+        run.counts = report.counts;
+        Ok(Some(report))
+    }
+
+    /// Applies what needs no confirmation, and what the admin has confirmed. Sets the outcome of `run`.
+    async fn confirm_and_apply(&self, plan: &mut Plan<'_>, run: &mut Run) -> Result<(), InternalError> {
+        let confirmation = self.record_confirmation(plan).await?;
+        if confirmation == Confirmation::Valid {
+            plan.confirm();
+        }
+        if !plan.hold.is_some_and(Hold::holds_everything) {
+            self.service.as_directory.create_mapped_groups(&plan.new_groups).await?;
+        }
+
+        if let Some(failure) = self.apply(plan).await? {
+            run.fail(failure);
+            return Ok(());
+        }
+        run.outcome = match confirmation {
+            _ if self.has_failed_to_link(plan) => Outcome::ChangedSincePreview,
+            Confirmation::Outdated => Outcome::ChangedSincePreview,
+            Confirmation::Valid => Outcome::Completed,
+            Confirmation::Absent => plan.outcome(),
+        };
+        Ok(())
+    }
+
+    fn has_failed_to_link(&self, applied: &Plan<'_>) -> bool {
+        matches!(self.request, DirectoryRequest::Link { .. }) && !applied.changes.iter().any(|it| it.is_resolution)
+    }
+
+    /// Applies the changes one after the other. One that cannot be applied is moved to the plan's problems, and fails
+    /// the run if it would have taken access away.
+    async fn apply(&self, plan: &mut Plan<'_>) -> Result<Option<Failure>, InternalError> {
+        let invites = self.active.settings().invites;
+        self.active.progress.send_modify(|progress| progress.total = Some(plan.changes.len() + plan.names.len()));
+
+        let mut failure = None;
+        for change in std::mem::take(&mut plan.changes) {
+            let actor = if change.is_resolution { &self.service.as_admin } else { &self.service.as_directory };
+            let problem = actor.apply_directory_change(&change, invites).await?;
+            if problem == Some(EntryProblemKind::NotApplied) && change.takes_access() {
+                failure = Some(Failure::AccessNotEnded);
+            }
+            match problem {
+                None => plan.changes.push(change),
+                Some(kind) => plan.problems.push(EntryProblem { kind, person: change.person() }),
+            }
+            self.active.finish_change().await;
+        }
+
+        for change in std::mem::take(&mut plan.names) {
+            let problem = self.service.as_directory.apply_login_name(&change).await?;
+            if problem.is_some() && change.is_dropped {
+                failure = Some(Failure::AccessNotEnded);
+            }
+            match problem {
+                None => plan.names.push(change),
+                Some(kind) => plan.problems.push(EntryProblem { kind, person: change.person }),
+            }
+            self.active.finish_change().await;
+        }
+        Ok(failure)
+    }
+}
+
+fn log(run: &Run) {
+    let changes = run.counts.changes.total();
+    let waiting = run.counts.waiting.total();
+    let duration_ms = run.duration_ms;
+    match (&run.failure, run.outcome) {
+        _ if !run.kind.applies_changes() => {}
+        (Some(failure), _) => tracing::warn!(error = failure.message(), duration_ms, "directory run failed"),
+        (None, Outcome::Completed) => tracing::info!(changes, waiting, duration_ms, "directory run completed"),
+        (None, _) => tracing::warn!(changes, waiting, duration_ms, "directory run held for an administrator"),
+    }
+}

@@ -1,0 +1,142 @@
+//! The state of the directory, and the link between an account and its entry.
+
+use std::collections::HashSet;
+use std::sync::Arc;
+
+use postern_core::model::Permission::ReadAccounts;
+use postern_directory::DirectorySync;
+use postern_directory::{DirectorySettings, DirectoryStatus, Report};
+use postern_identity::audit::{Action, ActorKind};
+use postern_identity::people::PersonRow;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::apply::Applier;
+use crate::management::Management;
+use postern_admin::AccountAction;
+use postern_admin::AccountRef;
+use postern_admin::Admin;
+use postern_admin::Dependencies;
+use postern_admin::admin::Identity;
+use postern_admin::targets::{Targets, account_mut};
+use postern_admin::{AdminRefusal, Result};
+
+/// The state of the directory runs, and their latest plan.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct DirectoryDetails {
+    pub status: DirectoryStatus,
+    /// Of the latest run or preview that could read the directory.
+    pub report: Option<Report>,
+}
+
+/// Shows the state of the directory, starts its runs and unlinks accounts.
+#[derive(Clone)]
+pub struct DirectoryService {
+    pub(super) admin: Admin,
+    pub(super) targets: Targets,
+    pub(super) shared: Arc<Dependencies>,
+    /// Is recorded for what the admin decides.
+    pub(super) as_admin: Arc<Applier>,
+    /// Is recorded for all other changes.
+    pub(super) as_directory: Arc<Applier>,
+    pub(super) sync: DirectorySync,
+}
+
+impl Management {
+    /// Returns the use cases for the directory.
+    pub fn directory(&self) -> DirectoryService {
+        DirectoryService {
+            admin: self.caller().clone(),
+            targets: self.targets(),
+            shared: self.shared.clone(),
+            sync: self.sync.clone(),
+            as_admin: Arc::new(self.applier()),
+            as_directory: Arc::new(
+                self.clone().map(|it| it.acting_as(Identity::unrestricted(ActorKind::Directory, None))).applier(),
+            ),
+        }
+    }
+}
+
+impl DirectoryService {
+    /// Returns the settings of the directory, or `None` if the portal has none.
+    pub fn settings(&self) -> Option<&DirectorySettings> {
+        self.sync.settings()
+    }
+
+    /// Returns the state of the directory runs, or `None` if the portal has no directory.
+    ///
+    /// # Errors
+    /// Fails if the admin may not read accounts.
+    pub async fn status(&self) -> Result<Option<DirectoryStatus>> {
+        self.admin.require(ReadAccounts)?;
+        Ok(self.sync.status().await?)
+    }
+
+    /// Returns the report of the latest run or preview that could read the directory.
+    ///
+    /// # Errors
+    /// Fails if the admin may not read accounts.
+    pub async fn report(&self) -> Result<Option<Report>> {
+        self.admin.require(ReadAccounts)?;
+        Ok(self.sync.report().await?)
+    }
+
+    /// Returns both the status and the report.
+    ///
+    /// # Errors
+    /// `NoDirectory`. Fails if the admin may not read accounts.
+    pub async fn details(&self) -> Result<DirectoryDetails> {
+        let status = self.status().await?.ok_or(AdminRefusal::NoDirectory)?;
+        Ok(DirectoryDetails { status, report: self.report().await? })
+    }
+
+    /// Counts the accounts that are linked to an entry, even if the portal has no directory any more.
+    ///
+    /// # Errors
+    /// Fails if the admin may not read accounts.
+    pub async fn linked_accounts(&self) -> Result<usize> {
+        self.admin.require(ReadAccounts)?;
+        let mut count = 0;
+        self.shared.people.for_each(|_, row| count += usize::from(row.entry.is_some())).await?;
+        Ok(count)
+    }
+
+    /// Returns the principal names that are also another account's address, each with the address of its holder.
+    ///
+    /// # Errors
+    /// Fails if the admin may not read accounts.
+    pub async fn contested_names(&self) -> Result<Vec<(String, String)>> {
+        self.admin.require(ReadAccounts)?;
+
+        let mut addresses = HashSet::new();
+        let mut names: Vec<(String, String)> = Vec::new();
+        let add = |_, row: &PersonRow| {
+            let address = row.addresses.first();
+            addresses.extend(address.cloned());
+            names.extend(row.principal_name.clone().zip(address.cloned()));
+        };
+        self.shared.people.for_each(add).await?;
+
+        names.retain(|(name, holder)| name != holder && addresses.contains(name));
+        Ok(names)
+    }
+
+    /// Makes an account independent of the directory. It keeps its name and its groups. If the directory has disabled it,
+    /// it stays disabled until an admin enables it. An entry that still exists can adopt it again.
+    ///
+    /// # Errors
+    /// `NotLinked` or `OwnAccount`. For an account with a role, which then outlasts its entry, `NotWithToken` or a step-up.
+    /// Also fails if the account is not found, or the admin may not change it.
+    pub async fn unlink(&self, account: AccountRef<'_>) -> Result<()> {
+        let id = self.targets.find_for(AccountAction::Unlink, account).await?.id;
+        self.targets
+            .update_account(id, |edit| {
+                let account = account_mut(&mut edit.user)?;
+                account.disabled_at = account.disabled_since();
+                let link = account.organisation.directory.take().ok_or(AdminRefusal::NotLinked)?;
+                Ok(self.admin.event(Action::DirectoryUnlinked).detail(link.entry.dn).into())
+            })
+            .await
+    }
+}

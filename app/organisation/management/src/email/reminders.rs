@@ -1,0 +1,97 @@
+//! Asks people by email to add a second factor or a passkey.
+
+use postern_core::model::{Refusal, Timestamp, User};
+use postern_core::rules::level;
+use postern_identity::accounts::{address_of, stage_queued_email};
+use postern_identity::audit::Action;
+use postern_identity::people::strongest_factor;
+use postern_identity::{email, i18n};
+
+use super::service::EmailService;
+use postern_admin::AccountAction;
+use postern_admin::AccountRef;
+use postern_admin::targets::account_mut;
+use postern_admin::{AdminRefusal, Result};
+
+/// What a person is asked to add, and why.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reminder {
+    /// 2 for any second factor, 3 for a passkey or a security key.
+    pub level: u8,
+    /// The name of the application that needs this level.
+    pub application: Option<String>,
+    /// When the application starts to need it. `None` if it does already.
+    pub starts_at: Option<Timestamp>,
+}
+
+impl Reminder {
+    pub const SECOND_FACTOR: Self = Self { level: level::SECOND_FACTOR, application: None, starts_at: None };
+    pub const PASSKEY: Self = Self { level: level::PASSKEY, application: None, starts_at: None };
+
+    const fn needs_passkey(&self) -> bool {
+        self.level >= level::PASSKEY
+    }
+}
+
+impl EmailService {
+    /// Checks that the person can sign in to add something, and lacks it.
+    ///
+    /// # Errors
+    /// Fails if the account is disabled, has never signed in, has missed its enrolment window, or needs no reminder.
+    pub(crate) fn check_reminder(&self, user: &User, reminder: &Reminder) -> Result<(), AdminRefusal> {
+        if user.is_disabled_or_ended(self.shared.backend.now()) {
+            return Err(Refusal::AccountDisabled.into());
+        }
+        if user.is_invited() {
+            return Err(AdminRefusal::NeverSignedIn);
+        }
+        if strongest_factor(user).number() >= reminder.level {
+            return Err(AdminRefusal::NoReminderNeeded);
+        }
+        if self.shared.policy.has_missed_enrolment(user, self.shared.backend.now()) {
+            return Err(AdminRefusal::EnrolmentMissed);
+        }
+        Ok(())
+    }
+
+    /// Emails a reminder in the person's language. Its link leads to the sign-in, and grants nothing.
+    ///
+    /// # Errors
+    ///
+    /// `NoReminderNeeded` if the person has such a factor, `NeverSignedIn` if they are only invited,
+    /// `EnrolmentMissed`, `TooManyEmails` and [`Refusal::AccountDisabled`].
+    /// Also fails if the account is not found, or the admin may not change it.
+    pub async fn remind(&self, account: AccountRef<'_>, reminder: &Reminder) -> Result<()> {
+        let id = self.targets.find_for(AccountAction::Remind, account).await?.id;
+        let catalog = self.shared.registry.current().await?;
+
+        self.admin
+            .transact(async |tx| {
+                let mut edit = self.targets.edit(tx, id).await?;
+                self.check_reminder(&edit.user, reminder)?;
+                let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
+
+                if !tx.is_retry() {
+                    self.targets.count_email_to(&address).await?;
+                }
+                let mut event = self.admin.event(Action::ReminderSent).address(&address);
+                if let Some(application) = reminder.application.as_ref().and_then(|name| catalog.find(name)) {
+                    event = event.application(application.audited());
+                }
+
+                let needed_by = reminder.application.as_deref().map(|application| (application, reminder.starts_at));
+                let to = email::Person::new(&edit.user, address);
+                let render =
+                    || email::reminder(self.shared.emails.sender(), to, reminder.needs_passkey(), needed_by, tx.now);
+                let email = i18n::with_language(account_mut(&mut edit.user)?.language, render);
+                stage_queued_email(tx, id, &email)?;
+                self.shared.emails.stage(tx, email)?;
+
+                // A reminder does not change the account.
+                edit.effects.audit.push(event.about(id, &edit.user));
+                edit.effects.stage(tx)?;
+                Ok(())
+            })
+            .await
+    }
+}

@@ -1,0 +1,110 @@
+//! The state of the mail server, and test emails.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use data_encoding::HEXLOWER;
+use postern_core::engine::InternalError;
+use postern_core::metrics;
+use postern_core::model::Permission::{ReadAccounts, SupportAccounts};
+use postern_core::model::{Email, EmailAddress, Session, Timestamp};
+use postern_core::port::{Mailer, Window};
+use postern_identity::accounts::address_of;
+use postern_identity::audit::{Action, AuditEvent, Subject};
+use postern_identity::i18n;
+
+use super::tables;
+use crate::management::Management;
+use postern_admin::Admin;
+use postern_admin::Dependencies;
+use postern_admin::targets::Targets;
+use postern_admin::{AdminRefusal, Result};
+
+/// The rate limit on the test emails of one admin.
+const TEST_EMAILS: Window = Window::new(10, Duration::from_mins(10));
+
+/// What all instances know about the mail server.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct MailStatus {
+    /// When it last accepted an email, to the minute. `None` if it has accepted none in the last 24 hours.
+    pub last_sent_at: Option<Timestamp>,
+    /// When it last accepted a test email from the console. `None` if it never has.
+    pub tested_at: Option<Timestamp>,
+}
+
+/// Sends test emails and reminders.
+#[derive(Clone)]
+pub struct EmailService {
+    pub(super) admin: Admin,
+    pub(super) targets: Targets,
+    pub(super) shared: Arc<Dependencies>,
+}
+
+impl Management {
+    /// Returns the use cases for test emails and reminders.
+    pub fn email(&self) -> EmailService {
+        EmailService { admin: self.caller().clone(), targets: self.targets(), shared: self.shared.clone() }
+    }
+}
+
+impl EmailService {
+    /// Returns when the mail server last accepted an email, and a test email.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not read accounts.
+    pub async fn status(&self) -> Result<MailStatus> {
+        self.admin.require(ReadAccounts)?;
+        let tested_at = InternalError::skip_unreadable(self.shared.backend.get(&tables::email_tested()).await)?;
+        Ok(MailStatus { last_sent_at: self.shared.emails.last_sent_at().await?, tested_at })
+    }
+
+    /// Sends a test email, bypassing the queue, and waits for the mail server's reply. If an account has the address,
+    /// the email is in its language and becomes its last email. The demo shows it to `session`.
+    ///
+    /// # Errors
+    ///
+    /// `TestEmailFailed` with the reply, and `TooManyTestEmails` after 10 in 10 minutes. Needs `accounts:support`.
+    pub async fn send_test(&self, mailer: &dyn Mailer, to: &EmailAddress, session: Option<&Session>) -> Result<()> {
+        self.admin.require(SupportAccounts)?;
+        let now = self.shared.backend.now();
+        let counter = tables::test_emails(self.admin.actor().id);
+        let count = self.shared.backend.count(&counter, &TEST_EMAILS, now).await?;
+        count.or_refuse(|until| AdminRefusal::TooManyTestEmails { until })?;
+        let found = self.shared.repository.find_by_address(to, now).await?;
+        let stored_spelling = found.as_ref().and_then(|found| address_of(&found.user).ok().flatten());
+        let to = stored_spelling.as_ref().unwrap_or(to);
+        let subject = found.as_ref().and_then(|found| Subject::new(found.id, &found.user));
+        self.commit_event(AuditEvent { subject, ..self.admin.event(Action::TestEmailSent).address(to) }).await?;
+
+        let language = found.and_then(|found| found.user.account).map_or_else(i18n::current, |it| it.language);
+        let email = i18n::with_language(language, || {
+            postern_identity::email::test(self.shared.emails.sender(), to.clone(), now)
+        });
+        let (requested_by, session_expires_at) = session.map(|session| (session.handle, session.expires_at)).unzip();
+        // There is no second attempt.
+        let email = Email { requested_by, session_expires_at, expires_at: now, ..email };
+        let id = HEXLOWER.encode(&self.shared.backend.entropy.id::<[u8; 16]>());
+        let result = mailer.deliver(&email, &id).await;
+        // The admin learns the result even if it cannot be stored.
+        metrics::best_effort("last email", self.shared.editor.record_delivery(&email, result.as_ref().copied()).await);
+        result.map_err(|error| AdminRefusal::TestEmailFailed { reply: error.reason().to_owned() })?;
+        metrics::best_effort("passed test email", self.record_passed_test(now).await);
+        Ok(())
+    }
+
+    async fn commit_event(&self, event: AuditEvent) -> Result<()> {
+        self.admin
+            .transact(async |tx| {
+                self.admin.authorise_again(tx).await?;
+                self.shared.audit.stage(tx, event.clone())?;
+                Ok(())
+            })
+            .await
+    }
+
+    async fn record_passed_test(&self, now: Timestamp) -> Result<(), InternalError> {
+        self.shared.backend.put(&tables::email_tested(), &now, None).await?;
+        self.shared.emails.record_sent().await
+    }
+}

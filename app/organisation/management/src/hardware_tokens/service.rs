@@ -1,0 +1,357 @@
+//! Imports hardware tokens, and assigns them to accounts.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use postern_core::engine::{InternalError, Paged, Transaction};
+use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
+use postern_core::model::{AssignedToken, Network, Secret, UserId};
+use postern_core::port::{WorkOrder, WorkPriority};
+use postern_identity::accounts;
+use postern_identity::audit::Action;
+use postern_identity::email::AccountChange;
+use postern_identity::hardware_tokens::{HardwareTokens, InventoryRecord, TokenSeed, assigned_serials, tables};
+use postern_identity::i18n;
+use postern_identity::import::FileProblem;
+
+use super::key_file::read_seed_file;
+use super::seed::SeedFile;
+use super::views::{HardwareTokenView, InventoryToken, TokenImportReport};
+use crate::management::Management;
+use postern_admin::AccountAction;
+use postern_admin::AccountRef;
+use postern_admin::Admin;
+use postern_admin::Dependencies;
+use postern_admin::targets::{Change, Targets, account_mut};
+use postern_admin::{AdminRefusal, Result};
+
+/// The number of tokens on a page.
+const PAGE_SIZE: usize = 100;
+
+/// How many pages of the inventory one search reads.
+const MAX_SEARCHED_PAGES: usize = 100;
+
+/// The maximum number of tokens that are assigned to one account.
+const MAX_ASSIGNED: usize = 5;
+
+/// Selects tokens. The default selects all.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct TokenFilter {
+    /// A part of the serial number, in any case.
+    pub search: String,
+    pub is_assigned: Option<bool>,
+}
+
+impl TokenFilter {
+    fn matches(&self, record: &InventoryRecord) -> bool {
+        self.is_assigned.is_none_or(|is_assigned| is_assigned == record.user.is_some())
+            && record.serial.to_ascii_lowercase().contains(&self.search.trim().to_ascii_lowercase())
+    }
+}
+
+/// Imports hardware tokens, and assigns them to accounts.
+#[derive(Clone)]
+pub struct HardwareTokenService {
+    admin: Admin,
+    targets: Targets,
+    shared: Arc<Dependencies>,
+    inventory: HardwareTokens,
+}
+
+impl Management {
+    /// Returns the use cases for hardware tokens.
+    pub fn hardware_tokens(&self) -> HardwareTokenService {
+        HardwareTokenService {
+            admin: self.caller().clone(),
+            targets: self.targets(),
+            shared: self.shared.clone(),
+            inventory: self.inventory.clone(),
+        }
+    }
+}
+
+impl HardwareTokenService {
+    /// Imports the tokens of a PSKC or CSV file; see [`Self::add_tokens`].
+    ///
+    /// # Errors
+    ///
+    /// `InvalidFile` with the problems of the file.
+    pub async fn import(&self, file: Secret<String>, password: Secret<String>) -> Result<TokenImportReport> {
+        self.add_tokens(self.read_file(file, password).await?).await
+    }
+
+    /// Reads the tokens of a file as [`Self::import`] does, and changes nothing.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidFile` with the problems of the file.
+    pub async fn read_file(&self, file: Secret<String>, password: Secret<String>) -> Result<SeedFile> {
+        self.admin.require(ManageAccounts)?;
+        let language = i18n::current();
+        let now = self.shared.backend.now();
+        let read = move || i18n::with_language(language, || read_seed_file(file.expose(), password.expose(), now));
+        let order = WorkOrder::new(WorkPriority::Creation, Network::LOCAL);
+        Ok(self.shared.backend.blocking_pool.execute(order, read).await?.map_err(AdminRefusal::invalid_file)?)
+    }
+
+    /// Adds tokens to the inventory. Nothing is written unless all of them are valid. Known tokens are left as they
+    /// are, so that an import can be repeated and never resets a counter. Another seed or other settings correct a
+    /// token that is not assigned and was never used. Tokens that were used and then deleted are skipped.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidFile` if a serial number or a seed belongs to another token, or a token cannot be corrected.
+    pub async fn add_tokens(
+        &self,
+        SeedFile { tokens, skipped, ignored_columns }: SeedFile,
+    ) -> Result<TokenImportReport> {
+        self.admin.require(ManageAccounts)?;
+
+        let mut report = TokenImportReport { skipped, ignored_columns, ..TokenImportReport::default() };
+        let mut problems = Vec::new();
+        let mut serials = BTreeSet::new();
+        let mut seeds = BTreeSet::new();
+        let mut new_tokens = Vec::new();
+
+        for token in tokens {
+            let seed_key = tables::seed(&self.shared.backend.lookup, &token.state);
+            let seed_owner = self.shared.backend.get(&seed_key).await?;
+            let known = self.inventory.load(&token.serial).await?;
+            let has_same_seed =
+                known.as_ref().is_some_and(|known| tables::seed(&self.shared.backend.lookup, &known.state) == seed_key);
+
+            if !serials.insert(token.serial.clone()) || !seeds.insert(seed_key.untyped()) {
+                problems.push(FileProblem::new(&token.serial, t!("import-duplicate")));
+            } else if seed_owner.as_ref().is_some_and(|owner| owner == tables::RETIRED_SEED) {
+                report.skipped.push(FileProblem::new(&token.serial, t!("import-seed-retired")));
+            } else if let Some(other) = seed_owner.filter(|serial| *serial != token.serial) {
+                problems.push(FileProblem::new(&token.serial, t!("import-seed-in-use", serial = other)));
+            } else if has_same_seed && known.as_ref().is_some_and(|known| known.state.has_same_settings(&token.state)) {
+                report.already_known += 1;
+            } else if known.as_ref().is_some_and(|known| !is_replaceable(known)) {
+                let reason = if has_same_seed { t!("import-settings-differ") } else { t!("import-serial-in-use") };
+                problems.push(FileProblem::new(&token.serial, reason));
+            } else {
+                new_tokens.push(token);
+            }
+        }
+
+        if !problems.is_empty() {
+            return Err(AdminRefusal::invalid_file(problems).into());
+        }
+
+        if !new_tokens.is_empty() {
+            self.admin.require_assertion_if_needed()?;
+        }
+        for token in new_tokens {
+            self.add_token(token).await?;
+            report.imported += 1;
+        }
+        Ok(report)
+    }
+
+    /// Fails with `Contended` if a concurrent import has taken the seed or the serial number.
+    async fn add_token(&self, TokenSeed { serial, state }: TokenSeed) -> Result<(), InternalError> {
+        let seed_key = tables::seed(&self.shared.backend.lookup, &state);
+        let key = tables::token(&serial);
+        let mut tx = self.shared.backend.begin();
+        let is_seed_free = tx.get(&seed_key).await?.is_none_or(|owner| owner == serial);
+        let is_serial_free = tx.get(&key).await?.is_none_or(|known| is_replaceable(&known));
+        tx.put(&seed_key, &serial, None)?;
+        self.shared.audit.stage(&mut tx, self.admin.event(Action::HardwareTokenImported).detail(&serial))?;
+        tx.put(&key, &InventoryRecord { serial, state, was_used: false, user: None }, None)?;
+        if is_seed_free && is_serial_free && tx.commit().await?.is_done() {
+            Ok(())
+        } else {
+            Err(InternalError::Contended)
+        }
+    }
+
+    /// Assigns a token to an account, whose owner then confirms it, or with `None` to nobody. Whoever had it loses the
+    /// factor.
+    ///
+    /// # Errors
+    ///
+    /// `NoHardwareToken`, or if the account is not found, or the admin may not change it or the previous one.
+    pub async fn assign(&self, serial: &str, account: Option<AccountRef<'_>>) -> Result<()> {
+        self.admin.require(SupportAccounts)?;
+        let target = match account {
+            Some(account) => Some(self.targets.find_for(AccountAction::AssignToken, account).await?.id),
+            None => None,
+        };
+        self.move_token(serial, target, |_| Ok(())).await
+    }
+
+    /// Like [`Self::assign`], but takes the token from nobody.
+    ///
+    /// # Errors
+    ///
+    /// Also `HardwareTokenAssigned`.
+    pub async fn assign_free(&self, serial: &str, account: AccountRef<'_>) -> Result<()> {
+        let target = self.targets.find_for(AccountAction::AssignToken, account).await?.id;
+        let check = |assignee: Option<UserId>| assignee.map_or(Ok(()), |_| Err(AdminRefusal::HardwareTokenAssigned));
+        self.move_token(serial, Some(target), check).await
+    }
+
+    /// Takes a token from this account, which loses the factor.
+    ///
+    /// # Errors
+    ///
+    /// `NotAssignee`, or as [`Self::assign`].
+    pub async fn take_back(&self, serial: &str, account: AccountRef<'_>) -> Result<()> {
+        let expected = self.targets.find_target(SupportAccounts, account).await?.id;
+        let check = |assignee| if assignee == Some(expected) { Ok(()) } else { Err(AdminRefusal::NotAssignee) };
+        self.move_token(serial, None, check).await
+    }
+
+    /// Gives a token to `target`, if `check` accepts its present assignee.
+    async fn move_token(
+        &self,
+        serial: &str,
+        target: Option<UserId>,
+        check: impl Fn(Option<UserId>) -> Result<(), AdminRefusal> + Sync,
+    ) -> Result<()> {
+        let key = tables::token(serial);
+
+        self.admin
+            .transact(async |tx| {
+                self.admin.authorise_again(tx).await?;
+                let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+                check(assignee(tx, &record).await?)?;
+
+                if let Some(previous) = record.user.filter(|previous| Some(*previous) != target) {
+                    self.take_token_from(tx, previous, serial).await?;
+                }
+                if let Some(target) = target {
+                    self.give_token_to(tx, target, serial).await?;
+                }
+
+                // Read again, because taking the token back has updated its state.
+                let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+                tx.put(&key, &InventoryRecord { user: target, ..record }, None)?;
+                Ok(())
+            })
+            .await
+    }
+
+    async fn take_token_from(&self, tx: &mut Transaction<'_>, id: UserId, serial: &str) -> Result<()> {
+        // After a restore, the inventory can name an account that is gone.
+        let Some(mut edit) = self.shared.editor.edit(tx, id).await? else { return Ok(()) };
+        self.admin.check_target(&edit.user)?;
+        let notification =
+            HardwareTokens::take_back(tx, &mut edit.user, serial).await?.map(AccountChange::FactorRemoved);
+        if notification.is_some() {
+            self.admin.check_own_account(AccountAction::RemoveFactor, id)?;
+        }
+
+        let event = self.admin.event(Action::HardwareTokenWithdrawn).detail(serial);
+        self.targets.save(tx, edit, Change { event, notification }).await
+    }
+
+    async fn give_token_to(&self, tx: &mut Transaction<'_>, id: UserId, serial: &str) -> Result<()> {
+        let mut edit = self.targets.edit(tx, id).await?;
+        let tokens = &mut account_mut(&mut edit.user)?.organisation.hardware_tokens;
+        if tokens.iter().all(|token| token.serial != serial) {
+            if tokens.len() >= MAX_ASSIGNED {
+                return Err(AdminRefusal::TooManyHardwareTokens.into());
+            }
+            let factor = self.shared.backend.entropy.id();
+            tokens.push(AssignedToken { serial: serial.to_owned(), factor, last_state: Secret::new(Vec::new()) });
+        }
+        self.targets.save(tx, edit, self.targets.notified_change(AccountChange::TokenAssigned(serial.to_owned()))).await
+    }
+
+    /// Deletes a token that nobody has, with its seed. If it was used, a hash of the seed is kept, because importing it
+    /// again would reset its counter.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not manage accounts, there is no such token, or somebody has it.
+    pub async fn delete(&self, serial: &str) -> Result<()> {
+        self.admin.require(ManageAccounts)?;
+        let key = tables::token(serial);
+
+        self.admin
+            .transact(async |tx| {
+                self.admin.authorise_again(tx).await?;
+                let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+                if assignee(tx, &record).await?.is_some() {
+                    return Err(AdminRefusal::HardwareTokenAssigned.into());
+                }
+
+                let seed_key = tables::seed(&self.shared.backend.lookup, &record.state);
+                if is_replaceable(&record) {
+                    tx.delete(&seed_key);
+                } else {
+                    tx.put(&seed_key, &tables::RETIRED_SEED.to_owned(), None)?;
+                }
+                tx.delete(&key);
+
+                self.shared.audit.stage(tx, self.admin.event(Action::HardwareTokenDeleted).detail(serial))?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// Returns the token with this serial number.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not read accounts, or there is no such token.
+    pub async fn get(&self, serial: &str) -> Result<InventoryToken> {
+        self.admin.require(ReadAccounts)?;
+        let record = self.inventory.load(serial).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+        let accounts = self.shared.repository.load_accounts(record.user.as_slice()).await?;
+        Ok(InventoryToken::new(record, &accounts))
+    }
+
+    /// Returns a page of the inventory, ordered by serial number.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not read accounts.
+    pub async fn list(&self, cursor: Option<String>) -> Result<Paged<HardwareTokenView>> {
+        Ok(self.find(&TokenFilter::default(), cursor).await?.map(HardwareTokenView::from))
+    }
+
+    /// Returns a page of the tokens that match. It searches at most 10,000, so a short page can have a next one.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not read accounts.
+    pub async fn find(&self, filter: &TokenFilter, cursor: Option<String>) -> Result<Paged<InventoryToken>> {
+        self.admin.require(ReadAccounts)?;
+
+        let mut records = Vec::new();
+        let mut next = cursor;
+        for _ in 0..MAX_SEARCHED_PAGES {
+            let page = self.inventory.page(next, PAGE_SIZE).await?;
+            records.extend(page.items.into_iter().filter(|record| filter.matches(record)));
+            next = page.next;
+            if next.is_none() || records.len() > PAGE_SIZE {
+                break;
+            }
+        }
+
+        if records.len() > PAGE_SIZE {
+            records.truncate(PAGE_SIZE);
+            next = records.last().map(|record| record.serial.clone());
+        }
+
+        let ids: Vec<UserId> = records.iter().filter_map(|record| record.user).collect();
+        let accounts = self.shared.repository.load_accounts(&ids).await?;
+        Ok(Paged { items: records.into_iter().map(|record| InventoryToken::new(record, &accounts)).collect(), next })
+    }
+}
+
+/// Returns the account that has a token. After a restore, the inventory can name one that does not.
+async fn assignee(tx: &mut Transaction<'_>, token: &InventoryRecord) -> Result<Option<UserId>, InternalError> {
+    let Some(id) = token.user else { return Ok(None) };
+    let user = tx.get(&accounts::tables::user(id)).await?.unwrap_or_default();
+    Ok(assigned_serials(&user).contains(&token.serial).then_some(id))
+}
+
+/// Returns whether an import may correct the seed or the settings of a token.
+const fn is_replaceable(token: &InventoryRecord) -> bool {
+    !token.was_used && token.user.is_none()
+}

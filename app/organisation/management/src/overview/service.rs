@@ -1,0 +1,198 @@
+//! What the console's overview reports about the whole portal.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_applications::Catalog;
+use postern_core::engine::InternalError;
+use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
+use postern_core::model::{Timestamp, UserId};
+use postern_core::rules::level;
+use postern_identity::accounts::{self, FoundAccount};
+use postern_identity::audit::{DailyCounts, Usage};
+use postern_identity::people::{Coverage, StatusFilter, StatusMatches};
+use postern_identity::settings::Settings;
+use postern_sso::oidc::Provider;
+
+use super::tables;
+use crate::management::Management;
+use postern_admin::Admin;
+use postern_admin::Dependencies;
+use postern_admin::Result;
+use postern_admin::has_console_passkey;
+use postern_admin::{AccountSummary, InspectionService};
+
+/// How many of the people who need attention are named.
+const MAX_NAMED: usize = 3;
+
+/// From this age on, the signing keys should be rotated (NIST SP 800-57 Part 1 §5.3.6: one to three years).
+const OLD_SIGNING_KEYS: Duration = Duration::from_hours(365 * 24);
+
+pub struct Overview {
+    /// The last 30 days, oldest first, each with the time at which it began.
+    pub days: Vec<(Timestamp, DailyCounts)>,
+    pub coverage: Coverage,
+    /// The first names in the list of people without a second factor.
+    pub not_enrolled: Vec<String>,
+    /// Whether one of those named can still add one, so that a reminder helps.
+    pub can_remind: bool,
+    /// The names of the active people who have a key that is waiting for approval.
+    pub waiting_keys: StatusMatches<String>,
+    /// The names of the people whose end date is near.
+    pub ending_soon: StatusMatches<String>,
+    pub administrators: Administrators,
+    pub expired_invitations: StatusMatches<String>,
+    /// The invited people whose invitation the mail server has rejected.
+    pub rejected_invitations: StatusMatches<AccountSummary>,
+    /// The ids and names of the applications that still accept a secret that was replaced.
+    pub previous_secrets: Vec<(String, String)>,
+    /// Since when the signing keys have been in use, if they should be rotated.
+    pub old_signing_keys_since: Option<Timestamp>,
+    /// How many applications admit people only at level 3 now.
+    pub passkey_applications: usize,
+    pub audit_usage: Usage,
+    pub is_checklist_hidden: bool,
+    /// The day on which the history of the demo's sample company ends.
+    pub last_sample_day: Option<Timestamp>,
+}
+
+/// The enabled accounts that have the role of administrator.
+pub struct Administrators {
+    /// How many have a console passkey, without which the role does not work.
+    pub with_key: usize,
+    /// The id and the name of one who has none.
+    pub without_key: Option<(UserId, String)>,
+}
+
+/// How many people, groups and applications there are.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Totals {
+    pub people: usize,
+    pub groups: usize,
+    pub applications: usize,
+}
+
+/// Counts what the portal has, and keeps the set-up checklist.
+#[derive(Clone)]
+pub struct OverviewService {
+    admin: Admin,
+    shared: Arc<Dependencies>,
+    inspection: InspectionService,
+    provider: Provider,
+}
+
+impl Management {
+    /// Returns the use cases for the overview.
+    pub fn overview(&self) -> OverviewService {
+        OverviewService {
+            admin: self.caller().clone(),
+            shared: self.shared.clone(),
+            provider: self.provider.clone(),
+            inspection: self.inspection(),
+        }
+    }
+}
+
+impl OverviewService {
+    /// Returns the totals, which every admin may see.
+    pub async fn totals(&self) -> Result<Totals, InternalError> {
+        let catalog = self.shared.registry.current().await?;
+        Ok(Totals {
+            people: self.shared.people.total().await?,
+            groups: catalog.groups().iter().count(),
+            applications: catalog.applications().count(),
+        })
+    }
+
+    /// Returns the settings of the portal.
+    pub fn settings(&self) -> &Settings {
+        &self.shared.backend.settings
+    }
+
+    /// Returns the figures of the whole portal.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not read accounts.
+    pub async fn load(&self) -> Result<Overview> {
+        self.admin.require(ReadAccounts)?;
+        self.shared.upkeep.flush_failures().await;
+
+        let now = self.shared.backend.now();
+        let catalog = self.shared.registry.current().await?;
+        let statuses = [
+            StatusFilter::NotEnrolled,
+            StatusFilter::EndingSoon,
+            StatusFilter::KeyWaiting,
+            StatusFilter::INVITATION_EXPIRED,
+            StatusFilter::Rejected,
+        ];
+        let [not_enrolled, ending_soon, waiting_keys, expired, rejected] =
+            self.shared.people.first_by_status(statuses, MAX_NAMED).await?;
+
+        let not_enrolled = self.shared.repository.load_accounts(&not_enrolled.first).await?;
+        let with_previous_secret = catalog.applications().filter(|it| it.has_previous_secret());
+        let previous_secrets = with_previous_secret.map(|it| (it.id.clone(), it.name.clone())).collect();
+
+        Ok(Overview {
+            days: self.shared.audit.daily_counts().await?,
+            coverage: self.shared.people.coverage().await?,
+            not_enrolled: not_enrolled.iter().map(name).collect(),
+            can_remind: not_enrolled.iter().any(|found| !self.shared.policy.has_missed_enrolment(&found.user, now)),
+            ending_soon: self.named_people(ending_soon).await?,
+            waiting_keys: self.named_people(waiting_keys).await?,
+            administrators: self.administrators().await?,
+            expired_invitations: self.named_people(expired).await?,
+            rejected_invitations: StatusMatches {
+                total: rejected.total,
+                first: self.inspection.load_summaries(&rejected.first).await?,
+            },
+            previous_secrets,
+            old_signing_keys_since: self.old_signing_keys_since(&catalog).await?,
+            passkey_applications: catalog.applications().filter(|it| it.requirement.level == level::PASSKEY).count(),
+            audit_usage: self.shared.audit.usage().await?,
+            is_checklist_hidden: self.shared.backend.exists(&tables::checklist_hidden()).await?,
+            last_sample_day: self.shared.audit.last_sample_day().await?,
+        })
+    }
+
+    /// Hides the set-up checklist from all administrators, for a portal to which one of its steps does not apply.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not manage accounts.
+    pub async fn hide_checklist(&self) -> Result<()> {
+        self.admin.require_without_assertion(ManageAccounts)?;
+        self.shared.backend.put(&tables::checklist_hidden(), &(), None).await?;
+        Ok(())
+    }
+
+    async fn named_people(&self, matches: StatusMatches) -> Result<StatusMatches<String>> {
+        let first = self.shared.repository.load_accounts(&matches.first).await?.iter().map(name).collect();
+        Ok(StatusMatches { total: matches.total, first })
+    }
+
+    async fn old_signing_keys_since(&self, catalog: &Catalog) -> Result<Option<Timestamp>> {
+        if catalog.applications().all(|it| it.openid().is_none()) {
+            return Ok(None);
+        }
+
+        let since = InternalError::skip_unreadable(self.provider.newest_keys_sign_from().await)?;
+        Ok(since.filter(|since| *since + OLD_SIGNING_KEYS <= self.shared.backend.now()))
+    }
+
+    async fn administrators(&self) -> Result<Administrators> {
+        let ids = self.shared.backend.begin().get(&accounts::tables::administrators()).await?.unwrap_or_default();
+        let accounts = self.shared.repository.load_accounts(&ids).await?;
+        let administrators = accounts.iter().filter(|found| found.user.is_administrator());
+        let (with_key, without_key): (Vec<_>, Vec<_>) =
+            administrators.partition(|found| has_console_passkey(&found.user));
+        let without_key = without_key.first().map(|found| (found.id, name(found)));
+        Ok(Administrators { with_key: with_key.len(), without_key })
+    }
+}
+
+/// Returns the display name of an account, or else its user name.
+fn name(found: &FoundAccount) -> String {
+    found.user.account.as_ref().map(|account| account.name().to_owned()).unwrap_or_default()
+}

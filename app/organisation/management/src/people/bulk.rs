@@ -1,0 +1,255 @@
+//! Applies one action to several people. Each person is one commit of the use case for a single person, which checks the
+//! permissions again, so an interrupted action can be repeated.
+
+use std::collections::HashMap;
+
+use itertools::Itertools;
+use postern_core::engine::InternalError;
+use postern_core::model::Permission::{ManageAccounts, ManageRoles, ReadAccounts};
+use postern_core::model::{Group, GroupName, Permission, User, UserId};
+use postern_identity::accounts::{FoundAccount, address_of};
+
+use super::service::PeopleService;
+use crate::actions::Skip;
+use postern_admin::AccountAction;
+use postern_admin::AccountOperation;
+use postern_admin::AccountQuery;
+use postern_admin::Field;
+use postern_admin::NamedPerson;
+use postern_admin::has_administrators_grants;
+use postern_admin::privileges::is_outside;
+use postern_admin::{AdminError, AdminRefusal, Result};
+
+/// The most people whom one request changes. A form has the id of each, and a flash message a result.
+pub const MAX_BULK: usize = 500;
+
+/// The people whom an admin has chosen.
+#[derive(Clone, Debug)]
+pub enum Selection {
+    /// Up to [`MAX_BULK`] accounts.
+    People(Vec<UserId>),
+    /// The next [`MAX_BULK`] accounts of a list.
+    Matching { query: AccountQuery, cursor: Option<String> },
+}
+
+/// A chosen person, and what an action does or did to them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BulkEntry {
+    /// The id of a deleted account stands for its name.
+    pub person: NamedPerson,
+    /// The address with its domain in Punycode. Empty for a deleted account.
+    pub address: String,
+    /// `None` if the action applies.
+    pub skip: Option<Skip>,
+}
+
+impl BulkEntry {
+    fn new(id: UserId, found: Option<&FoundAccount>, skip: Option<Skip>) -> Self {
+        let deleted = || NamedPerson { id, display_name: None, user_name: id.to_string(), is_invited: false };
+        let address = found.and_then(|found| address_of(&found.user).ok().flatten());
+        Self {
+            person: found.and_then(NamedPerson::of).unwrap_or_else(deleted),
+            address: address.map(|address| address.to_punycode()).unwrap_or_default(),
+            skip,
+        }
+    }
+}
+
+/// What an action would do.
+#[derive(Clone, Debug, Default)]
+pub struct BulkPreview {
+    pub entries: Vec<BulkEntry>,
+    /// How many further people match.
+    pub remaining: usize,
+    /// The cursor that selects them.
+    pub next: Option<String>,
+}
+
+/// For each person, `None` if the action was applied.
+pub type BulkResults = Vec<(UserId, Option<Skip>)>;
+
+impl PeopleService {
+    /// Names the chosen people, and says whom an action would skip. Without `group`, memberships are not considered.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin lacks the action's permission or needs a step-up, if the group does not exist, or if the
+    /// action or the selection is invalid.
+    pub async fn preview_bulk_action(
+        &self,
+        action: AccountAction,
+        group: Option<&GroupName>,
+        selection: Selection,
+    ) -> Result<BulkPreview> {
+        self.require_bulk_action(action)?;
+        let group = self.existing_group(group).await?;
+
+        let mut preview = BulkPreview::default();
+        let ids = match selection {
+            Selection::People(ids) => distinct(&ids)?,
+            Selection::Matching { query, cursor } => {
+                let page = self.inspection.find_people(&query, cursor, MAX_BULK).await?;
+                preview.remaining = page.total - page.offset - page.ids.len();
+                preview.next = page.next;
+                page.ids
+            }
+        };
+
+        let accounts = self.load_accounts(&ids).await?;
+        for id in ids {
+            let found = accounts.get(&id);
+            let skip = match found {
+                Some(found) => self.predict_skip(action, group.as_ref(), found),
+                None => Some(Skip::Refused(AdminRefusal::NoAccount)),
+            };
+            preview.entries.push(BulkEntry::new(id, found, skip));
+        }
+        Ok(preview)
+    }
+
+    /// Applies an action to each of the people. A refusal concerns only its person.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::preview_bulk_action`], or if the action needs a group and there is none. An outage ends the action,
+    /// and keeps what was done before.
+    pub async fn apply_bulk_action(
+        &self,
+        action: AccountAction,
+        group: Option<&GroupName>,
+        people: &[UserId],
+    ) -> Result<BulkResults> {
+        self.require_bulk_action(action)?;
+        let group = self.existing_group(group).await?;
+        if action.needs_group() && group.is_none() {
+            return Err(AdminRefusal::NoGroupChosen.into());
+        }
+
+        let ids = distinct(people)?;
+        let accounts = self.load_accounts(&ids).await?;
+
+        // One assertion covers the whole action, so it is asked for before anybody is changed.
+        for found in accounts.values().filter(|found| self.predict_skip(action, group.as_ref(), found).is_none()) {
+            if let Some(permission) = further_permission(action, &found.user) {
+                self.admin.require(permission)?;
+            }
+            if action == AccountAction::ResendInvitation && self.is_invited_from_outside(&found.user)? {
+                self.admin.use_if_held(ManageAccounts);
+            }
+        }
+        self.admin.require_assertion_if_needed()?;
+
+        let mut results = BulkResults::new();
+        for id in ids {
+            let skip = match self.apply_to_person(action, group.as_ref(), accounts.get(&id)).await {
+                Ok(skip) => skip,
+                Err(AdminError::Refused(refusal)) if !refusal.is_step_up() => Some(Skip::Refused(refusal)),
+                Err(error) => return Err(error),
+            };
+            results.push((id, skip));
+        }
+        Ok(results)
+    }
+
+    /// Returns the addresses of the chosen people, beginning with those who have a role.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not read accounts, or the selection is too large.
+    pub async fn addresses_of(&self, people: &[UserId]) -> Result<Vec<String>> {
+        self.admin.require(ReadAccounts)?;
+
+        let mut accounts = self.shared.repository.load_accounts(&distinct(people)?).await?;
+        accounts.sort_by_key(|found| found.user.role().is_none());
+        Ok(accounts.iter().map(|found| BulkEntry::new(found.id, Some(found), None).address).collect())
+    }
+
+    /// Adds the people's names to the results of an action.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not read accounts.
+    pub async fn name_bulk_results(&self, results: BulkResults) -> Result<Vec<BulkEntry>> {
+        self.admin.require(ReadAccounts)?;
+        let ids: Vec<UserId> = results.iter().map(|(id, _)| *id).collect();
+        let accounts = self.load_accounts(&ids).await?;
+        Ok(results.into_iter().map(|(id, skip)| BulkEntry::new(id, accounts.get(&id), skip)).collect())
+    }
+
+    /// Checks that the action is one for several people, and that the admin may use it now.
+    fn require_bulk_action(&self, action: AccountAction) -> Result<(), AdminRefusal> {
+        if !AccountAction::BULK.contains(&action) {
+            return Err(AdminRefusal::Invalid(Field::Action));
+        }
+        self.admin.require(action.permission())
+    }
+
+    async fn apply_to_person(
+        &self,
+        action: AccountAction,
+        group: Option<&Group>,
+        found: Option<&FoundAccount>,
+    ) -> Result<Option<Skip>> {
+        let found = found.ok_or(AdminRefusal::NoAccount)?;
+        if let Some(skip) = self.administration.skip(action, group, found) {
+            return Ok(Some(skip));
+        }
+
+        let operation = AccountOperation::new(action, group.map_or("", |group| group.name.as_str()));
+        Box::pin(self.administration.apply(&found.id, &operation)).await?;
+        Ok(None)
+    }
+
+    /// Returns the actions that this admin may apply to a person, and that would not skip them.
+    pub(super) fn applicable_actions(&self, found: &FoundAccount) -> Vec<AccountAction> {
+        let applies = |action: &AccountAction| self.predict_skip(*action, None, found).is_none();
+        AccountAction::BULK.into_iter().filter(|action| self.admin.has(action.permission())).filter(applies).collect()
+    }
+
+    fn predict_skip(&self, action: AccountAction, group: Option<&Group>, found: &FoundAccount) -> Option<Skip> {
+        self.forbidden(action, &found.user).or_else(|| self.administration.skip(action, group, found))
+    }
+
+    /// Predicts that the use case will refuse this admin. Unlike the use case, it records no refusal.
+    fn forbidden(&self, action: AccountAction, user: &User) -> Option<Skip> {
+        match further_permission(action, user).filter(|permission| !self.admin.has(*permission))? {
+            ManageRoles => Some(Skip::HasRole),
+            _ => Some(Skip::Refused(AdminRefusal::AdministratorsInvitation)),
+        }
+    }
+
+    /// Returns whether only an administrator may send this invitation again, because the help desk has issued it and
+    /// its address is no longer one of the organisation's.
+    fn is_invited_from_outside(&self, user: &User) -> Result<bool, InternalError> {
+        let is_from_help_desk = user.invitation().is_some_and(|invitation| !invitation.is_from_administrator);
+        Ok(is_from_help_desk && address_of(user)?.is_some_and(|address| is_outside(&self.shared.backend, &address)))
+    }
+
+    async fn existing_group(&self, name: Option<&GroupName>) -> Result<Option<Group>> {
+        let Some(name) = name else { return Ok(None) };
+        let catalog = self.shared.registry.refresh().await?;
+        Ok(Some(catalog.groups().find(name).ok_or_else(|| AdminRefusal::NoGroup(name.clone()))?.clone()))
+    }
+
+    async fn load_accounts(&self, ids: &[UserId]) -> Result<HashMap<UserId, FoundAccount>, InternalError> {
+        let accounts = self.shared.repository.load_accounts(ids).await?;
+        Ok(accounts.into_iter().map(|found| (found.id, found)).collect())
+    }
+}
+
+/// Removes repetitions and keeps the order. Fails for more than [`MAX_BULK`] people.
+fn distinct(ids: &[UserId]) -> Result<Vec<UserId>, AdminRefusal> {
+    if ids.len() > MAX_BULK {
+        return Err(AdminRefusal::Invalid(Field::Person));
+    }
+    Ok(ids.iter().copied().unique().collect())
+}
+
+/// Returns the permission that an action on this account needs besides its own, if any.
+fn further_permission(action: AccountAction, user: &User) -> Option<Permission> {
+    if user.role().is_some() {
+        return Some(ManageRoles);
+    }
+    let revokes = action == AccountAction::RevokeInvitation && user.invitation().is_some_and(|it| !it.is_revoked);
+    (revokes && has_administrators_grants(user)).then_some(ManageAccounts)
+}

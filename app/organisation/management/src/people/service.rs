@@ -1,0 +1,29 @@
+//! What the list of people and its actions depend on.
+
+use std::sync::Arc;
+
+use crate::management::Management;
+use postern_admin::Admin;
+use postern_admin::Dependencies;
+use postern_admin::InspectionService;
+
+/// Lists people with the actions that apply to them, and applies one to several.
+#[derive(Clone)]
+pub struct PeopleService {
+    pub(super) admin: Admin,
+    pub(super) administration: Management,
+    pub(super) inspection: InspectionService,
+    pub(super) shared: Arc<Dependencies>,
+}
+
+impl Management {
+    /// Returns the use cases for the list of people.
+    pub fn people(&self) -> PeopleService {
+        PeopleService {
+            admin: self.caller().clone(),
+            administration: self.clone(),
+            inspection: self.inspection(),
+            shared: self.shared.clone(),
+        }
+    }
+}

@@ -1,0 +1,109 @@
+//! Grants and revokes roles.
+
+use postern_core::model::{Role, RoleGrant};
+use postern_identity::audit::Action;
+use postern_identity::email::AccountChange;
+
+use crate::management::Management;
+use postern_admin::AccountAction;
+use postern_admin::AccountRef;
+use postern_admin::Admin;
+use postern_admin::Field;
+use postern_admin::targets::{Change, Targets, account_mut};
+use postern_admin::{AccountService, require_other_administrator};
+use postern_admin::{AdminRefusal, Result};
+
+/// Grants and revokes roles.
+#[derive(Clone)]
+pub struct RoleService {
+    admin: Admin,
+    targets: Targets,
+    accounts: AccountService,
+}
+
+impl Management {
+    /// Returns the use cases for roles.
+    pub fn roles(&self) -> RoleService {
+        RoleService { admin: self.caller().clone(), targets: self.targets(), accounts: self.accounts() }
+    }
+}
+
+impl RoleService {
+    /// Gives an account a role, which replaces any other. It works once a key is confirmed for it: here by its
+    /// `approval_code`, or later by [`AccountService::approve_key`].
+    ///
+    /// # Errors
+    ///
+    /// `NotWithToken`, `UnknownApprovalCode`, `OwnAccount` for a key of the admin's own, or `LastAdministrator` if no
+    /// other would remain. A session needs a step-up for this request.
+    /// Also fails if the account is not found, or the admin may not change it.
+    pub async fn grant_role(&self, account: AccountRef<'_>, role: Role, approval_code: Option<&str>) -> Result<()> {
+        let id = self.targets.find_for(AccountAction::GrantRole, account).await?.id;
+        self.admin.require_person()?;
+
+        self.admin
+            .transact(async |tx| {
+                let mut edit = self.targets.edit(tx, id).await?;
+                if role != Role::Administrator {
+                    self.accounts.require_successor(tx, &edit).await?;
+                }
+
+                let account = account_mut(&mut edit.user)?;
+                // The help desk may have issued it.
+                account.recovery_link = None;
+
+                let old = account.organisation.role.as_ref().map(|grant| grant.role);
+                if old.is_some_and(|old| ![old, Role::Administrator].contains(&role)) {
+                    account.changes.withdraw_all(tx.now);
+                }
+                // A key that was confirmed for a lesser role must be confirmed again.
+                if old.is_some_and(|old| ![role, Role::Administrator].contains(&old)) {
+                    account.revoke_admin_tokens();
+                    account.organisation.role = None;
+                }
+
+                account.organisation.role.get_or_insert_with(|| RoleGrant::new(role)).role = role;
+                if let Some(approval_code) = approval_code {
+                    self.admin.check_own_account(AccountAction::ApproveKey, id)?;
+                    self.accounts.confirm_key(&mut edit, approval_code)?;
+                }
+
+                if old != Some(role) && edit.user.ends_at().is_some() {
+                    require_other_administrator(tx, &edit).await?;
+                }
+
+                self.targets
+                    .save(tx, edit, self.targets.notified_change(AccountChange::RoleChanged(Some(role))))
+                    .await?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// Takes an account's role away, with its admin tokens and the invitations and recovery links that it has issued.
+    ///
+    /// # Errors
+    ///
+    /// An account without a role, or `LastAdministrator` if no other would remain.
+    /// Also fails if the account is not found, or the admin may not change it.
+    pub async fn revoke_role(&self, account: AccountRef<'_>) -> Result<()> {
+        let id = self.targets.find_for(AccountAction::RevokeRole, account).await?.id;
+
+        self.admin
+            .transact(async |tx| {
+                let mut edit = self.targets.edit(tx, id).await?;
+                self.accounts.require_successor(tx, &edit).await?;
+
+                let account = account_mut(&mut edit.user)?;
+                let grant = account.organisation.role.take().ok_or(AdminRefusal::Invalid(Field::Role))?;
+                account.changes.withdraw_all(tx.now);
+
+                let event = self.admin.event(Action::RoleRevoked).detail(grant.role.name());
+                self.targets
+                    .save(tx, edit, Change { event, notification: Some(AccountChange::RoleChanged(None)) })
+                    .await?;
+                Ok(())
+            })
+            .await
+    }
+}

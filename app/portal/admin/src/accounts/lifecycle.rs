@@ -1,0 +1,188 @@
+//! Disables, enables and deletes accounts, and sets their end dates.
+
+use postern_core::assurance;
+use postern_core::engine::Transaction;
+use postern_core::model::{Refusal, SourceEntry, Timestamp};
+use postern_identity::accounts::{UserEdit, address_of, tables};
+use postern_identity::audit::Action;
+use postern_identity::email::AccountChange;
+use postern_identity::people::LifecycleState;
+use postern_identity::{DeletionReason, Suspension};
+
+use super::service::AccountService;
+use crate::account_action::AccountAction;
+use crate::end_date::{EndDateChange, disable_if_ended};
+use crate::error::{AdminRefusal, Result};
+use crate::privileges::permissions_to_enable;
+use crate::targets::{AccountRef, account_mut, has_console_passkey};
+
+impl AccountService {
+    /// Disables an account: ends all its access, voids what it has issued, suspends its API keys and reserves its
+    /// addresses. Its factors, groups and history are kept, and it is never deleted as unused.
+    ///
+    /// # Errors
+    ///
+    /// `LastAdministrator` if no other would remain.
+    /// Also fails if the account is not found, or the admin may not change it.
+    pub async fn disable(&self, account: AccountRef<'_>) -> Result<()> {
+        let id = self.targets.find_leaver(AccountAction::Disable, account).await?;
+
+        self.admin
+            .transact(async |tx| {
+                let mut edit = self.targets.edit_for_disabling(tx, id).await?;
+                self.require_successor(tx, &edit).await?;
+                assurance::disable(&mut edit.user, tx.now);
+                self.shared.api_keys.suspend_keys(tx, id, &edit.user, Suspension::Disabled).await?;
+                self.targets.save(tx, edit, self.admin.event(Action::AccountDisabled).into()).await?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// Lets a disabled account sign in again, and lifts the suspension of its API keys. Nothing else is revived. If
+    /// its entry in the directory is disabled or missing, it stays disabled. Returns its state.
+    ///
+    /// # Errors
+    ///
+    /// `DisabledByDirectory`, `EndDatePassed`, or an address that is taken.
+    /// Also fails if the account is not found, or the admin could not grant what it has.
+    pub async fn enable(&self, account: AccountRef<'_>) -> Result<LifecycleState> {
+        let id = self.targets.find_for(AccountAction::Enable, account).await?.id;
+
+        self.admin
+            .transact(async |tx| {
+                let mut edit = self.targets.edit(tx, id).await?;
+                self.check_may_enable(&edit).await?;
+                if edit.user.has_ended(tx.now) {
+                    return Err(AdminRefusal::EndDatePassed.into());
+                }
+
+                let account = account_mut(&mut edit.user)?;
+                account.organisation.accept_return();
+                if account.disabled_at.take().is_none() && account.organisation.disabled_by_directory_at().is_some() {
+                    return Err(AdminRefusal::DisabledByDirectory.into());
+                }
+                self.resume_if_enabled(tx, &edit).await?;
+
+                let state = LifecycleState::of(&edit.user);
+                self.targets.save(tx, edit, self.admin.event(Action::AccountEnabled).into()).await?;
+                Ok(state)
+            })
+            .await
+    }
+
+    /// Sets the first instant at which an account has no access, or removes it. A later date, or none, needs the same
+    /// permissions as [`Self::enable`]. Returns the account's state: one whose date had passed stays disabled.
+    ///
+    /// # Errors
+    ///
+    /// `EndDateInPast`, `OwnEndDate`, or `LastAdministrator` if no other without an end date would remain.
+    /// Also fails if the account is not found, or the admin may not change it.
+    pub async fn set_end_date(&self, account: AccountRef<'_>, ends_at: Option<Timestamp>) -> Result<LifecycleState> {
+        let id = self.targets.find_for(AccountAction::SetEndDate, account).await?.id;
+
+        self.admin
+            .transact(async |tx| {
+                let now = tx.now;
+                let mut edit = self.targets.edit(tx, id).await?;
+                let change = EndDateChange { old: edit.user.ends_at(), new: ends_at };
+                change.check_in_future(now)?;
+                if change.is_extension() {
+                    self.check_may_extend(&edit).await?;
+                } else if ends_at.is_some() {
+                    require_other_administrator(tx, &edit).await?;
+                }
+
+                // If the upkeep has not run yet, the new date would revive sessions and tokens.
+                disable_if_ended(tx, &mut edit, now, &*self.shared.api_keys, &self.shared.audit).await?;
+                account_mut(&mut edit.user)?.ends_at = ends_at;
+                self.shared.api_keys.suspend_keys(tx, id, &edit.user, Suspension::EndDateChanged).await?;
+
+                let state = LifecycleState::of(&edit.user);
+                self.targets.save(tx, edit, change.event(&self.admin).into()).await?;
+                Ok(state)
+            })
+            .await
+    }
+
+    async fn check_may_extend(&self, edit: &UserEdit<'_>) -> Result<()> {
+        if self.admin.actor().id == Some(edit.id) {
+            return Err(self.admin.refuse(AdminRefusal::OwnEndDate, "own end date").into());
+        }
+        self.check_may_enable(edit).await
+    }
+
+    /// Checks that the admin could grant everything that the account would get back.
+    pub async fn check_may_enable(&self, edit: &UserEdit<'_>) -> Result<()> {
+        let catalog = self.shared.registry.refresh().await?;
+        for permission in permissions_to_enable(&self.shared.backend, &catalog, edit.id, &edit.user) {
+            self.admin.require(permission)?;
+        }
+        Ok(())
+    }
+
+    /// Resumes the API keys of an account, unless an admin or the directory still has it disabled.
+    pub async fn resume_if_enabled(&self, tx: &mut Transaction<'_>, edit: &UserEdit<'_>) -> Result<()> {
+        if edit.user.is_disabled() {
+            return Ok(());
+        }
+        // A restore can leave two accounts with one address.
+        let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
+        if self.shared.repository.address_owner(tx, &address).await? != Some(edit.id) {
+            return Err(Refusal::AddressTaken.into());
+        }
+        Ok(self.shared.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Enabled).await?)
+    }
+
+    /// Deletes the account and all data that belongs to it, except its audit events. The directory must not have the
+    /// person enabled, because it would want an account for them again.
+    ///
+    /// # Errors
+    ///
+    /// `StillInDirectory`, or `LastAdministrator` if no other would remain.
+    /// Also fails if the account is not found, or the admin may not change it.
+    pub async fn delete(&self, account: AccountRef<'_>) -> Result<()> {
+        let id = self.targets.find_leaver(AccountAction::Delete, account).await?;
+
+        self.admin
+            .transact(async |tx| {
+                let mut edit = self.targets.edit(tx, id).await?;
+                self.require_successor(tx, &edit).await?;
+                if account_mut(&mut edit.user)?.organisation.source_entry().is_some_and(SourceEntry::is_enabled) {
+                    return Err(AdminRefusal::StillInDirectory.into());
+                }
+
+                edit.effects.notify_of_admin(&edit.user, &AccountChange::Deleted)?;
+                let reason = DeletionReason::Requested { releases_address: false };
+                self.shared.deletion.stage(tx, edit, reason, self.admin.event(Action::AccountDeleted)).await?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// Like [`require_other_administrator`], except for the command line, which can appoint one at any time.
+    pub async fn require_successor(&self, tx: &mut Transaction<'_>, leaver: &UserEdit<'_>) -> Result<()> {
+        if self.admin.is_command_line() { Ok(()) } else { require_other_administrator(tx, leaver).await }
+    }
+}
+
+/// Checks that an administrator whose role is about to end leaves another one who could take over. The commit fails if
+/// that one loses the role meanwhile.
+///
+/// The successor may have an end date only if the leaver has one. The directory and the command line can leave only such
+/// administrators, and they must still be able to remove each other.
+pub async fn require_other_administrator(tx: &mut Transaction<'_>, leaver: &UserEdit<'_>) -> Result<()> {
+    if !leaver.user.is_administrator() {
+        return Ok(());
+    }
+    let others = tx.get(&tables::administrators()).await?.unwrap_or_default();
+    for id in others.into_iter().filter(|id| *id != leaver.id) {
+        let other = tx.get(&tables::user(id)).await?.unwrap_or_default();
+        let is_active = other.is_administrator() && !other.has_ended(tx.now);
+        let stays = other.ends_at().is_none() || leaver.user.ends_at().is_some();
+        if is_active && stays && (has_console_passkey(&other) || !has_console_passkey(&leaver.user)) {
+            return Ok(());
+        }
+    }
+    Err(AdminRefusal::LastAdministrator.into())
+}

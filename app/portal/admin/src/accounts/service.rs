@@ -1,0 +1,449 @@
+//! Changes to accounts by admins. Each is one commit with its audit event. Owners are notified of changes to their
+//! factors, address and role, which exposes social engineering of admins.
+
+use std::sync::Arc;
+
+use postern_applications::lockout;
+use postern_core::assurance;
+use postern_core::engine::InternalError;
+use postern_core::factor::{email_code, security_key};
+use postern_core::model::Permission::ManageAccounts;
+use postern_core::model::{
+    AccessCode, DeviceHandle, EmailAddress, EnrolmentWindow, EventKind, EventSource, FactorId, FactorRecord,
+    PendingInvitation, RecoveryLink, Refusal, Secret, User,
+};
+use postern_core::rules::limits;
+use postern_identity::accounts::records::RecoveryTicket;
+use postern_identity::accounts::{
+    UserEdit, address_of, checked_display_name, has_address, load_issuer, set_address, tables,
+};
+use postern_identity::admission::is_valid_invitation;
+use postern_identity::audit::{Action, AuditEvent};
+use postern_identity::email::{AccountChange, FactorSummary, Recovery};
+use postern_identity::sessions::RECOVER;
+use postern_identity::sessions::tables::email_code_failures;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::account_action::AccountAction;
+use crate::admin::{Admin, step_up};
+use crate::administration::{Administration, Dependencies};
+use crate::error::{AdminRefusal, Result};
+use crate::field::Field;
+use crate::invitations::InvitationService;
+use crate::targets::{AccountRef, Change, Targets, account_mut, record_change};
+
+/// A recovery link, which the caller must deliver out of band.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct IssuedRecoveryLink {
+    /// The link. It works once, together with an email code.
+    #[schema(value_type = String)]
+    pub url: Secret<String>,
+    /// The temporary access code: 20 digits in groups, to be read aloud and entered at `/recover`. It is the same
+    /// credential as the link, so using one ends both.
+    #[schema(value_type = String)]
+    pub code: Secret<String>,
+    /// When the link and the code expire.
+    pub expires_at: String,
+}
+
+impl IssuedRecoveryLink {
+    /// Returns the URL of the page on which a recovery with the code begins.
+    pub fn code_url(&self) -> &str {
+        let url = self.url.expose().as_str();
+        url.split_once('?').map_or(url, |(page, _)| page)
+    }
+}
+
+/// Changes accounts: their factors, sessions, names, addresses and state.
+#[derive(Clone)]
+pub struct AccountService {
+    pub(super) admin: Admin,
+    pub(super) targets: Targets,
+    invitations: InvitationService,
+    pub(super) shared: Arc<Dependencies>,
+}
+
+impl Administration {
+    /// Returns the use cases for changes to accounts.
+    pub fn accounts(&self) -> AccountService {
+        AccountService {
+            admin: self.caller().clone(),
+            targets: self.targets(),
+            invitations: self.invitations(),
+            shared: self.shared.clone(),
+        }
+    }
+}
+
+impl AccountService {
+    /// Resets the account's failed attempt counters, including those for email codes, and lifts its RADIUS lockouts.
+    ///
+    /// # Errors
+    ///
+    /// `TooManyUnlocks`, unless the admin has `accounts:manage`.
+    /// Also fails if the account is not found, or the admin may not change it.
+    pub async fn unblock(&self, account: AccountRef<'_>) -> Result<()> {
+        let found = self.targets.find_for(AccountAction::Unblock, account).await?;
+        self.targets.update_account(found.id, |edit| self.unlock(edit)).await?;
+        Ok(self.reset_email_code_failures(&found.user).await?)
+    }
+
+    fn unlock(&self, edit: &mut UserEdit<'_>) -> Result<Change> {
+        // Only an administrator can unlock an account more often than the help desk, and her cookie alone is not
+        // enough.
+        let is_administrator = self.admin.has(ManageAccounts);
+        if !is_administrator || self.admin.has_only_a_cookie() {
+            let unlocks = &mut account_mut(&mut edit.user)?.organisation.help_desk_unlocks;
+            match unlocks.count(self.shared.backend.now()) {
+                Ok(()) => {}
+                Err(_) if is_administrator => return Err(step_up().into()),
+                Err(until) => {
+                    return Err(self
+                        .admin
+                        .refuse(AdminRefusal::TooManyUnlocks { until }, ManageAccounts.scope())
+                        .into());
+                }
+            }
+        }
+
+        self.reset_attempts(edit);
+        lockout::clear_failures(edit);
+        Ok(self.targets.notified_change(AccountChange::Unblocked))
+    }
+
+    /// Removes all second factors, recovery codes and app passwords, and ends all sessions. An account that had a
+    /// second factor then needs a [recovery link](Self::issue_recovery_link).
+    ///
+    /// # Errors
+    ///
+    /// `OwnAccount` for the admin's own.
+    /// Also fails if the account is not found, or the admin may not change it.
+    pub async fn reset_factors(&self, account: AccountRef<'_>) -> Result<()> {
+        let found = self.targets.find_for(AccountAction::ResetFactors, account).await?;
+        self.targets
+            .update_account(found.id, |edit| {
+                // The failed attempts applied to the factors being removed.
+                self.reset_attempts(edit);
+                let user = &mut edit.user;
+                assurance::revoke_factors(user, None, |factor| factor.kind != email_code::KIND);
+                assurance::revoke_access(user, None);
+                account_mut(user)?.forget_devices();
+                Ok(self.targets.notified_change(AccountChange::FactorsReset))
+            })
+            .await
+    }
+
+    /// Removes one usable or suspended second factor. The account's required assurance level is unchanged.
+    ///
+    /// # Errors
+    ///
+    /// An unknown factor, or `OwnAccount` for the admin's own.
+    /// Also fails if the account is not found, or the admin may not change it.
+    pub async fn remove_factor(&self, account: AccountRef<'_>, id: FactorId) -> Result<()> {
+        let account = self.targets.find_for(AccountAction::RemoveFactor, account).await?.id;
+        self.targets.update_account(account, |edit| self.revoke_factor(&mut edit.user, id)).await
+    }
+
+    fn revoke_factor(&self, user: &mut User, id: FactorId) -> Result<Change> {
+        let factor = user.any_factor(id).filter(|factor| factor.kind != email_code::KIND);
+        let factor = factor.ok_or(AdminRefusal::Invalid(Field::Factor))?.clone();
+        assurance::revoke_factors(user, None, |factor| factor.id == id);
+        let mut change = self.targets.notified_change(AccountChange::FactorRemoved(FactorSummary::new(user, &factor)));
+        change.event.factor = Some(factor.kind);
+        Ok(change)
+    }
+
+    /// Approves a security key for assurance level 3. A suspended key becomes usable again. If the account has a role,
+    /// the key is also confirmed for it.
+    ///
+    /// # Errors
+    ///
+    /// `UnknownApprovalCode`, `OwnAccount` for the admin's own, or a step-up for an account with a role.
+    /// Also fails if the account is not found, or the admin may not change it.
+    pub async fn approve_key(&self, account: AccountRef<'_>, approval_code: &str) -> Result<()> {
+        self.targets
+            .update_account(self.targets.find_for(AccountAction::ApproveKey, account).await?.id, |edit| {
+                Ok(self.targets.notified_change(self.confirm_key(edit, approval_code)?))
+            })
+            .await
+    }
+
+    /// Approves the key with this approval code, and confirms it for the account's role if it has one.
+    pub fn confirm_key(&self, edit: &mut UserEdit<'_>, approval_code: &str) -> Result<AccountChange> {
+        let UserEdit { id, user, effects, .. } = edit;
+
+        let key = security_key::find_by_approval_code(user.all_factors(), approval_code);
+        let key = key.ok_or(AdminRefusal::UnknownApprovalCode)?.clone();
+
+        let was_approved = assurance::is_approved_key(user, key.id);
+        assurance::revive_key(user, key.id, self.shared.backend.now());
+        assurance::approve_key(user, key.id, self.shared.backend.now());
+        let others: Vec<FactorId> = user.all_factors().map(|it| it.id).filter(|id| *id != key.id).collect();
+        if let Some(grant) = &mut account_mut(user)?.organisation.role {
+            grant.console_passkeys.retain(|id| others.contains(id));
+            grant.console_passkeys.push(key.id);
+            grant.owner_confirmations.retain(|confirmation| confirmation.key != key.id);
+            // The approval code stays out of the log, because whoever confirms a key must get it from its owner.
+            let event = self.admin.event(Action::ConsolePasskeyConfirmed).about(*id, user);
+            effects.audit.push(event.detail(format_args!("{} ({})", key.name, key.id)));
+        }
+
+        let key = FactorSummary::new(user, &key);
+        Ok(if was_approved { AccountChange::KeyConfirmed(key) } else { AccountChange::KeyApproved(key) })
+    }
+
+    /// Opens the account's [`EnrolmentWindow`] anew. That approves no waiting key, and changes nothing for an account
+    /// that has had an approved one. No email is sent, because it would tell a reader of the mailbox when to act.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the account is not found, or the admin may not manage it.
+    pub async fn open_enrolment_window(&self, account: AccountRef<'_>) -> Result<()> {
+        let id = self.targets.find_for(AccountAction::OpenEnrolment, account).await?.id;
+        self.targets
+            .update_account(id, |UserEdit { user, effects, .. }| {
+                account_mut(user)?.enrolment_window = EnrolmentWindow::starting_at(effects.now);
+                Ok(self.admin.event(Action::EnrolmentWindowOpened).into())
+            })
+            .await
+    }
+
+    /// Returns a link that, together with an email code, lets the owner enrol new factors. The link is single-use,
+    /// expires after 24 hours, replaces any earlier link and is never emailed.
+    ///
+    /// # Errors
+    ///
+    /// A disabled account, or `OwnAccount` for the admin's own.
+    /// Also fails if the account is not found, or the admin may not change it.
+    pub async fn issue_recovery_link(&self, account: AccountRef<'_>) -> Result<IssuedRecoveryLink> {
+        self.recover(account, &[]).await
+    }
+
+    /// Like [`Self::issue_recovery_link`], and [removes](Self::remove_factor) the `lost` factors in the same commit.
+    ///
+    /// # Errors
+    ///
+    /// A disabled account, an unknown factor, or `OwnAccount` for the admin's own.
+    /// Also fails if the account is not found, or the admin may not change it.
+    pub async fn recover(&self, account: AccountRef<'_>, lost: &[FactorId]) -> Result<IssuedRecoveryLink> {
+        let found = self.targets.find_for(AccountAction::RecoveryLink, account).await?;
+
+        let link = self
+            .admin
+            .transact(async |tx| -> Result<_> {
+                let issuer = self.admin.issue(tx).await?;
+                let link = RecoveryLink { nonce: self.shared.backend.entropy.id(), issued_at: tx.now, issuer };
+
+                let mut edit = self.targets.edit(tx, found.id).await?;
+                if edit.user.is_disabled_or_ended(tx.now) {
+                    return Err(Refusal::AccountDisabled.into());
+                }
+
+                let removed = self.remove_lost_factors(&mut edit, lost)?;
+                account_mut(&mut edit.user)?.recovery_link = Some(link);
+                // A lockout would block enrolling a replacement factor.
+                self.reset_attempts(&mut edit);
+
+                let issuer = load_issuer(tx, issuer).await?;
+                let change =
+                    AccountChange::RecoveryLinkIssued(Box::new(Recovery { issuer, removed, intruder_since: None }));
+                self.targets.save(tx, edit, self.targets.notified_change(change)).await?;
+                Ok(link)
+            })
+            .await?;
+
+        let url = self.shared.backend.seal_link(
+            RECOVER,
+            &tables::recovery_ticket(),
+            &RecoveryTicket { user: found.id, link },
+        )?;
+        let expires_at = (link.issued_at + limits::RECOVERY_LINK_LIFETIME).rfc3339();
+        Ok(IssuedRecoveryLink { url: Secret::new(url), code: AccessCode::for_link(&link).grouped(), expires_at })
+    }
+
+    /// Removes factors and logs each removal, but sends no email. Returns all factors that the account has lost.
+    fn remove_lost_factors(&self, edit: &mut UserEdit<'_>, lost: &[FactorId]) -> Result<Vec<FactorSummary>> {
+        let before: Vec<FactorRecord> = edit.user.all_factors().cloned().collect();
+
+        for id in lost {
+            let Change { event, .. } = self.revoke_factor(&mut edit.user, *id)?;
+            record_change(edit, event.into())?;
+            edit.effects.log_external(EventKind::Removed, EventSource::Admin)?;
+        }
+
+        let removed = before.iter().filter(|factor| edit.user.any_factor(factor.id).is_none());
+        Ok(removed.map(|factor| FactorSummary::new(&edit.user, factor)).collect())
+    }
+
+    /// Changes an account's email address. Revokes all access, and all "This wasn't me", recovery and invitation links.
+    /// An invitation that is still valid is sent to the new address.
+    ///
+    /// # Errors
+    ///
+    /// An address that is taken or reserved, `OwnAccount`, or `TooManyEmails` for an invited account.
+    /// A session needs a step-up for this request.
+    /// Also fails if the account is not found, or the admin may not change it.
+    pub async fn set_address(&self, account: AccountRef<'_>, new: &EmailAddress) -> Result<()> {
+        self.set_address_and_name(account, new, None).await
+    }
+
+    /// Like [`Self::set_address`], and [sets the display name](Self::set_display_name) in the same commit if one is
+    /// given.
+    ///
+    /// # Errors
+    ///
+    /// Those of both changes. Neither is made if one is refused.
+    pub async fn set_address_and_name(
+        &self,
+        account: AccountRef<'_>,
+        new: &EmailAddress,
+        name: Option<&str>,
+    ) -> Result<()> {
+        let id = self.targets.find_for(AccountAction::SetAddress, account).await?.id;
+
+        self.admin
+            .transact(async |tx| {
+                let mut edit = self.targets.edit(tx, id).await?;
+                if let Some(name) = name {
+                    let change = self.rename(&mut edit.user, name)?;
+                    record_change(&mut edit, change)?;
+                }
+
+                let UserEdit { user, effects, .. } = &mut edit;
+                if !has_address(user, new)? {
+                    effects.notify_of_admin(user, &AccountChange::AddressReplaced(new.masked()))?;
+                }
+
+                set_address(user, new, None, self.shared.backend.entropy.id(), tx.now)?;
+                // Nobody has shown yet that they can read this mailbox.
+                user.find_by_kind_mut(&email_code::KIND).into_iter().for_each(|email| email.last_used_at = None);
+                assurance::revoke_access(user, None);
+                let account = account_mut(user)?;
+                account.recovery_link = None;
+                account.changes.invalidate_links(tx.now);
+
+                if let Some(invitation) = &mut account.invitation {
+                    invitation.link_nonce = None;
+                    invitation.is_rejected = false;
+                }
+
+                if let Some(invitation) = account.invitation
+                    && is_valid_invitation(tx, invitation).await?
+                {
+                    let resent_by = self.admin.issue(tx).await?;
+                    let catalog = self.shared.registry.current().await?;
+                    let invitation = PendingInvitation { resent_by, ..invitation };
+                    self.invitations.send_invitation(tx, &mut edit, invitation, catalog.groups(), None).await?;
+                    if !tx.is_retry() {
+                        self.targets.count_email_to(new).await?;
+                    }
+                }
+
+                let Change { event, notification } =
+                    self.targets.notified_change(AccountChange::AddressChanged(new.masked()));
+                self.targets.save(tx, edit, Change { event: event.address(new), notification }).await?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// Releases a reserved former email address, making it available for sign-up.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::AddressNotReserved`] if the address is free or is the current address of an account.
+    /// `OwnAccount` for a former address of the admin, which its owner may need to restore.
+    pub async fn release_address(&self, address: &EmailAddress) -> Result<()> {
+        self.admin.require(ManageAccounts)?;
+
+        self.admin
+            .transact(async |tx| {
+                let owner =
+                    self.shared.repository.address_owner(tx, address).await?.ok_or(Refusal::AddressNotReserved)?;
+                self.shared.editor.release_address(tx, address, None).await?;
+                self.admin.check_own_account(AccountAction::SetAddress, owner)?;
+                if let Some(edit) = self.shared.editor.edit(tx, owner).await? {
+                    self.admin.check_target(&edit.user)?;
+                }
+
+                self.shared.audit.stage(tx, self.admin.event(Action::AddressReleased).address(address))?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// Revokes the account's sessions, pending sign-ins, trusted browsers and admin tokens.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the account is not found, or the admin may not change it.
+    pub async fn end_all_sessions(&self, account: AccountRef<'_>) -> Result<()> {
+        let id = self.targets.find_for(AccountAction::EndSessions, account).await?.id;
+        self.targets
+            .update_account(id, |edit| {
+                assurance::end_sessions(&mut edit.user, None);
+                Ok(self.targets.notified_change(AccountChange::SessionsEnded))
+            })
+            .await
+    }
+
+    /// Ends the session and the grants of one device, and its trust.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the account is not found, or the admin may not change it. A device that is not signed in is an
+    /// invalid value.
+    pub async fn sign_out_device(&self, account: AccountRef<'_>, device: DeviceHandle) -> Result<()> {
+        let id = self.targets.find_for(AccountAction::SignOutDevice, account).await?.id;
+        if !self.shared.repository.is_signed_in_on(id, device).await? {
+            return Err(AdminRefusal::Invalid(Field::Device).into());
+        }
+        self.targets
+            .update_account(id, |UserEdit { user, .. }| {
+                assurance::revoke_device(user, device);
+                Ok(self.targets.notified_change(AccountChange::SessionsEnded))
+            })
+            .await
+    }
+
+    /// Sets the display name. A blank name removes it.
+    ///
+    /// # Errors
+    ///
+    /// An invalid name, or `NameFromDirectory`.
+    /// Also fails if the account is not found, or the admin may not change it.
+    pub async fn set_display_name(&self, account: AccountRef<'_>, name: &str) -> Result<()> {
+        let found = self.targets.find_for(AccountAction::SetName, account).await?;
+        self.targets.update_account(found.id, |edit| self.rename(&mut edit.user, name)).await
+    }
+
+    fn rename(&self, user: &mut User, name: &str) -> Result<Change> {
+        let name = checked_display_name(name)?;
+        let account = account_mut(user)?;
+        if account.organisation.has_name_from_directory() {
+            return Err(AdminRefusal::NameFromDirectory.into());
+        }
+
+        let old_name = std::mem::replace(&mut account.display_name, name.clone());
+        let new_event = |action| self.admin.event(action);
+        Ok(AuditEvent::account_renamed(new_event, old_name.as_deref(), name.as_deref()).into())
+    }
+
+    fn reset_attempts(&self, edit: &mut UserEdit<'_>) {
+        let id = edit.id;
+        edit.effects.resets.extend(self.shared.factors.kinds().map(|kind| tables::attempts(id, &kind)));
+    }
+
+    /// This counter is a rate limit of an address, and so is no part of the account's commit.
+    async fn reset_email_code_failures(&self, user: &User) -> Result<(), InternalError> {
+        let Some(address) = address_of(user)? else { return Ok(()) };
+        Ok(self
+            .shared
+            .backend
+            .records
+            .attempts(email_code_failures(&self.shared.backend.lookup, &address))
+            .reset()
+            .await?)
+    }
+}

@@ -1,0 +1,107 @@
+//! Runs the use case of each [`AccountAction`].
+
+use postern_core::model::EmailAddress;
+use postern_core::model::Permission::SupportAccounts;
+use postern_identity::accounts::address_of;
+use postern_identity::people::LifecycleState;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::account_action::AccountAction;
+use crate::accounts::IssuedRecoveryLink;
+use crate::administration::Administration;
+use crate::end_date::parse_end_date_or_never;
+use crate::error::{AdminRefusal, Result, parse};
+use crate::field::Field;
+use crate::targets::AccountRef;
+
+/// A change to an account.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct AccountOperation {
+    pub action: AccountAction,
+    /// The factor id for `remove-factor`, the device id for `sign-out-device`, the approval code for `approve-key`, the
+    /// serial number for `assign-token`, the new name or address, the name of an existing group, or the role:
+    /// `administrator`, `help-desk` or `auditor`. For `set-end-date`: the last day of access in the portal's time zone,
+    /// such as `2030-03-31`, an RFC 3339 time, or `never`.
+    #[schema(example = "staff")]
+    pub value: Option<String>,
+    /// For `grant-role`: the approval code of the passkey that becomes a console passkey.
+    #[schema(example = "1A2B-3C4D-5E6F-7A8B-9C0D")]
+    #[serde(rename = "fingerprint")]
+    pub approval_code: Option<String>,
+}
+
+impl AccountOperation {
+    /// `value` is empty for an action that takes none.
+    pub fn new(action: AccountAction, value: &str) -> Self {
+        Self { action, value: Some(value.to_owned()), approval_code: None }
+    }
+}
+
+/// What an action has to report.
+#[derive(Debug)]
+pub enum ActionOutcome {
+    Done,
+    /// The state of an account that may still be disabled after the action.
+    State(LifecycleState),
+    RecoveryLink(IssuedRecoveryLink),
+}
+
+impl Administration {
+    /// Runs the use case of an action, which checks the admin's permissions. The actions on groups, roles, hardware
+    /// tokens, reminders and the directory are refused as invalid, because they belong to `postern-management`.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin lacks the permission or needs a step-up, if no account or more than one matches, if a
+    /// value is invalid or taken, or if the change would remove the last administrator.
+    pub async fn apply(&self, account: AccountRef<'_>, operation: &AccountOperation) -> Result<ActionOutcome> {
+        let value = operation.value.as_deref().unwrap_or_default().trim();
+        let accounts = self.accounts();
+
+        match operation.action {
+            AccountAction::Unblock => accounts.unblock(account).await?,
+            AccountAction::EndSessions => accounts.end_all_sessions(account).await?,
+            AccountAction::SignOutDevice => accounts.sign_out_device(account, parse(value, Field::Device)?).await?,
+            AccountAction::ResetFactors => accounts.reset_factors(account).await?,
+            AccountAction::RemoveFactor => accounts.remove_factor(account, parse(value, Field::Factor)?).await?,
+            AccountAction::ApproveKey => accounts.approve_key(account, value).await?,
+            AccountAction::OpenEnrolment => accounts.open_enrolment_window(account).await?,
+            AccountAction::RecoveryLink => {
+                return Ok(ActionOutcome::RecoveryLink(accounts.issue_recovery_link(account).await?));
+            }
+            AccountAction::SetName => accounts.set_display_name(account, value).await?,
+            AccountAction::SetAddress | AccountAction::ConfirmAddress => {
+                accounts.set_address(account, &parse(value, Field::Address)?).await?;
+            }
+            AccountAction::SetEndDate => {
+                let ends_at = parse_end_date_or_never(value, self.time_zone())?;
+                return Ok(ActionOutcome::State(accounts.set_end_date(account, ends_at).await?));
+            }
+            AccountAction::Disable => accounts.disable(account).await?,
+            AccountAction::Enable => return Ok(ActionOutcome::State(accounts.enable(account).await?)),
+            AccountAction::Delete => accounts.delete(account).await?,
+            AccountAction::SendInvitation | AccountAction::ResendInvitation => {
+                self.invitations().resend(&self.invited_address(account).await?).await?;
+            }
+            AccountAction::InviteAgain => self.invitations().invite_again(account).await.map(drop)?,
+            AccountAction::RevokeInvitation => self.invitations().revoke(&self.invited_address(account).await?).await?,
+            AccountAction::AssignToken
+            | AccountAction::AddGroup
+            | AccountAction::RemoveGroup
+            | AccountAction::GrantRole
+            | AccountAction::RevokeRole
+            | AccountAction::Remind
+            | AccountAction::RemindPasskey
+            | AccountAction::Unlink => return Err(AdminRefusal::Invalid(Field::Action).into()),
+        }
+        Ok(ActionOutcome::Done)
+    }
+
+    /// Returns the address by which the use cases for invitations find an account.
+    async fn invited_address(&self, account: AccountRef<'_>) -> Result<EmailAddress> {
+        self.caller().require(SupportAccounts)?;
+        let found = self.targets().find_account(account).await?;
+        Ok(address_of(&found.user)?.ok_or(AdminRefusal::NoAccount)?)
+    }
+}

@@ -1,0 +1,256 @@
+//! Who is calling the use cases, and the checks of their permissions.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use postern_core::assurance;
+use postern_core::engine::{InternalError, Transaction, TransactionBody};
+use postern_core::factor::security_key;
+use postern_core::model::{
+    FactorId, FactorLevel, Issuer, Network, Permission, Refusal, Role, SessionContext, User, UserId,
+};
+use postern_identity::Backend;
+use postern_identity::accounts::{AccountEditor, UserEdit, tables};
+use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
+use strum::VariantArray as _;
+
+use super::attempt::Attempt;
+use crate::account_action::AccountAction;
+use crate::error::{AdminError, AdminRefusal, Result};
+
+/// Who is calling the use cases, and what they may do.
+pub struct Identity {
+    pub actor: Actor,
+    pub permissions: Vec<Permission>,
+    pub network: Option<Network>,
+    /// Whether the passkey was verified more than 10 minutes ago, so that the changes of a help desk need a step-up
+    /// first.
+    pub is_stale: bool,
+    /// The console passkey that proved the session.
+    pub key: Option<FactorId>,
+    pub session: Option<SessionContext>,
+}
+
+impl Identity {
+    /// Returns an admin who may do everything.
+    pub fn unrestricted(kind: ActorKind, name: Option<String>) -> Self {
+        let actor = Actor { kind, name, ..Actor::ANONYMOUS };
+        Self {
+            actor,
+            permissions: Permission::VARIANTS.to_vec(),
+            network: None,
+            is_stale: false,
+            key: None,
+            session: None,
+        }
+    }
+}
+
+/// Checks what one admin may do, and attributes audit events to them.
+#[derive(Clone)]
+pub struct Admin {
+    pub identity: Arc<Identity>,
+    pub(crate) attempt: Arc<Attempt>,
+    /// Whether the session's console passkey was verified for this request alone.
+    pub(crate) has_own_assertion: bool,
+    /// Whether the request has used a permission that the help desk lacks. The services of one request share it.
+    exceeds_help_desk: Arc<AtomicBool>,
+    backend: Arc<Backend>,
+    editor: Arc<AccountEditor>,
+    audit: AuditLog,
+}
+
+impl Admin {
+    pub(crate) fn new(identity: Identity, backend: Arc<Backend>, editor: Arc<AccountEditor>, audit: AuditLog) -> Self {
+        Self {
+            identity: Arc::new(identity),
+            attempt: Arc::default(),
+            has_own_assertion: false,
+            exceeds_help_desk: Arc::default(),
+            backend,
+            editor,
+            audit,
+        }
+    }
+
+    pub fn actor(&self) -> &Actor {
+        &self.identity.actor
+    }
+
+    /// Returns whether the admin has access to the store itself.
+    pub fn is_command_line(&self) -> bool {
+        self.identity.actor.kind == ActorKind::CommandLine
+    }
+
+    /// Returns whether the admin has a permission, for deciding what to offer. A change that depends on the answer must
+    /// call [`Self::require`] or `use_if_held` instead.
+    pub fn has(&self, permission: Permission) -> bool {
+        self.identity.permissions.contains(&permission)
+    }
+
+    /// Like [`Self::has`], for a change that goes ahead only because of this permission. It records that the request
+    /// has used the permission, so call it only once it is certain that the change needs it.
+    pub fn use_if_held(&self, permission: Permission) -> bool {
+        let has_permission = self.has(permission);
+        if has_permission && permission.is_write() && !help_desk_has(permission) {
+            self.exceeds_help_desk.store(true, Ordering::Relaxed);
+        }
+        has_permission
+    }
+
+    /// Checks that the admin may use a permission.
+    ///
+    /// What the help desk can do needs a passkey that was verified in the last 10 minutes. Any other change needs an
+    /// assertion of its own, which is only asked for once the change is about to be committed. So nobody verifies a
+    /// passkey for a preview, or for invalid input.
+    ///
+    /// # Errors
+    ///
+    /// `Forbidden`, or a step-up if the help desk has this permission for changes and the session is not fresh.
+    pub fn require(&self, permission: Permission) -> Result<(), AdminRefusal> {
+        if !self.use_if_held(permission) {
+            return Err(self.refuse(AdminRefusal::Forbidden, permission.scope()));
+        }
+        if permission.is_write() && help_desk_has(permission) { self.require_fresh_session() } else { Ok(()) }
+    }
+
+    /// Checks a permission for something that is too harmless to need an assertion, such as testing the connection to a
+    /// directory. It needs a fresh session, like the changes of the help desk.
+    pub fn require_without_assertion(&self, permission: Permission) -> Result<(), AdminRefusal> {
+        if !self.has(permission) {
+            return Err(self.refuse(AdminRefusal::Forbidden, permission.scope()));
+        }
+        self.require_fresh_session()
+    }
+
+    fn require_fresh_session(&self) -> Result<(), AdminRefusal> {
+        if self.identity.is_stale && !self.has_own_assertion { Err(step_up()) } else { Ok(()) }
+    }
+
+    /// Checks that the admin may change this account in any way.
+    ///
+    /// An admin token may not change an account that has a role, because a series of small changes adds up to a
+    /// takeover. For example, a thief could revoke the role, and then set the address and issue a recovery link.
+    pub fn check_target(&self, user: &User) -> Result<(), AdminRefusal> {
+        self.check_may_disable(user)?;
+        if user.role().is_some() { self.require_person() } else { Ok(()) }
+    }
+
+    /// Checks that the admin may disable this account. An admin token may do so even if the account has a role, so that
+    /// a script for leavers also works for administrators.
+    pub(crate) fn check_may_disable(&self, user: &User) -> Result<(), AdminRefusal> {
+        if user.role().is_some() { self.require(Permission::ManageRoles) } else { Ok(()) }
+    }
+
+    /// Refuses an action on the admin's own account, unless it is [allowed](AccountAction::is_allowed_on_own_account).
+    pub fn check_own_account(&self, action: AccountAction, account: UserId) -> Result<(), AdminRefusal> {
+        if self.identity.actor.id == Some(account) && !action.is_allowed_on_own_account() {
+            return Err(self.refuse(AdminRefusal::OwnAccount, "own account"));
+        }
+        Ok(())
+    }
+
+    /// Refuses an admin token.
+    pub fn require_person(&self) -> Result<(), AdminRefusal> {
+        if self.identity.actor.kind == ActorKind::AdminToken {
+            return Err(self.refuse(AdminRefusal::NotWithToken, "not with a token"));
+        }
+        Ok(())
+    }
+
+    /// Checks that a session has verified its console passkey for this request alone. A recent proof is not enough,
+    /// because a copy of its cookie has that too. Admins without a session have no cookie to steal.
+    pub fn require_assertion(&self) -> Result<(), AdminRefusal> {
+        if self.has_only_a_cookie() { Err(step_up()) } else { Ok(()) }
+    }
+
+    /// Returns whether this is a session that has not verified its console passkey for this request.
+    pub(crate) fn has_only_a_cookie(&self) -> bool {
+        self.identity.session.is_some() && !self.has_own_assertion
+    }
+
+    /// Checks that a request which has used a permission that the help desk lacks [has an
+    /// assertion](Self::require_assertion).
+    ///
+    /// [`Self::transact`] and [`Self::save`] call this, so a use case has to call it only if it writes in another way.
+    pub fn require_assertion_if_needed(&self) -> Result<(), AdminRefusal> {
+        if self.exceeds_help_desk.load(Ordering::Relaxed) { self.require_assertion() } else { Ok(()) }
+    }
+
+    /// Runs a change of this admin as a transaction, which is only committed with [the
+    /// assertion](Self::require_assertion_if_needed) that its permissions call for.
+    pub fn transact<T>(&self, change: impl TransactionBody<T, AdminError>) -> impl Future<Output = Result<T>> {
+        self.backend.begin().run_if(change, || Ok(self.require_assertion_if_needed()?))
+    }
+
+    /// Adds the admin's change of an account to the transaction. It asks for the assertion already here, so that a use
+    /// case does not spend a rate limit on a change that has to wait.
+    pub async fn save(&self, tx: &mut Transaction<'_>, edit: UserEdit<'_>) -> Result<()> {
+        self.require_assertion_if_needed()?;
+        Ok(Box::pin(self.editor.save(tx, edit)).await?)
+    }
+
+    /// Returns this admin for a trial whose transaction is dropped. A trial needs neither an assertion nor a fresh
+    /// session, but the permissions that it uses still count for the request.
+    pub(crate) fn for_trial(&self) -> Self {
+        Self { has_own_assertion: true, ..self.clone() }
+    }
+
+    /// Records that the admin has tried something that they may not do. `missing` says what they lack.
+    pub(crate) fn refuse(&self, refusal: AdminRefusal, missing: &str) -> AdminRefusal {
+        let event = self.event(Action::AdminRefused).detail(missing);
+        self.audit.count_failure(AuditEvent { values: self.attempt.values(), ..event });
+        refusal
+    }
+
+    /// Stamps something that the admin issues, so that it ends with their role or token. Returns `None` if the
+    /// admin has no account.
+    pub(crate) async fn issue(&self, tx: &mut Transaction<'_>) -> Result<Option<Issuer>> {
+        let Some(id) = self.identity.actor.id else { return Ok(None) };
+        self.authorise_again(tx).await?;
+        let mut edit = self.editor.edit(tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
+        let change = edit.user.account.as_mut().ok_or(AdminRefusal::NoAccount)?.changes.advance(tx.now);
+        self.editor.save(tx, edit).await?;
+
+        let token = self.identity.actor.token.as_ref().map(|token| token.id);
+        Ok(Some(Issuer { account: id, change, token }))
+    }
+
+    /// Makes the commit depend on the admin's role, which may have ended since the request was authorised. Otherwise
+    /// two administrators could lock each other out at the same moment.
+    pub async fn authorise_again(&self, tx: &mut Transaction<'_>) -> Result<()> {
+        let Some(id) = self.identity.actor.id else { return Ok(()) };
+        let user = tx.get(&tables::user(id)).await?.unwrap_or_default();
+        if self.is_still_authorised(&user) { Ok(()) } else { Err(AdminRefusal::Forbidden.into()) }
+    }
+
+    /// Returns whether the admin's session or token still has its permissions. `user` is the admin's account.
+    pub fn is_still_authorised(&self, user: &User) -> bool {
+        let Identity { actor, permissions, session, .. } = &*self.identity;
+        let has_permissions =
+            user.role().is_some_and(|grant| permissions.iter().all(|it| grant.role.permissions().contains(it)));
+        let has_session = session.as_ref().is_some_and(|it| assurance::role_proof(user, it.session.handle).is_some());
+        let mut tokens = assurance::valid_admin_tokens(user, self.backend.now());
+        let has_token = actor.token.as_ref().is_some_and(|presented| tokens.any(|token| token.id == presented.id));
+        has_permissions && (has_session || has_token) && !user.has_ended(self.backend.now())
+    }
+
+    /// Records an action of this admin that has no commit to add its event to, such as a backup.
+    pub async fn record(&self, action: Action, detail: &str) -> Result<(), InternalError> {
+        self.audit.record(self.event(action).detail(detail)).await
+    }
+
+    /// Returns an audit event by this admin.
+    pub fn event(&self, action: Action) -> AuditEvent {
+        let event = self.audit.event(action, self.identity.actor.clone(), self.identity.network);
+        AuditEvent { level: self.identity.key.map(|_| FactorLevel::Key.number()), ..event }
+    }
+}
+
+fn help_desk_has(permission: Permission) -> bool {
+    Role::HelpDesk.permissions().contains(&permission)
+}
+
+pub fn step_up() -> AdminRefusal {
+    Refusal::StepUp { with: vec![security_key::KIND] }.into()
+}

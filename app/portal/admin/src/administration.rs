@@ -1,0 +1,130 @@
+//! The entry to the use cases, for one admin.
+
+use std::sync::Arc;
+
+use http::request::Parts;
+use postern_applications::{Monitor, Registry};
+use postern_core::factor::Factors;
+use postern_core::model::{FactorId, TimeZone};
+use postern_identity::accounts::{AccountEditor, AccountPolicy, ActivityLog, UserRepository};
+use postern_identity::audit::{ActorKind, AuditLog};
+use postern_identity::email::EmailQueue;
+use postern_identity::people::People;
+use postern_identity::sessions::SessionService;
+use postern_identity::{AccountDeletion, ApiKeys, Backend, Grants, IdentityServices, Verifier};
+
+use super::admin::{Admin, Identity};
+use super::attempt::Attempt;
+use crate::upkeep::Upkeep;
+
+/// What the services of all areas share.
+pub struct Dependencies {
+    pub backend: Arc<Backend>,
+    pub editor: Arc<AccountEditor>,
+    pub policy: Arc<AccountPolicy>,
+    pub sessions: Arc<SessionService>,
+    pub verifier: Arc<Verifier>,
+    pub factors: Factors,
+    pub repository: UserRepository,
+    pub people: People,
+    pub activity: ActivityLog,
+    pub audit: AuditLog,
+    pub emails: EmailQueue,
+    pub registry: Registry,
+    pub monitor: Monitor,
+    pub grants: Arc<dyn Grants>,
+    pub api_keys: Arc<dyn ApiKeys>,
+    pub deletion: AccountDeletion,
+    pub upkeep: Upkeep,
+}
+
+/// Hands out the service of each area, bound to one admin. An area adds the method that builds its own.
+#[derive(Clone)]
+pub struct Administration {
+    /// For the services of other areas. It checks no permission, so pages and routes must not use it.
+    pub shared: Arc<Dependencies>,
+    admin: Admin,
+}
+
+impl Administration {
+    /// Returns the use cases as the command line has them. It needs no role, because it has access to the store.
+    pub fn new(identity: &IdentityServices, upkeep: Upkeep) -> Self {
+        let shared = Dependencies {
+            backend: identity.backend.clone(),
+            editor: identity.editor.clone(),
+            policy: identity.policy.clone(),
+            sessions: identity.sessions.clone(),
+            verifier: identity.verifier.clone(),
+            factors: identity.factors.clone(),
+            repository: identity.repository.clone(),
+            people: identity.people.clone(),
+            activity: identity.activity.clone(),
+            audit: identity.audit.clone(),
+            emails: identity.emails.clone(),
+            registry: upkeep.registry.clone(),
+            monitor: upkeep.monitor.clone(),
+            grants: upkeep.grants.clone(),
+            api_keys: upkeep.api_keys.clone(),
+            deletion: upkeep.deletion.clone(),
+            upkeep,
+        };
+        Self::bind(Arc::new(shared), Identity::unrestricted(ActorKind::CommandLine, None))
+    }
+
+    /// Returns the use cases for a command that this Unix user runs.
+    #[must_use]
+    pub fn for_command(&self, user: &str) -> Self {
+        self.acting_as(Identity::unrestricted(ActorKind::CommandLine, Some(user.to_owned())))
+    }
+
+    /// Returns the use cases with which the demo creates and removes its sample company.
+    #[must_use]
+    pub fn for_sample_company(&self) -> Self {
+        self.acting_as(Identity::unrestricted(ActorKind::Demo, None))
+    }
+
+    /// Names the request that the audit log records if the admin is refused.
+    #[must_use]
+    pub fn for_request(mut self, request: &Parts) -> Self {
+        self.admin.attempt = Arc::new(Attempt::of(request));
+        self
+    }
+
+    /// Takes the factor that was verified for this request, on a page that names its change. It counts only if it is the
+    /// console passkey that proves the session.
+    #[must_use]
+    pub fn with_assertion(mut self, factor: FactorId) -> Self {
+        self.admin.has_own_assertion = self.admin.identity.key == Some(factor);
+        self
+    }
+
+    /// Adds parameters of the [request](Self::for_request). Only those that name an action or a target are kept.
+    #[must_use]
+    pub fn with_parameters(mut self, parameters: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<str>)>) -> Self {
+        let attempt = Arc::make_mut(&mut self.admin.attempt);
+        for (name, value) in parameters {
+            attempt.add(name.as_ref(), value.as_ref());
+        }
+        self
+    }
+
+    /// Returns the admin who calls the use cases.
+    pub const fn caller(&self) -> &Admin {
+        &self.admin
+    }
+
+    pub fn acting_as(&self, identity: Identity) -> Self {
+        Self::bind(Arc::clone(&self.shared), identity)
+    }
+
+    fn bind(shared: Arc<Dependencies>, identity: Identity) -> Self {
+        let Dependencies { backend, editor, audit, .. } = &*shared;
+        let admin = Admin::new(identity, Arc::clone(backend), editor.clone(), audit.clone());
+        Self { shared, admin }
+    }
+
+    /// Returns the zone in which admins enter dates.
+    pub fn time_zone(&self) -> &TimeZone {
+        &self.shared.backend.settings.time_zone
+    }
+}

@@ -1,0 +1,106 @@
+//! Gathers what the console shows about one person.
+
+use std::net::IpAddr;
+
+use postern_applications::ApplicationAccess;
+use postern_core::assurance;
+use postern_core::model::Permission::{self, ReadAccounts};
+use postern_core::model::{Event, EventKind, EventSource, Network};
+use postern_identity::Device;
+use postern_identity::admission::inviter_name;
+
+use super::service::{Circumstances, DiagnosisService, Findings};
+use crate::error::Result;
+use crate::inspection::AccountView;
+use crate::invitations::has_administrators_grants;
+use crate::privileges::permissions_to_enable;
+use crate::targets::AccountRef;
+
+/// Everything about one person.
+#[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
+pub struct Person {
+    pub account: AccountView,
+    pub sign_in: Findings,
+    /// All applications, ordered by name.
+    pub applications: Vec<ApplicationAccess>,
+    /// The names of the applications that the person has signed in to, and that take no back-channel logout.
+    pub applications_without_logout: Vec<String>,
+    /// Most recently used first.
+    pub devices: Vec<Device>,
+    /// The person's own activity log, newest first.
+    pub activity: Vec<Event>,
+    /// The ids of the factors that are hardware tokens from the inventory.
+    pub token_factors: Vec<String>,
+    /// Who has sent the invitation, until it is accepted.
+    pub inviter: Option<String>,
+    /// Whether the invitation is one that only an administrator may revoke or replace.
+    pub has_administrators_grants: bool,
+    /// What an admin needs to enable the account.
+    pub permissions_to_enable: Vec<Permission>,
+    /// Whether an email code alone does not sign the person in.
+    pub requires_second_factor: bool,
+    /// Whether the enrolment window has closed before the person added the second factor that the portal requires.
+    pub has_missed_enrolment: bool,
+    /// Whether this is the admin's own account.
+    pub is_caller: bool,
+}
+
+impl DiagnosisService {
+    /// Returns only [`Person::applications_without_logout`].
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not read accounts, or no single account matches.
+    pub async fn applications_without_logout(&self, account: AccountRef<'_>) -> Result<Vec<String>> {
+        self.admin.require(ReadAccounts)?;
+        let found = self.targets.find_account(account).await?;
+        Ok(self.shared.grants.applications_without_logout(found.id, &found.user).await?)
+    }
+
+    /// Loads a person. Rate limits are checked for the network of their last sign-in. `mail_failure` says why this
+    /// process cannot send email.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not read accounts, or no single account matches.
+    pub async fn person(&self, account: AccountRef<'_>, mail_failure: Option<String>) -> Result<Person> {
+        self.admin.require(ReadAccounts)?;
+        let found = self.targets.find_account(account).await?;
+        let user = &found.user;
+        let now = self.shared.backend.now();
+
+        let (activity, devices) = self.inspection.load_activity_and_devices(&found).await?;
+        let account = self.inspection.account_view(&found, &activity, &devices).await?;
+        let circumstances = Circumstances { network: last_network(&activity), mail_failure };
+        let catalog = self.shared.registry.current().await?;
+
+        let inviter = match user.invitation() {
+            Some(invitation) => inviter_name(&mut self.shared.backend.begin(), *invitation).await?,
+            None => None,
+        };
+        let tokens = user.account.iter().flat_map(|account| &account.organisation.hardware_tokens);
+
+        Ok(Person {
+            account,
+            sign_in: self.examine_account(&found, &circumstances).await?,
+            applications: catalog.explain_applications(&self.targets.principal(&found, &catalog)?, now),
+            applications_without_logout: self.shared.grants.applications_without_logout(found.id, user).await?,
+            devices,
+            activity,
+            token_factors: tokens.map(|token| token.factor.to_string()).collect(),
+            inviter,
+            has_administrators_grants: has_administrators_grants(user),
+            permissions_to_enable: permissions_to_enable(&self.shared.backend, &catalog, found.id, user),
+            requires_second_factor: assurance::requires_second_factor(user),
+            has_missed_enrolment: self.shared.policy.has_missed_enrolment(user, now),
+            is_caller: self.admin.actor().id == Some(found.id),
+        })
+    }
+}
+
+fn last_network(activity: &[Event]) -> Option<Network> {
+    let sign_in = activity.iter().find(|event| matches!(event.kind, EventKind::SignedIn | EventKind::AccountMade))?;
+    let EventSource::Network(network) = &sign_in.source else { return None };
+    network.split('/').next()?.parse::<IpAddr>().ok().map(Network::from)
+}

@@ -1,0 +1,16 @@
+//! Ties a confirmation to the preview that was shown.
+
+use std::collections::BTreeMap;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_applications::Groups;
+use postern_core::model::GroupName;
+use serde_json::{Value, json};
+use sha2::{Digest as _, Sha256};
+
+/// Returns a hash of a plan and of the ids of the groups that it names, because a name can pass to another group.
+pub fn plan_digest(plan: &Value, names: impl IntoIterator<Item = GroupName>, groups: &Groups) -> String {
+    let named = names.into_iter().filter_map(|name| groups.find(&name));
+    let ids: BTreeMap<String, String> = named.map(|group| (group.name.to_string(), group.id.to_string())).collect();
+    BASE64URL_NOPAD.encode(&Sha256::digest(json!([plan, ids]).to_string()))
+}

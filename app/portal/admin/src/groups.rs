@@ -1,0 +1,62 @@
+//! Creates the groups that an invitation names. All other use cases for groups are in `postern-management`.
+
+use std::sync::Arc;
+
+use postern_applications::Groups;
+use postern_core::engine::Transaction;
+use postern_core::model::{Group, GroupId, GroupName};
+use postern_identity::audit::Action;
+
+use crate::error::{AdminRefusal, Result};
+use crate::limits::MAX_GROUPS;
+use crate::targets::Targets;
+
+/// The groups that a transaction gives to an account.
+pub struct StagedGroups {
+    /// Sorted.
+    pub ids: Vec<GroupId>,
+    /// Those that the transaction creates.
+    pub created: Vec<GroupName>,
+    /// All groups, as they are after the commit.
+    pub all: Arc<Groups>,
+}
+
+impl Targets {
+    /// Looks up the groups of these names, and creates those that do not exist in the transaction.
+    pub async fn stage_groups(&self, tx: &mut Transaction<'_>, names: &[GroupName]) -> Result<StagedGroups> {
+        let all = Arc::clone(self.shared.registry.read(tx).await?.groups());
+        let mut staged = StagedGroups { ids: Vec::new(), created: Vec::new(), all };
+
+        for name in names {
+            if let Some(group) = staged.all.find(name) {
+                staged.ids.push(group.id);
+                continue;
+            }
+
+            let group = Group { id: self.shared.backend.entropy.id(), name: name.clone(), description: None };
+            self.stage_new_group(tx, &staged.all, &group)?;
+            staged.ids.push(group.id);
+            staged.created.push(name.clone());
+            Arc::make_mut(&mut staged.all).insert(group);
+        }
+
+        staged.ids.sort();
+        staged.ids.dedup();
+        Ok(staged)
+    }
+
+    /// Adds a group to the transaction, unless there are too many `others`, or one of them has its name.
+    pub fn stage_new_group(&self, tx: &mut Transaction<'_>, others: &Groups, group: &Group) -> Result<()> {
+        check_available(others, &group.name)?;
+        if others.count() >= MAX_GROUPS {
+            return Err(AdminRefusal::TooManyGroups.into());
+        }
+        self.shared.registry.put_group(tx, group)?;
+        Ok(self.shared.audit.stage(tx, self.admin.event(Action::GroupCreated).detail(&group.name))?)
+    }
+}
+
+/// Refuses a name that one of the groups has already.
+pub fn check_available(groups: &Groups, name: &GroupName) -> Result<(), AdminRefusal> {
+    groups.find(name).map_or(Ok(()), |other| Err(AdminRefusal::GroupNameTaken(other.name.clone())))
+}

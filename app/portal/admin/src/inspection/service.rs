@@ -1,0 +1,336 @@
+//! Read-only admin operations: listing accounts and showing their details.
+
+use std::sync::Arc;
+
+use futures::stream::{self, BoxStream, StreamExt as _};
+use postern_applications::LinkView;
+use postern_applications::{Catalog, Groups};
+use postern_core::assurance;
+use postern_core::engine::InternalError;
+use postern_core::factor::{recovery_codes, security_key};
+use postern_core::model::Permission::ReadAccounts;
+use postern_core::model::{Account, Event, FactorRecord, SessionOrigin, Timestamp, User, UserId};
+use postern_core::rules::{SessionTimeouts, level};
+use postern_identity::Device;
+use postern_identity::accounts::records::EmailRecord;
+use postern_identity::accounts::{FoundAccount, address_of};
+use postern_identity::hardware_tokens::HardwareTokens;
+use postern_identity::people::{AccountFilter, AccountSort, AccountStatus, LifecycleState, PeoplePage, StatusFilter};
+use serde::{Deserialize, Serialize};
+use utoipa::IntoParams;
+
+use super::last_email::LastEmail;
+use super::views::{AccountPage, AccountSummary, AccountView, DisabledBy, EventView, FactorView, SessionView};
+use crate::admin::Admin;
+use crate::administration::{Administration, Dependencies};
+use crate::error::{AdminRefusal, Result, read_optional};
+use crate::field::Field;
+use crate::targets::{AccountRef, Targets, second_factors};
+use crate::views::PAGE_SIZE;
+
+/// The maximum number of words in a search. Each is looked for in every account.
+const MAX_SEARCH_WORDS: usize = 6;
+
+/// The maximum number of events in the details of an account.
+const MAX_EVENTS: usize = 30;
+
+/// Selects accounts. Blank members are ignored.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct AccountQuery {
+    /// An id, or up to 6 words that are each a part of the name, the user name, or a current or former address.
+    pub search: Option<String>,
+    /// The name of a group.
+    pub group: Option<String>,
+    /// `invited`, `active`, `not-enrolled`, `disabled`, `has-role`, `key-waiting`, `ending-soon`, or `rejected` if the
+    /// mail server has rejected the invitation. `invited` leaves out `invitation-expired` and `invitation-revoked`.
+    pub status: Option<String>,
+    /// `1`, `2` or `3`: the active accounts whose best factor gives this level.
+    pub level: Option<String>,
+    /// `newest` (the default), `name`, `address`, `last-sign-in`, `status` or `level`. A `-` before it reverses the order.
+    pub sort: Option<String>,
+}
+
+impl AccountQuery {
+    fn parse(&self, groups: &Groups) -> Result<AccountFilter, AdminRefusal> {
+        let group = read_optional(self.group.as_ref(), Field::Group, |name| name.parse().ok())?;
+        if self.search.as_ref().is_some_and(|text| text.split_whitespace().count() > MAX_SEARCH_WORDS) {
+            return Err(AdminRefusal::Invalid(Field::Search));
+        }
+
+        let level = |text: &str| text.parse().ok().filter(|level| (level::EMAIL_CODE..=level::PASSKEY).contains(level));
+        let status = |name: &str| StatusFilter::ALL.into_iter().find(|status| status.name() == name);
+        let group_id = |name| {
+            groups.find(&name).map(|group| group.id).ok_or(AdminRefusal::UnknownGroup { field: Field::Group, name })
+        };
+        Ok(AccountFilter {
+            level: read_optional(self.level.as_ref(), Field::Level, level)?,
+            search: self.search.clone(),
+            group: group.map(group_id).transpose()?,
+            status: read_optional(self.status.as_ref(), Field::Status, status)?,
+            has_invitation: false,
+        })
+    }
+
+    pub fn parse_sort(&self) -> Result<AccountSort, AdminRefusal> {
+        Ok(read_optional(self.sort.as_ref(), Field::Sort, AccountSort::parse)?.unwrap_or_default())
+    }
+}
+
+/// Lists and shows accounts, and changes nothing.
+#[derive(Clone)]
+pub struct InspectionService {
+    admin: Admin,
+    targets: Targets,
+    shared: Arc<Dependencies>,
+}
+
+impl Administration {
+    /// Returns the use cases for listing and showing accounts.
+    pub fn inspection(&self) -> InspectionService {
+        InspectionService { admin: self.caller().clone(), targets: self.targets(), shared: self.shared.clone() }
+    }
+}
+
+impl InspectionService {
+    /// Returns a page of accounts, skipping corrupt records.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not read accounts.
+    pub async fn accounts(&self, query: &AccountQuery, cursor: Option<String>) -> Result<AccountPage> {
+        self.admin.require(ReadAccounts)?;
+        let page = self.find_people(query, cursor, PAGE_SIZE).await?;
+        let items = self.load_summaries(&page.ids).await?;
+        Ok(AccountPage { items, next: page.next, total: page.total })
+    }
+
+    /// Streams all matching accounts in batches. Unlike paging, it searches the list of people only once.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::accounts`].
+    pub async fn all_accounts(
+        &self,
+        query: &AccountQuery,
+    ) -> Result<BoxStream<'_, Result<Vec<AccountSummary>, InternalError>>> {
+        self.admin.require(ReadAccounts)?;
+        let ids = self.find_people(query, None, usize::MAX).await?.ids;
+        let batches = stream::iter(ids).chunks(PAGE_SIZE);
+        Ok(batches.then(move |ids| async move { self.load_summaries(&ids).await }).boxed())
+    }
+
+    /// Returns those of the accounts with these ids that exist.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not read accounts.
+    pub async fn account_summaries(&self, ids: &[String]) -> Result<Vec<AccountSummary>> {
+        self.admin.require(ReadAccounts)?;
+        let ids: Vec<UserId> = ids.iter().filter_map(|id| id.parse().ok()).collect();
+        Ok(self.load_summaries(&ids).await?)
+    }
+
+    pub async fn load_summaries(&self, ids: &[UserId]) -> Result<Vec<AccountSummary>, InternalError> {
+        Ok(self.load_with_summaries(ids).await?.into_iter().map(|(_, summary)| summary).collect())
+    }
+
+    /// Returns each account with its summary, skipping missing and corrupt ones. The caller checks the permission.
+    pub async fn load_with_summaries(
+        &self,
+        ids: &[UserId],
+    ) -> Result<Vec<(FoundAccount, AccountSummary)>, InternalError> {
+        let catalog = self.shared.registry.current().await?;
+        let accounts = self.shared.repository.load_accounts(ids).await?;
+        let last_emails = self.shared.repository.last_emails(&accounts).await?;
+        let mut items = Vec::new();
+        for (found, last_email) in accounts.into_iter().zip(last_emails) {
+            let summary = InternalError::skip_unreadable(self.summarize(&found, last_email, catalog.groups()))?;
+            items.extend(summary.map(|summary| (found, summary)));
+        }
+        Ok(items)
+    }
+
+    /// Returns the ids of up to `limit` matching accounts. The caller checks the admin's permission.
+    pub async fn find_people(&self, query: &AccountQuery, cursor: Option<String>, limit: usize) -> Result<PeoplePage> {
+        let filter = query.parse(self.shared.registry.current().await?.groups())?;
+        Ok(self.shared.people.page(&filter, query.parse_sort()?, self.targets.open_cursor(cursor)?, limit).await?)
+    }
+
+    /// Returns the summary of an account; `None` for an anonymous user.
+    fn summarize(
+        &self,
+        FoundAccount { id, user }: &FoundAccount,
+        last_email: Option<EmailRecord>,
+        groups: &Groups,
+    ) -> Result<Option<AccountSummary>, InternalError> {
+        let (Some(account), Some(address)) = (&user.account, address_of(user)?) else { return Ok(None) };
+        let sessions = sessions(user, self.shared.backend.settings.session_timeouts, self.shared.backend.now());
+        let last_seen = sessions.iter().map(|origin| origin.seen_at).max();
+        let last_used_at = last_seen.unwrap_or(account.last_sign_in).max(account.last_sign_in);
+
+        Ok(Some(AccountSummary {
+            id: id.to_string(),
+            user_name: account.user_name.to_string(),
+            state: LifecycleState::of(user),
+            status: AccountStatus::of(user, self.shared.backend.now()),
+            display_name: account.display_name.clone(),
+            address: (&address).into(),
+            created_at: account.created_at.rfc3339(),
+            last_used_at: (!user.is_invited()).then(|| last_used_at.rfc3339()),
+            ends_at: account.ends_at.map(Timestamp::rfc3339),
+            disabled_at: account.disabled_since().map(Timestamp::rfc3339),
+            role: user.role().map(|grant| grant.role),
+            factors: second_factors(user).map(|record| record.kind.to_string()).collect(),
+            sessions: sessions.len(),
+            app_passwords: account.organisation.app_passwords.len(),
+            groups: groups.names(&account.organisation.groups),
+            last_email: last_email.map(|record| LastEmail::new(record, self.shared.backend.now())),
+            directory: LinkView::of(user, groups),
+            has_unsent_invitation: account.has_unsent_invitation(),
+        }))
+    }
+
+    /// Returns the details of an account.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not read accounts, or if no account or more than one matches.
+    pub async fn account(&self, account: AccountRef<'_>) -> Result<AccountView> {
+        self.admin.require(ReadAccounts)?;
+        let found = self.targets.find_account(account).await?;
+        let (activity, devices) = self.load_activity_and_devices(&found).await?;
+        self.account_view(&found, &activity, &devices).await
+    }
+
+    /// Unreadable devices are left out. The caller checks the admin's permission.
+    pub(crate) async fn load_activity_and_devices(
+        &self,
+        found: &FoundAccount,
+    ) -> Result<(Vec<Event>, Vec<Device>), InternalError> {
+        let activity = self.shared.activity.list(found.id, self.shared.backend.now()).await?;
+        let devices = InternalError::skip_unreadable(self.shared.grants.devices(found.id, &found.user).await)?;
+        Ok((activity, devices))
+    }
+
+    /// Returns the details of an account that is loaded already. The caller checks the admin's permission.
+    pub(crate) async fn account_view(
+        &self,
+        found: &FoundAccount,
+        activity: &[Event],
+        devices: &[Device],
+    ) -> Result<AccountView> {
+        let now = self.shared.backend.now();
+        let catalog = self.shared.registry.refresh().await?;
+        let last_email = self.shared.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
+        let summary = self.summarize(found, last_email, catalog.groups())?.ok_or(AdminRefusal::NoAccount)?;
+        let user = &found.user;
+
+        let factors = second_factors(user)
+            .chain(user.suspended())
+            .map(|record| factor(user, record, self.admin.is_command_line()));
+        let factors = factors.collect::<Result<_, InternalError>>()?;
+        let history = user.account.iter().flat_map(Account::address_history);
+
+        Ok(AccountView {
+            id: summary.id,
+            user_name: summary.user_name,
+            state: summary.state,
+            status: summary.status,
+            display_name: summary.display_name,
+            former_addresses: history.map(ToString::to_string).filter(|it| *it != summary.address.address).collect(),
+            address: summary.address,
+            created_at: summary.created_at,
+            last_used_at: summary.last_used_at,
+            ends_at: summary.ends_at,
+            disabled_at: summary.disabled_at,
+            role: summary.role,
+            groups: summary.groups,
+            last_email: summary.last_email,
+            disabled_by: user.account.iter().flat_map(|account| DisabledBy::of(account, now)).collect(),
+            directory: summary.directory,
+            has_unsent_invitation: summary.has_unsent_invitation,
+            factors,
+            unconfirmed_tokens: HardwareTokens::unconfirmed(user).map(|token| token.serial.clone()).collect(),
+            sessions: sessions(user, self.shared.backend.settings.session_timeouts, now)
+                .into_iter()
+                .map(session)
+                .collect(),
+            devices: devices.iter().cloned().map(Into::into).collect(),
+            app_passwords: summary.app_passwords,
+            locked_applications: locked_applications(user, &catalog),
+            admin_tokens: assurance::valid_admin_tokens(user, now).map(Into::into).collect(),
+            older_events: activity.len().saturating_sub(MAX_EVENTS),
+            activity: activity.iter().take(MAX_EVENTS).map(event).collect(),
+        })
+    }
+}
+
+fn locked_applications(user: &User, catalog: &Catalog) -> Vec<String> {
+    user.account.as_ref().map(|account| catalog.locked_names(&account.organisation.radius_failures)).unwrap_or_default()
+}
+
+fn sessions(user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&SessionOrigin> {
+    let origins = user.sessions.iter().filter_map(|session| session.origin.as_ref());
+    let mut listed: Vec<_> = origins.filter(|origin| timeouts.is_live(origin, now)).collect();
+    listed.sort_by_key(|origin| std::cmp::Reverse(origin.seen_at));
+    listed
+}
+
+fn factor(user: &User, record: &FactorRecord, shows_approval_code: bool) -> Result<FactorView, InternalError> {
+    let is_recovery_codes = record.kind == recovery_codes::KIND;
+    let left = is_recovery_codes.then(|| recovery_codes::State::read(&record.state)).transpose()?;
+    Ok(FactorView {
+        id: record.id.to_string(),
+        kind: record.kind.to_string(),
+        name: record.name.clone(),
+        provider: security_key::State::of(record).and_then(|key| key.provider()).map(str::to_owned),
+        added_at: record.added_at.rfc3339(),
+        added_in: record.added_in.clone(),
+        last_used_at: record.last_used_at.map(Timestamp::rfc3339),
+        last_used_in: record.last_used_in.clone(),
+        left: left.map(|codes| codes.remaining()),
+        approval_code: security_key::approval_code(record).filter(|_| shows_approval_code),
+        needs_approval: record.provenance.needs_approval,
+        confirmed_for_role: user.role().is_some_and(|grant| grant.is_confirmed(record.id)),
+        suspended: user.factor(record.id).is_none(),
+        opens_vault: security_key::opens_vault(record),
+    })
+}
+
+fn session(origin: &SessionOrigin) -> SessionView {
+    SessionView {
+        browser: origin.browser.to_string(),
+        network: origin.network.clone(),
+        begun_at: origin.at.rfc3339(),
+        last_seen_at: origin.seen_at.rfc3339(),
+    }
+}
+
+fn event(event: &Event) -> EventView {
+    EventView {
+        at: event.at.rfc3339(),
+        what: event.kind.to_string(),
+        factor: event.factor.to_string(),
+        network: event.source.to_string(),
+        application: event.application.clone(),
+        reason: event.refusal.map(|refusal| refusal.name().to_owned()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use postern_core::model::FactorState;
+
+    use super::*;
+
+    #[test]
+    fn corrupt_key_is_listed_without_provider() {
+        let id = [1; 16].into();
+        let state = FactorState::new(Vec::new());
+        let key =
+            FactorRecord::confirmed(id, security_key::KIND, "Key".to_owned(), state, postern_web::ui::samples::at());
+        let view = factor(&User::default(), &key, true).expect("a view");
+        assert_eq!((view.name.as_str(), view.provider), ("Key", None));
+    }
+}

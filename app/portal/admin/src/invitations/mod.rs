@@ -1,0 +1,13 @@
+//! Invites people, one at a time, from a pasted list or from a file.
+
+mod address_list;
+mod import;
+mod invitees;
+mod service;
+mod views;
+
+pub use import::ImportPreview;
+pub use invitees::{InviteeFields, parse_groups};
+pub use service::has_administrators_grants;
+pub use service::{InvitationService, PlannedInvitation};
+pub use views::{Invitation, InvitationReport};

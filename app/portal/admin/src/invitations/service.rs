@@ -1,0 +1,481 @@
+//! Sends and revokes invitations. An invitation creates the account.
+
+use std::sync::Arc;
+
+use postern_applications::{Groups, Principal};
+use postern_core::engine::{InternalError, Paged, Transaction};
+use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
+use postern_core::model::{
+    Account, EmailAddress, EnrolmentWindow, FactorRecord, GroupId, GroupName, MAX_MEMBERSHIPS, PendingInvitation,
+    Refusal, Timestamp, User, UserId, UserName,
+};
+use postern_core::rules::limits;
+use postern_identity::accounts::records::InvitationTicket;
+use postern_identity::accounts::{
+    UserEdit, address_factor, address_of, load_issuer, stage_queued_email, tables, user_names,
+};
+use postern_identity::admission::{INVITATION, Invitee, end_withdrawn_invitation, revoke_invitation};
+use postern_identity::audit::Action;
+use postern_identity::email::{InvitationEmail, Person};
+use postern_identity::i18n;
+use postern_identity::people::{AccountFilter, AccountOrder};
+
+use super::views::Invitation;
+use crate::account_action::AccountAction;
+use crate::admin::Admin;
+use crate::administration::{Administration, Dependencies};
+use crate::end_date::EndDateChange;
+use crate::error::{AdminError, AdminRefusal, Result};
+use crate::privileges::{is_outside, permissions_to_enable};
+use crate::targets::{AccountRef, Targets, account_mut};
+
+/// The number of invitations on a page.
+const PAGE_SIZE: usize = 200;
+
+/// An invitation that is part of a transaction. A preview never commits it.
+#[derive(Clone, Debug)]
+pub struct PlannedInvitation {
+    pub invitation: Invitation,
+    /// The groups that the account had before.
+    pub earlier_groups: Vec<GroupName>,
+    /// Whether the person had a valid invitation that gives the same.
+    pub is_repetition: bool,
+    /// Whether the invitation creates the account.
+    pub is_new: bool,
+    /// Whether the admin gives the user name. One that Postern chooses can differ from that of a preview.
+    pub has_chosen_user_name: bool,
+}
+
+/// What an invitation does to the groups of somebody who was invited before.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum EarlierGroups {
+    /// For a file, which says everything about a person, and whose report names the groups that were removed.
+    Replace,
+    KeepUnlessGiven,
+}
+
+/// Invites people, one at a time or from a file.
+#[derive(Clone)]
+pub struct InvitationService {
+    pub(super) admin: Admin,
+    targets: Targets,
+    pub(super) shared: Arc<Dependencies>,
+}
+
+impl Administration {
+    /// Returns the use cases for invitations.
+    pub fn invitations(&self) -> InvitationService {
+        InvitationService { admin: self.caller().clone(), targets: self.targets(), shared: self.shared.clone() }
+    }
+}
+
+impl InvitationService {
+    /// Creates an invited account and emails its invitation, which admits the person even if sign-up is closed. Somebody
+    /// who was invited before gets a new one, and keeps their names and language unless `invitee` has others. Their
+    /// groups are replaced if `invitee` has any. Groups that do not exist are created, and the result names them.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the address or the user name is in use or reserved. Giving a user name or groups, inviting an outside
+    /// address and changing an administrator's invitation need `accounts:manage`.
+    pub async fn invite(&self, invitee: Invitee) -> Result<Invitation> {
+        self.require_for(&invitee)?;
+        Ok(self.commit_invitation(&invitee, EarlierGroups::KeepUnlessGiven).await?.invitation)
+    }
+
+    /// Proposes a user name for each person whose invitation would give a random one, and changes nothing.
+    ///
+    /// An administrator must confirm each proposal, because a stranger could otherwise pick a user name by picking an
+    /// address. The help desk gets no proposals.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not invite these people.
+    pub async fn propose_user_names(&self, invitees: &[Invitee]) -> Result<Vec<(EmailAddress, UserName)>> {
+        let mut proposals = Vec::new();
+        if !self.admin.has(ManageAccounts) {
+            return Ok(proposals);
+        }
+
+        let mut taken: Vec<UserName> = invitees.iter().filter_map(|invitee| invitee.user_name.clone()).collect();
+        for invitee in invitees.iter().filter(|invitee| invitee.user_name.is_none()) {
+            self.require_for(invitee)?;
+            let gets_derived_name = user_names::is_at_own_domain(&self.shared.backend, &invitee.address)
+                && self.shared.repository.find_by_address(&invitee.address, self.shared.backend.now()).await?.is_none();
+            if gets_derived_name {
+                continue;
+            }
+
+            let invitation = match self.try_invitation(invitee, EarlierGroups::KeepUnlessGiven).await {
+                Ok(planned) if UserName::is_random(&planned.invitation.user_name) => planned.invitation,
+                // Sending the invitation reports the refusal.
+                Ok(_) | Err(AdminError::Refused(_)) => continue,
+                Err(error) => return Err(error),
+            };
+
+            let display_name = invitation.display_name.as_deref();
+            let name = user_names::propose(&self.shared.backend, &invitee.address, display_name, &taken).await?;
+            taken.push(name.clone());
+            proposals.push((invitee.address.clone(), name));
+        }
+        Ok(proposals)
+    }
+
+    /// Sends an invitation again with a new link, even an expired one, and extends it. Nothing else changes, not even
+    /// who vouches for it. The extension ends with the admin's role.
+    ///
+    /// # Errors
+    ///
+    /// `NoInvitation` if the address has none, or it was accepted or revoked, `OutsideAddress` and `TooManyEmails`.
+    pub async fn resend(&self, address: &EmailAddress) -> Result<Invitation> {
+        self.admin.require(SupportAccounts)?;
+
+        self.admin
+            .transact(async |tx| {
+                let resent_by = self.admin.issue(tx).await?;
+                let (mut edit, invitation) = self.edit_invitation(tx, address).await?;
+                if !invitation.is_from_administrator {
+                    self.check_may_invite(address)?;
+                }
+
+                let catalog = self.shared.registry.current().await?;
+                let invitation = PendingInvitation { resent_by, ..invitation };
+                let sent = self.send_invitation(tx, &mut edit, invitation, catalog.groups(), None).await?;
+                self.admin.save(tx, edit).await?;
+
+                if !tx.is_retry() {
+                    self.targets.count_email_to(address).await?;
+                }
+                Ok(sent)
+            })
+            .await
+    }
+
+    /// Revokes an invitation. The account stays, without its groups, and cannot sign in until it is invited again.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::resend`]. Revoking an administrator's invitation needs `accounts:manage`.
+    pub async fn revoke(&self, address: &EmailAddress) -> Result<()> {
+        self.admin.require(SupportAccounts)?;
+
+        self.admin
+            .transact(async |tx| {
+                self.admin.authorise_again(tx).await?;
+                let (mut edit, _) = self.edit_invitation(tx, address).await?;
+                if has_administrators_grants(&edit.user) && !self.admin.use_if_held(ManageAccounts) {
+                    return Err(self
+                        .admin
+                        .refuse(AdminRefusal::AdministratorsInvitation, ManageAccounts.scope())
+                        .into());
+                }
+
+                revoke_invitation(&self.shared.backend, tx, &mut edit).await?;
+                self.targets
+                    .save(tx, edit, self.admin.event(Action::InvitationRevoked).address(address).into())
+                    .await?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// Returns a page of the invitations that were neither accepted nor revoked, sorted by address.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not read accounts.
+    pub async fn list(&self, cursor: Option<String>) -> Result<Paged<Invitation>> {
+        self.admin.require(ReadAccounts)?;
+        let filter = AccountFilter { has_invitation: true, ..AccountFilter::default() };
+        let page = self
+            .shared
+            .people
+            .page(&filter, AccountOrder::Address.into(), self.targets.open_cursor(cursor)?, PAGE_SIZE)
+            .await?;
+        let accounts = self.shared.repository.load_accounts(&page.ids).await?;
+        let catalog = self.shared.registry.refresh().await?;
+        let now = self.shared.backend.now();
+        let items = accounts.iter().filter_map(|found| Invitation::of(&found.user, catalog.groups(), now)).collect();
+        Ok(Paged { items, next: page.next })
+    }
+
+    pub(super) fn require_for(&self, invitee: &Invitee) -> Result<(), AdminRefusal> {
+        self.admin.require(SupportAccounts)?;
+        if invitee.needs_administrator() { self.admin.require(ManageAccounts) } else { Ok(()) }
+    }
+
+    fn check_may_invite(&self, address: &EmailAddress) -> Result<(), AdminRefusal> {
+        if is_outside(&self.shared.backend, address) && !self.admin.use_if_held(ManageAccounts) {
+            return Err(self.admin.refuse(AdminRefusal::OutsideAddress, ManageAccounts.scope()));
+        }
+        Ok(())
+    }
+
+    pub(super) async fn commit_invitation(
+        &self,
+        invitee: &Invitee,
+        earlier_groups: EarlierGroups,
+    ) -> Result<PlannedInvitation> {
+        self.admin
+            .transact(async |tx| {
+                let staged = self.stage_invitation(tx, invitee, earlier_groups).await?;
+                if !tx.is_retry() {
+                    self.targets.count_email_to(&invitee.address).await?;
+                }
+                Ok(staged)
+            })
+            .await
+    }
+
+    /// Returns what an invitation would do, and changes nothing.
+    pub(super) async fn try_invitation(
+        &self,
+        invitee: &Invitee,
+        earlier_groups: EarlierGroups,
+    ) -> Result<PlannedInvitation> {
+        self.for_trial().stage_invitation(&mut self.shared.backend.begin(), invitee, earlier_groups).await
+    }
+
+    pub(super) fn for_trial(&self) -> Self {
+        Self { admin: self.admin.for_trial(), ..self.clone() }
+    }
+
+    async fn stage_invitation(
+        &self,
+        tx: &mut Transaction<'_>,
+        invitee: &Invitee,
+        earlier_groups: EarlierGroups,
+    ) -> Result<PlannedInvitation> {
+        let issuer = self.admin.issue(tx).await?;
+        let invited = self.edit_invited(tx, &invitee.address).await?;
+        let is_new = invited.is_none();
+        let mut edit = match invited {
+            Some(edit) => edit,
+            None => self.create_invited(tx, invitee).await?,
+        };
+
+        let groups = self.targets.stage_groups(tx, &invitee.groups).await?;
+        let account = account_mut(&mut edit.user)?;
+        account.organisation.groups.retain(|id| groups.all.name(*id).is_some());
+
+        let earlier = account.clone();
+        let new_end_date = invitee.ends_at.filter(|ends_at| Some(*ends_at) != earlier.ends_at);
+
+        // The help desk cannot change an administrator's invitation. So one that her cookie alone could have sent does
+        // not count as hers.
+        let has_grants = has_administrators_grants(&edit.user);
+        let needs_administrator =
+            has_grants || invitee.needs_administrator() || is_outside(&self.shared.backend, &invitee.address);
+        let is_from_administrator =
+            self.admin.has(ManageAccounts) && (needs_administrator || self.admin.identity.session.is_none());
+
+        let invitation = if !has_grants || self.admin.use_if_held(ManageAccounts) {
+            self.check_may_invite(&invitee.address)?;
+            if earlier_groups == EarlierGroups::Replace || !groups.ids.is_empty() {
+                replace_groups(account_mut(&mut edit.user)?, &groups.ids)?;
+            }
+            self.apply_invitee(tx, &mut edit, invitee).await?;
+            if let Some(ends_at) = new_end_date {
+                self.apply_end_date(&mut edit, ends_at).await?;
+            }
+            PendingInvitation {
+                expires_at: tx.now,
+                is_revoked: false,
+                is_from_administrator,
+                issuer,
+                resent_by: None,
+                link_nonce: None,
+                is_rejected: false,
+                is_unsent: false,
+            }
+        } else {
+            // The help desk can only send an administrator's invitation again.
+            let changes_name = invitee.display_name.is_some() && invitee.display_name != earlier.display_name;
+            let is_unchanged = !changes_name && new_end_date.is_none();
+            let Some(invitation) = earlier.invitation.filter(|it| !it.is_revoked && is_unchanged) else {
+                return Err(self.admin.refuse(AdminRefusal::AdministratorsInvitation, ManageAccounts.scope()).into());
+            };
+            PendingInvitation { resent_by: issuer, ..invitation }
+        };
+
+        let had_the_same =
+            |it: PendingInvitation| it.is_open(tx.now) && it.is_from_administrator == invitation.is_from_administrator;
+        let is_repetition =
+            earlier.invitation.is_some_and(had_the_same) && gives_the_same(&earlier, account_mut(&mut edit.user)?);
+        let sent = self.send_invitation(tx, &mut edit, invitation, &groups.all, invitee.note.as_deref()).await?;
+        let invitation = Invitation { created_groups: groups.created, ..sent };
+
+        self.admin.save(tx, edit).await?;
+        Ok(PlannedInvitation {
+            invitation,
+            earlier_groups: groups.all.names(&earlier.organisation.groups),
+            is_repetition,
+            is_new,
+            has_chosen_user_name: invitee.user_name.is_some(),
+        })
+    }
+
+    /// Gives an invited account the names and the language of `invitee`.
+    async fn apply_invitee(&self, tx: &mut Transaction<'_>, edit: &mut UserEdit<'_>, invitee: &Invitee) -> Result<()> {
+        let account = account_mut(&mut edit.user)?;
+        let changes_name = invitee.display_name.is_some() && invitee.display_name != account.display_name;
+        if changes_name && account.organisation.has_name_from_directory() {
+            return Err(AdminRefusal::NameFromDirectory.into());
+        }
+        account.display_name = invitee.display_name.clone().or(account.display_name.take());
+        account.language = invitee.language.unwrap_or(account.language);
+        if invitee.user_name.is_some() {
+            account.user_name = self.user_name_for(tx, edit.id, invitee).await?;
+        }
+        Ok(())
+    }
+
+    /// Gives an invited account an end date. A later one needs the permissions to grant what the account has.
+    async fn apply_end_date(&self, edit: &mut UserEdit<'_>, ends_at: Timestamp) -> Result<()> {
+        let change = EndDateChange { old: edit.user.ends_at(), new: Some(ends_at) };
+        change.check_in_future(edit.effects.now)?;
+        if edit.user.role().is_some() {
+            return Err(AdminRefusal::EndDateWithRole.into());
+        }
+        if change.is_extension() {
+            let catalog = self.shared.registry.refresh().await?;
+            for permission in permissions_to_enable(&self.shared.backend, &catalog, edit.id, &edit.user) {
+                self.admin.require(permission)?;
+            }
+        }
+
+        account_mut(&mut edit.user)?.ends_at = change.new;
+        edit.effects.audit.push(change.event(&self.admin).about(edit.id, &edit.user));
+        Ok(())
+    }
+
+    async fn create_invited(&self, tx: &mut Transaction<'_>, invitee: &Invitee) -> Result<UserEdit<'_>> {
+        let id = self.shared.backend.entropy.id();
+        let user_name = self.user_name_for(tx, id, invitee).await?;
+        let mut edit = self.shared.editor.create(tx, id);
+        edit.user.account = Some(Account::new(user_name, invitee.default_language, tx.now));
+        let email = address_factor(&invitee.address, self.shared.backend.entropy.id(), tx.now);
+        // Nobody has shown yet that they can read this mailbox.
+        edit.user.factors.push(FactorRecord { last_used_at: None, ..email });
+        Ok(edit)
+    }
+
+    async fn user_name_for(&self, tx: &mut Transaction<'_>, id: UserId, invitee: &Invitee) -> Result<UserName> {
+        match &invitee.user_name {
+            Some(name) if user_names::is_available(&self.shared.backend, tx, name, id).await? => Ok(name.clone()),
+            Some(_) => Err(AdminRefusal::UserNameTaken.into()),
+            None => Ok(user_names::generate(&self.shared.backend, tx, id, &invitee.address).await?),
+        }
+    }
+
+    /// Begins a change to the invited account that has an address. Returns `None` if no account has it.
+    async fn edit_invited(&self, tx: &mut Transaction<'_>, address: &EmailAddress) -> Result<Option<UserEdit<'_>>> {
+        let Some(found) = self.shared.repository.find_by_address(address, tx.now).await? else { return Ok(None) };
+        let Some(mut edit) = self.shared.editor.edit(tx, found.id).await? else { return Ok(None) };
+        if !edit.user.is_invited() {
+            return Err(Refusal::AddressTaken.into());
+        }
+        if edit.user.is_disabled_or_ended(tx.now) {
+            return Err(Refusal::AccountDisabled.into());
+        }
+        self.admin.check_target(&edit.user)?;
+        end_withdrawn_invitation(&self.shared.backend, tx, &mut edit).await?;
+        Ok(Some(edit))
+    }
+
+    /// Like [`Self::edit_invited`], for an invitation that was not revoked.
+    async fn edit_invitation(
+        &self,
+        tx: &mut Transaction<'_>,
+        address: &EmailAddress,
+    ) -> Result<(UserEdit<'_>, PendingInvitation)> {
+        let edit = match self.edit_invited(tx, address).await {
+            Err(AdminError::Refused(AdminRefusal::Shared(Refusal::AddressTaken))) => None,
+            edit => edit?,
+        };
+        let invitation = edit.as_ref().and_then(|edit| edit.user.invitation().copied()).filter(|it| !it.is_revoked);
+        Ok(edit.zip(invitation).ok_or(AdminRefusal::NoInvitation)?)
+    }
+
+    /// Gives an account an invitation and an enrolment window that last from now on, with the email and the audit event.
+    /// The links in earlier emails become void.
+    pub async fn send_invitation(
+        &self,
+        tx: &mut Transaction<'_>,
+        edit: &mut UserEdit<'_>,
+        invitation: PendingInvitation,
+        groups: &Groups,
+        note: Option<&str>,
+    ) -> Result<Invitation> {
+        let now = tx.now;
+        let expires_at = now + limits::INVITATION_LIFETIME;
+        let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
+        let ticket = InvitationTicket { user: edit.id, nonce: self.shared.backend.entropy.id() };
+        let link = self.shared.backend.seal_link(INVITATION, &tables::invitation_ticket(), &ticket)?;
+
+        let email = InvitationEmail {
+            to: Person::new(&edit.user, address.clone()),
+            inviter: load_issuer(tx, invitation.issuer).await?,
+            resent_by: load_issuer(tx, invitation.resent_by).await?,
+            note,
+            applications: self.application_names(edit, groups).await?,
+            link,
+        };
+
+        let account = account_mut(&mut edit.user)?;
+        account.enrolment_window = EnrolmentWindow::starting_at(now);
+        let link_nonce = Some(ticket.nonce);
+        account.invitation =
+            Some(PendingInvitation { expires_at, link_nonce, is_rejected: false, is_unsent: false, ..invitation });
+
+        let mut event = self.admin.event(Action::InvitationSent).address(&address);
+        let names: Vec<String> = groups.names(&account.organisation.groups).into_iter().map(String::from).collect();
+        event.detail = (!names.is_empty()).then(|| names.join(" "));
+
+        let email = i18n::with_language(account.language, || email.render(self.shared.emails.sender(), now));
+        stage_queued_email(tx, edit.id, &email)?;
+        self.shared.emails.stage(tx, email)?;
+
+        tx.put(&tables::last_invitation(), &expires_at, Some(expires_at))?;
+        edit.effects.audit.push(event.about(edit.id, &edit.user));
+        Ok(Invitation::of(&edit.user, groups, now).ok_or(AdminRefusal::NoAccount)?)
+    }
+
+    /// Returns the names of the applications that admit an account.
+    async fn application_names(&self, edit: &UserEdit<'_>, groups: &Groups) -> Result<Vec<String>, InternalError> {
+        let catalog = self.shared.registry.current().await?;
+        let principal = Principal::of(edit.id, &edit.user, groups, &self.shared.backend.settings)?;
+        let verdicts = principal.iter().flat_map(|principal| catalog.verdicts(principal, edit.effects.now));
+        Ok(verdicts.filter(|verdict| verdict.access.is_entitled()).map(|verdict| verdict.name).collect())
+    }
+
+    /// Sends a new invitation to somebody who has never signed in, also after the last one was revoked.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::invite`], or if the account is not found.
+    pub async fn invite_again(&self, account: AccountRef<'_>) -> Result<Invitation> {
+        let mut user = self.targets.find_for(AccountAction::InviteAgain, account).await?.user;
+        let address = address_of(&user)?.ok_or(AdminRefusal::NoAccount)?;
+        self.invite(Invitee::new(address, account_mut(&mut user)?.language)).await
+    }
+}
+
+fn replace_groups(account: &mut Account, groups: &[GroupId]) -> Result<(), AdminRefusal> {
+    account.organisation.replace_admin_groups(groups);
+    if account.organisation.groups.len() > MAX_MEMBERSHIPS { Err(AdminRefusal::TooManyMemberships) } else { Ok(()) }
+}
+
+/// Returns whether an invited account has something that only an administrator can give.
+pub fn has_administrators_grants(user: &User) -> bool {
+    user.invitation().is_some_and(|invitation| invitation.is_from_administrator)
+        || user.account.as_ref().is_some_and(|account| !account.organisation.groups.is_empty())
+}
+
+fn gives_the_same(a: &Account, b: &Account) -> bool {
+    a.user_name == b.user_name
+        && a.display_name == b.display_name
+        && a.organisation.groups == b.organisation.groups
+        && a.language == b.language
+        && a.ends_at == b.ends_at
+}

@@ -1,0 +1,41 @@
+//! What an account has that not every admin can grant. Enabling an account grants all of it again.
+
+use postern_applications::Catalog;
+use postern_core::model::Permission::{self, ManageAccounts, ManageApplications, ManageRoles};
+use postern_core::model::{EmailAddress, User, UserId};
+use postern_core::rules::SignUp;
+use postern_identity::Backend;
+use postern_identity::accounts::user_names::is_at_own_domain;
+use postern_identity::people::PersonRow;
+
+/// Returns whether an address is outside the organisation, so that whoever has it would keep the account after leaving.
+/// A portal that is open to all and names no domain has no outside.
+pub fn is_outside(backend: &Backend, address: &EmailAddress) -> bool {
+    let is_public = matches!(backend.settings.sign_up, SignUp::Open) && backend.settings.domains.is_empty();
+    !is_public && !is_at_own_domain(backend, address)
+}
+
+/// Returns the permissions to grant what an account has, which an admin needs to enable it.
+pub(crate) fn permissions_to_enable(backend: &Backend, catalog: &Catalog, id: UserId, user: &User) -> Vec<Permission> {
+    let Some(row) = PersonRow::of(user) else { return Vec::new() };
+    let has_group = row.groups.iter().any(|group| !catalog.groups().is_deleted(*group));
+    let is_colleague = EmailAddress::parse_existing(&row.address).is_ok_and(|address| !is_outside(backend, &address));
+
+    let mut permissions = Vec::new();
+    permissions.extend((has_group || !is_colleague).then_some(ManageAccounts));
+    permissions.extend(may_be_named(catalog, id, &row).then_some(ManageApplications));
+    permissions.extend(row.has_role.then_some(ManageRoles));
+    permissions
+}
+
+/// Returns whether an account has something that the directory cannot grant: a role, a group from an admin, or a
+/// rule that names it.
+pub fn exceed_directory(catalog: &Catalog, id: UserId, row: &PersonRow) -> bool {
+    let is_from_directory = |group| row.entry.as_ref().is_some_and(|entry| entry.groups.contains(group));
+    let has_other_group = row.groups.iter().any(|it| !is_from_directory(it) && !catalog.groups().is_deleted(*it));
+    row.has_role || has_other_group || may_be_named(catalog, id, row)
+}
+
+fn may_be_named(catalog: &Catalog, id: UserId, row: &PersonRow) -> bool {
+    catalog.may_name(id, row.addresses.first().map(String::as_str))
+}

@@ -1,0 +1,202 @@
+//! The accounts that an admin acts on: finding them, and saving a change with its audit event.
+
+use std::fmt::Display;
+use std::sync::Arc;
+
+use postern_applications::{Catalog, Principal};
+use postern_core::assurance;
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::model::{Account, EmailAddress, EventSource, FactorRecord, Permission, User, UserId};
+use postern_identity::accounts::{FoundAccount, UserEdit};
+use postern_identity::audit::AuditEvent;
+use postern_identity::email::AccountChange;
+use postern_identity::people::PeopleCursor;
+
+use super::admin::Admin;
+use super::administration::{Administration, Dependencies};
+use crate::account_action::AccountAction;
+use crate::error::{AdminRefusal, Result};
+use crate::field::Field;
+
+/// Names an account: by its id, its user name or its address. A former address finds it only to show, disable or delete
+/// it.
+pub type AccountRef<'a> = &'a (dyn Display + Sync);
+
+/// How a change to an account is recorded.
+pub struct Change {
+    pub event: AuditEvent,
+    /// What the owner is told, by email and in the account's activity.
+    pub notification: Option<AccountChange>,
+}
+
+impl From<AuditEvent> for Change {
+    fn from(event: AuditEvent) -> Self {
+        Self { event, notification: None }
+    }
+}
+
+/// Finds the accounts that an admin names, and lets only those be changed that the admin may change.
+#[derive(Clone)]
+pub struct Targets {
+    pub(crate) admin: Admin,
+    pub(crate) shared: Arc<Dependencies>,
+}
+
+impl Administration {
+    pub fn targets(&self) -> Targets {
+        Targets { admin: self.caller().clone(), shared: self.shared.clone() }
+    }
+}
+
+impl Targets {
+    pub fn open_cursor(&self, cursor: Option<String>) -> Result<Option<PeopleCursor>, AdminRefusal> {
+        let open = |text: String| self.shared.people.open_cursor(&text).ok_or(AdminRefusal::Invalid(Field::Cursor));
+        cursor.filter(|text| !text.is_empty()).map(open).transpose()
+    }
+
+    pub fn principal(&self, found: &FoundAccount, catalog: &Catalog) -> Result<Principal> {
+        let principal = Principal::of(found.id, &found.user, catalog.groups(), &self.shared.backend.settings)?;
+        Ok(principal.ok_or(AdminRefusal::NoAccount)?)
+    }
+
+    /// Returns the id that `account` names. The account may have been deleted.
+    pub async fn find_id(&self, account: AccountRef<'_>) -> Result<UserId> {
+        let text = account.to_string();
+        let mut ids = Vec::new();
+
+        if let Ok(address) = EmailAddress::parse_existing(&text) {
+            ids.extend(self.shared.people.with_address(&address).await?);
+            let current = self.shared.repository.find_by_address(&address, self.shared.backend.now()).await?;
+            ids.extend(current.map(|found| found.id).filter(|id| !ids.contains(id)));
+        } else if let Ok(name) = text.trim().parse() {
+            ids.extend(self.shared.repository.find_by_name(&name).await?);
+        } else {
+            ids.extend(text.trim().parse::<UserId>());
+        }
+
+        match ids[..] {
+            [] => Err(AdminRefusal::NoAccount.into()),
+            [id] => Ok(id),
+            _ => Err(AdminRefusal::AmbiguousAccount.into()),
+        }
+    }
+
+    pub async fn find_account(&self, account: AccountRef<'_>) -> Result<FoundAccount> {
+        let id = self.find_id(account).await?;
+        let found = self.shared.repository.load(id, self.shared.backend.now()).await?;
+        let (user, _) = found.filter(|(user, _)| user.account.is_some()).ok_or(AdminRefusal::NoAccount)?;
+        Ok(FoundAccount { id, user })
+    }
+
+    /// Finds an account on which the admin may take this action.
+    pub async fn find_for(&self, action: AccountAction, account: AccountRef<'_>) -> Result<FoundAccount> {
+        let found = self.find_target(action.permission(), account).await?;
+        self.admin.check_own_account(action, found.id)?;
+        Ok(found)
+    }
+
+    /// Finds an account that the admin may change with this permission. An address names only the account that has
+    /// it now: what is meant for the next `cfo@example.org` must not go to the last one.
+    pub async fn find_target(&self, permission: Permission, account: AccountRef<'_>) -> Result<FoundAccount> {
+        self.admin.require(permission)?;
+        let found = match EmailAddress::parse_existing(&account.to_string()) {
+            Ok(address) => self.find_by_current_address(&address).await?,
+            Err(_) => self.find_account(account).await?,
+        };
+        self.admin.check_target(&found.user)?;
+        Ok(found)
+    }
+
+    async fn find_by_current_address(&self, address: &EmailAddress) -> Result<FoundAccount> {
+        if let Some(found) = self.shared.repository.find_by_address(address, self.shared.backend.now()).await? {
+            return Ok(found);
+        }
+        // This fails with `NoAccount` unless somebody had the address.
+        self.find_id(address).await?;
+        Err(AdminRefusal::FormerAddress.into())
+    }
+
+    /// Like [`Self::find_for`], but also finds an account by a former address.
+    pub(crate) async fn find_leaver(&self, action: AccountAction, account: AccountRef<'_>) -> Result<UserId> {
+        self.admin.require(action.permission())?;
+        let id = self.find_id(account).await?;
+        self.admin.check_own_account(action, id)?;
+        Ok(id)
+    }
+
+    /// Counts an invitation or a reminder against the limit of a mailbox. Call it before the first commit, and not again
+    /// after a conflict. An email that still has to wait for the admin's passkey is refused, and does not count.
+    pub async fn count_email_to(&self, to: &EmailAddress) -> Result<()> {
+        self.admin.require_assertion_if_needed()?;
+        self.shared.emails.count_invitation(to).await?.or_refuse(|until| AdminRefusal::TooManyEmails { until })?;
+        Ok(())
+    }
+
+    /// Returns a change of which the owner is notified.
+    pub fn notified_change(&self, change: AccountChange) -> Change {
+        let event = AuditEvent { detail: change.audit_detail(), ..self.admin.event(change.kind().into()) };
+        Change { event, notification: Some(change) }
+    }
+
+    /// Changes one account and records the change.
+    pub async fn update_account(
+        &self,
+        id: UserId,
+        change: impl Fn(&mut UserEdit<'_>) -> Result<Change> + Sync,
+    ) -> Result<()> {
+        self.admin
+            .transact(async |tx| {
+                let mut edit = self.edit(tx, id).await?;
+                let change = change(&mut edit)?;
+                self.save(tx, edit, change).await?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// Begins a change to an account that the admin may change. The commit fails if they lose their role meanwhile.
+    pub async fn edit(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
+        let edit = self.edit_for_disabling(tx, id).await?;
+        self.admin.check_target(&edit.user)?;
+        Ok(edit)
+    }
+
+    /// Like [`Self::edit`], for disabling an account. That is the one change which an admin token may make to an
+    /// account with a role, so this checks only that the admin [may disable](Admin::check_may_disable) it.
+    pub(crate) async fn edit_for_disabling(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
+        self.admin.authorise_again(tx).await?;
+        let edit = self.shared.editor.edit(tx, id).await?.ok_or(AdminRefusal::NoAccount)?;
+        self.admin.check_may_disable(&edit.user)?;
+        Ok(edit)
+    }
+
+    /// Adds a changed account to the transaction, with the record of the change.
+    pub async fn save(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, change: Change) -> Result<()> {
+        record_change(&mut edit, change)?;
+        self.admin.save(tx, edit).await
+    }
+}
+
+/// Returns the confirmed factors except the email address, including recovery codes.
+pub fn second_factors(user: &User) -> impl Iterator<Item = &FactorRecord> {
+    user.factors.iter().filter(|record| assurance::is_reviewable(record))
+}
+
+/// Adds the audit event of a change to an edit, and what the owner is told about it.
+pub fn record_change(edit: &mut UserEdit<'_>, change: Change) -> Result<(), InternalError> {
+    edit.effects.audit.push(change.event.about(edit.id, &edit.user));
+    if let Some(change) = change.notification {
+        edit.effects.log_external(change.kind(), EventSource::Admin)?;
+        edit.effects.notify_of_admin(&edit.user, &change)?;
+    }
+    Ok(())
+}
+
+pub fn account_mut(user: &mut User) -> Result<&mut Account, AdminRefusal> {
+    user.account.as_mut().ok_or(AdminRefusal::NoAccount)
+}
+
+/// Returns whether the account has a usable key with which its role works.
+pub fn has_console_passkey(user: &User) -> bool {
+    assurance::console_passkeys(user).next().is_some()
+}

@@ -1,0 +1,390 @@
+//! Work on accounts that no request waits for. The server runs it in the background.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_applications::{Monitor, Registry};
+use postern_core::engine::{InternalError, Result};
+use postern_core::metrics;
+use postern_core::model::{EmailAddress, FactorLevel, TimeBounds, Timestamp, User, UserId};
+use postern_core::port::Lane;
+use postern_identity::Grants;
+use postern_identity::accounts::records::{ApiKeyFollowUp, FollowUp};
+use postern_identity::accounts::{
+    AccountEditor, AccountPolicy, ActivityLog, UserRepository, address_of, announce_expiries, last_written, tables,
+};
+use postern_identity::admission::{end_withdrawn_enrolment, end_withdrawn_invitation};
+use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog, Subject, merge_failures};
+use postern_identity::email::EmailQueue;
+use postern_identity::people::{LifecycleState, People, PersonRow};
+use postern_identity::{AccountDeletion, ApiKeys, Backend, DeletionReason, Suspension};
+
+use crate::attempt::named_account;
+use crate::end_date::disable_if_ended;
+
+/// How long a follow-up is hidden from other workers. It can be repeated, so a slow one may run twice.
+const LEASE: Duration = Duration::from_secs(30);
+
+/// Runs follow-ups, writes summarised failures, corrects times, opens enrolment windows, disables accounts at their
+/// end date and deletes unused accounts.
+#[derive(Clone)]
+pub struct Upkeep {
+    pub backend: Arc<Backend>,
+    pub editor: Arc<AccountEditor>,
+    pub policy: Arc<AccountPolicy>,
+    pub emails: EmailQueue,
+    pub repository: UserRepository,
+    pub people: People,
+    pub audit: AuditLog,
+    pub api_keys: Arc<dyn ApiKeys>,
+    pub grants: Arc<dyn Grants>,
+    pub monitor: Monitor,
+    pub registry: Registry,
+    pub deletion: AccountDeletion,
+}
+
+impl Upkeep {
+    /// Runs the follow-ups that are due, and writes the failures and requests that this process has noted.
+    ///
+    /// # Errors
+    /// Nothing is lost after an error.
+    pub async fn catch_up(&self) -> Result<()> {
+        self.record_failures().await?;
+        self.monitor.store_requests().await?;
+        self.run_follow_ups().await
+    }
+
+    /// Waits until a follow-up may be due.
+    pub async fn wait_for_follow_up(&self) {
+        self.editor.wait_for_follow_up().await;
+    }
+
+    /// Runs the follow-ups that are due.
+    ///
+    /// # Errors
+    /// After an error, the follow-up is repeated when its lease has ended.
+    pub async fn run_follow_ups(&self) -> Result<()> {
+        let purpose = tables::follow_up();
+        while let Some((follow_up, job)) =
+            self.backend.lease_job(Lane::FollowUp, &purpose, LEASE, self.backend.now()).await?
+        {
+            self.follow_up(follow_up).await?;
+            self.backend.finish_job(job.id).await?;
+        }
+        Ok(())
+    }
+
+    async fn follow_up(&self, follow_up: FollowUp) -> Result<()> {
+        let account = follow_up.account;
+
+        self.follow_up_api_keys(account, &follow_up.api_keys).await?;
+        self.grants.follow_up(&follow_up).await?;
+        if follow_up.withdraws_invitations {
+            for recipient in self.people.with_link_from(account).await? {
+                self.revoke_if_withdrawn(recipient).await?;
+                self.end_enrolment_if_withdrawn(recipient).await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn follow_up_api_keys(&self, account: UserId, follow_up: &ApiKeyFollowUp) -> Result<(), InternalError> {
+        let ApiKeyFollowUp { restored_since, copies_end_date, forgotten_address } = follow_up;
+
+        if let Some(since) = restored_since {
+            self.suspend_api_keys(account, Suspension::Reported(*since)).await?;
+        }
+        if *copies_end_date {
+            self.suspend_api_keys(account, Suspension::EndDateChanged).await?;
+        }
+        if let Some(address) = forgotten_address {
+            self.suspend_orphaned_api_keys(account, address).await?;
+        }
+        Ok(())
+    }
+
+    async fn suspend_api_keys(&self, id: UserId, reason: Suspension) -> Result<(), InternalError> {
+        self.backend
+            .transact(async |tx| {
+                let Some(user) = tx.get(&tables::user(id)).await? else { return tx.rollback_with(()) };
+                self.api_keys.suspend_keys(tx, id, &user, reason).await?;
+                Ok(())
+            })
+            .await
+    }
+
+    async fn suspend_orphaned_api_keys(&self, id: UserId, address: &EmailAddress) -> Result<(), InternalError> {
+        self.backend
+            .transact(async |tx| {
+                self.api_keys.suspend_orphaned_keys(tx, id, address).await?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// A withdrawn invitation is void already. This takes its groups away, and lets lists and the audit log show it.
+    async fn revoke_if_withdrawn(&self, id: UserId) -> Result<()> {
+        self.backend
+            .transact(async |tx| {
+                let Some(mut edit) = self.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
+                if !end_withdrawn_invitation(&self.backend, tx, &mut edit).await? {
+                    return tx.rollback_with(());
+                }
+
+                let event = self.audit.event(Action::InvitationRevoked, Actor::SYSTEM, None).about(id, &edit.user);
+                edit.effects.audit.push(AuditEvent { address: address_of(&edit.user)?, ..event });
+                self.editor.save(tx, edit).await?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// A used invitation or recovery link adds no factor once it is withdrawn. This ends the access that it has given.
+    async fn end_enrolment_if_withdrawn(&self, id: UserId) -> Result<()> {
+        self.backend
+            .transact(async |tx| {
+                let Some(mut edit) = self.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
+                if !end_withdrawn_enrolment(&self.backend, &self.audit, tx, &mut edit).await? {
+                    return tx.rollback_with(());
+                }
+
+                if edit.user.is_disabled() {
+                    self.api_keys.suspend_keys(tx, id, &edit.user, Suspension::Disabled).await?;
+                }
+                self.editor.save(tx, edit).await?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// Writes the failures that this process has counted, each with the account that it was for.
+    ///
+    /// # Errors
+    /// After an error, the failures are kept for the next call.
+    pub async fn record_failures(&self) -> Result<(), InternalError> {
+        let mut events = self.audit.take_failures();
+        let recorded = async {
+            for event in events.iter_mut().filter(|event| event.action == Action::SignInFailed) {
+                event.subject = InternalError::skip_unreadable(self.subject_of(event).await)?;
+                // It may be anybody's address.
+                event.address = None;
+            }
+            for event in events.iter_mut().filter(|event| event.action == Action::AdminRefused) {
+                event.subject = InternalError::skip_unreadable(self.target_of(event).await)?;
+            }
+            self.audit.record_all(merge_failures(events.clone())).await
+        };
+        let recorded = recorded.await;
+        recorded.inspect_err(|_| events.into_iter().for_each(|event| self.audit.count_failure(event)))
+    }
+
+    /// Writes the failures that this instance has counted, so that admins see them. Reading goes on if that fails.
+    pub async fn flush_failures(&self) {
+        metrics::best_effort("audit event", self.record_failures().await);
+    }
+
+    /// A failed attempt knows only the id or the address of its account.
+    async fn subject_of(&self, event: &AuditEvent) -> Result<Option<Subject>, InternalError> {
+        let now = self.backend.now();
+        Ok(match (&event.subject, &event.address) {
+            (Some(subject), _) => {
+                let user = self.repository.load_or_default(subject.id, now).await?;
+                Subject::new(subject.id, &user).or_else(|| Some(subject.clone()))
+            }
+            (None, Some(address)) => {
+                self.repository.find_by_address(address, now).await?.and_then(|it| Subject::new(it.id, &it.user))
+            }
+            (None, None) => None,
+        })
+    }
+
+    /// Returns the account that a refused admin has named by its address, user name or id.
+    async fn target_of(&self, event: &AuditEvent) -> Result<Option<Subject>, InternalError> {
+        let Some(text) = named_account(&event.values) else { return Ok(None) };
+        let now = self.backend.now();
+        let id = if let Ok(address) = text.parse::<EmailAddress>() {
+            self.repository.find_by_address(&address, now).await?.map(|found| found.id)
+        } else if let Ok(name) = text.parse() {
+            self.repository.find_by_name(&name).await?
+        } else {
+            text.parse().ok()
+        };
+
+        let Some(id) = id else { return Ok(None) };
+        Ok(Subject::new(id, &self.repository.load_or_default(id, now).await?))
+    }
+
+    /// Dates back the email codes that were verified on a clock that was ahead, which rules that admit a domain refuse.
+    /// Only accounts with OpenID grants need that, because a token refresh cannot ask for another code. A failure for
+    /// one account is only logged.
+    pub async fn correct_email_code_times(&self) -> Result<(), InternalError> {
+        for slot in self.backend.slots(tables::GRANT_INDEX).await? {
+            if let Some(id) = tables::owner_of_slot(&slot) {
+                metrics::best_effort("correction of email code times", self.correct_email_code_time(id).await);
+            }
+        }
+        Ok(())
+    }
+
+    async fn correct_email_code_time(&self, id: UserId) -> Result<()> {
+        self.backend
+            .transact(async |tx| {
+                let Some(mut edit) = self.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
+                if !edit.user.correct_email_code_time(self.backend.time_bounds().latest) {
+                    return tx.rollback_with(());
+                }
+
+                self.editor.save(tx, edit).await?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// Erases the activity of accounts and the refusals of applications that are past their retention. A log expires by
+    /// itself only with its newest entry, so never while it is in use. A failure for one of them is only logged.
+    pub async fn erase_expired_activity(&self) -> Result<(), InternalError> {
+        let activity = ActivityLog::new(Arc::clone(&self.backend));
+
+        for slot in self.backend.slots(tables::USER).await? {
+            if let Some(id) = tables::owner_of_slot(&slot) {
+                metrics::best_effort("erasure of old activity", activity.erase_expired(id).await);
+            }
+        }
+
+        let ids: Vec<String> = self.registry.current().await?.applications().map(|it| it.id.clone()).collect();
+        for id in ids {
+            metrics::best_effort("erasure of old activity", self.monitor.erase_expired_refusals(&id).await);
+        }
+        Ok(())
+    }
+
+    /// Gives each active account without a second factor a window to add one, if `require_second_factor` has been
+    /// switched on since the last call. It approves no key, so a mailbox reaches no more than it did without the setting.
+    ///
+    /// # Errors
+    /// After an error, the next call starts over.
+    pub async fn phase_in_second_factor(&self) -> Result<()> {
+        let key = tables::second_factor_required_since();
+        let TimeBounds { now, latest, .. } = self.backend.time_bounds();
+        let since = self.backend.get(&key).await?;
+
+        if !self.backend.settings.require_second_factor {
+            if since.is_some() {
+                self.backend.remove(&key).await?;
+            }
+            return Ok(());
+        }
+        // The windows from a clock that was ahead are not open.
+        if since.is_some_and(|since| since <= latest) {
+            return Ok(());
+        }
+
+        let mut ids = Vec::new();
+        let select = |id, row: &PersonRow| {
+            if row.standing.state == LifecycleState::Active && row.standing.strongest == FactorLevel::Mail {
+                ids.push(id);
+            }
+        };
+        self.people.for_each(select).await?;
+
+        for id in ids {
+            self.open_window_for_second_factor(id).await?;
+        }
+        Ok(self.backend.put(&key, &now, None).await?)
+    }
+
+    /// Skips an unreadable account, which would otherwise make every call start over.
+    async fn open_window_for_second_factor(&self, id: UserId) -> Result<()> {
+        self.backend
+            .transact(async |tx| {
+                let found = InternalError::skip_unreadable(self.editor.edit(tx, id).await)?;
+                let Some(mut edit) = found.filter(|edit| self.policy.lacks_second_factor(&edit.user)) else {
+                    return tx.rollback_with(());
+                };
+                let Some(account) = &mut edit.user.account else { return tx.rollback_with(()) };
+                account.second_factor_required_at = Some(tx.now);
+
+                let event =
+                    self.audit.event(Action::EnrolmentWindowOpened, Actor::SYSTEM, None).detail("second factor only");
+                edit.effects.audit.push(event.about(id, &edit.user));
+                self.editor.save(tx, edit).await?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// Emails the owners of the app passwords and admin tokens that are in use and expire soon, once for each. A
+    /// failure for one account is only logged.
+    pub async fn announce_expiries(&self) -> Result<(), InternalError> {
+        for id in self.people.with_expiring_credentials(self.backend.now()).await? {
+            metrics::best_effort("expiry notice", announce_expiries(&self.backend, &self.emails, id).await);
+        }
+        Ok(())
+    }
+
+    /// Disables the accounts whose end date has passed, which queues their logouts. They are refused already. This goes
+    /// by the settled time, because it cannot be undone. A failure for one account is only logged.
+    pub async fn disable_ended_accounts(&self) -> Result<(), InternalError> {
+        let earliest = self.backend.time_bounds().earliest;
+        for id in self.people.ended_by(earliest).await? {
+            metrics::best_effort("end dates", self.disable_ended_account(id, earliest).await);
+        }
+        Ok(())
+    }
+
+    async fn disable_ended_account(&self, id: UserId, time: Timestamp) -> Result<()> {
+        self.backend
+            .transact(async |tx| {
+                let Some(mut edit) = self.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
+                if !disable_if_ended(tx, &mut edit, time, &*self.api_keys, &self.audit).await? {
+                    return tx.rollback_with(());
+                }
+
+                self.editor.save(tx, edit).await?;
+                Ok(())
+            })
+            .await
+    }
+
+    /// Deletes the accounts that nobody has used for `accounts.delete_unused_after`, except those that are invited, are
+    /// disabled, have a role or an end date, or follow the directory. Time before the first call with that setting does
+    /// not count, so that switching it on deletes nobody at once. A failure for one account is only logged.
+    pub async fn delete_unused_accounts(&self) -> Result<(), InternalError> {
+        let key = tables::deleting_unused_since();
+        let TimeBounds { earliest, latest, .. } = self.backend.time_bounds();
+        let began = self.backend.get(&key).await?;
+
+        let since = match (self.backend.settings.delete_unused_after, began) {
+            (Some(period), Some(began)) if began + period <= earliest => earliest - period,
+            (Some(_), _) if began.is_none_or(|began| began > latest) => {
+                return self.backend.put(&key, &latest, None).await;
+            }
+            (None, Some(_)) => return self.backend.remove(&key).await,
+            _ => return Ok(()),
+        };
+
+        for id in self.people.absent_since(since).await? {
+            metrics::best_effort("deletion of an unused account", self.delete_if_unused(id, since).await);
+        }
+        Ok(())
+    }
+
+    async fn delete_if_unused(&self, id: UserId, since: Timestamp) -> Result<()> {
+        let is_unused = |user: &User| {
+            user.account.as_ref().is_some_and(|account| !account.is_permanent())
+                && !user.is_invited()
+                && last_written(user) <= Some(since)
+        };
+
+        self.backend
+            .transact(async |tx| {
+                let Some(edit) = self.editor.edit(tx, id).await?.filter(|edit| is_unused(&edit.user)) else {
+                    return tx.rollback_with(());
+                };
+                let event = self.audit.event(Action::AccountDeleted, Actor::SYSTEM, None).detail("unused");
+                self.deletion.stage(tx, edit, DeletionReason::Unused, event).await?;
+                Ok(())
+            })
+            .await
+    }
+}
