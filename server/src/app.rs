@@ -27,10 +27,9 @@ use postern_core::seal::MasterBytes;
 use postern_edge::headers;
 use postern_edge::health::{Health, StoreHealth};
 use postern_identity::{Adapters, Settings};
-use postern_ldap::{LdapReader, ReadLimits};
 use postern_listener::acme::{self, AcmeClient};
 use postern_listener::{
-    CertificateResolver, Certificates, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind, bind_error, radius,
+    CertificateResolver, Certificates, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind,
 };
 use postern_mail::{DueLanes, MailHealth, Outbox, Queue, QueueOptions, QueuedEmails, ReloadableTransport, Smtp};
 use postern_platform::telemetry::{Logger, metrics};
@@ -38,9 +37,8 @@ use postern_platform::workers::Workers;
 use postern_platform::{SystemClock, SystemEntropy};
 use postern_quorum::Streams;
 use postern_sign_in::factors::{self, FactorModule};
-use postern_sso::radius::REQUESTS_METRIC;
 use postern_store::OpenStore;
-use postern_tasks::{Poller, Tasks, applications, audit, clock, directory, logout, upkeep};
+use postern_tasks::{Poller, Tasks, audit, clock, upkeep};
 use postern_vault::{Vaults, sweep_vaults};
 use postern_web::session::SessionLoader;
 use postern_web::ui::factor::FactorCatalog;
@@ -48,6 +46,7 @@ use tokio::net::TcpListener;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
+use crate::organisation::{self, Listeners};
 use crate::router::{self, RouterConfig};
 
 /// How long shutdown waits for requests in flight.
@@ -78,7 +77,7 @@ pub struct App {
     /// All routes behind the edge service. Can be called without a listener.
     pub router: Router,
     pub metrics_address: Option<SocketAddr>,
-    pub radius_address: Option<SocketAddr>,
+    pub organisation: Listeners,
     pub services: Arc<Services>,
     pub(crate) store: OpenStore,
     pub(crate) health: Health,
@@ -109,7 +108,6 @@ impl App {
         }
         if config.metrics_address.is_some() {
             metrics::install(platform.clock.now());
-            ::metrics::describe_counter!(REQUESTS_METRIC, "RADIUS datagrams, by result");
             store = store.with_metrics();
         }
 
@@ -122,7 +120,6 @@ impl App {
         let keys = load_or_generate_keys(config, &store, &platform).await?;
         let services = open_services(config, &store, &platform, &keys, Arc::clone(&due_lanes)).await?;
         services.maintenance.claim_store().await?;
-        applications::report_start(&services.applications, &services.backend.settings).await;
         // Only the server writes the store ID file, because a command may run as another user or in another directory.
         if postern_store::read_marker(&config.data_dir)?.is_none() {
             postern_store::write_marker(&config.data_dir, services.maintenance.store_identity());
@@ -176,7 +173,7 @@ impl App {
         let mut app = Self {
             router,
             metrics_address: None,
-            radius_address: None,
+            organisation: Listeners::default(),
             services,
             store,
             health,
@@ -192,9 +189,7 @@ impl App {
         if let Some(address) = config.metrics_address {
             app.set_up_metrics(address, checker, platform.logger).await?;
         }
-        if let Some(address) = config.settings.radius_address {
-            app.set_up_radius(address).await?;
-        }
+        app.organisation = organisation::start_tasks(config, &app.services, &mut app.tasks).await?;
         Ok(app)
     }
 
@@ -267,8 +262,6 @@ impl App {
         let Self { services, store, tasks, .. } = self;
         audit::schedule(tasks, services.audit.clone(), store.clone());
         upkeep::schedule(tasks, services.upkeep.clone(), services.maintenance.clone());
-        applications::schedule(tasks, services.monitor.clone());
-        logout::schedule(tasks, services.organisation.oidc.clone());
 
         let poller = Poller {
             store: store.clone(),
@@ -276,14 +269,11 @@ impl App {
             registry: services.applications.clone(),
             audit: services.audit.clone(),
             editor: services.identity.editor.clone(),
-            logouts: services.organisation.oidc.logouts.clone(),
+            on_logout_due: organisation::on_logout_due(services),
             on_email_due: Box::new(move |lane| due_lanes.add(lane)),
         };
         tasks.add(poller.run());
 
-        if services.organisation.directory.settings().is_some() {
-            directory::schedule(tasks, services.organisation.management.directory());
-        }
         tasks.add(store.clone().run_garbage_collector(Arc::clone(&platform.clock)));
     }
 
@@ -308,20 +298,6 @@ impl App {
         let address = add_listener(&mut self.tasks, "metrics.address", address, METRICS_CONNECTIONS, router).await?;
         self.metrics_address = Some(address);
         self.tasks.add(metrics::run_upkeep());
-        self.tasks.add(directory::update_metrics(self.services.organisation.directory.clone()));
-        Ok(())
-    }
-
-    async fn set_up_radius(&mut self, address: SocketAddr) -> Result<()> {
-        let socket =
-            radius::Socket::bind(address).await.map_err(|error| bind_error("radius.address", address, &error))?;
-        self.radius_address = Some(socket.local_addr()?);
-        let services = Arc::clone(&self.services);
-        let respond = move |source, datagram: Vec<u8>| {
-            let services = Arc::clone(&services);
-            async move { services.organisation.radius.respond(source, &datagram).await }
-        };
-        self.tasks.add_graceful(|shutdown| radius::serve(socket, radius::REJECT_DELAY, respond, shutdown));
         Ok(())
     }
 
@@ -456,11 +432,7 @@ async fn open_services(
 
     match Services::open(adapters, keys, settings, factor_modules(config, platform).methods()).await {
         Ok(services) => {
-            services.applications.declare(config.declarations());
-            if let Some(ldap) = &config.ldap {
-                let reader = LdapReader::new(ldap.clone(), ReadLimits::default());
-                services.organisation.directory.connect(Arc::new(reader), ldap.directory());
-            }
+            organisation::configure(config, &services);
             Ok(Arc::new(services))
         }
         Err(error @ (OpenError::StoreEmptied(_) | OpenError::OtherStore { .. })) => {
@@ -510,10 +482,10 @@ pub(crate) async fn open_services_on_store(
 pub(crate) fn command_services(config: &Config, services: &Services) -> CommandServices {
     CommandServices {
         backend: services.backend.clone(),
-        admin: services.organisation.management.clone(),
+        admin: services.admin.clone(),
         mfa_api: services.mfa_api.clone(),
         maintenance: services.maintenance.clone(),
-        setup: services.organisation.setup.clone(),
+        organisation: organisation::command_services(services),
         upkeep: services.upkeep.clone(),
         backup: backup_source(config, services),
         backup_bucket: config.backup.as_ref().and_then(|backup| backup.bucket.clone()),

@@ -10,17 +10,18 @@
 //! | [`postern_store`] | The redb and Redis adapters |
 //! | [`postern_config`] | Settings from the file, the environment and flags |
 //! | [`postern_mail`] | SMTP and the queue worker |
-//! | [`postern_ldap`] | Reads people and groups from OpenLDAP and Active Directory |
 //! | [`postern_backup_files`] | Backup files, the journal and the schedule |
-//! | [`postern_listener`] | Connections, their limits, TLS and ACME, and the UDP socket of RADIUS |
+//! | [`postern_listener`] | Connections, their limits, TLS and ACME |
 //! | [`postern_edge`] | The edge service in front of the routes, `/healthz` and `/readyz` |
 //! | [`postern_assets`] | The embedded stylesheets, icons and scripts |
 //! | [`postern_tasks`] | Background tasks |
+//! | `postern_organisation` | The adapters, tasks and checks that only an organisation needs |
 //! | [`postern_cli`] | The commands |
 //!
 //! Tests are in `server/tests` and `end2end`.
 
 pub mod app;
+pub mod organisation;
 mod portal;
 pub mod router;
 mod serve;

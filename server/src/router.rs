@@ -15,10 +15,7 @@ use postern_edge::network::Proxies;
 use postern_edge::{Edge, health, proxy_report, trailing_slash};
 use postern_mfa_api::MfaApi;
 use postern_quorum::{Quorum, Streams};
-use postern_sample_company::CompanyPages;
 use postern_self_service::AccountPages;
-use postern_sso::gate::api::ForwardAuth;
-use postern_sso::{gate, oidc};
 use postern_vault::Vaults;
 use postern_walkthrough::StoreKind;
 use postern_web::api::{ApiRouter, Description};
@@ -30,6 +27,8 @@ use postern_web::ui::{Site, SiteData, page_context};
 use serde_json::json;
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
+
+use crate::organisation;
 
 /// Lets search engines index only the front page, and the sign-in page to which it can lead (RFC 9309 §2.2).
 const ROBOTS: &str = "User-agent: *\nAllow: /$\nAllow: /sign-in$\nAllow: /assets/\nDisallow: /\n";
@@ -65,15 +64,7 @@ fn pages(dependencies: &RouterConfig<'_>, site: &Site) -> Router {
         .merge(factors.pages(&services.identity))
         .merge(postern_sign_in::pages(services.sign_in.clone(), factors))
         .merge(postern_self_service::pages(account, factors))
-        .merge(gate::pages(services.organisation.gate.clone()))
-        .merge(oidc::pages(services.organisation.oidc.clone()))
-        .merge(postern_sso::radius::pages(services.organisation.radius.clone(), services.accounts.clone()))
-        .merge(postern_console::pages(
-            &services.organisation.management,
-            services.security_keys.clone(),
-            Arc::clone(process),
-        ))
-        .merge(postern_setup::pages(services.organisation.setup.clone(), Arc::clone(process)))
+        .merge(organisation::pages(services, process))
         .merge(unless_off(features.mfa_api, postern_mfa_api::pages(mfa_api(config, services))))
         .merge(unless_off(features.vault, postern_vault::pages(vaults.clone())))
         .merge(unless_off(features.quorum, postern_quorum::pages(quorum(config, services))))
@@ -88,15 +79,13 @@ fn pages(dependencies: &RouterConfig<'_>, site: &Site) -> Router {
 
 /// Returns the JSON routes of all features that are not turned off.
 fn api(dependencies: &RouterConfig<'_>) -> ApiRouter<Site> {
-    let RouterConfig { config, services, factors, process, streams, .. } = dependencies;
+    let RouterConfig { config, services, factors, streams, .. } = dependencies;
     let features = config.settings.features;
 
     factors
         .api(&services.identity)
         .merge(postern_sign_in::api_routes(services.security_keys.clone()))
         .merge(postern_self_service::api_routes(&services.accounts))
-        .merge(oidc::api_routes(services.organisation.oidc.clone()))
-        .merge(postern_management::routes(&services.organisation.management, Arc::clone(process)))
         .merge(unless_off(features.mfa_api, postern_mfa_api::api_routes(mfa_api(config, services))))
         .merge(unless_off(features.quorum, postern_quorum::api_routes(quorum(config, services), streams.clone())))
 }
@@ -120,15 +109,8 @@ fn walkthrough_is_home(config: &Config) -> bool {
 
 /// Adds the sample company and the simulated devices.
 fn with_demo(pages: Router, steps: Router, services: &Services) -> Router {
-    let Services { identity, demo, sign_in, organisation, .. } = services;
-    let postern_app::Organisation { sample_company, oidc, .. } = organisation;
-    let company = CompanyPages {
-        company: sample_company.clone(),
-        sessions: identity.sessions.clone(),
-        provider: oidc.clone(),
-        authenticator: demo.authenticator.clone(),
-    };
-    demo.attach(postern_sample_company::attach(company, pages, steps), identity, sign_in.clone())
+    let pages = organisation::with_sample_company(pages, steps, services);
+    services.demo.attach(pages, &services.identity, services.sign_in.clone())
 }
 
 /// Returns all routes behind the edge service.
@@ -140,7 +122,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let site = SiteData::new(
         Arc::clone(&services.backend),
         services.identity.sessions.clone(),
-        Some(postern_sso::site_organisation(&services.applications)),
+        organisation::site(services),
         assets,
         walkthrough_is_home(config),
         move || mail.is_up(),
@@ -148,20 +130,17 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
 
     let pages = pages(&dependencies, &site);
     let api = api(&dependencies);
-    let RouterConfig { sessions, vaults, health, operators, requests_per_network, .. } = dependencies;
+    let RouterConfig { sessions, vaults, health, process, operators, requests_per_network, .. } = dependencies;
 
-    let gate = services.organisation.gate.clone();
     let proxies = Proxies::new(&config.trusted_proxies);
-    let forward_auth = Arc::new(ForwardAuth { gate, site: site.clone(), proxies: Box::new(proxies.clone()) });
     let vault = config.settings.features.vault;
     let routes: ApiRouter<Site> = unless_off(vault, postern_vault::api::routes().with_state(vaults.clone()))
-        .merge(gate::api::routes().with_state(forward_auth))
         .merge(api)
-        .merge(postern_sso::icons::routes(services.applications.clone(), site.clone()))
+        .merge(organisation::api(services, &process, &site, &proxies))
         .merge(operators.map(postern_admin::status_api::routes).unwrap_or_default())
         .merge(health::routes(health));
     let mut large_body_paths = routes.large_body_paths().to_vec();
-    large_body_paths.extend(postern_console::UPLOAD_PATHS.map(String::from));
+    large_body_paths.extend(organisation::UPLOAD_PATHS.map(String::from));
 
     let mut openapi = Description::new(config.public_origin.as_str());
     let routes = openapi

@@ -19,10 +19,10 @@ use postern_mail::{MailHealth, ReloadableTransport, Smtp};
 use postern_platform::process;
 use postern_platform::telemetry::{self, Logger};
 use postern_store::InstanceLease;
-use postern_tasks::applications;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
 use crate::app::{App, Platform, command_services};
+use crate::organisation;
 
 pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger) -> Result<()> {
     // Handlers are installed first, so that no signal kills the process while it opens the store.
@@ -49,10 +49,6 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     launch::log_prefix();
     if app.services.maintenance.is_store_new() {
         announce_empty_store(config);
-    }
-    // The link itself is never logged, because more people can read a log than may administer the portal.
-    if !config.is_demo() && matches!(app.services.organisation.setup.has_administrator().await, Ok(false)) {
-        tracing::info!("there is no administrator yet: run `{}` to create one", launch::command("setup-link"));
     }
 
     let socket = listen(config).await?;
@@ -92,9 +88,7 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     if let Some(address) = app.metrics_address {
         tracing::info!(%address, "serving metrics");
     }
-    if let Some(address) = app.radius_address {
-        tracing::info!(%address, "radius listening");
-    }
+    organisation::announce(config, &app.services, app.organisation).await;
 
     let stop = app.shutdown_token().cancelled_owned();
     let commands = listen_for_commands(config, command_services(config, &app.services), Arc::clone(&app.process), stop);
@@ -164,8 +158,7 @@ impl Reloader {
             _ => None,
         };
 
-        self.services.applications.reload(config.declarations()).await?;
-        applications::log_mistakes(&self.services.applications, &self.services.backend.settings);
+        organisation::reload(&config, &self.services).await?;
         self.logger.set_filter(&config.log)?;
 
         let mut pending = self.initial.differences(&config);
@@ -176,7 +169,7 @@ impl Reloader {
             pending.retain(|name| *name != "mail.from" && !name.starts_with("smtp."));
         }
 
-        let gate_rules = config.gate.rules.iter().count();
+        let gate_rules = self.services.applications.last_known().gate().rules.iter().count();
         tracing::warn!(log = %config.log, gate_rules, needs_restart = pending.join(", "), "configuration reloaded");
         Ok(())
     }

@@ -12,6 +12,7 @@ use futures::FutureExt as _;
 use futures::future::{BoxFuture, join, join_all};
 use parking_lot::Mutex;
 use postern_admin::AdminError;
+use postern_admin::Administration;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Finding};
 use postern_admin::status_api::BackupStatus;
@@ -20,12 +21,10 @@ use postern_backup_files::{Backup, BackupDirectory, BackupHealth, Catalog, Listi
 use postern_config::BackupSettings;
 use postern_core::metrics::best_effort;
 use postern_core::port::Revision;
-use postern_directory::Report;
 use postern_edge::health::Health;
 use postern_identity::Backend;
 use postern_identity::schedule::{self, Fingerprint, Schedule};
 use postern_listener::CertificateResolver;
-use postern_management::Management;
 use postern_platform::telemetry::format_error_chain;
 use postern_platform::telemetry::metrics::CHECK_STATUS;
 use postern_store::OpenStore;
@@ -33,7 +32,7 @@ use strum::VariantArray as _;
 use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 
-use crate::{applications, backups, certificate, data, directory, passkeys};
+use crate::{backups, certificate, data, passkeys};
 
 /// Half of the time that Prometheus allows for a scrape by default.
 const TIMEOUT: Duration = Duration::from_secs(5);
@@ -48,13 +47,17 @@ const DAMAGED_SCRUB_INTERVAL: Duration = Duration::from_mins(10);
 /// Where the facts come from.
 pub struct Sources {
     pub backend: Arc<Backend>,
-    pub admin: Management,
+    pub admin: Administration,
     pub maintenance: Maintenance,
     pub store: OpenStore,
     pub backups: Option<BackupSettings>,
     /// `None` in a command.
     pub serving: Option<Serving>,
+    pub further_checks: Vec<FurtherCheck>,
 }
+
+/// A check that another crate gathers the facts for, and the function that runs it.
+pub type FurtherCheck = (Check, Box<dyn Fn() -> BoxFuture<'static, Result<Vec<Finding>>> + Send + Sync>);
 
 /// What only a serving process knows.
 pub struct Serving {
@@ -87,14 +90,15 @@ impl Checker {
     pub fn run(&self) -> BoxFuture<'_, CheckReport> {
         Box::pin(async move {
             let sources = &self.sources;
-            let checks = join_all([
-                with_timeout(Check::Store, sources.check_store().boxed()),
-                with_timeout(Check::DataLoss, sources.check_loss().boxed()),
-                with_timeout(Check::DirectoryRuns, sources.check_directory().boxed()),
-                with_timeout(Check::Applications, sources.check_applications().boxed()),
-                with_timeout(Check::Backup, sources.check_backups().boxed()),
-                with_timeout(Check::AuditLog, sources.check_audit_log().boxed()),
-            ]);
+            let own = [
+                (Check::Store, sources.check_store().boxed()),
+                (Check::DataLoss, sources.check_loss().boxed()),
+                (Check::Backup, sources.check_backups().boxed()),
+                (Check::AuditLog, sources.check_audit_log().boxed()),
+            ];
+            let further = sources.further_checks.iter().map(|(check, run)| (*check, run()));
+            let checks =
+                join_all(own.into_iter().chain(further).map(|(check, findings)| with_timeout(check, findings)));
             let (results, mut findings) = join(checks, self.store_findings()).await;
 
             findings.extend_from_slice(&self.backup_scrub.lock());
@@ -243,18 +247,6 @@ impl Sources {
         })
     }
 
-    async fn check_directory(&self) -> Result<Vec<Finding>> {
-        let service = self.admin.directory();
-        let Some(status) = service.status().await.map_err(admin_error)? else { return Ok(Vec::new()) };
-        let report = service.report().await.map_err(admin_error)?;
-        Ok(vec![directory::judge(&status, report.as_ref().and_then(Report::departed_administrator))])
-    }
-
-    async fn check_applications(&self) -> Result<Vec<Finding>> {
-        let views = self.admin.applications().list().await.map_err(admin_error)?;
-        Ok(applications::judge(views.into_iter().map(|view| (view.name, view.warnings))))
-    }
-
     async fn check_audit_log(&self) -> Result<Vec<Finding>> {
         let usage = self.admin.audit().usage().await.map_err(admin_error)?;
         let (severity, text) = match usage.warning(self.store.identity_memory().await?) {
@@ -337,7 +329,8 @@ async fn with_timeout(check: Check, findings: BoxFuture<'_, Result<Vec<Finding>>
     result.map_err(|error| failure(check, &error))
 }
 
-fn admin_error(error: AdminError) -> anyhow::Error {
+/// Converts the error of a use case that a check has called.
+pub fn admin_error(error: AdminError) -> anyhow::Error {
     match error {
         AdminError::InternalError(error) => error.into(),
         AdminError::Refused(refusal) => anyhow!("refused: {refusal:?}"),

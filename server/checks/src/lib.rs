@@ -5,12 +5,10 @@
 //!
 //! Tests are beside the code, and in `server/tests/integration/cli/doctor.rs`.
 
-pub mod applications;
 pub mod backups;
 pub mod certificate;
 mod checker;
 mod data;
-pub mod directory;
 mod passkeys;
 
-pub use checker::{Checker, Serving, Sources, failure};
+pub use checker::{Checker, FurtherCheck, Serving, Sources, admin_error, failure};

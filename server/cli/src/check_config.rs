@@ -101,7 +101,7 @@ async fn probe_listeners(config: &Config) -> Result<String> {
         }
     }
 
-    if let Some(address) = config.settings.radius_address
+    if let Some(address) = config.portal_settings().radius_address
         && let Err(error) = UdpSocket::bind(address)
     {
         judge("radius.address", address, error)?;

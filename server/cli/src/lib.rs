@@ -4,14 +4,16 @@
 //! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
 //!
 //! May use the adapters in `server/`, and the services of `postern-admin`, `postern-backup`, `postern-mfa-api`,
-//! `postern-quorum`, `postern-setup` and the crates below them. It reaches the assembled portal through [`Portal`], so
-//! that it does not depend on the console, the vault or the demo.
+//! `postern-quorum` and the crates below them. Only the module `organisation` may also use the crates of that name. It
+//! reaches the assembled portal through [`Portal`], so that it does not depend on the console, the vault or the demo.
 //!
 //! Tests are beside the code, and in `server/tests/integration/cli`.
 
+mod arguments;
 mod check;
 mod check_config;
 mod commands;
+mod confirmation;
 mod dev_cert;
 mod doctor;
 mod health;
@@ -20,16 +22,19 @@ mod init;
 pub mod launch;
 mod local_portal;
 mod loss;
+mod organisation;
 mod output;
 mod password;
 mod portal;
 mod progress;
 mod quorum;
+mod reply;
 mod restore;
 mod scratch;
 mod service;
 mod start_conditions;
 mod startup;
+mod text;
 mod upgrade;
 
 use std::ffi::OsString;
@@ -48,15 +53,14 @@ use postern_platform::telemetry::{Logger, format_error_chain};
 use postern_platform::{SystemClock, SystemEntropy, process};
 
 use self::output::outln;
+use arguments::CommandArgs;
 pub use commands::listen_for_commands;
-use commands::{
-    AccountsCommand, ApiKeysSubcommand, AppsCommand, AuditCommand, CommandArgs, DirectoryCommand, GateCommand,
-    GroupsCommand, HardwareTokensCommand, InvitationsCommand, Request,
-};
+use commands::{AccountsSubcommand, ApiKeysSubcommand, AuditCommand, InvitationsCommand, Request};
 use dev_cert::DevCertArgs;
 use doctor::DoctorArgs;
 use init::InitArgs;
 pub use loss::check_not_behind;
+pub use organisation::OrganisationServices;
 pub use portal::{CommandServices, Portal};
 use quorum::QuorumArgs;
 use restore::RestoreArgs;
@@ -133,37 +137,17 @@ enum Command {
         #[arg(long, default_value = "en")]
         language: Language,
     },
-    /// Prints a link that creates the first administrator
-    #[command(after_help = examples(&["setup-link"]))]
-    SetupLink {
-        /// Prints JSON
-        #[arg(long)]
-        json: bool,
-    },
     /// Manages accounts, their groups and their roles
     #[command(alias = "people", after_help = examples(&["accounts why ada@example.org"]))]
-    Accounts(CommandArgs<AccountsCommand>),
-    /// Creates, renames and deletes groups
-    #[command(after_help = examples(&["groups create staff"]))]
-    Groups(CommandArgs<GroupsCommand>),
+    Accounts(CommandArgs<AccountsSubcommand>),
     /// Lists, resends and revokes invitations
     #[command(after_help = examples(&["invitations list"]))]
     Invitations(CommandArgs<InvitationsCommand>),
-    /// Syncs people and groups from LDAP or Active Directory
-    #[command(after_help = examples(&["directory sync --dry-run"]))]
-    Directory(CommandArgs<DirectoryCommand>),
-    /// Imports and assigns hardware tokens
-    #[command(after_help = examples(&["hardware-tokens import delivery.pskc"]))]
-    HardwareTokens(CommandArgs<HardwareTokensCommand>),
-    /// Manages applications and who may open them
-    #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback"]))]
-    Apps(CommandArgs<AppsCommand>),
+    #[command(flatten)]
+    Organisation(organisation::Command),
     /// Exports and verifies the audit log
     #[command(after_help = examples(&["audit export --account ada"]))]
     Audit(CommandArgs<AuditCommand>),
-    /// Explains the decisions of the gate
-    #[command(after_help = examples(&["gate check ada https://wiki.example.org/"]))]
-    Gate(CommandArgs<GateCommand>),
     /// Manages MFA API keys, and imports or exports their users
     #[command(after_help = examples(&["api-keys create ops@shop.example"]))]
     ApiKeys(CommandArgs<ApiKeysSubcommand>),
@@ -237,17 +221,7 @@ impl Command {
             Self::Accounts(args) => args.command.is_for_revocation(),
             Self::ApiKeys(args) => args.command.is_for_revocation(),
             Self::Invitations(args) => matches!(args.command, InvitationsCommand::List | InvitationsCommand::Revoke(_)),
-            Self::HardwareTokens(args) => {
-                matches!(args.command, HardwareTokensCommand::List | HardwareTokensCommand::Unassign { .. })
-            }
-            Self::Apps(args) => matches!(
-                args.command,
-                AppsCommand::List
-                    | AppsCommand::Remove(_)
-                    | AppsCommand::NewSecret(_)
-                    | AppsCommand::RemovePreviousSecret(_)
-                    | AppsCommand::RotateKeys { .. }
-            ),
+            Self::Organisation(command) => command.is_for_revocation(),
             Self::RotateKeys { .. } => true,
             _ => false,
         }
@@ -286,7 +260,7 @@ fn run(portal: &dyn Portal, Invocation { command, mut sources }: Invocation) -> 
     match command {
         Command::Quorum(args) => quorum::run(&args, &sources)?,
         Command::Init(args) => init::run(&args, &sources)?,
-        Command::Apps(CommandArgs { command: AppsCommand::Recipes, json }) => commands::print_recipes(json),
+        Command::Organisation(command) if organisation::run_without_config(&command) => {}
         Command::Health => health::run(&sources)?,
         Command::HashPassword => password::run()?,
         Command::DevCert(args) => dev_cert::run(&args)?,
@@ -368,15 +342,12 @@ async fn run_with_config(
             outln!("The mail server accepted an email to {to}.");
             Ok(())
         }
-        Command::SetupLink { json } => send(Request::SetupLink, json).await,
-        Command::Accounts(args) => send(Request::Accounts(args.command), args.json).await,
+        Command::Accounts(args) => send(args.command.into(), args.json).await,
         Command::Invitations(args) => send(Request::Invitations(args.command), args.json).await,
-        Command::HardwareTokens(args) => send(Request::HardwareTokens(args.command), args.json).await,
-        Command::Groups(args) => send(Request::Groups(args.command), args.json).await,
-        Command::Directory(args) => commands::directory::run(portal, config, args.command, args.json).await,
-        Command::Apps(args) => send(Request::Apps(args.command), args.json).await,
+        Command::Organisation(command) => {
+            organisation::run(command, config, &commands::for_organisation(portal, config)).await
+        }
         Command::Audit(args) => send(Request::Audit(args.command), args.json).await,
-        Command::Gate(args) => send(Request::Gate(args.command), args.json).await,
         Command::ApiKeys(args) => commands::api_keys(portal, config, args).await,
         Command::Backup { target, moves } => commands::backup(portal, config, &target, moves).await,
         Command::Restore(args) => restore::restore(portal, config, args).await,

@@ -54,15 +54,10 @@ impl StoreAccess {
     /// Returns `None` if the command starts a portal, or uses no portal's store.
     const fn of(command: &Command) -> Option<Self> {
         match command {
-            Command::SetupLink { .. }
+            Command::Organisation(_)
             | Command::Accounts(_)
             | Command::Invitations(_)
-            | Command::HardwareTokens(_)
-            | Command::Groups(_)
-            | Command::Directory(_)
-            | Command::Apps(_)
             | Command::Audit(_)
-            | Command::Gate(_)
             | Command::ApiKeys(_)
             | Command::Backup { moves: false, .. }
             | Command::RotateKeys { .. } => Some(Self::Socket),

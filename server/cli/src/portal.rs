@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use anyhow::Result;
 use async_trait::async_trait;
+use postern_admin::Administration;
 use postern_admin::upkeep::Upkeep;
 use postern_backup::{Maintenance, Restorer};
 use postern_backup_files::BackupSource;
@@ -12,12 +13,12 @@ use postern_config::{Config, ConfigSources};
 use postern_core::model::Timestamp;
 use postern_core::seal::MasterBytes;
 use postern_identity::Backend;
-use postern_management::Management;
 use postern_mfa_api::MfaApi;
 use postern_platform::telemetry::Logger;
-use postern_setup::Setup;
 use postern_store::OpenStore;
 use url::Url;
+
+use crate::organisation::{self, OrganisationServices};
 
 /// Assembles the portal for a command. A command runs on the main thread, so its future need not be `Send`.
 #[async_trait(?Send)]
@@ -47,23 +48,24 @@ pub trait Portal {
     fn restorer(&self, config: &Config, keys: &[MasterBytes], now: Timestamp) -> Option<Restorer>;
 }
 
-/// The services that commands use. Whatever the console can do too goes through `admin`.
+/// The services that commands use.
 pub struct CommandServices {
     pub backend: Arc<Backend>,
-    pub admin: Management,
+    pub admin: Administration,
     pub mfa_api: MfaApi,
     pub maintenance: Maintenance,
-    pub setup: Setup,
     pub upkeep: Upkeep,
     pub backup: BackupSource,
     pub backup_bucket: Option<Url>,
+    pub organisation: OrganisationServices,
 }
 
 impl CommandServices {
     /// Returns a checker for these services. `serving` is `None` in a command.
     pub fn into_checker(self, config: &Config, store: OpenStore, serving: Option<Serving>) -> Checker {
+        let further_checks = organisation::monitored_checks(&self.organisation);
         let Self { backend, admin, maintenance, .. } = self;
         let backups = config.backup.clone();
-        Checker::new(Sources { backend, admin, maintenance, store, backups, serving })
+        Checker::new(Sources { backend, admin, maintenance, store, backups, serving, further_checks })
     }
 }

@@ -4,26 +4,22 @@
 //! it. The environment variable, the flag, `--help` and the table in `docs/reference/configuration.md` are derived
 //! from that declaration.
 //!
-//! May use the crates whose settings it fills in: `postern-identity`, `postern-directory`, `postern-store` and
-//! `postern-platform`.
+//! May use the crates whose settings it fills in: `postern-identity`, `postern-store` and `postern-platform`. Only the
+//! module [`organisation`] may also use `postern-applications` and `postern-directory`.
 //!
 //! Tests are beside the code, and in `server/tests/integration/config`.
 
-mod apps;
 mod backup;
 mod demo;
-pub mod distinguished_name;
 mod files;
-mod gate;
-mod ldap;
 mod mail;
 mod master_keys;
+pub mod organisation;
 mod origin;
 mod parse;
 mod redis;
 mod revocation;
 mod sources;
-mod table;
 mod tls;
 
 use std::collections::BTreeSet;
@@ -36,7 +32,6 @@ use std::time::Duration;
 use std::{fs, io};
 
 use ipnet::IpNet;
-use postern_applications::{Declarations, GateSettings};
 use postern_identity::branding::{Accent, Branding, Logo};
 use postern_identity::settings;
 use postern_platform::files::create_private_dir;
@@ -49,12 +44,11 @@ use postern_identity::settings::{RawValues, Settings, Source, computed, list, op
 use postern_platform::telemetry::LogFormat;
 use postern_store::{RedisSettings, StoreConfig};
 
-pub use apps::ConfiguredApps;
 pub use backup::{BackupSettings, Retention};
 pub use demo::SharedDemo;
-pub use ldap::{LdapKind, LdapSettings};
 pub use mail::{Mail, SmtpEncryption, SmtpServer, SmtpSettings, is_loopback_host};
 pub use master_keys::{MasterKeyError, MasterKeys, new_master_key, parse as parse_master_keys};
+use organisation::{OrganisationConfig, Tables};
 pub use origin::PublicOrigin;
 pub use parse::log_filter;
 use parse::{NEVER, days_or_never, duration, integer, one_of};
@@ -126,10 +120,7 @@ settings! {
         /// Time after which an unused vault is deleted: 1d to 3650d, or `never`. 400d suits a public portal.
         pub vault_delete_unused_after: Option<Duration> =
             setting("vault.delete_unused_after", NEVER, days_or_never(3650)),
-        pub gate: GateSettings = gate::section(),
-        /// The `[[apps]]` tables, which are not settings. [`Self::load`] reads them.
-        pub apps: ConfiguredApps = computed(|_| ConfiguredApps::default()),
-        pub ldap: Option<LdapSettings> = ldap::section(),
+        pub organisation: OrganisationConfig = OrganisationConfig::section(),
         pub backup: Option<BackupSettings> = backup::section(),
         /// Maximum number of shares in a quorum: 2 to 255. Detecting forged shares is slow in large groups.
         pub quorum_max_shares: u8 = setting("quorum.max_shares", "32", integer(2..=255)),
@@ -233,14 +224,9 @@ pub struct AdminCredentials {
 pub struct DataDirError(PathBuf, io::Error);
 
 impl Config {
-    /// Returns the rules of the gate and the `[[apps]]`.
-    pub fn declarations(&self) -> Declarations {
-        Declarations { gate: self.gate.clone(), applications: self.apps.applications.clone() }
-    }
-
     /// Returns the settings of the portal with their computed fields, except for the expected store.
     pub fn portal_settings(&self) -> Settings {
-        Settings {
+        self.organisation.complete(Settings {
             is_demo: self.is_demo(),
             is_store_shared: self.store().is_shared(),
             origin: self.public_origin.as_str().to_owned(),
@@ -249,7 +235,7 @@ impl Config {
             lacks_trusted_proxy: self.trusted_proxies.is_empty(),
             branding: self.branding.clone(),
             ..self.settings.clone()
-        }
+        })
     }
 
     /// Merges, parses and validates the configuration.
@@ -261,9 +247,11 @@ impl Config {
         let (mut reader, file) = sources::merge(sources);
         let shared_demo = sources.demo_token.as_ref().and_then(|token| SharedDemo::read(token, &mut reader));
         let config = Self::section().read(&mut reader);
-        let apps = file.map(|file| ConfiguredApps::read(&file, &mut reader.errors)).unwrap_or_default();
+        let tables = file.map(|file| Tables::read(&file, &mut reader.errors)).unwrap_or_default();
         match config {
-            Some(config) if reader.errors.0.is_empty() => Ok(Self { shared_demo, apps, ..config }),
+            Some(config) if reader.errors.0.is_empty() => {
+                Ok(Self { shared_demo, organisation: config.organisation.with_tables(tables), ..config })
+            }
             _ => Err(reader.errors),
         }
     }
@@ -407,7 +395,7 @@ impl Config {
             .chain(matches!(self.master_keys, MasterKeys::Generated).then(|| self.master_key_path()))
             .chain(self.certificate_files().map(|files| files.key.clone()))
             .chain(self.redis.key_file.clone())
-            .chain(self.apps.secret_files.iter().cloned())
+            .chain(self.organisation.secret_files())
             // systemd protects credentials with an ACL, which shows up in the group bits.
             .filter(|path| !path.starts_with("/run/credentials"))
             .filter(|path| fs::metadata(path).is_ok_and(|file| file.permissions().mode() & 0o066 != 0))

@@ -5,8 +5,9 @@
 
 use postern_identity::settings::{Reader, Source, VARIABLE_PREFIX};
 
+use super::organisation::Tables;
 use super::sources::{self, similar_name};
-use super::{Config, ConfigSources, ConfiguredApps, SETTINGS};
+use super::{Config, ConfigSources, SETTINGS};
 
 /// Parts of the names of the settings that locate the store, decrypt it, or tell whether it has lost data.
 const STORE_SETTINGS: [&str; 4] = ["data_dir", "redis", "master_key", "backup_dir"];
@@ -25,7 +26,7 @@ impl Config {
         if !reader.errors.keys().all(is_clearly_about_something_else) {
             return None;
         }
-        let apps = file.map(|file| ConfiguredApps::read(&file, &mut reader.errors)).unwrap_or_default();
+        let tables = file.map(|file| Tables::read(&file, &mut reader.errors)).unwrap_or_default();
 
         loop {
             let config = Self::section().read(&mut reader);
@@ -33,7 +34,7 @@ impl Config {
                 return None;
             }
             if let Some(config) = config {
-                return Some(Self { apps, ..config });
+                return Some(Self { organisation: config.organisation.with_tables(tables), ..config });
             }
 
             let before = reader.values.clone();

@@ -11,7 +11,7 @@ use toml::de::{DeTable, DeValue};
 
 use super::files::{TomlFile, decimal, read_secret};
 use super::parse::NEVER;
-use super::{SETTINGS, apps, demo, origin};
+use super::{SETTINGS, demo, organisation, origin};
 
 /// Default configuration file, relative to the working directory.
 pub const DEFAULT_FILE: &str = "postern.toml";
@@ -188,7 +188,7 @@ impl Merger {
                     Ok(text) => self.set(setting, &text, source),
                     Err(message) => self.reader.errors.add(&name, &source, message),
                 },
-                (None, _) if name == apps::KEY => {}
+                (None, _) if organisation::TABLES.contains(&name.as_str()) => {}
                 // Also descends into a misspelt section, so that each of its settings gets a suggestion.
                 (None, DeValue::Table(inner)) if is_section || !inner.is_empty() => {
                     self.add_table(file, &section, inner);

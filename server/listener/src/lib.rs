@@ -1,6 +1,6 @@
-//! Accepts connections, terminates TLS, and enforces connection limits and timeouts. [`radius`] has the UDP socket.
+//! Accepts connections, terminates TLS, and enforces connection limits and timeouts.
 //!
-//! May use the configuration, the `Backend` of `postern-identity`, and the protocols of `postern-sso`. It is given
+//! May use the configuration, the `Backend` of `postern-identity`, and the paths of `postern-web`. It is given
 //! a router, and knows no page.
 //!
 //! Tests are beside the code, and in `server/tests/integration/listener`.
@@ -12,7 +12,6 @@ mod certificates;
 mod connection;
 mod limits;
 mod proxies;
-pub mod radius;
 mod stream;
 mod tls;
 

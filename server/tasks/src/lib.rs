@@ -4,11 +4,8 @@
 //!
 //! It has no tests of its own. Those in `server/tests` run it as part of the server.
 
-pub mod applications;
 pub mod audit;
 pub mod clock;
-pub mod directory;
-pub mod logout;
 mod poller;
 mod tasks;
 pub mod upkeep;

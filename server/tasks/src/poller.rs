@@ -10,7 +10,6 @@ use postern_applications::tables::marker;
 use postern_core::port::{Clock, Lane, Order};
 use postern_identity::accounts::AccountEditor;
 use postern_identity::audit::{AuditLog, pending_range};
-use postern_sso::oidc::LogoutQueue;
 use postern_store::OpenStore;
 use strum::IntoEnumIterator as _;
 use tokio::time::sleep;
@@ -25,7 +24,7 @@ pub struct Poller {
     pub registry: Registry,
     pub audit: AuditLog,
     pub editor: Arc<AccountEditor>,
-    pub logouts: LogoutQueue,
+    pub on_logout_due: Box<dyn Fn() + Send + Sync>,
     pub on_email_due: Box<dyn Fn(Lane) + Send + Sync>,
 }
 
@@ -69,7 +68,7 @@ impl Poller {
         for lane in lanes {
             match lane {
                 Lane::Urgent | Lane::Notification | Lane::Invitation | Lane::Service => (self.on_email_due)(lane),
-                Lane::Logout => self.logouts.wake(),
+                Lane::Logout => (self.on_logout_due)(),
                 Lane::FollowUp => self.editor.wake_for_follow_up(),
             }
         }

@@ -217,7 +217,7 @@ impl TestApp {
         let mut app = App::open(&config, platform).await.expect("the portal opens");
         app.start_backups(&config).await.expect("the journal starts");
         self.metrics = app.metrics_address;
-        self.radius = app.radius_address;
+        self.radius = app.organisation.radius;
         let listener = TcpListener::bind(config.address).await.expect("a free port");
         let address = listener.local_addr().expect("bound");
         let stop = app.shutdown_token();

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use postern_config::{Config, ConfigSources};
 use postern_directory::{DirectoryReader as _, ReadErrorKind};
-use postern_ldap::{LdapReader, ReadLimits};
+use postern_organisation::ldap::{LdapReader, ReadLimits};
 use testkit::wait::within;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
@@ -30,7 +30,7 @@ fn reader(address: SocketAddr, limits: ReadLimits) -> LdapReader {
     ];
     let variables = variables.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
     let config = Config::load(&ConfigSources { variables, ..ConfigSources::default() });
-    LdapReader::new(config.expect("a valid configuration").ldap.expect("a directory"), limits)
+    LdapReader::new(config.expect("a valid configuration").organisation.ldap.expect("a directory"), limits)
 }
 
 async fn listen(limits: ReadLimits) -> (TcpListener, LdapReader) {

@@ -10,7 +10,7 @@ use postern_identity::settings::parse::from_str;
 use serde::{Deserialize, Serialize};
 use strum::IntoEnumIterator as _;
 
-use super::arguments::{Account, Confirmed};
+use crate::arguments::{Account, Confirmed};
 use crate::examples;
 
 /// The id of the argument that follows the account.

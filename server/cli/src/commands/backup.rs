@@ -14,10 +14,11 @@ use postern_core::port::Clock as _;
 use postern_platform::{SystemClock, SystemEntropy, process};
 
 use super::client::{self, Connection};
-use super::protocol::{Reply, Request};
+use super::protocol::Request;
 use crate::output::outln;
 use crate::portal::Portal;
 use crate::progress;
+use crate::reply::Reply;
 
 /// Writes a backup to a new file. With `is_move`, also marks the store as moved, which prevents further use.
 ///

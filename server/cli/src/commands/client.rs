@@ -18,11 +18,12 @@ use tokio::sync::mpsc;
 use tokio::time::timeout;
 
 use super::execute::execute;
-use super::protocol::{Caller, Failure, Output, Reply, Request};
+use super::protocol::{Caller, Request};
 use super::socket::{check_server, peer, socket_path};
-use super::text::json_line;
 use crate::launch;
 use crate::portal::Portal;
+use crate::reply::{Failure, Output, Reply};
+use crate::text::json_line;
 
 /// Timeout per reply. Generous, because some requests scan the entire store.
 const REPLY_TIMEOUT: Duration = Duration::from_mins(2);
@@ -39,11 +40,8 @@ pub(super) async fn send(
             return connection.send(&request, on_reply).await;
         }
         check_store_exists(config)?;
-        if request.sends_email() {
-            eprintln!("postern: the portal is not running; emails are queued until it starts");
-        }
-        if matches!(request, Request::SetupLink) {
-            eprintln!("postern: the portal is not running; start it before you open the link");
+        if let Some(note) = request.note_if_stopped() {
+            eprintln!("postern: the portal is not running; {note}");
         }
     }
 

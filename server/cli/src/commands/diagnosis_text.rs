@@ -5,8 +5,8 @@ use postern_applications::{AccessVerdict, ApplicationVerdict};
 use postern_core::model::SendLimit;
 use postern_platform::shell;
 
-use super::text::{address, lines};
 use crate::launch;
+use crate::text::{address, lines};
 
 pub fn diagnosis(diagnosis: &Diagnosis) -> String {
     let address = address(&diagnosis.address);

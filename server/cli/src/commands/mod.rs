@@ -1,59 +1,74 @@
-//! Commands for operators: `setup-link`, `accounts`, `invitations`, `hardware-tokens`, `apps`, `groups`, `directory`,
-//! `audit`, `gate`, `api-keys`, `backup` and `rotate-keys`.
+//! Commands for operators: `accounts`, `invitations`, `audit`, `api-keys`, `backup` and `rotate-keys`.
 //!
 //! Only one process can open the embedded store, so `client` sends a request through the `socket` of the running
 //! portal. If there is none, it opens the store itself. A new command is a variant in `protocol` and an arm in
 //! `execute`, or for an action on an account an arm in `actions`.
 
 mod actions;
-mod apps;
-mod apps_text;
-mod arguments;
 mod backup;
 mod client;
 mod confirmation;
 mod diagnosis_text;
-pub(super) mod directory;
 mod execute;
 mod protocol;
-mod recipes;
 mod serverless_mfa;
 mod socket;
-mod text;
 mod transfer;
 
-use std::io::{self, IsTerminal as _, Write as _};
+use std::io::{self, IsTerminal as _};
 
-use anyhow::{Result, bail, ensure};
-use clap::{Args, Subcommand};
+use anyhow::{Result, ensure};
+use clap::Subcommand;
 use indicatif::HumanCount;
 use postern_config::Config;
-use serde_json::json;
 
-pub use self::apps::{AppsCommand, GroupsCommand};
 pub use self::backup::backup;
-pub(super) use self::client::{Connection, fetch};
-use self::confirmation::{Confirmation, removes_vault_key};
-pub use self::protocol::{
-    AccountsCommand, AuditCommand, DirectoryCommand, GateCommand, HardwareTokensCommand, InvitationsCommand, Request,
-};
-use self::protocol::{ApiKeysCommand, Failure, Output, Reply};
-pub use self::recipes::print_recipes;
+pub(super) use self::client::Connection;
+use self::confirmation::removes_vault_key;
+use self::protocol::ApiKeysCommand;
+pub use self::protocol::{AccountsCommand, AuditCommand, InvitationsCommand, Request};
 pub use self::socket::listen_for_commands;
 pub(crate) use self::socket::{is_world_writable, socket_path};
 use self::transfer::{ApiKeyCredentials, ImportArgs, RotateArgs};
-use super::{examples, progress};
-use crate::output::outln;
+use crate::arguments::CommandArgs;
+use crate::confirmation::Confirmation;
 use crate::portal::Portal;
+use crate::reply::{OnReply, Output, Reply, print_export, print_result};
+use crate::{examples, organisation, progress, text};
 
-#[derive(Debug, Args)]
-#[command(arg_required_else_help = false)]
-pub struct CommandArgs<C: Subcommand> {
-    #[command(subcommand)]
-    pub command: C,
-    /// Prints JSON
-    #[arg(long, global = true)]
-    pub json: bool,
+#[derive(Debug, Subcommand)]
+pub enum AccountsSubcommand {
+    #[command(flatten)]
+    Portal(AccountsCommand),
+    #[command(flatten)]
+    Organisation(organisation::AccountsCommand),
+}
+
+impl AccountsSubcommand {
+    /// Returns whether the command takes access away, or finds the ids for one that does.
+    pub(crate) const fn is_for_revocation(&self) -> bool {
+        match self {
+            Self::Portal(command) => command.is_for_revocation(),
+            Self::Organisation(command) => command.is_for_revocation(),
+        }
+    }
+}
+
+impl From<AccountsSubcommand> for Request {
+    fn from(command: AccountsSubcommand) -> Self {
+        match command {
+            AccountsSubcommand::Portal(command) => Self::Accounts(command),
+            AccountsSubcommand::Organisation(command) => Self::Organisation(command.into()),
+        }
+    }
+}
+
+/// Returns the function through which the organisation's commands reach the portal.
+pub fn for_organisation(
+    portal: &dyn Portal,
+    config: &Config,
+) -> impl AsyncFn(organisation::Request, OnReply<'_>) -> Result<Output> {
+    async move |request, on_reply| client::send(portal, config, Request::Organisation(request), on_reply).await
 }
 
 #[derive(Debug, Subcommand)]
@@ -113,21 +128,18 @@ pub async fn run(portal: &dyn Portal, config: &Config, request: Request, as_json
         confirmation.ask(io::stdin().is_terminal().then(|| io::stdin().lock()))?;
     }
 
+    if matches!(request, Request::Audit(AuditCommand::Export { .. })) {
+        return print_export(async |on_reply| client::send(portal, config, request, on_reply).await, as_json).await;
+    }
+
     let is_list = matches!(request, Request::Accounts(AccountsCommand::List { .. }));
     let is_diagnosis = matches!(request, Request::Accounts(AccountsCommand::Why { .. }));
     let mut accounts = Vec::new();
-    let is_export =
-        matches!(request, Request::Audit(AuditCommand::Export { .. }) | Request::Apps(AppsCommand::Access { .. }));
     let spinner = matches!(request, Request::RotateKeys { .. }).then(|| progress::spinner("Re-encrypting"));
-    let mut has_printed = false;
 
     let on_reply = |reply| {
         match (reply, &spinner) {
             (Reply::Accounts(page), _) => accounts.extend(page),
-            (Reply::Chunk(lines), _) => {
-                has_printed = true;
-                io::stdout().write_all(lines.as_bytes())?;
-            }
             (Reply::Progress(records), Some(spinner)) => {
                 spinner.set_message(format!("{} records", HumanCount(records)));
             }
@@ -144,25 +156,7 @@ pub async fn run(portal: &dyn Portal, config: &Config, request: Request, as_json
         Ok(output) if is_diagnosis && !as_json => {
             crate::output::print(diagnosis_text::diagnosis(&serde_json::from_value(output.json)?));
         }
-        Ok(_) if is_export => {}
-        Err(error) if is_export && has_printed => return Err(error.context("the export is incomplete")),
         result => print_result(result, as_json)?,
-    }
-    Ok(())
-}
-
-/// Prints the result of a request. Fails if the request or its check has failed.
-fn print_result(result: Result<Output>, as_json: bool) -> Result<()> {
-    match result {
-        Err(error) if as_json && error.is::<Failure>() => {
-            outln!("{}", json!({ "error": error.to_string() }));
-            bail!("the command failed");
-        }
-        output => {
-            let output = output?;
-            output.print(as_json);
-            ensure!(!output.has_failed, "the command failed");
-        }
     }
     Ok(())
 }
@@ -171,6 +165,7 @@ fn print_result(result: Result<Output>, as_json: bool) -> Result<()> {
 mod tests {
     use super::*;
     use crate::Command;
+    use crate::reply::Failure;
 
     const ADA: &str = "ada@example.org";
     const KEY: &str = "3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2";
@@ -178,7 +173,7 @@ mod tests {
     /// Returns the request and `--json`. Parses a whole command line, to detect conflicts with the names of settings.
     fn parse(line: &str) -> Result<(Request, bool), clap::Error> {
         Ok(match crate::parse(format!("postern {line} --address 127.0.0.1:0").split_whitespace())?.command {
-            Command::Accounts(args) => (Request::Accounts(args.command), args.json),
+            Command::Accounts(args) => (args.command.into(), args.json),
             Command::ApiKeys(CommandArgs { command: ApiKeysSubcommand::Request(command), json }) => {
                 (Request::ApiKeys(command), json)
             }
@@ -224,7 +219,8 @@ mod tests {
             let line = text::json_line(&parse(&format!("{name} {args}")).expect(name).0);
             let request: Request = serde_json::from_str(&line).expect(name);
             assert_eq!((request.name().as_str(), line.lines().count()), (name, 1));
-            assert_eq!(name.split(' ').fold(json!(request), |level, _| level["args"].clone()), expected, "{name}");
+            let message = if let Request::Organisation(inner) = &request { json!(inner) } else { json!(request) };
+            assert_eq!(name.split(' ').fold(message, |level, _| level["args"].clone()), expected, "{name}");
         }
     }
 
@@ -281,7 +277,8 @@ mod tests {
 
     #[test]
     fn only_actions_that_notify_the_owner_announce_an_email() {
-        let sends_email = |name| parse(&format!("accounts {name} {ADA}")).expect("a command").0.sends_email();
+        let sends_email =
+            |name| parse(&format!("accounts {name} {ADA}")).expect("a command").0.note_if_stopped().is_some();
 
         assert!(sends_email("reset-factors"));
         assert!(!sends_email("open-enrolment"));

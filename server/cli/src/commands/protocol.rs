@@ -4,34 +4,25 @@ use std::net::IpAddr;
 
 use clap::{Args, Subcommand};
 use itertools::Itertools;
-use postern_admin::AccountSummary;
-use postern_core::model::{ApiKey, EmailAddress, GroupName, Language, Role, Secret, UserName};
-use postern_directory::{EntryProblem, Progress};
+use postern_core::model::{ApiKey, EmailAddress, GroupName, Language, Secret, UserName};
 use postern_identity::settings::parse::from_str;
-use postern_management::{DirectoryRequest, RunResult};
 use postern_mfa_api::{PortableApiKey, PortableUser};
-use postern_web::ui::decode_text;
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::actions::{self, ActionCommand};
-use super::apps::{AppsCommand, GroupsCommand};
-use super::arguments::{Account, Confirmed};
-use crate::{examples, launch, output};
+use crate::arguments::{Account, Confirmed, read_text};
+use crate::reply::EMAILS_ARE_QUEUED;
+use crate::{examples, organisation};
 
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Request {
-    SetupLink,
     Accounts(AccountsCommand),
     Invitations(InvitationsCommand),
-    HardwareTokens(HardwareTokensCommand),
-    Apps(AppsCommand),
-    Groups(GroupsCommand),
-    Directory(DirectoryCommand),
     Audit(AuditCommand),
-    Gate(GateCommand),
     ApiKeys(ApiKeysCommand),
+    Organisation(organisation::Request),
     /// Imports users for an API key, creating the key if necessary.
     Import {
         key: ApiKey,
@@ -60,8 +51,6 @@ pub enum Request {
     },
     /// Scrubs the data and runs the monitored checks in the serving process.
     RunChecks,
-    /// Returns whether the portal has a directory, and how many accounts are linked.
-    DirectorySummary,
     /// Streams a backup in base64 chunks. `after` is the highest backup number at its destination.
     Backup {
         after: u64,
@@ -121,14 +110,6 @@ pub enum AccountsCommand {
     /// Emails invitations, which work even if sign-up is closed
     #[command(after_help = examples(&["accounts invite ada@example.org", "accounts invite --file staff.csv --group staff"]))]
     Invite(InviteArgs),
-    /// Adds accounts to groups, and removes them
-    #[command(subcommand, arg_required_else_help = false)]
-    #[command(after_help = examples(&["accounts group add ada@example.org staff"]))]
-    Group(GroupCommand),
-    /// Grants and revokes the roles of the admin console
-    #[command(subcommand, arg_required_else_help = false)]
-    #[command(after_help = examples(&["accounts role grant ada administrator"]))]
-    Role(RoleCommand),
 }
 
 impl AccountsCommand {
@@ -136,10 +117,7 @@ impl AccountsCommand {
     pub(crate) const fn is_for_revocation(&self) -> bool {
         match self {
             Self::Action(command) => actions::is_revocation(command.operation.action),
-            Self::List { .. }
-            | Self::Show(_)
-            | Self::Group(GroupCommand::Remove(_))
-            | Self::Role(RoleCommand::Revoke(_)) => true,
+            Self::List { .. } | Self::Show(_) => true,
             _ => false,
         }
     }
@@ -171,25 +149,6 @@ pub struct InviteArgs {
 
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
-pub enum RoleCommand {
-    /// Gives an account a role, which needs a console passkey
-    #[command(after_help = examples(&["accounts role grant ada auditor --key 1A2B-3C4D-5E6F-7A8B-9C0D"]))]
-    Grant {
-        #[command(flatten)]
-        account: Account,
-        /// administrator, help-desk or auditor
-        role: Role,
-        /// Makes this passkey a console passkey. Ask its owner for the approval code
-        #[arg(long, value_name = "APPROVAL_CODE")]
-        key: Option<String>,
-    },
-    /// Takes an account's role and its admin tokens away
-    #[command(after_help = examples(&["accounts role revoke ada"]))]
-    Revoke(Account),
-}
-
-#[derive(Debug, Subcommand, Serialize, Deserialize)]
-#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum InvitationsCommand {
     /// Lists the invitations that were not accepted
     #[command(after_help = examples(&["invitations list"]))]
@@ -208,85 +167,6 @@ pub struct InvitedAddress {
     /// The invited email address
     #[arg(id = "invited", value_name = "ADDRESS")]
     pub address: EmailAddress,
-}
-
-#[derive(Debug, Subcommand, Serialize, Deserialize)]
-#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
-pub enum HardwareTokensCommand {
-    /// Imports the seeds of hardware tokens
-    #[command(after_help = examples(&["hardware-tokens import delivery.pskc --password-file password.txt"]))]
-    Import {
-        /// A PSKC (RFC 6030) or CSV file
-        #[arg(value_parser = read_text)]
-        file: Secret<String>,
-        /// A file with the password or the hexadecimal key of an encrypted PSKC file
-        #[arg(long = "password-file", value_name = "FILE", value_parser = read_text)]
-        password: Option<Secret<String>>,
-    },
-    /// Lists all hardware tokens
-    #[command(after_help = examples(&["hardware-tokens list"]))]
-    List,
-    /// Assigns a token to an account, whose owner confirms it with two codes
-    #[command(after_help = examples(&["hardware-tokens assign 987654321 ada@example.org"]))]
-    Assign {
-        /// The token's serial number
-        serial: String,
-        #[command(flatten)]
-        account: Account,
-    },
-    /// Takes a token away from its account
-    #[command(after_help = examples(&["hardware-tokens unassign 987654321"]))]
-    Unassign {
-        /// The token's serial number
-        serial: String,
-    },
-}
-
-#[derive(Debug, Subcommand, Serialize, Deserialize)]
-#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
-pub enum DirectoryCommand {
-    /// Brings the accounts in line with the directory now
-    #[command(after_help = examples(&["directory sync --dry-run", "directory sync --confirm"]))]
-    Sync {
-        /// Prints the changes, and applies none
-        #[arg(long, conflicts_with = "confirm")]
-        dry_run: bool,
-        /// Also applies the changes that wait, if they are still those with this digest, or those that were printed
-        /// last
-        #[arg(long, value_name = "DIGEST", num_args = 0..=1, default_missing_value = LAST_PRINTED)]
-        confirm: Option<String>,
-    },
-    /// Shows the last runs, and what waits for a confirmation
-    #[command(after_help = examples(&["directory status"]))]
-    Status,
-    /// Reads the directory, and counts its people and the members of groups
-    #[command(after_help = examples(&["directory test"]))]
-    Test,
-    /// Resolves a conflict by linking an entry to the account with its address
-    #[command(after_help = examples(&["directory link 597ae2f6-16a6-1027-98f4-d28b5365dc14 ada@example.org"]))]
-    Link {
-        /// The entry's stable id, from `directory sync --dry-run`
-        entry: String,
-        /// The email address of the conflict
-        #[arg(id = "linked", value_name = "ADDRESS")]
-        address: EmailAddress,
-    },
-    /// Makes an account independent of the directory
-    #[command(after_help = examples(&["directory unlink ada@example.org"]))]
-    Unlink(Account),
-}
-
-/// What `--confirm` stands for without a digest.
-const LAST_PRINTED: &str = "last";
-
-/// Returns what the flags of `directory sync` ask for.
-pub fn sync_request(dry_run: bool, confirm: Option<String>) -> DirectoryRequest {
-    match confirm {
-        _ if dry_run => DirectoryRequest::Preview,
-        None => DirectoryRequest::Sync,
-        Some(digest) if digest == LAST_PRINTED => DirectoryRequest::ConfirmPrinted,
-        Some(digest) => DirectoryRequest::Confirm(digest),
-    }
 }
 
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
@@ -319,48 +199,8 @@ pub enum AuditCommand {
     Verify,
 }
 
-#[derive(Debug, Subcommand, Serialize, Deserialize)]
-#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
-pub enum GateCommand {
-    /// Explains whether an account can open a URL, and fails if it cannot
-    #[command(after_help = examples(&["gate check ada@example.org https://wiki.example.org/admin"]))]
-    Check {
-        #[command(flatten)]
-        account: Account,
-        /// The URL of a page behind the gate
-        url: String,
-    },
-}
-
 pub(super) fn parse_api_key(text: &str) -> Result<ApiKey, String> {
     from_str("a key from `api-keys list`, such as 3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2")(text)
-}
-
-/// Reads an input file in the command's process, because the portal may not have access to it.
-fn read_text(path: &str) -> std::io::Result<Secret<String>> {
-    Ok(Secret::new(decode_text(Secret::new(std::fs::read(path)?).expose())))
-}
-
-#[derive(Debug, Subcommand, Serialize, Deserialize)]
-#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
-pub enum GroupCommand {
-    /// Adds an account to a group, creating the group if necessary
-    #[command(after_help = examples(&["accounts group add ada@example.org staff"]))]
-    Add(Membership),
-    /// Removes an account from a group
-    #[command(after_help = examples(&["accounts group remove ada@example.org staff"]))]
-    Remove(Membership),
-    /// Lists all groups and their members
-    #[command(after_help = examples(&["accounts group list"]))]
-    List,
-}
-
-#[derive(Debug, Args, Serialize, Deserialize)]
-pub struct Membership {
-    #[command(flatten)]
-    pub account: Account,
-    /// The name of the group: letters, digits, dots, dashes and underscores
-    pub group: GroupName,
 }
 
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
@@ -418,6 +258,7 @@ impl Request {
             Self::Import { .. } => return "api-keys import".to_owned(),
             Self::Export { .. } => return "api-keys export".to_owned(),
             Self::RotateApiKey { .. } => return "api-keys rotate".to_owned(),
+            Self::Organisation(request) => json!(request),
             _ => json!(self),
         };
         let levels = std::iter::successors(Some(&request), |level| level.get("args"));
@@ -426,37 +267,28 @@ impl Request {
 
     /// Returns whether the command asks for no change, and so need not wait for the replicas of Redis.
     pub(super) const fn is_read_only(&self) -> bool {
-        use AccountsCommand::{Group, List, Show, Why};
-        matches!(
-            self,
-            Self::Accounts(List { .. } | Show(_) | Why { .. } | Group(GroupCommand::List))
-                | Self::Invitations(InvitationsCommand::List)
-                | Self::HardwareTokens(HardwareTokensCommand::List)
-                | Self::Apps(AppsCommand::List | AppsCommand::Show(_) | AppsCommand::Access { .. })
-                | Self::Groups(GroupsCommand::List)
-                | Self::Directory(DirectoryCommand::Status)
-                | Self::ApiKeys(ApiKeysCommand::List)
-                | Self::Audit(_)
-                | Self::Gate(_)
-                | Self::CheckConfig { .. }
-                | Self::RunChecks
-                | Self::DirectorySummary
-                | Self::Backup { .. }
-        )
+        use AccountsCommand::{List, Show, Why};
+        match self {
+            Self::Accounts(List { .. } | Show(_) | Why { .. })
+            | Self::Invitations(InvitationsCommand::List)
+            | Self::ApiKeys(ApiKeysCommand::List)
+            | Self::Audit(_)
+            | Self::CheckConfig { .. }
+            | Self::RunChecks
+            | Self::Backup { .. } => true,
+            Self::Organisation(request) => request.is_read_only(),
+            _ => false,
+        }
     }
 
-    pub(super) const fn sends_email(&self) -> bool {
-        use AccountsCommand::{Action, Group, List, ReleaseAddress, Show, Why};
+    /// Returns what the operator should know if the command runs while the portal is stopped.
+    pub(super) const fn note_if_stopped(&self) -> Option<&'static str> {
         match self {
-            Self::Accounts(Action(command)) => actions::sends_email(command.operation.action),
-            Self::Accounts(List { .. } | Show(_) | Why { .. } | ReleaseAddress { .. } | Group(_)) => false,
-            Self::Accounts(_)
-            | Self::Invitations(InvitationsCommand::Resend(_))
-            | Self::Directory(DirectoryCommand::Sync { dry_run: false, .. } | DirectoryCommand::Link { .. })
-            | Self::HardwareTokens(HardwareTokensCommand::Assign { .. } | HardwareTokensCommand::Unassign { .. }) => {
-                true
-            }
-            _ => false,
+            Self::Accounts(AccountsCommand::Action(command)) if !actions::sends_email(command.operation.action) => None,
+            Self::Accounts(AccountsCommand::Action(_) | AccountsCommand::Invite(_))
+            | Self::Invitations(InvitationsCommand::Resend(_)) => Some(EMAILS_ARE_QUEUED),
+            Self::Organisation(request) => request.note_if_stopped(),
+            _ => None,
         }
     }
 }
@@ -466,92 +298,4 @@ impl Request {
 #[serde(deny_unknown_fields)]
 pub struct Caller {
     pub sudo_user: String,
-}
-
-/// A directory run that has ended.
-#[derive(Debug, Serialize, Deserialize)]
-pub struct FinishedRun {
-    pub result: RunResult,
-    /// Whether the process that did the run emails joiners.
-    pub invites: bool,
-}
-
-/// What `doctor` needs to know about the directory.
-#[derive(Debug, Default, Serialize, Deserialize)]
-#[serde(default)]
-pub struct DirectorySummary {
-    /// Whether the process that has the store has a directory.
-    pub is_connected: bool,
-    pub linked_accounts: usize,
-    /// The principal names that are also another account's address, each with the address of its holder.
-    pub contested_names: Vec<(String, String)>,
-    /// What the latest run has found.
-    pub problems: Vec<EntryProblem>,
-}
-
-/// One of the replies to a request. The last one is `Done` or `Failed`.
-#[derive(Debug, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Reply {
-    /// A page of the account list. The command formats it, so that the portal needs little memory.
-    Accounts(Vec<AccountSummary>),
-    Chunk(String),
-    /// The number of records processed so far. Also keeps the connection alive.
-    Progress(u64),
-    /// How far a directory run has come. Also keeps the connection alive.
-    DirectoryProgress(Progress),
-    /// The result of a directory run, which the command formats.
-    DirectoryRun(Box<FinishedRun>),
-    Done(Output),
-    Failed(Failure),
-}
-
-/// A command's result, as both text and JSON.
-#[derive(Debug, Serialize, Deserialize)]
-pub struct Output {
-    pub text: String,
-    pub json: Value,
-    /// Whether a check has failed, which the exit status reports.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub has_failed: bool,
-}
-
-impl Output {
-    pub(super) fn new<T: Serialize + ?Sized>(value: &T, text: impl FnOnce(&T) -> String) -> Self {
-        Self { text: text(value), json: json!(value), has_failed: false }
-    }
-
-    pub(super) fn done() -> Self {
-        Self { text: "Done.\n".to_owned(), json: json!({ "done": true }), has_failed: false }
-    }
-
-    /// Like [`Self::done`], with a value as its JSON.
-    pub(super) fn done_with(value: &impl Serialize) -> Self {
-        Self { json: json!(value), ..Self::done() }
-    }
-
-    pub(super) fn print(&self, as_json: bool) {
-        if as_json {
-            output::print(format!("{}\n", self.json));
-        } else {
-            output::print(&self.text);
-            launch::explain_commands_in(&self.text);
-        }
-    }
-}
-
-/// The error message for a failed request.
-#[derive(Debug, Serialize, Deserialize, thiserror::Error)]
-#[error("{0}")]
-pub struct Failure(pub String);
-
-impl Failure {
-    /// Adds the likely cause to the refusal of a request that the portal could not decode. Both ends call this, because
-    /// either may be the older one.
-    pub(super) fn with_version_hint(self) -> Self {
-        const HINT: &str = "the command and the running portal may be different versions; restart the portal";
-
-        let needs_hint = self.0.starts_with("invalid request") && !self.0.ends_with(HINT);
-        if needs_hint { Self(format!("{self}; {HINT}")) } else { self }
-    }
 }

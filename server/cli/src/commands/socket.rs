@@ -28,9 +28,10 @@ use tokio::time::timeout;
 use tokio_util::sync::WaitForCancellationFutureOwned;
 
 use super::execute::execute;
-use super::protocol::{Caller, Failure, Reply};
-use super::text::json_line;
+use super::protocol::Caller;
 use crate::portal::CommandServices;
+use crate::reply::{Failure, Reply};
+use crate::text::json_line;
 
 /// Maximum request size, chosen to fit an imported file.
 const MAX_REQUEST_BYTES: u64 = 8 << 20;

@@ -16,11 +16,12 @@ use serde::Serialize;
 use serde_json::{Deserializer, Value};
 
 use super::client::{fetch, send};
-use super::protocol::{Failure, Output, Reply, Request, parse_api_key};
+use super::protocol::{Request, parse_api_key};
 use super::serverless_mfa::{Record, ServerlessMfa, text};
-use super::text::{json_line, sanitize};
 use crate::portal::Portal;
 use crate::progress;
+use crate::reply::{Failure, Output, Reply};
+use crate::text::{json_line, sanitize};
 
 const MAX_BATCH_USERS: usize = 500;
 /// Soft size limit per import batch. The last user may exceed it by about 100 KiB.

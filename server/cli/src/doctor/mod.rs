@@ -3,7 +3,6 @@
 //! It reports what the console and the alerts do. It also tries the configuration as it is now, which a running portal
 //! may not have loaded yet.
 
-mod directory;
 mod monitored;
 mod proxy;
 mod settings;
@@ -12,23 +11,21 @@ use anyhow::{Result, ensure};
 use clap::Args;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Finding};
-use postern_applications::{Catalog, Source, Warning};
 use postern_backup_files::DataLoss;
-use postern_checks::{applications, backups, certificate, failure};
+use postern_checks::{backups, certificate, failure};
 use postern_config::{CertificateFiles, Config};
 use postern_core::model::Timestamp;
 use postern_core::port::Clock as _;
 use postern_listener::Certificate;
-use postern_management::ApplicationView;
 use postern_platform::{SystemClock, happy_eyeballs};
 use rsntp::AsyncSntpClient;
 use serde_json::json;
 
 use super::{VERSION, check};
-use crate::commands::{self, AppsCommand, Request};
 use crate::launch;
 use crate::output::outln;
 use crate::portal::Portal;
+use crate::{commands, organisation};
 
 const MAX_CLOCK_SKEW_SECONDS: f64 = 2.0;
 const MAX_RELEASE_AGE_DAYS: u64 = 180;
@@ -79,7 +76,7 @@ pub(super) fn print(findings: &[Finding]) {
 /// Returns the advice and the problems that the configuration alone shows.
 pub(super) fn review_configuration(config: &Config) -> CheckReport {
     let mut findings = settings::check(config);
-    findings.extend(judge_applications(config, Vec::new()));
+    findings.extend(organisation::review_configuration(config));
     findings.into_iter().filter(|finding| finding.severity != Good).collect()
 }
 
@@ -88,11 +85,7 @@ async fn diagnose(portal: &dyn Portal, config: &Config, args: &DoctorArgs) -> Ch
     findings.push(check_mail(config, &findings).await);
     findings.extend(check_redis(config).await);
     findings.extend(settings::check(config));
-    // A store that is empty or unavailable has nothing to add, and the store check reports it.
-    let known_applications =
-        commands::fetch(portal, config, Request::Apps(AppsCommand::List)).await.unwrap_or_default();
-    findings.extend(judge_applications(config, known_applications));
-    findings.extend(directory::check(portal, config).await);
+    findings.extend(organisation::diagnose(config, &commands::for_organisation(portal, config)).await);
     findings.extend(config.certificate_files().map(|files| check_certificate(files, config.public_origin.host())));
 
     // Debug builds have no commit time.
@@ -160,32 +153,6 @@ async fn check_redis(config: &Config) -> Vec<Finding> {
         return advice.into_iter().map(|text| Check::Redis.finding(Advice, text)).collect();
     }
     Vec::new()
-}
-
-/// Checks the applications as the next start would find them: those that the portal has, and those of the files.
-fn judge_applications(config: &Config, known: Vec<ApplicationView>) -> Vec<Finding> {
-    let settings = config.portal_settings();
-    let declared = Catalog::of_declarations(config.declarations(), &settings, SystemClock.now());
-
-    let of_portal = known.into_iter().map(|view| (view.name.clone(), warnings(view, &declared)));
-    let of_files = declared.applications().map(|application| {
-        let mut warnings = declared.warnings(application, &settings);
-        // Only the store knows which groups exist.
-        warnings.retain(|warning| !matches!(warning, Warning::UnknownGroup { .. }));
-        (application.name.clone(), warnings)
-    });
-    applications::judge(of_portal.chain(of_files))
-}
-
-/// Adds the hosts that the next start would close. The portal knows nothing of files that it has refused to reload.
-fn warnings(application: ApplicationView, declared: &Catalog) -> Vec<Warning> {
-    let mut warnings = application.warnings;
-    let hosts = application.settings.hosts.filter(|_| application.source == Source::Store);
-    for host in hosts.unwrap_or_default() {
-        let warning = declared.configuration_problem(&host).map(|problem| Warning::Host { host, problem });
-        warnings.extend(warning.filter(|warning| !warnings.contains(warning)));
-    }
-    warnings
 }
 
 async fn check_clock(server: &str) -> Finding {

@@ -10,7 +10,6 @@ use crate::commands::is_world_writable;
 pub(super) fn check(config: &Config) -> Vec<Finding> {
     let mut findings =
         vec![check_origin(&config.public_origin), check_master_keys(&config.master_keys), check_public_access(config)];
-    findings.extend(config.gate.sharing_warning().map(|text| Check::SharedGateCookie.finding(Advice, text)));
 
     for path in config.exposed_secret_files() {
         let text = format!("secret file {} is accessible to other users; chmod 600 it", path.display());

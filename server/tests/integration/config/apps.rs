@@ -48,7 +48,7 @@ fn applications_are_loaded_with_defaults_or_all_keys() {
     );
 
     let config = load_file(&text, variables(&[])).expect("a valid configuration");
-    let [wiki, forge] = &config.apps.applications[..] else { panic!("{:?}", config.apps) };
+    let [wiki, forge] = &config.organisation.apps.applications[..] else { panic!("{:?}", config.organisation.apps) };
     assert_eq!((&*wiki.id, wiki.source), ("wiki", Source::ConfigFile));
     let defaults = json!(ApplicationFields::from(wiki));
     assert_eq!(
@@ -185,7 +185,7 @@ fn ssh() -> String {
 fn radius_application_requires_the_message_authenticator_by_default_and_hides_its_secret() {
     for (line, is_required) in [("", true), ("require_message_authenticator = false", false)] {
         let config = load_file(&(ssh() + line), variables(&[])).expect("a valid configuration");
-        let fields = ApplicationFields::from(&config.apps.applications[0]);
+        let fields = ApplicationFields::from(&config.organisation.apps.applications[0]);
         assert_eq!(fields.radius_clients, Some(vec!["10.0.0.0/24".to_owned()]));
         assert_eq!(fields.require_message_authenticator, Some(is_required));
         assert!(!format!("{config:?} {}", config.effective()).contains("hunter2"));

@@ -52,7 +52,9 @@ fn demo_ignores_the_servers_and_the_master_key_of_a_real_portal() {
     ]));
 
     assert!(config.is_demo() && matches!(config.master_keys, MasterKeys::Generated));
-    assert!(config.ldap.is_none() && config.backup.is_none() && config.settings.radius_address.is_none());
+    assert!(
+        config.organisation.ldap.is_none() && config.backup.is_none() && config.organisation.radius_address.is_none()
+    );
 }
 
 #[test]

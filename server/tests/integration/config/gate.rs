@@ -35,7 +35,7 @@ fn rules_are_loaded_in_file_order() {
     let dir = TestDir::new();
 
     let file = dir.file("gate.toml", RULES);
-    let gate = load(&settings(&file.to_string_lossy())).expect("a valid configuration").gate;
+    let gate = load(&settings(&file.to_string_lossy())).expect("a valid configuration").organisation.gate;
     assert_eq!((gate.rules.iter().count(), gate.remote_user), (2, RemoteUser::Id));
     let access =
         |address: &str| gate.rules.requirements(&address.parse().expect(address), &Method::get()).expect("a rule");
@@ -46,7 +46,7 @@ fn rules_are_loaded_in_file_order() {
         (requirement.level, requirement.max_age.map(|span| span.as_secs()), requirement.members.len()),
         (2, Some(600), 3)
     );
-    assert!(load(&[]).expect("a valid configuration").gate.rules.iter().next().is_none());
+    assert!(load(&[]).expect("a valid configuration").organisation.gate.rules.iter().next().is_none());
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn rule_allows_app_passwords_only_if_it_says_so() {
     for (line, expected) in [("", false), ("allow_app_passwords = false", false), ("allow_app_passwords = true", true)]
     {
         let file = dir.file("gate.toml", &format!("{RULES}{line}"));
-        let gate = load(&settings(&file.to_string_lossy())).expect("a valid configuration").gate;
+        let gate = load(&settings(&file.to_string_lossy())).expect("a valid configuration").organisation.gate;
         let rule = gate.rules.iter().last().expect("a rule");
         assert_eq!(rule.requirement().expect("a restriction").allows_app_passwords, expected, "{line}");
     }
@@ -172,7 +172,7 @@ fn host_has_one_valid_list_of_sent_groups() {
         dir.file("gate.toml", &text).to_string_lossy().into_owned()
     };
 
-    let gate = load(&settings(&file("it=admin", "it=admin"))).expect("a valid configuration").gate;
+    let gate = load(&settings(&file("it=admin", "it=admin"))).expect("a valid configuration").organisation.gate;
     assert_eq!(gate.sent_groups[0].1.to_texts(), ["it=admin"]);
 
     for (second, reason) in [("staff=admin", "another list for wiki.example.org"), ("it=a,b", "no comma")] {

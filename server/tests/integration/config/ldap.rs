@@ -3,7 +3,8 @@
 use std::net::Ipv4Addr;
 use std::time::Duration;
 
-use postern_config::{Config, LdapKind, LdapSettings};
+use postern_config::Config;
+use postern_config::organisation::{LdapKind, LdapSettings};
 use testkit::directory_server::write_certificates;
 
 use super::{TestDir, assert_errors_match, load, load_error, load_errors, variables};
@@ -21,12 +22,12 @@ fn with<'a>(overrides: &[(&'a str, &'a str)]) -> Vec<(&'a str, &'a str)> {
 }
 
 fn settings(overrides: &[(&str, &str)]) -> LdapSettings {
-    load(&with(overrides)).expect("a valid configuration").ldap.expect("a directory")
+    load(&with(overrides)).expect("a valid configuration").organisation.ldap.expect("a directory")
 }
 
 #[test]
 fn defaults_depend_on_the_kind() {
-    assert!(load(&MAIL).expect("a valid configuration").ldap.is_none());
+    assert!(load(&MAIL).expect("a valid configuration").organisation.ldap.is_none());
     let ldap = settings(&[]);
     assert_eq!((ldap.kind, ldap.every, ldap.invite), (LdapKind::OpenLdap, Duration::from_mins(15), false));
     assert_eq!(ldap.user_filter, "(objectClass=inetOrgPerson)");
@@ -125,7 +126,7 @@ fn groups_are_the_same_table_in_the_file_and_in_a_variable() {
     let dir = TestDir::new();
     let mut sources = variables(&with(&[]));
     sources.file = Some(dir.file("postern.toml", &format!("[ldap.groups]\n{pair}\n")));
-    let groups = Config::load(&sources).expect("a valid configuration").ldap.expect("a directory").groups;
+    let groups = Config::load(&sources).expect("a valid configuration").organisation.ldap.expect("a directory").groups;
     assert_eq!((groups[0].name.as_str(), &*groups[0].dn), ("r.d", r#"cn=R\, \"D\",dc=org"#));
     assert_eq!(settings(&[("POSTERN_LDAP_GROUPS", &format!("{{ {pair} }}"))]).groups, groups);
 }

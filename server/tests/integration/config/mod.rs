@@ -192,7 +192,7 @@ fn every_listen_address_accepts_localhost() {
     assert_eq!(config.address, loopback(8080));
     assert_eq!(config.public_origin.as_str(), "http://localhost:8080");
     assert_eq!(config.metrics_address, Some(loopback(9464)));
-    assert_eq!(config.settings.radius_address, Some(loopback(1812)));
+    assert_eq!(config.organisation.radius_address, Some(loopback(1812)));
     assert!(load_error(&[("POSTERN_ADDRESS", "localhost.example.org:8080")]).contains("or localhost:8080"));
 }
 

@@ -3,7 +3,7 @@
 use std::net::Ipv4Addr;
 
 use postern_directory::{DirectoryReader as _, ReadErrorKind};
-use postern_ldap::ReadLimits;
+use postern_organisation::ldap::ReadLimits;
 use testkit::directory_server::write_certificates;
 use testkit::slapd::{DATABASE_DN, Slapd, group, group_dn, person, person_dn};
 

@@ -8,7 +8,7 @@ mod sync;
 use postern_config::{Config, ConfigSources};
 use postern_core::model::GroupName;
 use postern_directory::{DirectoryReader as _, Entry, ReadError, ReadErrorKind};
-use postern_ldap::{LdapReader, ReadLimits};
+use postern_organisation::ldap::{LdapReader, ReadLimits};
 use testkit::directory_server::Variables;
 
 /// A demo reads no directory. These tests send no email.
@@ -18,7 +18,7 @@ const NO_GROUPS: (&str, &str) = ("POSTERN_LDAP_GROUPS", "{}");
 fn reader(mut variables: Variables, overrides: &[(&str, &str)], limits: ReadLimits) -> LdapReader {
     variables.extend(MAIL.iter().chain(overrides).map(|(name, value)| ((*name).to_owned(), (*value).to_owned())));
     let config = Config::load(&ConfigSources { variables, ..ConfigSources::default() });
-    LdapReader::new(config.expect("a valid configuration").ldap.expect("a directory"), limits)
+    LdapReader::new(config.expect("a valid configuration").organisation.ldap.expect("a directory"), limits)
 }
 
 async fn read(variables: Variables, overrides: &[(&str, &str)]) -> Result<Vec<Entry>, ReadError> {

@@ -30,6 +30,8 @@ crate::settings! {
         pub origin: String = computed(|_| "http://localhost:3000".to_owned()),
         /// Where the server listens, for the proxy configuration that the console shows.
         pub listen_address: SocketAddr = computed(|_| SocketAddr::from(([127, 0, 0, 1], 3000))),
+        /// Where the server listens for RADIUS, if it does.
+        pub radius_address: Option<SocketAddr> = computed(|_| None::<SocketAddr>),
         /// Whether the server listens for HTTPS, without a reverse proxy in front of it.
         pub terminates_tls: bool = computed(|_| false),
         /// Whether `trusted_proxies` is empty, so that the gate answers nobody.
@@ -82,8 +84,6 @@ crate::settings! {
         /// as many.
         pub emails_per_hour: Option<u32> =
             setting("limits.emails_per_hour", "10000", zero_disables(integer(0..=1_000_000))),
-        /// IP address and UDP port for RADIUS, such as `0.0.0.0:1812`. If unset, RADIUS is disabled.
-        pub radius_address: Option<SocketAddr> = optional("radius.address", parse::socket_address),
     }
 }
 

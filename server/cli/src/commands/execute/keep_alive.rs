@@ -6,7 +6,7 @@ use std::time::Duration;
 use tokio::sync::mpsc::Sender;
 use tokio::time::timeout;
 
-use crate::commands::protocol::Reply;
+use crate::reply::Reply;
 
 const INTERVAL: Duration = Duration::from_secs(30);
 

@@ -6,9 +6,9 @@ use postern_identity::audit::AuditDifference;
 use tokio::sync::mpsc::Sender;
 
 use super::keep_alive::keep_alive;
-use crate::commands::protocol::{Failure, Output, Reply};
 use crate::output::change_line;
 use crate::portal::CommandServices;
+use crate::reply::{Failure, Output, Reply};
 
 pub async fn abandon_other_histories(services: &CommandServices, replies: &Sender<Reply>) -> Reply {
     let mut lines = vec!["The store goes on as it is. Repeat any revocation that it has lost.".to_owned()];

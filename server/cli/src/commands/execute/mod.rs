@@ -1,34 +1,33 @@
 //! Executes the requests of commands, either in the server or directly in the CLI process.
 //!
-//! `organisation` and `directory` call only [`Management`]. This file has what only the command line may do: it
-//! handles the store as a whole, the first administrator, and the secrets and users of MFA API keys.
+//! `accounts` calls only [`Administration`]. This file has what only the command line may do: it handles the store as a
+//! whole, and the secrets and users of MFA API keys.
 
+mod accounts;
 mod checks;
-mod directory;
 mod keep_alive;
 mod loss;
-mod organisation;
 
 use data_encoding::BASE64;
+use postern_admin::Administration;
 use postern_admin::status_api::Process;
-use postern_admin::{AdminError, AdminRefusal};
 use postern_backup_files::Export;
-use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
-use postern_core::model::Refusal;
 use postern_identity::audit::Action;
-use postern_management::Management;
-use postern_mfa_api::{AdminRotation, ApiCredentials, MfaApi, MfaApiRefusal};
+use postern_mfa_api::{AdminRotation, ApiCredentials, MfaApi};
 use postern_store::Reads;
 use postern_tasks::upkeep;
-use postern_web::api::ToProblem as _;
 use serde_json::json;
 use tokio::sync::mpsc::Sender;
 
-use super::protocol::{ApiKeysCommand, Failure, Output, Reply, Request};
-use super::text;
+use super::protocol::{ApiKeysCommand, Request};
+use crate::organisation;
 use crate::portal::CommandServices;
+use crate::reply::CommandError;
+use crate::reply::{Failure, Output, Reply};
 use crate::start_conditions::StartConditions;
+use crate::text;
 
 /// Executes and logs a request. `user` names the caller's Unix user, and who ran `sudo`. `process` is `None` unless
 /// this process serves the portal.
@@ -40,10 +39,9 @@ pub(super) async fn execute(
     replies: Sender<Reply>,
 ) {
     let command = request.name();
-    let admin = services.admin.clone().map(|admin| admin.for_command(user));
     let is_read_only = request.is_read_only();
 
-    let (mut outcome, reads) = Reads::track(Box::pin(dispatch(services, &admin, request, process, &replies))).await;
+    let (mut outcome, reads) = Reads::track(Box::pin(dispatch(services, request, user, process, &replies))).await;
     if !is_read_only
         && !matches!(outcome, Err(CommandError::Internal(_)))
         && let Err(error) = reads.confirm().await
@@ -68,12 +66,13 @@ pub(super) async fn execute(
 /// Returns the last reply. Streaming stops early if the caller disconnects.
 async fn dispatch(
     services: &CommandServices,
-    admin: &Management,
     request: Request,
+    user: &str,
     process: Option<&dyn Process>,
     replies: &Sender<Reply>,
 ) -> Result<Reply, CommandError> {
     let CommandServices { mfa_api, maintenance, .. } = services;
+    let admin = &services.admin.for_command(user);
     let actor = admin.caller().actor();
     // The other requests record their own events.
     if matches!(
@@ -87,20 +86,15 @@ async fn dispatch(
     }
 
     Ok(Reply::Done(match request {
-        Request::SetupLink => setup_link(services, admin).await?,
         Request::Accounts(command) => {
-            organisation::accounts(admin, command, process.and_then(Process::mail_failure), replies).await?
+            accounts::accounts(admin, command, process.and_then(Process::mail_failure), replies).await?
         }
-        Request::Invitations(command) => organisation::invitations(admin, command).await?,
-        Request::HardwareTokens(command) => organisation::hardware_tokens(admin, command).await?,
-        Request::Apps(command) => {
-            Box::pin(organisation::apps(admin, command, services.backend.settings.radius_address, replies)).await?
+        Request::Invitations(command) => accounts::invitations(admin, command).await?,
+        Request::Audit(command) => accounts::audit(admin, command, replies).await?,
+        Request::Organisation(request) => {
+            Box::pin(organisation::execute(&services.organisation, &services.backend.settings, request, user, replies))
+                .await?
         }
-        Request::Groups(command) => organisation::groups(admin, command).await?,
-        Request::Directory(command) => Box::pin(directory::execute(admin, command, replies)).await?,
-        Request::DirectorySummary => directory::summarize(admin).await?,
-        Request::Audit(command) => organisation::audit(admin, command, replies).await?,
-        Request::Gate(command) => organisation::gate(admin, command).await?,
         Request::ApiKeys(command) => api_keys(mfa_api, admin, command).await?,
         Request::RotateApiKey { old_key, old_secret, new_key, new_secret } => {
             let old = ApiCredentials { key: old_key.as_str(), secret: old_secret.expose() };
@@ -158,14 +152,7 @@ async fn dispatch(
     }))
 }
 
-async fn setup_link(services: &CommandServices, admin: &Management) -> Result<Output, CommandError> {
-    match services.setup.issue_link(admin.caller().actor()).await? {
-        Some(link) => Ok(Output::new(&link, text::setup_link)),
-        None => Err(CommandError::Refused { code: "has-administrator", message: text::HAS_ADMINISTRATOR.to_owned() }),
-    }
-}
-
-async fn api_keys(mfa_api: &MfaApi, admin: &Management, command: ApiKeysCommand) -> Result<Output, CommandError> {
+async fn api_keys(mfa_api: &MfaApi, admin: &Administration, command: ApiKeysCommand) -> Result<Output, CommandError> {
     let service = admin.api_keys();
     let actor = admin.caller().actor();
     let done = |()| Output::done();
@@ -203,75 +190,6 @@ fn rotation_result(AdminRotation { progress, can_send_email, review }: AdminRota
     }
 
     Output { text: paragraphs.join("\n"), json, has_failed: !progress.is_complete() }
-}
-
-/// Why a request has failed.
-enum CommandError {
-    /// `code` is logged, and `message` shown.
-    Refused {
-        code: &'static str,
-        message: String,
-    },
-    Internal(InternalError),
-}
-
-impl From<InternalError> for CommandError {
-    fn from(error: InternalError) -> Self {
-        Self::Internal(error)
-    }
-}
-
-impl From<AdminError> for CommandError {
-    fn from(error: AdminError) -> Self {
-        match error {
-            AdminError::InternalError(error) => error.into(),
-            AdminError::Refused(refusal) => {
-                let mut lines = text::lines([vec![refusal.message()], refusal.details()].concat());
-                if let AdminRefusal::Invalid(field) = refusal {
-                    lines.extend(text::example_value(field));
-                }
-                Self::Refused { code: refusal.to_problem().code(), message: lines.trim_end().to_owned() }
-            }
-        }
-    }
-}
-
-impl From<UseCaseError> for CommandError {
-    fn from(error: UseCaseError) -> Self {
-        AdminError::from(error).into()
-    }
-}
-
-impl From<UseCaseError<MfaApiRefusal>> for CommandError {
-    fn from(error: UseCaseError<MfaApiRefusal>) -> Self {
-        let refusal = match error {
-            UseCaseError::InternalError(error) => return error.into(),
-            UseCaseError::Refused(refusal) => refusal,
-        };
-        let message = match &refusal {
-            MfaApiRefusal::UnknownApiKey => "there is no such API key".to_owned(),
-            MfaApiRefusal::RotationUnfinished => {
-                "a rotation to this key is unfinished: finish it with `api-keys rotate`. Only if it \
-                 comes from a stranger's key, delete that key with its remaining users"
-                    .to_owned()
-            }
-            MfaApiRefusal::RotatedElsewhere => format!("{refusal}. A rotation by command cannot be undone"),
-            MfaApiRefusal::NeededForRecovery { .. } => {
-                format!(
-                    "{refusal}: take them back with `api-keys rotate` and the service's original key. To give them \
-                     up, delete the earlier keys first"
-                )
-            }
-            MfaApiRefusal::Shared(Refusal::AccountDisabled) => {
-                "the owner's account is disabled: enable it, or choose another owner".to_owned()
-            }
-            MfaApiRefusal::InvalidCredentials | MfaApiRefusal::HandedOver | MfaApiRefusal::TooManyApiKeys => {
-                refusal.to_string()
-            }
-            other => format!("refused: {}", other.code()),
-        };
-        Self::Refused { code: refusal.code(), message }
-    }
 }
 
 fn failed(message: &str) -> Reply {

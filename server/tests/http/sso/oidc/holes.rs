@@ -2,7 +2,7 @@
 
 use futures::future::join_all;
 use postern_applications::ApplicationFields;
-use postern_tasks::logout::GuardedResolver;
+use postern_organisation::tasks::logout::GuardedResolver;
 use postern_testing::Authenticator;
 use reqwest::dns::Resolve as _;
 use serde_json::json;

@@ -99,7 +99,7 @@ async fn other_flags_and_variables_are_kept_with_absolute_paths() {
 
     let config = installation.config();
     assert_eq!(config.backup.expect("backups").dir, installation.path("store/backups"));
-    assert_eq!(config.gate.cookie_domains, ["example.org", "example.net"]);
+    assert_eq!(config.organisation.gate.cookie_domains, ["example.org", "example.net"]);
     assert_eq!(config.settings.session_timeouts.idle.as_secs(), 8 * 3600);
     assert!(matches!(config.settings.sign_up, SignUp::Listed(_)));
     assert_eq!(config.gateway_key.expect("a key").expose(), "sixteen-letters-");

@@ -1,0 +1,41 @@
+//! The arguments that several commands share.
+
+use clap::{Args, Subcommand};
+use postern_core::model::Secret;
+use postern_web::ui::decode_text;
+use serde::{Deserialize, Serialize};
+
+#[derive(Debug, Args, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Account {
+    /// An email address, a user name or an id. A former address works only to show, disable or delete the account
+    #[arg(id = "account", value_name = "ACCOUNT", allow_hyphen_values = true)]
+    pub name: String,
+}
+
+/// The target of a command that cannot be undone, which asks for confirmation.
+#[derive(Debug, Args, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Confirmed<T: Args> {
+    #[command(flatten)]
+    pub target: T,
+    /// Skips the confirmation prompt
+    #[arg(long)]
+    #[serde(skip)]
+    pub yes: bool,
+}
+
+#[derive(Debug, Args)]
+#[command(arg_required_else_help = false)]
+pub struct CommandArgs<C: Subcommand> {
+    #[command(subcommand)]
+    pub command: C,
+    /// Prints JSON
+    #[arg(long, global = true)]
+    pub json: bool,
+}
+
+/// Reads an input file in the command's process, because the portal may not have access to it.
+pub fn read_text(path: &str) -> std::io::Result<Secret<String>> {
+    Ok(Secret::new(decode_text(Secret::new(std::fs::read(path)?).expose())))
+}

@@ -1,0 +1,149 @@
+//! Executes the commands for accounts, invitations and the audit log. Like the console and the admin API, they get
+//! nothing but an [`Administration`], so its rules and audit events apply to them too.
+
+use std::fmt::Debug;
+
+use futures::TryStreamExt as _;
+use postern_admin::Administration;
+use postern_admin::{
+    AccountAction, AccountOperation, AccountQuery, ActionOutcome, AuditQuery, ExportFormat, Result, parse_end_date,
+};
+use postern_core::metrics::best_effort;
+use postern_core::model::Language;
+use postern_identity::admission::Invitee;
+use postern_identity::people::{AccountOrder, LifecycleState};
+use serde_json::json;
+use tokio::sync::mpsc::Sender;
+
+use crate::commands::protocol::{AccountsCommand, AuditCommand, InvitationsCommand, InviteArgs};
+use crate::reply::{Output, Reply, load_all, send_chunks};
+use crate::text;
+
+pub async fn accounts(
+    admin: &Administration,
+    command: AccountsCommand,
+    mail_failure: Option<String>,
+    replies: &Sender<Reply>,
+) -> Result<Output> {
+    use AccountsCommand as Command;
+    let done = |()| Output::done();
+    Ok(match command {
+        Command::List { search, group, status, sort } => {
+            let sort = sort.or_else(|| Some(AccountOrder::Address.name().to_owned()));
+            let query = AccountQuery { search, group, status, sort, level: None };
+            let inspection = admin.inspection();
+            let mut batches = inspection.all_accounts(&query).await?;
+            while let Some(batch) = batches.try_next().await?
+                && replies.send(Reply::Accounts(batch)).await.is_ok()
+            {}
+            Output::done()
+        }
+        Command::Show(account) => Output::new(&admin.inspection().account(&account.name).await?, text::account),
+        Command::Why { account, from } => {
+            Output::done_with(&admin.diagnosis().diagnose(&account.name, from, mail_failure).await?)
+        }
+        Command::Action(command) => Box::pin(apply(admin, &command.account.name, &command.operation)).await?,
+        Command::ReleaseAddress { former_address } => done(admin.accounts().release_address(&former_address).await?),
+        Command::Invite(args) => invite(admin, args).await?,
+    })
+}
+
+async fn apply(admin: &Administration, account: &str, operation: &AccountOperation) -> Result<Output> {
+    let action = operation.action;
+    if action == AccountAction::Delete {
+        let lookup = admin.diagnosis().applications_without_logout(&account).await;
+        admin.apply(&account, operation).await?;
+        return Ok(access_ended(lookup));
+    }
+
+    Ok(match admin.apply(&account, operation).await? {
+        ActionOutcome::Done if action == AccountAction::Disable => {
+            access_ended(admin.diagnosis().applications_without_logout(&account).await)
+        }
+        ActionOutcome::Done => Output::done(),
+        ActionOutcome::State(state) if action == AccountAction::Enable => {
+            account_state(state, "enable the person in the directory")
+        }
+        ActionOutcome::State(state) => account_state(state, "run `postern accounts enable ACCOUNT`"),
+        ActionOutcome::RecoveryLink(link) => Output::new(&link, text::recovery_link),
+    })
+}
+
+/// Reports that an account is disabled or deleted, even if the lookup of its applications without a logout has failed.
+fn access_ended(lookup: Result<Vec<String>, impl Debug>) -> Output {
+    let names = best_effort("list_applications", lookup.map_err(|error| format!("{error:?}")));
+    let json = json!({ "done": true, "applications_without_logout": names });
+    Output::new(&json, |_| text::access_ended(names.as_deref()))
+}
+
+/// Confirms a change, and names the `remedy` if the account is disabled all the same.
+fn account_state(state: LifecycleState, remedy: &str) -> Output {
+    if state != LifecycleState::Disabled {
+        return Output::done();
+    }
+    Output { text: format!("Done. The account is still disabled: {remedy} to let it sign in.\n"), ..Output::done() }
+}
+
+async fn invite(admin: &Administration, args: InviteArgs) -> Result<Output> {
+    let InviteArgs { addresses, file, username: user_name, mut groups, language, until } = args;
+    let ends_at = until.map(|text| parse_end_date(&text, admin.time_zone())).transpose()?;
+    groups.sort();
+    groups.dedup();
+    let default_language = language.unwrap_or_default();
+
+    if let [address] = addresses.as_slice() {
+        let invitee =
+            Invitee { user_name, groups, language, ends_at, ..Invitee::new(address.clone(), default_language) };
+        let proposal = admin.invitations().propose_user_names(std::slice::from_ref(&invitee)).await?.pop();
+        let advice = proposal.map(|(address, name)| text::proposed_user_name(&address, &name)).unwrap_or_default();
+        let invitation = admin.invitations().invite(invitee).await?;
+        return Ok(Output::new(&invitation, |invitation| text::invitation(invitation) + &advice));
+    }
+
+    // Several addresses are validated as a whole, like a file. That refuses one user name for all of them.
+    let tag = language.map(Language::tag).unwrap_or_default();
+    let name = user_name.map(String::from).unwrap_or_default();
+    let header = "address,language,username\n".to_owned();
+    let rows = addresses.iter().fold(header, |csv, address| format!("{csv}{address},{tag},{name}\n"));
+    let csv = file.map_or(rows, |file| file.expose().clone());
+    let report = admin.invitations().import(&csv, &groups, default_language, ends_at).await?;
+    Ok(Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines())))
+}
+
+pub async fn invitations(admin: &Administration, command: InvitationsCommand) -> Result<Output> {
+    let service = admin.invitations();
+    Ok(match command {
+        InvitationsCommand::List => {
+            let mut all = load_all(|cursor| service.list(cursor)).await?;
+            all.sort_by(|a, b| a.address.address.cmp(&b.address.address));
+            Output::new(all.as_slice(), text::invitations)
+        }
+        InvitationsCommand::Resend(invited) => Output::new(&service.resend(&invited.address).await?, text::invitation),
+        InvitationsCommand::Revoke(invited) => service.revoke(&invited.address).await.map(|()| Output::done())?,
+    })
+}
+
+pub async fn audit(admin: &Administration, command: AuditCommand, replies: &Sender<Reply>) -> Result<Output> {
+    let AuditCommand::Export { account, application, action, since, until, csv } = command else {
+        let result = admin.audit().verify().await?;
+        return Ok(Output { has_failed: !result.problems.is_empty(), ..Output::new(&result, text::verification) });
+    };
+    let format = if csv { ExportFormat::Csv } else { ExportFormat::Jsonl };
+    let chunks =
+        admin.audit().export(&AuditQuery { account, application, action, search: None, since, until }, format).await?;
+    Ok(send_chunks(chunks, replies).await?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn disabling_succeeds_with_a_warning_if_the_applications_cannot_be_listed() {
+        let output = access_ended(Err("the store is unavailable"));
+
+        assert!(!output.has_failed);
+        assert_eq!(output.json, json!({ "done": true, "applications_without_logout": null }));
+        assert!(output.text.starts_with("Done.\nCould not list"), "{}", output.text);
+    }
+}

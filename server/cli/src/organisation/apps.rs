@@ -1,0 +1,330 @@
+//! The arguments of `postern apps` and `postern groups`.
+
+use clap::{ArgGroup, Args, Subcommand};
+use itertools::Itertools;
+use postern_applications::rules::Member;
+use postern_applications::{ApplicationFields, PathRuleFields};
+use postern_core::model::GroupName;
+use postern_identity::settings::parse::{self, NEVER};
+use serde::{Deserialize, Serialize};
+
+use crate::arguments::Confirmed;
+use crate::examples;
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum AppsCommand {
+    /// Adds an application. Without --group and --who, it admits every account
+    #[command(group = ArgGroup::new("connection").args(["recipe", "hosts", "redirect_uris", "radius_clients"]).required(true))]
+    #[command(
+        override_usage = "postern apps add <NAME> <--recipe|--host|--redirect-uri|--radius-client>\n       [OPTIONS]"
+    )]
+    #[command(after_help = examples(&[
+        "apps add Cloud --recipe nextcloud --url cloud.example.org --admin ada",
+        "apps add Wiki --host wiki.example.org --group staff",
+        "apps add Forge --redirect-uri https://forge.example.org/callback",
+        "apps add SSH --radius-client 10.0.0.0/24 --group it",
+    ]))]
+    Add {
+        /// The name that people see
+        name: String,
+        /// Sets up a known application at --url
+        #[arg(long, conflicts_with = "public", help_heading = "OpenID Connect")]
+        recipe: Option<String>,
+        /// Makes an account its administrator
+        #[arg(long, value_name = "ACCOUNT", help_heading = "OpenID Connect")]
+        #[arg(conflicts_with_all = ["hosts", "redirect_uris", "radius_clients"])]
+        admin: Option<String>,
+        /// Has no secret, and must use PKCE
+        #[arg(long, conflicts_with_all = ["hosts", "radius_clients"], help_heading = "OpenID Connect")]
+        public: bool,
+        #[command(flatten)]
+        settings: Box<AppSettings>,
+    },
+    /// Lists the applications that `add --recipe` knows
+    #[command(after_help = examples(&["apps recipes"]))]
+    Recipes,
+    /// Lists all applications
+    #[command(after_help = examples(&["apps list"]))]
+    List,
+    /// Shows an application's settings and its last refusals
+    #[command(after_help = examples(&["apps show Wiki"]))]
+    Show(App),
+    /// Prints an access review as CSV: who can open what, and why
+    #[command(after_help = examples(&["apps access", "apps access Wiki --json"]))]
+    Access {
+        /// The name or id of one application
+        application: Option<String>,
+        #[arg(from_global)]
+        json: bool,
+    },
+    /// Changes an application. A list replaces the old one; '' removes a setting
+    #[command(after_help = examples(&["apps update Wiki --level 3 --from 2027-03-22 --dry-run"]))]
+    Update {
+        #[command(flatten)]
+        application: App,
+        /// A new name
+        #[arg(long, value_name = "NAME")]
+        rename: Option<String>,
+        /// The day (in the portal's time zone) on which a stricter --level starts
+        #[arg(long, value_name = "DATE")]
+        from: Option<String>,
+        /// Only says whom the change would affect
+        #[arg(long)]
+        dry_run: bool,
+        #[command(flatten)]
+        settings: Box<AppSettings>,
+    },
+    /// Permanently deletes an application, and ends its tokens
+    #[command(after_help = examples(&["apps remove Wiki"]))]
+    Remove(Confirmed<App>),
+    /// Prints a new secret. The previous one works until it is removed
+    #[command(after_help = examples(&["apps new-secret Forge"]))]
+    NewSecret(App),
+    /// Ends the previous secret
+    #[command(after_help = examples(&["apps remove-previous-secret Forge"]))]
+    RemovePreviousSecret(App),
+    /// Publishes new keys for ID tokens, which begin to sign after a day
+    #[command(after_help = examples(&["apps rotate-keys"]))]
+    RotateKeys {
+        /// Signs with the new keys at once and withdraws the others, for example after a leak. Some sign-ins may fail
+        #[arg(long)]
+        drop_old: bool,
+    },
+}
+
+#[derive(Debug, Args, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct App {
+    /// The application's name or id
+    #[arg(id = "application", value_name = "APPLICATION")]
+    pub name: String,
+}
+
+/// What `add` and `update` can set.
+#[derive(Debug, Args, Serialize, Deserialize)]
+pub struct AppSettings {
+    /// Admits the members of a group (repeatable)
+    #[arg(long = "group", value_name = "GROUP")]
+    groups: Vec<GroupName>,
+    /// Admits an address, @domain or everyone (repeatable)
+    #[arg(long)]
+    who: Vec<String>,
+    /// The minimum level: 1, 2 (at first) or 3
+    #[arg(long, value_name = "N", value_parser = parse_level)]
+    level: Option<u8>,
+    /// The maximum age of the last proof, such as 10m, or never
+    #[arg(long, value_name = "DURATION", value_parser = parse_optional_seconds)]
+    fresh: Option<u64>,
+    /// Sends only these groups (repeatable)
+    #[arg(long = "send-group", value_name = "GROUP[=NAME]")]
+    send_groups: Vec<String>,
+    /// What the application is for
+    #[arg(long, value_name = "TEXT")]
+    description: Option<String>,
+    /// Where people open it
+    #[arg(long)]
+    url: Option<String>,
+    /// A host behind the reverse proxy (repeatable)
+    #[arg(long = "host", value_name = "HOST", help_heading = "Reverse proxy")]
+    hosts: Vec<String>,
+    /// Such as '/assets public' or '/admin level=3' (repeatable)
+    #[arg(long = "path", value_name = "RULE", value_parser = parse_path_rule, help_heading = "Reverse proxy")]
+    paths: Vec<PathRuleFields>,
+    /// Lets app passwords open level 3
+    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
+    #[arg(hide_possible_values = true, help_heading = "Reverse proxy")]
+    allow_app_passwords: Option<bool>,
+    /// Sends id, email or username
+    #[arg(long, value_name = "VALUE", help_heading = "Reverse proxy")]
+    remote_user: Option<String>,
+    /// The target after sign-in (repeatable)
+    #[arg(long = "redirect-uri", value_name = "URI", help_heading = "OpenID Connect")]
+    redirect_uris: Vec<String>,
+    /// Allows http on private networks
+    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
+    #[arg(hide_possible_values = true, help_heading = "OpenID Connect")]
+    allow_http: Option<bool>,
+    /// Granted without a request (repeatable)
+    #[arg(long = "scope", value_name = "SCOPE", help_heading = "OpenID Connect")]
+    scopes: Vec<String>,
+    /// Allows only these and openid; '' allows only openid (repeatable)
+    #[arg(long = "allowed-scope", value_name = "SCOPE", help_heading = "OpenID Connect")]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    allowed_scopes: Vec<String>,
+    /// From a token's last use; 30d at first
+    #[arg(long, value_name = "DURATION", value_parser = parse::seconds, help_heading = "OpenID Connect")]
+    refresh_lifetime: Option<u64>,
+    /// For ID tokens: RS256 (at first) or ES256
+    #[arg(long, value_name = "NAME", help_heading = "OpenID Connect")]
+    algorithm: Option<String>,
+    /// A target after sign-out (repeatable)
+    #[arg(long = "post-logout-redirect-uri", value_name = "URI", help_heading = "OpenID Connect")]
+    post_logout_redirect_uris: Vec<String>,
+    /// Where logouts are sent
+    #[arg(long, value_name = "URI", help_heading = "OpenID Connect")]
+    backchannel_logout_uri: Option<String>,
+    /// Source range (repeatable)
+    #[arg(long = "radius-client", value_name = "CIDR", help_heading = "RADIUS")]
+    radius_clients: Vec<String>,
+    /// Sends groups as class or filter-id
+    #[arg(long, value_name = "ATTRIBUTE", help_heading = "RADIUS")]
+    radius_groups: Option<String>,
+    /// Answers unsigned requests
+    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
+    #[arg(hide_possible_values = true, help_heading = "RADIUS")]
+    allow_missing_message_authenticator: Option<bool>,
+}
+
+impl From<AppSettings> for ApplicationFields {
+    fn from(settings: AppSettings) -> Self {
+        let groups = settings.groups.into_iter().map(|group| Member::Group(group).to_string());
+        Self {
+            description: settings.description,
+            url: settings.url,
+            who: given(groups.chain(settings.who).collect()),
+            level: settings.level,
+            fresh: settings.fresh,
+            send_groups: given(settings.send_groups),
+            hosts: given(settings.hosts),
+            paths: given(settings.paths),
+            allow_app_passwords: settings.allow_app_passwords,
+            remote_user: settings.remote_user,
+            redirect_uris: given(settings.redirect_uris),
+            post_logout_redirect_uris: given(settings.post_logout_redirect_uris),
+            backchannel_logout_uri: settings.backchannel_logout_uri,
+            algorithm: settings.algorithm,
+            scopes: given(settings.scopes),
+            allowed_scopes: given(settings.allowed_scopes),
+            refresh_lifetime: settings.refresh_lifetime,
+            allow_http: settings.allow_http,
+            radius_clients: given(settings.radius_clients),
+            radius_groups: settings.radius_groups,
+            require_message_authenticator: settings.allow_missing_message_authenticator.map(|allows| !allows),
+            ..Self::default()
+        }
+    }
+}
+
+/// Returns the values of an option that can be repeated, or `None` if it was not given. An empty value gives an empty
+/// list.
+fn given<T: Default + PartialEq>(values: Vec<T>) -> Option<Vec<T>> {
+    (!values.is_empty()).then(|| values.into_iter().filter(|value| *value != T::default()).collect())
+}
+
+fn parse_level(text: &str) -> Result<u8, String> {
+    parse::integer(1..=3)(text)
+}
+
+/// `never` and an empty text give 0, which removes the setting.
+fn parse_optional_seconds(text: &str) -> Result<u64, String> {
+    if text.is_empty() || text == NEVER { Ok(0) } else { parse::seconds(text) }
+}
+
+fn parse_path_rule(text: &str) -> Result<PathRuleFields, String> {
+    let mut words = text.split_whitespace();
+    let mut rule = PathRuleFields { path: words.next().unwrap_or_default().to_owned(), ..PathRuleFields::default() };
+    let list = |text: &str| text.split_terminator(',').map(str::to_owned).collect::<Vec<_>>();
+
+    for word in words {
+        match word.split_once('=') {
+            None if word == "public" => rule.public = true,
+            Some(("who", value)) => rule.who.get_or_insert_default().extend(list(value)),
+            Some(("methods", value)) if !value.is_empty() => rule.methods.extend(list(value)),
+            Some(("level", _)) if rule.level.is_some() => return Err("level= is given twice".to_owned()),
+            Some(("fresh", _)) if rule.fresh.is_some() => return Err("fresh= is given twice".to_owned()),
+            Some(("level", value)) => rule.level = Some(parse_level(value)?),
+            Some(("fresh", value)) => rule.fresh = Some(parse::seconds(value)?),
+            _ => return Err(format!("expected public, who=, level=, fresh= or methods= instead of {word:?}")),
+        }
+    }
+    Ok(rule)
+}
+
+/// Writes a rule as `--path` takes it.
+pub(super) fn format_path_rule(PathRuleFields { path, methods, public, who, level, fresh }: &PathRuleFields) -> String {
+    let words = [
+        Some(path.clone()),
+        public.then(|| "public".to_owned()),
+        who.as_ref().map(|who| format!("who={}", who.join(","))),
+        level.map(|level| format!("level={level}")),
+        fresh.map(|secs| format!("fresh={}", format_seconds(secs))),
+        (!methods.is_empty()).then(|| format!("methods={}", methods.join(","))),
+    ];
+    words.into_iter().flatten().join(" ")
+}
+
+/// Writes a duration in the largest unit that divides it, such as `90d`.
+pub(super) fn format_seconds(secs: u64) -> String {
+    let units = [(86_400, 'd'), (3_600, 'h'), (60, 'm')];
+    let (length, unit) = units.into_iter().find(|(length, _)| secs.is_multiple_of(*length)).unwrap_or((1, 's'));
+    format!("{}{unit}", secs / length)
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum GroupsCommand {
+    /// Creates a group
+    #[command(after_help = examples(&["groups create staff"]))]
+    Create {
+        /// The name: letters, digits, dots, dashes and underscores
+        name: GroupName,
+        /// What the group is for
+        #[arg(long, value_name = "TEXT")]
+        description: Option<String>,
+    },
+    /// Lists all groups, with the number of their members and their applications
+    #[command(after_help = examples(&["groups list"]))]
+    List,
+    /// Renames a group. Applications see the new name
+    #[command(after_help = examples(&["groups rename staff employees"]))]
+    Rename {
+        /// The current name
+        name: GroupName,
+        /// The new name
+        new_name: GroupName,
+    },
+    /// Sets the description of a group
+    #[command(after_help = examples(&["groups describe staff Employees"]))]
+    Describe {
+        /// The name
+        name: GroupName,
+        /// The new description. An empty one removes it
+        description: String,
+    },
+    /// Deletes a group that no application uses
+    #[command(after_help = examples(&["groups delete interns"]))]
+    Delete(Confirmed<Group>),
+}
+
+#[derive(Debug, Args, Serialize, Deserialize)]
+pub struct Group {
+    /// The name
+    pub name: GroupName,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn path_rule_is_written_as_it_is_read() {
+        for text in
+            ["/assets public", "/admin who=group:it,ada@example.org level=3 fresh=10m methods=GET,POST", "/old who="]
+        {
+            assert_eq!(format_path_rule(&parse_path_rule(text).expect(text)), text);
+        }
+    }
+
+    #[test]
+    fn never_removes_a_duration() {
+        assert_eq!(parse_optional_seconds("never"), Ok(0));
+    }
+
+    #[test]
+    fn mistake_in_a_path_rule_is_refused() {
+        for text in ["/admin levle=3", "/admin level=three", "/admin fresh=0s", "/admin methods=", "/admin group:it"] {
+            assert!(parse_path_rule(text).is_err(), "{text}");
+        }
+    }
+}

@@ -1,0 +1,127 @@
+//! `postern directory …`. The process that has the store does the run. The command shows its progress and formats its
+//! result, so that the portal needs little memory for a report on many people.
+
+pub(super) mod doctor;
+mod execute;
+mod protocol;
+mod report_text;
+mod status_text;
+
+use anyhow::{Context as _, Result};
+use indicatif::ProgressBar;
+use postern_config::Config;
+use postern_directory::{Hold, Outcome, Progress, RunKind};
+use postern_management::{DirectoryDetails, RunResult};
+
+pub(super) use self::execute::{execute, summarize};
+use self::protocol::{FinishedRun, RunMessage};
+use self::report_text::read_problem;
+use super::arguments::DirectoryCommand;
+use super::request::Request;
+use crate::progress;
+use crate::reply::{OnReply, Output, Reply, print_result};
+
+/// Runs `postern directory …`.
+///
+/// # Errors
+///
+/// Fails if the portal refuses, or if the run has failed or has not done what was asked.
+pub async fn run(
+    config: &Config,
+    command: DirectoryCommand,
+    as_json: bool,
+    send: &impl AsyncFn(Request, OnReply<'_>) -> Result<Output>,
+) -> Result<()> {
+    let output = match command {
+        DirectoryCommand::Status => status(send).await,
+        DirectoryCommand::Test => test_connection(config, send).await,
+        DirectoryCommand::Unlink(_) => send(Request::Directory(command), &mut |_| Ok(())).await,
+        _ => follow_run(command, send).await.map(|run| run_output(&run)),
+    };
+    print_result(output, as_json)
+}
+
+async fn status(send: &impl AsyncFn(Request, OnReply<'_>) -> Result<Output>) -> Result<Output> {
+    let details: DirectoryDetails = Request::Directory(DirectoryCommand::Status).fetch(send).await?;
+    Ok(Output::new(&details, status_text::status))
+}
+
+/// Also says what counts as disabled, because a lock in any other attribute goes unnoticed.
+async fn test_connection(
+    config: &Config,
+    send: &impl AsyncFn(Request, OnReply<'_>) -> Result<Output>,
+) -> Result<Output> {
+    let run = follow_run(DirectoryCommand::Test, send).await?;
+    let mut output = run_output(&run);
+
+    if let Some(ldap) = config.organisation.ldap.as_ref().filter(|_| !output.has_failed) {
+        let attributes = postern_organisation::ldap::status_attributes(ldap.kind);
+        output.json["status_attributes"] = attributes.into();
+        output.text += &crate::text::lines([
+            "Only these attributes disable an entry, and only if ldap.bind_dn may read them:".to_owned(),
+            format!("  {}", attributes.join(", ")),
+        ]);
+    }
+    Ok(output)
+}
+
+/// Starts a run, and shows its progress until it has ended.
+async fn follow_run(
+    command: DirectoryCommand,
+    send: &impl AsyncFn(Request, OnReply<'_>) -> Result<Output>,
+) -> Result<FinishedRun> {
+    let mut indicator = progress::spinner("Reading the directory");
+    let mut finished = None;
+    let mut on_reply = |reply| {
+        if let Reply::Message(message) = reply {
+            match serde_json::from_value(message)? {
+                RunMessage::Progress(progress) => show_progress(&mut indicator, &progress),
+                RunMessage::Finished(run) => finished = Some(*run),
+            }
+        }
+        Ok(())
+    };
+    send(Request::Directory(command), &mut on_reply).await?;
+    finished.context("unexpected reply from the portal")
+}
+
+/// Replaces the spinner with a bar once the number of changes is known.
+fn show_progress(indicator: &mut ProgressBar, progress: &Progress) {
+    if let (None, Some(total)) = (indicator.length(), progress.total) {
+        *indicator = progress::bar("Applying changes", total as u64);
+    }
+    indicator.set_position(progress.done as u64);
+}
+
+fn run_output(FinishedRun { result, invites }: &FinishedRun) -> Output {
+    let mut output = Output::new(result, |result| report_text::result(result, *invites));
+    if let Some(error) = error(result) {
+        output.json["error"] = error.clone().into();
+        output.text += &crate::text::lines([error]);
+        output.has_failed = true;
+    }
+    output
+}
+
+/// Returns why the command exits with 1.
+fn error(RunResult { run, report }: &RunResult) -> Option<String> {
+    if let Some(failure) = &run.failure {
+        return Some(failure.message());
+    }
+    let is_first_run = report.as_ref().is_some_and(|report| report.hold == Some(Hold::FirstRun));
+    let text = match (run.kind, run.outcome) {
+        (RunKind::Test, _) => read_problem(run.read.as_ref()?)?,
+        (RunKind::Link, Outcome::ChangedSincePreview) => {
+            "The entry was not linked, because it has no conflict about this address that linking resolves."
+        }
+        (_, Outcome::ChangedSincePreview) => {
+            "The changes that wait are not the confirmed ones, so they were not applied. Review them again."
+        }
+        (RunKind::Manual | RunKind::Confirmation, Outcome::Held) if !is_first_run => "The run is held.",
+        _ => return None,
+    };
+    Some(text.to_owned())
+}
+
+#[cfg(test)]
+mod tests;

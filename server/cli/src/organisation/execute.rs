@@ -1,0 +1,212 @@
+//! Executes the organisation's requests, in the process that has the store. Like the console and the admin API, they
+//! get a [`Management`], so its rules and audit events apply to them too.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::SocketAddr;
+
+use futures::TryStreamExt as _;
+use postern_admin::{AccountQuery, Result};
+use postern_applications::{ApplicationFields, RecipeChoice};
+use postern_core::model::{GroupName, Secret};
+use postern_identity::Settings;
+use postern_management::{
+    ApplicationAdmins, ApplicationCredentials, GroupFields, HardwareTokenView, Management, ReviewFormat,
+};
+use postern_setup::{IssuedSetupLink, Setup};
+use serde_json::json;
+use tokio::sync::mpsc::Sender;
+
+use super::apps::{AppsCommand, GroupsCommand};
+use super::arguments::{AccountsCommand, GateCommand, GroupCommand, HardwareTokensCommand, RoleCommand};
+use super::request::Request;
+use super::{apps_text, directory, recipes};
+use crate::reply::{CommandError, Output, Reply, load_all, send_chunks};
+use crate::text::{self, sanitize, table};
+
+/// Why there is no set-up link, and what to do instead.
+const HAS_ADMINISTRATOR: &str = "\
+this portal already has an administrator. Use one of these commands instead:
+  postern accounts list --status has-role             shows who it is
+  postern accounts recovery-link ACCOUNT              lets them add a new passkey
+  postern accounts approve-key ACCOUNT APPROVAL_CODE  makes it a console passkey
+  postern accounts role grant ACCOUNT administrator   appoints another administrator";
+
+/// The services that the organisation's commands use.
+pub struct OrganisationServices {
+    pub management: Management,
+    pub setup: Setup,
+}
+
+/// Executes a request of this Unix user.
+pub async fn execute(
+    services: &OrganisationServices,
+    settings: &Settings,
+    request: Request,
+    user: &str,
+    replies: &Sender<Reply>,
+) -> Result<Output, CommandError> {
+    let admin = &services.management.clone().map(|admin| admin.for_command(user));
+    Ok(match request {
+        Request::SetupLink => setup_link(services, admin).await?,
+        Request::Accounts(command) => accounts(admin, command).await?,
+        Request::HardwareTokens(command) => hardware_tokens(admin, command).await?,
+        Request::Apps(command) => Box::pin(apps(admin, command, settings.radius_address, replies)).await?,
+        Request::Groups(command) => groups(admin, command).await?,
+        Request::Directory(command) => Box::pin(directory::execute(admin, command, replies)).await?,
+        Request::DirectorySummary => directory::summarize(admin).await?,
+        Request::Gate(command) => gate(admin, command).await?,
+    })
+}
+
+async fn setup_link(services: &OrganisationServices, admin: &Management) -> Result<Output, CommandError> {
+    match services.setup.issue_link(admin.caller().actor()).await? {
+        Some(link) => Ok(Output::new(&link, setup_link_text)),
+        None => Err(CommandError::Refused { code: "has-administrator", message: HAS_ADMINISTRATOR.to_owned() }),
+    }
+}
+
+async fn accounts(admin: &Management, command: AccountsCommand) -> Result<Output> {
+    let done = |()| Output::done();
+    Ok(match command {
+        AccountsCommand::Group(GroupCommand::Add(member)) => {
+            let is_created = admin.groups().add_member(&member.account.name, &member.group).await?;
+            let created = if is_created { text::created_group(&member.group) } else { String::new() };
+            Output::new(&json!({ "done": true, "group_created": is_created }), |_| format!("{created}Done.\n"))
+        }
+        AccountsCommand::Group(GroupCommand::Remove(member)) => {
+            done(admin.groups().remove_member(&member.account.name, &member.group).await?)
+        }
+        AccountsCommand::Group(GroupCommand::List) => {
+            let mut groups = BTreeMap::<_, BTreeSet<_>>::new();
+            let inspection = admin.inspection();
+            let mut batches = inspection.all_accounts(&AccountQuery::default()).await?;
+            while let Some(batch) = batches.try_next().await? {
+                for account in batch {
+                    for group in account.groups {
+                        groups.entry(group).or_default().insert(account.address.address.clone());
+                    }
+                }
+            }
+            Output::new(&groups, groups_text)
+        }
+        AccountsCommand::Role(RoleCommand::Grant { account, role, key }) => {
+            done(admin.roles().grant_role(&account.name, role, key.as_deref()).await?)
+        }
+        AccountsCommand::Role(RoleCommand::Revoke(account)) => done(admin.roles().revoke_role(&account.name).await?),
+    })
+}
+
+async fn apps(
+    admin: &Management,
+    command: AppsCommand,
+    radius_address: Option<SocketAddr>,
+    replies: &Sender<Reply>,
+) -> Result<Output> {
+    let service = admin.applications();
+    let credentials = |credentials: &ApplicationCredentials| apps_text::credentials(credentials, radius_address);
+
+    Ok(match command {
+        AppsCommand::Add { name, recipe, admin: account, public, settings } => {
+            let mut fields =
+                ApplicationFields { name: Some(name), public: public.then_some(true), ..(*settings).into() };
+            fields.recipe = recipe.map(|id| RecipeChoice::new(id, fields.url.take()));
+            fields.who.get_or_insert_with(|| vec!["everyone".to_owned()]);
+
+            let administrators = account.map(ApplicationAdmins::Account);
+            Output::new(&service.register_with(&fields, administrators.as_ref()).await?, credentials)
+        }
+        AppsCommand::Recipes => recipes::list(),
+        AppsCommand::List => Output::new(service.list().await?.as_slice(), apps_text::applications),
+        AppsCommand::Show(application) => Output::new(&service.get(&application.name).await?, apps_text::details),
+        AppsCommand::Access { application, json } => {
+            let format = if json { ReviewFormat::Json } else { ReviewFormat::Csv };
+            let chunks = admin.access_review().export(application.as_deref(), format).await?;
+            send_chunks(chunks, replies).await?
+        }
+        AppsCommand::Update { application, rename, from, dry_run, settings } => {
+            let fields = ApplicationFields { name: rename, level_from: from, ..(*settings).into() };
+            let change = if dry_run {
+                service.preview_change(&application.name, &fields).await?
+            } else {
+                service.change(&application.name, &fields).await?
+            };
+            Output::new(&change, apps_text::change)
+        }
+        AppsCommand::Remove(application) => service.remove(&application.target.name).await.map(|()| Output::done())?,
+        AppsCommand::NewSecret(application) => {
+            Output::new(&service.replace_secret(&application.name).await?, credentials)
+        }
+        AppsCommand::RemovePreviousSecret(application) => {
+            service.remove_previous_secret(&application.name).await.map(|()| Output::done())?
+        }
+        AppsCommand::RotateKeys { drop_old } => {
+            let from = service.rotate_signing_keys(drop_old).await?.rfc3339();
+            Output::new(&json!({ "signs_from": from }), |_| format!("New keys are published, and sign from {from}.\n"))
+        }
+    })
+}
+
+async fn groups(admin: &Management, command: GroupsCommand) -> Result<Output> {
+    let service = admin.groups();
+    Ok(match command {
+        GroupsCommand::Create { name, description } => {
+            let group = service.create(&GroupFields { name: Some(name.into()), description }).await?;
+            Output::new(&group, |group| format!("Created the group {}.\n", group.name))
+        }
+        GroupsCommand::List => Output::new(service.list().await?.as_slice(), apps_text::groups),
+        GroupsCommand::Rename { name, new_name } => {
+            let fields = GroupFields { name: Some(new_name.into()), description: None };
+            Output::new(&service.change(&name, &fields).await?, apps_text::renamed_group)
+        }
+        GroupsCommand::Describe { name, description } => {
+            let group = service.change(&name, &GroupFields { name: None, description: Some(description) }).await?;
+            Output::done_with(&group)
+        }
+        GroupsCommand::Delete(confirmed) => {
+            let group = service.delete(&confirmed.target.name).await?;
+            Output::new(&group, |group| format!("Deleted the group {}. Members: {}.\n", group.name, group.members))
+        }
+    })
+}
+
+async fn hardware_tokens(admin: &Management, command: HardwareTokensCommand) -> Result<Output> {
+    let service = admin.hardware_tokens();
+    let done = |()| Output::done();
+    Ok(match command {
+        HardwareTokensCommand::Import { file, password } => {
+            let password = password.as_ref().map_or("", |password| password.expose().trim_end_matches(['\r', '\n']));
+            let report = service.import(file, Secret::new(password.to_owned())).await?;
+            Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines()))
+        }
+        HardwareTokensCommand::List => {
+            let all = load_all(|cursor| service.list(cursor)).await?;
+            Output::new(all.as_slice(), hardware_tokens_text)
+        }
+        HardwareTokensCommand::Assign { serial, account } => done(service.assign(&serial, Some(&account.name)).await?),
+        HardwareTokensCommand::Unassign { serial } => done(service.assign(&serial, None).await?),
+    })
+}
+
+async fn gate(admin: &Management, GateCommand::Check { account, url }: GateCommand) -> Result<Output> {
+    let verdict = admin.diagnosis().check_access(&account.name, &url).await?;
+    Ok(Output { has_failed: !verdict.is_allowed(), ..Output::new(&verdict, |it| text::lines([it.describe()])) })
+}
+
+fn setup_link_text(link: &IssuedSetupLink) -> String {
+    let purpose = "Open this link in your browser to create the first administrator.";
+    format!("{}\n{purpose} It works once, until {}.\n", link.url.expose(), link.expires_at)
+}
+
+fn groups_text(groups: &BTreeMap<GroupName, BTreeSet<String>>) -> String {
+    let members = groups.iter().flat_map(|(group, accounts)| accounts.iter().map(move |account| (group, account)));
+    let rows = members.map(|(group, account)| [group.to_string(), sanitize(account)]);
+    table(["GROUP", "ACCOUNT"], rows)
+}
+
+fn hardware_tokens_text(tokens: &[HardwareTokenView]) -> String {
+    let row = |token: &HardwareTokenView| {
+        let confirmed = if token.confirmed { "yes" } else { "no" };
+        [&token.serial, &token.kind, token.user.as_deref().unwrap_or("none"), confirmed].map(str::to_owned)
+    };
+    table(["SERIAL", "KIND", "ACCOUNT", "CONFIRMED"], tokens.iter().map(row))
+}

@@ -1,0 +1,281 @@
+//! The `ldap.*` settings.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::model::{GroupName, Secret};
+use postern_directory::{DirectorySettings, GroupMapping};
+use postern_identity::settings;
+use postern_identity::settings::{Field, ParseResult, Reader, Secrecy, expected, optional, setting};
+use postern_platform::tls_client::Trust;
+use rustls::ClientConfig;
+use rustls::client::Resumption;
+use toml::de::DeValue;
+use url::{Host, Url};
+
+use super::distinguished_name::Dn;
+use crate::mail::is_loopback_host;
+use crate::parse::{self, duration, from_str, one_of};
+
+settings! {
+    struct LdapSection {
+        /// `ldaps://host` or `ldaps://host:port` of the directory that people and groups come from. If unset, none is
+        /// read.
+        url: Option<Url> = optional("ldap.url", parse_url),
+        /// `openldap` or `active-directory`.
+        kind: LdapKind = setting(
+            "ldap.kind",
+            "openldap",
+            one_of([("openldap", LdapKind::OpenLdap), ("active-directory", LdapKind::ActiveDirectory)]),
+        ),
+        /// DN of the account that reads the directory. Active Directory also accepts `name@domain`. Required with
+        /// `ldap.url`.
+        bind_dn: Option<String> = optional("ldap.bind_dn", parse::line),
+        /// Password of `ldap.bind_dn`. Required with `ldap.url`.
+        bind_password: Option<Secret<String>> =
+            optional("ldap.bind_password", |text| Ok(Secret::new(text.to_owned()))).confidential(Secrecy::Secret),
+        /// PEM file with the CA certificates to trust for the directory, instead of the system's.
+        trust: Option<Trust> = optional("ldap.ca_file", |path| Trust::from_file("ldap", &parse::file(path)?)),
+        /// PEM file with the client certificate chain, for a directory that requires one.
+        certificate_file: Option<PathBuf> = optional("ldap.certificate_file", parse::file),
+        /// PEM file with the client certificate's private key.
+        key_file: Option<PathBuf> = optional("ldap.key_file", parse::file),
+        /// Allows an `ldap://` URL of another machine. The password is then sent unencrypted, and anyone on the network
+        /// can forge the directory's answers.
+        allow_plaintext: bool = setting("ldap.allow_plaintext", "false", from_str::<bool>("true or false")),
+        /// DN below which people are searched. Required with `ldap.url`.
+        base_dn: Option<String> = optional("ldap.base_dn", parse_dn),
+        /// Filter that selects people, including disabled ones. If unset, `(objectClass=inetOrgPerson)`, or
+        /// `(&(objectCategory=person)(objectClass=user))` for Active Directory.
+        user_filter: Option<String> = optional("ldap.user_filter", parse_filter),
+        /// Attribute with a person's email addresses, such as `userPrincipalName`.
+        address_attribute: String = setting("ldap.address_attribute", "mail", parse_attribute),
+        /// Attribute that ties an entry to its account. Its values must never change, be reused, or be writable by
+        /// people. If unset, `entryUUID`, or `objectGUID` for Active Directory.
+        id_attribute: Option<String> = optional("ldap.id_attribute", parse_attribute),
+        /// Table of Postern's groups and the DNs of the directory's groups that they follow. In a variable or a flag,
+        /// write `{ staff = "cn=staff,dc=example,dc=org" }`.
+        groups: Option<Vec<GroupMapping>> = optional("ldap.groups", parse_groups).allow_table(),
+        /// Interval between runs: 1m to 1440m.
+        every: Duration = setting("ldap.every", "15m", duration(1..=1440, "m")),
+        /// Emails an invitation to each person who joins.
+        invite: bool = setting("ldap.invite", "false", from_str::<bool>("true or false")),
+    }
+}
+
+/// The validated `ldap.*` settings of a portal that has a directory.
+#[derive(Clone, Debug)]
+pub struct LdapSettings {
+    /// Has a scheme, a host and perhaps a port, and nothing else.
+    pub url: Url,
+    pub kind: LdapKind,
+    pub bind_dn: String,
+    pub bind_password: Secret<String>,
+    /// `None` without TLS.
+    pub tls: Option<Arc<ClientConfig>>,
+    pub allow_plaintext: bool,
+    pub base_dn: String,
+    pub user_filter: String,
+    pub address_attribute: String,
+    pub id_attribute: String,
+    pub groups: Vec<GroupMapping>,
+    pub every: Duration,
+    pub invite: bool,
+}
+
+/// The kind of server, which decides what attributes mean and how groups are read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LdapKind {
+    OpenLdap,
+    ActiveDirectory,
+}
+
+impl LdapSettings {
+    /// Returns whether the connection has no TLS, on loopback or not.
+    pub fn is_plaintext(&self) -> bool {
+        !has_tls(&self.url)
+    }
+
+    /// Returns the settings that do not depend on the protocol.
+    pub fn directory(&self) -> DirectorySettings {
+        let url = self.url.to_string();
+        DirectorySettings { url, every: self.every, invites: self.invite, groups: self.groups.clone() }
+    }
+}
+
+impl LdapKind {
+    fn default_id_attribute(self) -> &'static str {
+        match self {
+            Self::OpenLdap => "entryUUID",
+            Self::ActiveDirectory => "objectGUID",
+        }
+    }
+
+    fn default_user_filter(self) -> &'static str {
+        match self {
+            Self::OpenLdap => "(objectClass=inetOrgPerson)",
+            // The class alone also matches computers.
+            Self::ActiveDirectory => "(&(objectCategory=person)(objectClass=user))",
+        }
+    }
+}
+
+pub(super) fn section() -> Field<Option<LdapSettings>> {
+    LdapSection::section().validate(|section, reader| {
+        if reader.is_set("ldap.url") {
+            return validate(section, reader).map(Some);
+        }
+        let stray = reader.values.keys().copied().find(|name| name.starts_with("ldap.") && reader.is_set(name));
+        if let Some(name) = stray {
+            reader.require_with("ldap.url", name);
+        }
+        Some(None)
+    })
+}
+
+fn validate(section: LdapSection, reader: &mut Reader) -> Option<LdapSettings> {
+    let LdapSection { kind, allow_plaintext, every, invite, .. } = section;
+    reader.require_with("ldap.bind_dn", "ldap.url");
+    reader.require_with("ldap.base_dn", "ldap.url");
+    reader.require_with("ldap.key_file", "ldap.certificate_file");
+    reader.require_with("ldap.certificate_file", "ldap.key_file");
+
+    if !reader.is_set("ldap.bind_password_file") {
+        reader.require_with("ldap.bind_password", "ldap.url");
+    }
+    if !reader.is_set("smtp.url") {
+        reader.error("ldap.url", "needs smtp.url; without it Postern is a demo, whose console is open to everyone. The command `demo` ignores the directory");
+    }
+    // Google's directory issues a plain user name along with its client certificate.
+    if kind == LdapKind::OpenLdap && section.bind_dn.is_some() && section.certificate_file.is_none() {
+        reader.parse("ldap.bind_dn", parse_bind_dn);
+    }
+
+    let url = section.url?;
+    let tls = if has_tls(&url) {
+        let identity = section.certificate_file.as_deref().zip(section.key_file.as_deref());
+        Some(tls_config(section.trust, identity, reader)?)
+    } else {
+        validate_plaintext(&url, allow_plaintext, reader);
+        None
+    };
+
+    Some(LdapSettings {
+        url,
+        kind,
+        bind_dn: section.bind_dn?,
+        bind_password: section.bind_password?,
+        tls,
+        allow_plaintext,
+        base_dn: section.base_dn?,
+        user_filter: section.user_filter.unwrap_or_else(|| kind.default_user_filter().to_owned()),
+        address_attribute: section.address_attribute,
+        id_attribute: section.id_attribute.unwrap_or_else(|| kind.default_id_attribute().to_owned()),
+        groups: section.groups.unwrap_or_default(),
+        every,
+        invite,
+    })
+}
+
+fn has_tls(url: &Url) -> bool {
+    url.scheme() == "ldaps"
+}
+
+fn validate_plaintext(url: &Url, is_allowed: bool, reader: &mut Reader) {
+    let host = url.host_str().unwrap_or_default().trim_matches(['[', ']']);
+    if !is_allowed && !is_loopback_host(host) {
+        let message = "would send the password unencrypted, because StartTLS is not supported; turn on LDAPS in the \
+                       directory and use ldaps://, or set ldap.allow_plaintext";
+        reader.error("ldap.url", message);
+    }
+    for name in ["ldap.ca_file", "ldap.certificate_file"] {
+        if reader.is_set(name) {
+            reader.error(name, "needs TLS, and StartTLS is not supported; use an ldap.url that starts with ldaps");
+        }
+    }
+}
+
+fn tls_config(
+    trust: Option<Trust>,
+    identity: Option<(&Path, &Path)>,
+    reader: &mut Reader,
+) -> Option<Arc<ClientConfig>> {
+    let trust = trust.unwrap_or_else(Trust::system);
+    if trust.is_empty() && !reader.is_set("ldap.ca_file") {
+        reader.error("ldap.url", format!("{}, or set ldap.ca_file", parse::NO_SYSTEM_ROOTS));
+    }
+
+    match trust.client_config("ldap", identity) {
+        Ok(mut config) => {
+            // A resumed session would skip the certificates, which a test of the connection must check.
+            config.resumption = Resumption::disabled();
+            Some(Arc::new(config))
+        }
+        Err(message) => {
+            reader.error("ldap.certificate_file", message);
+            None
+        }
+    }
+}
+
+/// Errors omit the URL, which may contain a password.
+fn parse_url(text: &str) -> ParseResult<Url> {
+    let url = Url::parse(text).ok().filter(|url| {
+        let has_credentials = !url.username().is_empty() || url.password().is_some();
+        let has_more = !matches!(url.path(), "" | "/") || url.query().is_some() || url.fragment().is_some();
+        matches!(url.scheme(), "ldap" | "ldaps") && url.has_host() && !has_credentials && !has_more
+    });
+    let url = url.ok_or("expected ldaps://host or ldaps://host:port, without credentials or a DN")?;
+    // ldap3 passes the address to rustls with its brackets.
+    if has_tls(&url) && matches!(url.host(), Some(Host::Ipv6(_))) {
+        return Err("a certificate cannot be checked against an IPv6 address; use a host name".to_owned());
+    }
+    Ok(url)
+}
+
+fn parse_dn(text: &str) -> ParseResult<String> {
+    Dn::parse(text).map(|_| text.to_owned()).ok_or_else(|| expected("a DN such as ou=people,dc=example,dc=org", text))
+}
+
+fn parse_bind_dn(text: &str) -> ParseResult<String> {
+    let wanted = "a DN such as cn=postern,dc=example,dc=org (name@domain needs ldap.kind = \"active-directory\")";
+    parse_dn(text).map_err(|_| expected(wanted, text))
+}
+
+fn parse_filter(text: &str) -> ParseResult<String> {
+    if text.starts_with('(') && ldap3::parse_filter(text).is_ok() {
+        return Ok(text.to_owned());
+    }
+    Err(expected("an LDAP filter in parentheses, such as (objectClass=inetOrgPerson)", text))
+}
+
+/// Parses a name (RFC 4512, section 1.4). An OID would find nothing, because servers answer with the name.
+fn parse_attribute(text: &str) -> ParseResult<String> {
+    let is_name = text.starts_with(|first: char| first.is_ascii_alphabetic())
+        && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+    if is_name { Ok(text.to_owned()) } else { Err(expected("the name of one attribute, such as mail", text)) }
+}
+
+/// Parses an inline table of TOML.
+fn parse_groups(text: &str) -> ParseResult<Vec<GroupMapping>> {
+    let malformed = || expected(r#"a table with each name once, such as { staff = "cn=staff,dc=org" }"#, text);
+    let value = DeValue::parse(text).map_err(|_| malformed())?;
+    let DeValue::Table(table) = value.get_ref() else { return Err(malformed()) };
+
+    let mut names = BTreeSet::new();
+    let mut groups = Vec::new();
+
+    for (key, value) in table {
+        let key = key.get_ref();
+        let name: GroupName = key.parse().map_err(|error| format!("{key:?}: {error}"))?;
+        let DeValue::String(dn) = value.get_ref() else { return Err(malformed()) };
+
+        if !names.insert(name.clone()) {
+            return Err(format!("{key:?} is listed twice; the case of a name does not count"));
+        }
+        groups.push(GroupMapping { name, dn: parse_dn(dn).map_err(|error| format!("{key:?}: {error}"))? });
+    }
+    Ok(groups)
+}

@@ -1,0 +1,32 @@
+//! The monitored checks of the directory and the applications.
+
+pub mod applications;
+pub mod directory;
+
+use anyhow::Result;
+use futures::FutureExt as _;
+use postern_admin::checks::{Check, Finding};
+use postern_checks::{FurtherCheck, admin_error};
+use postern_directory::Report;
+use postern_management::Management;
+
+/// Returns the checks, for the [`Checker`](postern_checks::Checker) to run with its own.
+pub fn monitored(management: &Management) -> Vec<FurtherCheck> {
+    let [directory, applications] = [management.clone(), management.clone()];
+    vec![
+        (Check::DirectoryRuns, Box::new(move || check_directory(directory.clone()).boxed())),
+        (Check::Applications, Box::new(move || check_applications(applications.clone()).boxed())),
+    ]
+}
+
+async fn check_directory(management: Management) -> Result<Vec<Finding>> {
+    let service = management.directory();
+    let Some(status) = service.status().await.map_err(admin_error)? else { return Ok(Vec::new()) };
+    let report = service.report().await.map_err(admin_error)?;
+    Ok(vec![directory::judge(&status, report.as_ref().and_then(Report::departed_administrator))])
+}
+
+async fn check_applications(management: Management) -> Result<Vec<Finding>> {
+    let views = management.applications().list().await.map_err(admin_error)?;
+    Ok(applications::judge(views.into_iter().map(|view| (view.name, view.warnings))))
+}

@@ -1,0 +1,58 @@
+//! The two ways in which OpenLDAP entries give the end of an account.
+
+use postern_core::model::Timestamp;
+use time::PrimitiveDateTime;
+use time::macros::format_description;
+
+use crate::ldap::attributes::Attributes;
+
+const SECS_PER_DAY: i64 = 24 * 60 * 60;
+/// The last day of the year 9999.
+const MAX_DAYS: i64 = 2_932_896;
+
+/// The `shadowExpire` of an account without an end.
+const NEVER: &str = "-1";
+
+/// Returns each end that an entry has, with `None` for a value whose meaning is unclear.
+pub(super) fn read(attributes: &Attributes) -> Vec<Option<Timestamp>> {
+    let times = ["pwdEndTime", "krbPrincipalExpiration"].into_iter().filter_map(|name| attributes.first(name));
+    let days = attributes.first("shadowExpire").filter(|days| *days != NEVER);
+    times.map(from_generalized_time).chain(days.map(from_shadow_days)).collect()
+}
+
+/// Converts `shadowExpire`, in days since 1970. Programs read 0 either as never or as expired, according to shadow(5).
+fn from_shadow_days(text: &str) -> Option<Timestamp> {
+    let days: i64 = text.parse().ok()?;
+    (1..=MAX_DAYS).contains(&days).then(|| Timestamp::from_secs(days * SECS_PER_DAY))
+}
+
+/// Parses a time such as `20270131120000Z` (RFC 4517, section 3.3.13). Fractions are dropped.
+fn from_generalized_time(text: &str) -> Option<Timestamp> {
+    let (local, zone) = text.split_at(text.find(['Z', '+', '-'])?);
+    let digits = local.split(['.', ',']).next()?;
+    let format = format_description!("[year][month][day][hour][minute][second]");
+    let local = PrimitiveDateTime::parse(&format!("{digits:0<14}"), format).ok()?;
+    let offset: i64 = if zone == "Z" { 0 } else { format!("{zone:0<5}").parse::<i16>().ok()?.into() };
+    let offset_secs = (offset / 100 * 60 + offset % 100) * 60;
+    Some(Timestamp::from_secs((local.assume_utc().unix_timestamp() - offset_secs).max(0)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn generalized_time_may_omit_parts_and_have_an_offset() {
+        for text in ["20270115080000Z", "2027011508Z", "20270115080000.25Z", "202701150930+0130", "2027011503-05"] {
+            assert_eq!(from_generalized_time(text), Some(Timestamp::from_secs(1_800_000_000)), "{text}");
+        }
+        assert_eq!(from_generalized_time("000001010000Z"), Some(Timestamp::from_secs(0)));
+        assert_eq!(from_generalized_time("tomorrow"), None);
+    }
+
+    #[test]
+    fn shadow_days_outside_the_calendar_are_unclear() {
+        assert_eq!(from_shadow_days("1"), Some(Timestamp::from_secs(86_400)));
+        assert_eq!(["-2", "0", "1800000000", "never"].map(from_shadow_days), [None; 4]);
+    }
+}

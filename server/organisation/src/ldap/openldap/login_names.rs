@@ -1,0 +1,32 @@
+//! Who is meant by a name in the `memberUid` of a `posixGroup` (RFC 2307 §4).
+
+use std::cmp::Ordering;
+use std::collections::HashMap;
+
+use crate::ldap::people::PersonIndex;
+
+/// The owner of each `uid`. People may be able to write a colleague's into their own entry, but not into their DN. So a
+/// name in a DN outranks one that is not, and a name with two equal claims is nobody's.
+#[derive(Default)]
+pub(super) struct LoginNames(HashMap<String, Claim>);
+
+struct Claim {
+    owner: Option<PersonIndex>,
+    is_in_dn: bool,
+}
+
+impl LoginNames {
+    pub fn claim(&mut self, name: &str, person: PersonIndex, is_in_dn: bool) {
+        let new = || Claim { owner: Some(person), is_in_dn };
+        let contest = |earlier: &mut Claim| match is_in_dn.cmp(&earlier.is_in_dn) {
+            Ordering::Greater => *earlier = new(),
+            Ordering::Equal => earlier.owner = earlier.owner.filter(|owner| *owner == person),
+            Ordering::Less => {}
+        };
+        self.0.entry(name.to_lowercase()).and_modify(contest).or_insert_with(new);
+    }
+
+    pub fn owner(&self, name: &str) -> Option<PersonIndex> {
+        self.0.get(&name.to_lowercase())?.owner
+    }
+}

@@ -1,0 +1,77 @@
+//! People and groups in OpenLDAP and servers with a similar schema, where people can often edit their own entry.
+//!
+//! Only a group's entry says who is in it. A person's `gidNumber` and `memberOf` are not read, because writing one
+//! would be enough to join any group.
+
+mod expiry;
+mod groups;
+mod login_names;
+
+use groups::Groups;
+use login_names::LoginNames;
+use postern_config::organisation::LdapSettings;
+use postern_config::organisation::distinguished_name::naming_value;
+use postern_directory::{Entry, ReadError};
+
+use super::attributes::Attributes;
+use super::connection::Connection;
+use super::people::People;
+
+const ATTRIBUTES: &[&str] = &["uid", "displayName", "cn", "preferredLanguage"];
+
+/// The attributes that disable an entry or let it expire. A server ignores those that it does not know.
+pub(super) const STATUS_ATTRIBUTES: &[&str] = &[
+    "pwdAccountLockedTime",
+    "pwdEndTime",
+    "shadowExpire",
+    // 389 Directory Server and FreeIPA.
+    "nsAccountLock",
+    "krbPrincipalExpiration",
+    // Google's Secure LDAP.
+    "suspended",
+];
+
+/// The `pwdAccountLockedTime` that an administrator sets. Any other follows wrong passwords, which anyone can send.
+const LOCKED_PERMANENTLY: &str = "000001010000Z";
+
+pub(super) async fn read(connection: &Connection, settings: &LdapSettings) -> Result<People, ReadError> {
+    let mut people = People::default();
+    let mut names = LoginNames::default();
+
+    let add_person = |attributes: Attributes| {
+        let name_in_dn = naming_value(attributes.dn(), "uid");
+        let is_in_dn = name_in_dn.is_some();
+        let name = name_in_dn.or_else(|| attributes.text("uid"));
+        let person = people.add(entry(&attributes, settings, name.clone()));
+        if let Some(name) = name {
+            names.claim(&name, person, is_in_dn);
+        }
+        Ok(())
+    };
+
+    let configured = [settings.id_attribute.as_str(), settings.address_attribute.as_str()];
+    let requested = [&configured[..], ATTRIBUTES, STATUS_ATTRIBUTES].concat();
+    connection.search(&settings.base_dn, &settings.user_filter, &requested, add_person).await?;
+
+    let groups = Groups::read(connection, &settings.groups, &people, &names).await?;
+    for mapping in &settings.groups {
+        for person in groups.members(mapping)? {
+            people.add_to_group(person, &mapping.name);
+        }
+    }
+    Ok(people)
+}
+
+fn entry(attributes: &Attributes, settings: &LdapSettings, user_name: Option<String>) -> Entry {
+    let ends = expiry::read(attributes);
+
+    Entry {
+        user_name,
+        is_disabled: attributes.first("pwdAccountLockedTime") == Some(LOCKED_PERMANENTLY)
+            || attributes.is_true("nsAccountLock")
+            || attributes.is_true("suspended"),
+        expires_at: ends.iter().flatten().min().copied(),
+        has_unclear_expiry: ends.contains(&None),
+        ..attributes.to_entry(settings)
+    }
+}

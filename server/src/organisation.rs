@@ -1,0 +1,137 @@
+//! Connects single sign-on, the directory, the console and the demo's sample company to the server.
+
+use std::net::SocketAddr;
+use std::sync::Arc;
+
+use anyhow::Result;
+use axum::Router;
+use postern_admin::status_api::Process;
+use postern_app::Services;
+use postern_cli::{OrganisationServices, launch};
+use postern_config::Config;
+pub(crate) use postern_console::UPLOAD_PATHS;
+use postern_edge::network::Proxies;
+use postern_listener::bind_error;
+use postern_organisation::ldap::{LdapReader, ReadLimits};
+use postern_organisation::radius;
+use postern_organisation::tasks::{applications, directory, logout};
+use postern_sample_company::CompanyPages;
+use postern_sso::gate::api::ForwardAuth;
+use postern_sso::radius::REQUESTS_METRIC;
+use postern_sso::{gate, icons, oidc};
+use postern_tasks::Tasks;
+use postern_web::api::ApiRouter;
+use postern_web::ui::{Site, SiteOrganisation};
+
+/// The sockets that the organisation listens on, besides the portal's.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Listeners {
+    pub radius: Option<SocketAddr>,
+}
+
+/// Gives the services the applications and the directory of the configuration.
+pub(crate) fn configure(config: &Config, services: &Services) {
+    services.applications.declare(config.organisation.declarations());
+    if let Some(ldap) = &config.organisation.ldap {
+        let reader = LdapReader::new(ldap.clone(), ReadLimits::default());
+        services.organisation.directory.connect(Arc::new(reader), ldap.directory());
+    }
+}
+
+/// Applies the rules of forward auth and the `[[apps]]` of a configuration that was read again.
+pub(crate) async fn reload(config: &Config, services: &Services) -> Result<()> {
+    services.applications.reload(config.organisation.declarations()).await?;
+    applications::log_mistakes(&services.applications, &services.backend.settings);
+    Ok(())
+}
+
+/// Adds the background tasks, and binds the socket of RADIUS.
+pub(crate) async fn start_tasks(config: &Config, services: &Services, tasks: &mut Tasks) -> Result<Listeners> {
+    let organisation = &services.organisation;
+    applications::report_start(&services.applications, &services.backend.settings).await;
+    applications::schedule(tasks, services.monitor.clone());
+    logout::schedule(tasks, organisation.oidc.clone());
+
+    if organisation.directory.settings().is_some() {
+        directory::schedule(tasks, organisation.management.directory());
+    }
+    if config.metrics_address.is_some() {
+        metrics::describe_counter!(REQUESTS_METRIC, "RADIUS datagrams, by result");
+        tasks.add(directory::update_metrics(organisation.directory.clone()));
+    }
+
+    let Some(address) = config.organisation.radius_address else { return Ok(Listeners::default()) };
+    let socket = radius::Socket::bind(address).await.map_err(|error| bind_error("radius.address", address, &error))?;
+    let listeners = Listeners { radius: Some(socket.local_addr()?) };
+    let service = organisation.radius.clone();
+    let respond = move |source, datagram: Vec<u8>| {
+        let service = service.clone();
+        async move { service.respond(source, &datagram).await }
+    };
+    tasks.add_graceful(|shutdown| radius::serve(socket, radius::REJECT_DELAY, respond, shutdown));
+    Ok(listeners)
+}
+
+/// Returns the function that wakes the delivery of back-channel logouts.
+pub(crate) fn on_logout_due(services: &Services) -> Box<dyn Fn() + Send + Sync> {
+    let logouts = services.organisation.oidc.logouts.clone();
+    Box::new(move || logouts.wake())
+}
+
+/// Logs what the operator should know once the portal has started.
+pub(crate) async fn announce(config: &Config, services: &Services, listeners: Listeners) {
+    // The link itself is never logged, because more people can read a log than may administer the portal.
+    if !config.is_demo() && matches!(services.organisation.setup.has_administrator().await, Ok(false)) {
+        tracing::info!("there is no administrator yet: run `{}` to create one", launch::command("setup-link"));
+    }
+    if let Some(address) = listeners.radius {
+        tracing::info!(%address, "radius listening");
+    }
+}
+
+/// Returns what the organisation's commands use.
+pub(crate) fn command_services(services: &Services) -> OrganisationServices {
+    let organisation = &services.organisation;
+    OrganisationServices { management: organisation.management.clone(), setup: organisation.setup.clone() }
+}
+
+/// Returns what all pages know about the applications.
+#[expect(clippy::unnecessary_wraps, reason = "the stand-in returns `None`")]
+pub(crate) fn site(services: &Services) -> Option<SiteOrganisation> {
+    Some(postern_sso::site_organisation(&services.applications))
+}
+
+/// Returns the pages and forms of single sign-on, the console and the set-up.
+pub(crate) fn pages(services: &Services, process: &Arc<dyn Process>) -> Router {
+    let organisation = &services.organisation;
+    Router::new()
+        .merge(gate::pages(organisation.gate.clone()))
+        .merge(oidc::pages(organisation.oidc.clone()))
+        .merge(postern_sso::radius::pages(organisation.radius.clone(), services.accounts.clone()))
+        .merge(postern_console::pages(&organisation.management, services.security_keys.clone(), Arc::clone(process)))
+        .merge(postern_setup::pages(organisation.setup.clone(), Arc::clone(process)))
+}
+
+/// Returns the routes of forward auth, OpenID Connect, the applications' icons and the admin API.
+pub(crate) fn api(services: &Services, process: &Arc<dyn Process>, site: &Site, proxies: &Proxies) -> ApiRouter<Site> {
+    let organisation = &services.organisation;
+    let forward_auth =
+        ForwardAuth { gate: organisation.gate.clone(), site: site.clone(), proxies: Box::new(proxies.clone()) };
+
+    gate::api::routes()
+        .with_state(Arc::new(forward_auth))
+        .merge(oidc::api_routes(organisation.oidc.clone()))
+        .merge(icons::routes(services.applications.clone(), site.clone()))
+        .merge(postern_management::routes(&organisation.management, Arc::clone(process)))
+}
+
+/// Joins the `pages` of a demo with the `steps` of its walkthrough, and adds the sample company.
+pub(crate) fn with_sample_company(pages: Router, steps: Router, services: &Services) -> Router {
+    let company = CompanyPages {
+        company: services.organisation.sample_company.clone(),
+        sessions: services.identity.sessions.clone(),
+        provider: services.organisation.oidc.clone(),
+        authenticator: services.demo.authenticator.clone(),
+    };
+    postern_sample_company::attach(company, pages, steps)
+}
