@@ -8,6 +8,7 @@
 //!
 //! Tests are in `app/tests`.
 
+#[cfg_attr(not(feature = "organisation"), path = "no_organisation.rs")]
 mod organisation;
 
 use std::sync::Arc;

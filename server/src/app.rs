@@ -472,7 +472,9 @@ pub(crate) async fn open_services_on_store(
     Timekeeper::load(services.backend.clone(), &services.audit).await;
 
     // A command can bring real accounts into a store that the portal has not served yet.
-    if !config.is_demo() {
+    if config.is_demo() {
+        services.maintenance.claim_for_build().await?;
+    } else {
         services.maintenance.claim_store().await?;
     }
     Ok(services)

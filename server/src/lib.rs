@@ -21,6 +21,7 @@
 //! Tests are in `server/tests` and `end2end`.
 
 pub mod app;
+#[cfg_attr(not(feature = "organisation"), path = "no_organisation.rs")]
 pub mod organisation;
 mod portal;
 pub mod router;

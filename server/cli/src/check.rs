@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use anyhow::{Context as _, Result, anyhow, bail};
 use postern_backup::{MIGRATIONS, OpenError, StoreState, Upgrade};
+use postern_config::HAS_ORGANISATION;
 use postern_config::{Config, Mail};
 use postern_core::port::{Clock as _, StoreError};
 use postern_platform::{SystemClock, SystemEntropy};
@@ -44,6 +45,7 @@ pub async fn probe_store(config: &Config) -> Result<String> {
     open_store.self_test().await.map_err(reason)?;
 
     let now = SystemClock.now();
+    postern_backup::check_build(store, HAS_ORGANISATION, now).await?;
     if config.is_demo() {
         postern_backup::check_not_portal(store, now).await?;
     } else {

@@ -1,6 +1,10 @@
 //! The layout of `postern --help`, which lists the commands by task. clap itself has one heading for all of them.
+//! Also the errors for the commands and flags that a build lacks.
 
 use std::fmt::Write as _;
+
+use clap::error::{ContextKind, ErrorKind};
+use postern_config::{HAS_ORGANISATION, NEEDS_ORGANISATION, missing_feature};
 
 /// The headings, and the commands below each.
 const TASKS: [(&str, &[&str]); 6] = [
@@ -21,12 +25,36 @@ pub(super) fn group_commands(program: clap::Command) -> clap::Command {
     let mut template = "{about-with-newline}\n{usage-heading} {usage}\n".to_owned();
     for (heading, names) in TASKS {
         let _ = writeln!(template, "\n{header}{heading}:{header:#}");
-        for name in names {
-            let about = program.find_subcommand(name).and_then(clap::Command::get_about).expect("a described command");
+        // A build without the feature `organisation` lacks some of the commands.
+        for command in names.iter().filter_map(|name| program.find_subcommand(name)) {
+            let name = command.get_name();
+            let about = command.get_about().expect("a described command");
             let _ = writeln!(template, "  {literal}{name:width$}{literal:#}  {about}");
         }
     }
     let _ = write!(template, "\n{header}Options:{header:#}\n{{options}}{{after-help}}");
 
     program.help_template(template)
+}
+
+/// The commands, and those of `accounts`, that only a build with the feature `organisation` has.
+const ORGANISATION_COMMANDS: [&str; 8] =
+    ["setup-link", "groups", "directory", "hardware-tokens", "apps", "gate", "group", "role"];
+
+/// Replaces the error for an unknown command or flag with one that names the missing feature, if that is the reason.
+pub(super) fn name_missing_feature(error: clap::Error) -> clap::Error {
+    let unknown = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
+    let message = match error.kind() {
+        ErrorKind::InvalidSubcommand => {
+            let name = unknown(ContextKind::InvalidSubcommand);
+            let is_missing = !HAS_ORGANISATION && ORGANISATION_COMMANDS.contains(&name.as_str());
+            is_missing.then(|| format!("{name}: this command {NEEDS_ORGANISATION}\n"))
+        }
+        ErrorKind::UnknownArgument => {
+            let flag = unknown(ContextKind::InvalidArg);
+            flag.strip_prefix("--").and_then(missing_feature).map(|reason| format!("{flag}: {reason}\n"))
+        }
+        _ => None,
+    };
+    message.map(|message| clap::Error::raw(error.kind(), message)).unwrap_or(error)
 }

@@ -22,6 +22,7 @@ mod init;
 pub mod launch;
 mod local_portal;
 mod loss;
+#[cfg_attr(not(feature = "organisation"), path = "no_organisation.rs")]
 mod organisation;
 mod output;
 mod password;
@@ -137,7 +138,7 @@ enum Command {
         #[arg(long, default_value = "en")]
         language: Language,
     },
-    /// Manages accounts, their groups and their roles
+    /// Invites people, and manages their accounts
     #[command(alias = "people", after_help = examples(&["accounts why ada@example.org"]))]
     Accounts(CommandArgs<AccountsSubcommand>),
     /// Lists, resends and revokes invitations
@@ -374,7 +375,7 @@ pub fn parse(args: impl IntoIterator<Item = impl Into<OsString>>) -> Result<Invo
     let needs_hyphen_values = args.iter().filter_map(|arg| arg.to_str()).any(is_id_with_leading_hyphen);
     let definition = if needs_hyphen_values { definition() } else { forbid_hyphen_values(definition()) };
 
-    let matches = definition.try_get_matches_from(args)?;
+    let matches = definition.try_get_matches_from(args).map_err(help::name_missing_feature)?;
     let CommandLine { config, port, command } = CommandLine::from_arg_matches(&matches)?;
     let command = command.unwrap_or_else(|| Command::Serve(ServeArgs::default()));
     let port = match &command {

@@ -1,7 +1,8 @@
 //! What a store demands of the next start. A running portal reports it to `check-config --connect`, which cannot open
 //! the embedded store meanwhile.
 
-use postern_backup::{OpenError, check_key_ids, check_not_demo, check_not_portal, required_key_ids};
+use postern_backup::{OpenError, check_build, check_key_ids, check_not_demo, check_not_portal, required_key_ids};
+use postern_config::HAS_ORGANISATION;
 use postern_core::model::Timestamp;
 use postern_core::port::{Store, StoreError};
 use postern_core::seal::{MasterBytes, Sealer};
@@ -12,6 +13,7 @@ pub(crate) struct StartConditions {
     master_key_ids: Vec<String>,
     admits_demo: bool,
     admits_portal: bool,
+    needs_organisation: bool,
 }
 
 impl StartConditions {
@@ -20,11 +22,15 @@ impl StartConditions {
             master_key_ids: required_key_ids(store, now).await?,
             admits_demo: check_not_portal(store, now).await.is_ok(),
             admits_portal: check_not_demo(store, now).await.is_ok(),
+            needs_organisation: check_build(store, false, now).await.is_err(),
         })
     }
 
     /// Fails as a start with these settings would.
     pub fn check(self, master_keys: &[MasterBytes], is_demo: bool) -> Result<(), OpenError> {
+        if self.needs_organisation && !HAS_ORGANISATION {
+            return Err(OpenError::UsedByOrganisation);
+        }
         if is_demo && !self.admits_demo {
             return Err(OpenError::UsedByPortal);
         }

@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result, ensure};
-use postern_backup::{MIGRATIONS, OpenError, STORE_VERSION, Upgrade};
+use postern_backup::{MIGRATIONS, OpenError, STORE_VERSION, Upgrade, check_build};
 use postern_backup_files::write_offline_backup;
-use postern_config::Config;
+use postern_config::{Config, HAS_ORGANISATION};
 use postern_core::model::Timestamp;
 use postern_core::port::Clock as _;
 use postern_platform::{SystemClock, SystemEntropy};
@@ -77,6 +77,7 @@ async fn rebuild_indexes(portal: &dyn Portal, config: &Config, store: &OpenStore
 /// Fails if an instance is running, the store cannot be opened or written, or the backup cannot be made.
 pub async fn upgrade_store(config: &Config, open_store: &OpenStore, now: Timestamp) -> Result<Option<UpgradeReport>> {
     let store = &*open_store.store();
+    check_build(store, HAS_ORGANISATION, now).await?;
     let keys = config.existing_master_keys()?;
     let expected = postern_store::read_marker(&config.data_dir)?;
     let found = match Upgrade::find(store, MIGRATIONS, &keys, expected.as_deref(), Arc::new(SystemEntropy), now).await {

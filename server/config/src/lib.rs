@@ -14,6 +14,7 @@ mod demo;
 mod files;
 mod mail;
 mod master_keys;
+#[cfg_attr(not(feature = "organisation"), path = "no_organisation.rs")]
 pub mod organisation;
 mod origin;
 mod parse;
@@ -40,7 +41,7 @@ use postern_core::model::Secret;
 use postern_core::port::Entropy;
 use postern_core::seal::{MasterBytes, PasswordHash};
 pub use postern_identity::settings::{ConfigErrors, Secrecy, Setting};
-use postern_identity::settings::{RawValues, Settings, Source, computed, list, optional, setting};
+use postern_identity::settings::{RawValues, Settings, Source, VARIABLE_PREFIX, computed, list, optional, setting};
 use postern_platform::telemetry::LogFormat;
 use postern_store::{RedisSettings, StoreConfig};
 
@@ -54,6 +55,24 @@ pub use parse::log_filter;
 use parse::{NEVER, days_or_never, duration, integer, one_of};
 pub use sources::{ConfigSources, DEFAULT_FILE, FILE_VARIABLE};
 pub use tls::{AcmeSettings, CertificateFiles, CertificateSource, TlsSettings};
+
+/// Whether this build has single sign-on, the directory and the console.
+pub const HAS_ORGANISATION: bool = cfg!(feature = "organisation");
+
+/// The sections and tables that only a build with the feature `organisation` has.
+const ORGANISATION_SECTIONS: [&str; 4] = ["apps", "gate", "ldap", "radius"];
+
+/// Returns the error for a name that belongs to an organisation, if this build has none. `name` is that of a setting, of
+/// a flag without its dashes, or of an environment variable.
+pub fn missing_feature(name: &str) -> Option<String> {
+    let name = name.trim_start_matches(VARIABLE_PREFIX).to_lowercase();
+    let section = name.split(['.', '_', '-']).next()?;
+    (!HAS_ORGANISATION && ORGANISATION_SECTIONS.contains(&section))
+        .then(|| format!("this setting {NEEDS_ORGANISATION}"))
+}
+
+/// Ends the error for a setting or a command that this build lacks.
+pub const NEEDS_ORGANISATION: &str = "needs the Cargo feature `organisation`, and this postern was built without it";
 
 /// All settings, in the order of their declaration.
 pub static SETTINGS: LazyLock<Vec<Setting>> = LazyLock::new(|| Config::section().settings);
@@ -227,6 +246,7 @@ impl Config {
     /// Returns the settings of the portal with their computed fields, except for the expected store.
     pub fn portal_settings(&self) -> Settings {
         self.organisation.complete(Settings {
+            has_organisation: HAS_ORGANISATION,
             is_demo: self.is_demo(),
             is_store_shared: self.store().is_shared(),
             origin: self.public_origin.as_str().to_owned(),

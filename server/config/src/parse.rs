@@ -11,7 +11,7 @@ use postern_platform::tls_client::Trust;
 use postern_core::model::Secret;
 use postern_core::seal::PasswordHash;
 pub(super) use postern_identity::settings::parse::{
-    NEVER, days_or_never, duration, duration_with_unit, from_str, integer, line, name, one_of, seconds, socket_address,
+    NEVER, days_or_never, duration, from_str, integer, line, name, one_of, socket_address,
 };
 use postern_identity::settings::{ParseResult, expected};
 

@@ -11,7 +11,7 @@ use toml::de::{DeTable, DeValue};
 
 use super::files::{TomlFile, decimal, read_secret};
 use super::parse::NEVER;
-use super::{SETTINGS, demo, organisation, origin};
+use super::{SETTINGS, demo, missing_feature, organisation, origin};
 
 /// Default configuration file, relative to the working directory.
 pub const DEFAULT_FILE: &str = "postern.toml";
@@ -247,10 +247,10 @@ fn misplaced_setting(name: &str) -> Option<String> {
 
 /// Formats the error for an unknown name, and suggests a similar known one.
 fn unknown_setting(name: &str, known: impl Iterator<Item = String>) -> String {
-    match similar_name(name, known) {
+    missing_feature(name).unwrap_or_else(|| match similar_name(name, known) {
         Some(known) => format!("unknown setting; did you mean {known}?"),
         None => "unknown setting; see `postern serve --help`".to_owned(),
-    }
+    })
 }
 
 /// Returns the known name of which `name` is most likely a misspelling, if any is close enough.

@@ -97,7 +97,13 @@ impl StoreHealth {
                 Ok(()) => tracing::info!("the store is usable again"),
                 Err(reason) => tracing::error!(%reason, "the store is unusable"),
             }
-            if let Err(reason @ (NotReady::Moved | NotReady::NewerStore | NotReady::UsedByPortal)) = result {
+            if let Err(
+                reason @ (NotReady::Moved
+                | NotReady::NewerStore
+                | NotReady::UsedByPortal
+                | NotReady::UsedByOrganisation),
+            ) = result
+            {
                 return reason;
             }
             previous = result;

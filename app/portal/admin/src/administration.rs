@@ -113,6 +113,8 @@ impl Administration {
         &self.admin
     }
 
+    /// Returns the use cases for another admin, whom the caller has authenticated.
+    #[must_use]
     pub fn acting_as(&self, identity: Identity) -> Self {
         Self::bind(Arc::clone(&self.shared), identity)
     }

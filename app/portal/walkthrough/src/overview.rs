@@ -40,7 +40,8 @@ async fn load_walkthrough(visitor: &Visitor, title: String) -> UiResult {
     let steps = Step::list(&state, Page::WALKTHROUGH, None);
     let can_save = state.address()?.is_some() && state.account().is_none();
     let session = SessionSummary::new(&state)?;
-    Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage steps session can_save company /> }))
+    let is_demo = visitor.site.demo;
+    Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage steps session can_save is_demo company /> }))
 }
 
 #[server(prefix = "/forms", endpoint = "session/start-over", protocol = HtmlForm<IdentityServices>)]
@@ -51,12 +52,13 @@ async fn start_over() -> UiResult {
 }
 
 /// The page that lists the walkthrough's steps. `can_save` is whether the visitor can keep the session as an account.
-/// `company` has the links to the demo's sample company.
+/// `company` has the links to the demo's sample company, if this build has one.
 #[component]
 fn WalkthroughPage(
     steps: Vec<Step>,
     session: SessionSummary,
     can_save: bool,
+    is_demo: bool,
     company: Option<CompanyViews>,
 ) -> impl IntoView {
     let all_passed = steps.iter().all(|step| step.state.is_passed());
@@ -66,10 +68,10 @@ fn WalkthroughPage(
     let (heading, lede) = match session.account {
         Some(_) => (t!("walkthrough-heading"), t!("walkthrough-intro-account")),
         None if all_passed => (t!("walkthrough-heading-verified"), t!("walkthrough-intro-verified")),
-        None if company.is_some() => (t!("walkthrough-heading"), t!("walkthrough-intro-demo")),
+        None if is_demo => (t!("walkthrough-heading"), t!("walkthrough-intro-demo")),
         None => (t!("walkthrough-heading"), t!("walkthrough-intro")),
     };
-    let action = if has_begun { continue_button(&steps, is_visitor) } else { Some(start_button(company.is_some())) };
+    let action = if has_begun { continue_button(&steps, is_visitor) } else { Some(start_button(is_demo)) };
     let is_finished = steps.iter().all(|step| step.state != StepState::Next);
     let start_over = is_finished.then_some(StartOver::PATH);
 
@@ -179,7 +181,8 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples, company: Company
         }
         steps[0].just_passed = passed == 1;
         let can_save = level > 0;
-        let page = || view! { <WalkthroughPage steps session=session(level) can_save company=Some(company) /> };
+        let session = session(level);
+        let page = || view! { <WalkthroughPage steps session can_save is_demo=true company=Some(company) /> };
         samples.add(format!("overview-{name}"), "/", page);
     }
 
@@ -188,7 +191,7 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples, company: Company
         ("account", Passed(postern_web::ui::samples::at()), Next, account_session(1)),
     ] {
         let steps = steps_with(email, app, Closed);
-        let page = || view! { <WalkthroughPage steps session can_save=false company=None /> };
+        let page = || view! { <WalkthroughPage steps session can_save=false is_demo=false company=None /> };
         samples.add(format!("overview-{name}"), Page::WALKTHROUGH, page);
     }
 }

@@ -137,10 +137,10 @@ fn results_table(rows: Vec<Row>, comparison: Option<Comparison>) -> AnyView {
 
 /// Renders the banner whose button runs all remaining attacks. `ready` is the number of attacks still to run, and
 /// `done` is the number that have run.
-fn attack_banner(ready: usize, done: usize, is_demo: bool) -> AnyView {
+fn attack_banner(ready: usize, done: usize, has_sample_company: bool) -> AnyView {
     let label =
         if done == 0 { t!("results-run", "all", count = ready) } else { t!("results-run", "more", count = ready) };
-    let skip = is_demo.then(|| {
+    let skip = has_sample_company.then(|| {
         view! { <ButtonLink label=t!("results-run", "skip") href=Page::SAMPLE_COMPANY.path() kind=Kind::Quiet /> }
     });
 

@@ -21,6 +21,7 @@ mod master_keys;
 mod migrations;
 mod offline_backup;
 mod open;
+mod organisation;
 mod rebuild;
 mod restore;
 mod rotation;
@@ -44,6 +45,7 @@ pub use migrations::{
 };
 pub use offline_backup::OfflineBackup;
 pub use open::{StoreIdentity, StoreState, check, open_store, seal_canary};
+pub use organisation::check_build;
 pub use postern_identity::email::BackupStep;
 pub use restore::{RestorePlan, RestoreReport, Restorer, Snapshot};
 pub use rotation::RotationCounts;

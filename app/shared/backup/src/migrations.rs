@@ -10,9 +10,17 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::scratch::{ValueKind, Values};
+use super::tables::organisation_marker;
 
 /// All migrations, oldest first. Until the last one is released, a change of the layout adds its step there.
-pub const MIGRATIONS: &[Migration] = &[Migration { from: 11, release: "0.6.0", steps: &[] }];
+pub const MIGRATIONS: &[Migration] = &[Migration { from: 11, release: "0.6.0", steps: &[MARK_AS_ORGANISATION] }];
+
+/// Every earlier release had single sign-on and the directory, so its stores get the marker of the full build.
+const MARK_AS_ORGANISATION: Step =
+    Step { uses: |key| *key == *organisation_marker(), apply: |records| records.put(&organisation_marker(), &()) };
+
+/// The version to which [`MARK_AS_ORGANISATION`] leads.
+pub(super) const FIRST_VERSION_WITH_ORGANISATION_MARKER: u32 = 12;
 
 /// The version of the stored data that this binary reads and writes.
 pub const STORE_VERSION: u32 = MIGRATIONS[MIGRATIONS.len() - 1].from + 1;

@@ -14,6 +14,7 @@ use zeroize::Zeroizing;
 
 use super::demo::check_not_demo;
 use super::master_keys;
+use super::organisation::check_build;
 use super::version::{OpenError, check_layout, check_version, current_stamp, version_key};
 
 /// A known plaintext, which shows whether the master key is the right one.
@@ -23,7 +24,7 @@ const CANARY: &[u8] = b"postern canary";
 ///
 /// # Errors
 /// Fails if the store is unavailable or no master key decrypts it. Rejects a store that has another version or
-/// identity, was moved, is partly restored, or is a demo's while this is a real portal.
+/// identity, was moved, is partly restored, is a demo's while this is a real portal, or needs the full build.
 pub async fn open_store(
     adapters: Adapters,
     masters: &[MasterBytes],
@@ -35,6 +36,7 @@ pub async fn open_store(
     if !settings.is_demo {
         check_not_demo(store, now).await?;
     }
+    check_build(store, settings.has_organisation, now).await?;
     let state = check(store, masters, settings.expected_store.as_deref(), now).await?;
 
     let version_key = version_key();

@@ -20,7 +20,8 @@ use postern_identity::{IdentityServices, portal_key};
 use super::demo::{check_not_demo, check_not_portal, write_marker};
 use super::master_keys::{has_newest, list_key, register_newest};
 use super::open::{StoreIdentity, is_canary};
-use super::tables::portal_marker;
+use super::organisation::{self, check_build};
+use super::tables::{organisation_marker, portal_marker};
 use super::version::{OpenError, Stamp, State};
 
 /// How long readiness checks fail after a wiped store is detected.
@@ -50,6 +51,8 @@ pub enum NotReady {
     Moved,
     #[error("a real portal has begun to use the store of this demo")]
     UsedByPortal,
+    #[error("a build with the Cargo feature `organisation` has begun to use the store")]
+    UsedByOrganisation,
 }
 
 impl From<StoreError> for NotReady {
@@ -92,14 +95,30 @@ impl Maintenance {
     ///
     /// # Errors
     ///
-    /// As [`check_not_portal`] for a demo, and otherwise as [`check_not_demo`].
+    /// As [`check_not_portal`] for a demo, and otherwise as [`check_not_demo`]. Also as [`Self::claim_for_build`].
     pub async fn claim_store(&self) -> Result<(), OpenError> {
         let store = &*self.identity.backend.store;
         if self.identity.backend.settings.is_demo {
-            return check_not_portal(store, self.identity.backend.now()).await;
+            check_not_portal(store, self.identity.backend.now()).await?;
+        } else {
+            metrics::best_effort("store marker", self.mark_store().await);
+            check_not_demo(store, self.identity.backend.now()).await?;
         }
-        metrics::best_effort("store marker", self.mark_store().await);
-        check_not_demo(store, self.identity.backend.now()).await
+        self.claim_for_build().await
+    }
+
+    /// Marks the store if this is the full build, and otherwise checks that the full build has not used it.
+    ///
+    /// # Errors
+    ///
+    /// As [`check_build`]. The full build fails if the marker is missing and cannot be written, because the other build
+    /// could then open a store with applications.
+    pub async fn claim_for_build(&self) -> Result<(), OpenError> {
+        let backend = &self.identity.backend;
+        if backend.settings.has_organisation {
+            organisation::write_marker(backend).await.map_err(|error| StoreError::Unavailable(error.to_string()))?;
+        }
+        check_build(&*backend.store, backend.settings.has_organisation, backend.now()).await
     }
 
     /// Marks the store as a demo's or a real portal's, whichever this is.
@@ -144,6 +163,11 @@ impl Maintenance {
             && store.load(&portal_marker(), self.identity.backend.now()).await?.is_some()
         {
             return Err(NotReady::UsedByPortal);
+        }
+        if !self.identity.backend.settings.has_organisation
+            && store.load(&organisation_marker(), self.identity.backend.now()).await?.is_some()
+        {
+            return Err(NotReady::UsedByOrganisation);
         }
         self.check_identity().await
     }

@@ -1,4 +1,4 @@
-//! The store keys of the settled time, the backup number, and the markers that keep demos and real portals apart.
+//! The store keys of the settled time, the backup number, and the markers that say who may use the store.
 
 #![expect(clippy::disallowed_methods, reason = "defines store keys")]
 
@@ -25,4 +25,9 @@ pub(super) fn demo_marker() -> RecordKey<()> {
 /// Exists if a portal other than the demo has opened the store.
 pub(super) fn portal_marker() -> RecordKey<()> {
     RecordKey::new(Key::identity_slot("demo"), "portal-marker", KIB)
+}
+
+/// Exists if a build with the feature `organisation` has opened the store.
+pub(super) fn organisation_marker() -> RecordKey<()> {
+    RecordKey::new(Key::identity_slot("demo"), "organisation-marker", KIB)
 }

@@ -53,6 +53,10 @@ pub enum OpenError {
         "Postern would run as a demo, which lets anybody administer it, but the store is that of a real portal: set smtp.url (check --config) and use `serve`, or run `postern demo --data-dir demo-data --redis-prefix demo:`"
     )]
     UsedByPortal,
+    #[error(
+        "the store has been used with single sign-on, the directory and the console, but this postern was built without the Cargo feature `organisation`: use a build with the default features, or start with a new data_dir (with Redis, a new redis.prefix)"
+    )]
+    UsedByOrganisation,
 }
 
 /// Whether a store can be opened, and why not.

@@ -86,8 +86,7 @@ fn crates_in(folder: &str) -> Vec<(String, String)> {
 /// Cargo rejects a cycle between crates, but not one between folders of crates.
 #[test]
 fn crates_do_not_depend_on_a_higher_layer() {
-    let mut layers = ["app/shared", "app/portal", "app/organisation"].map(crates_in);
-    layers[1].retain(|(name, _)| name != "self-service");
+    let layers = ["app/shared", "app/portal", "app/organisation"].map(crates_in);
 
     for (level, layer) in layers.iter().enumerate() {
         for (name, manifest) in layer {

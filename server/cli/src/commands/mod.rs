@@ -55,6 +55,11 @@ impl AccountsSubcommand {
 }
 
 impl From<AccountsSubcommand> for Request {
+    #[allow(
+        unreachable_code,
+        clippy::useless_conversion,
+        reason = "without the feature `organisation`, there is no such command"
+    )]
     fn from(command: AccountsSubcommand) -> Self {
         match command {
             AccountsSubcommand::Portal(command) => Self::Accounts(command),
@@ -163,6 +168,8 @@ pub async fn run(portal: &dyn Portal, config: &Config, request: Request, as_json
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
     use crate::Command;
     use crate::reply::Failure;

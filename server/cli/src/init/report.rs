@@ -3,6 +3,7 @@
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
 
+use postern_config::HAS_ORGANISATION;
 use postern_config::{Config, ConfigSources, SETTINGS, Secrecy, Setting};
 use postern_core::rules::Availability;
 use postern_listener::bind;
@@ -73,9 +74,11 @@ impl Report {
             outln!("Your reverse proxy must forward {} to {target},", self.public_origin);
             outln!("keep the Host header, and set X-Forwarded-For.\n");
         }
-        let [start, setup_link] = &self.next_commands;
-        outln!("Next, start Postern. While it runs, get the link that creates the first administrator:\n");
-        outln!("  {start}\n  {setup_link}");
+        let [start, first_account] = &self.next_commands;
+        let purpose =
+            if HAS_ORGANISATION { "get the link that creates the first administrator" } else { "invite yourself" };
+        outln!("Next, start Postern. While it runs, {purpose}:\n");
+        outln!("  {start}\n  {first_account}");
     }
 }
 
@@ -84,13 +87,15 @@ fn needs_proxy(config: &Config) -> bool {
 }
 
 fn next_commands(layout: &Layout) -> [String; 2] {
+    let first_account = if HAS_ORGANISATION { "setup-link" } else { "accounts invite ADDRESS" };
+
     if layout.service_user.is_some() {
-        ["sudo systemctl start postern", "sudo postern-admin setup-link"].map(str::to_owned)
+        ["sudo systemctl start postern".to_owned(), format!("sudo postern-admin {first_account}")]
     } else if service::is_container() {
-        ["docker compose up --detach --wait", "docker compose exec postern postern setup-link"].map(str::to_owned)
+        ["docker compose up --detach --wait".to_owned(), format!("docker compose exec postern postern {first_account}")]
     } else {
         let file = shell::quote(&layout.config_path().display().to_string());
-        ["serve", "setup-link"].map(|command| format!("{} --config {file} {command}", launch::program()))
+        ["serve", first_account].map(|command| format!("{} --config {file} {command}", launch::program()))
     }
 }
 

@@ -4,6 +4,7 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 
 use anyhow::{Context as _, Error, Result, bail, ensure};
 use clap::ValueEnum;
+use postern_config::HAS_ORGANISATION;
 use postern_config::{CertificateFiles, PublicOrigin};
 use postern_core::port::Clock as _;
 use postern_identity::settings::parse::socket_address;
@@ -110,7 +111,7 @@ pub(super) fn configure(
 
 /// Asks which proxies the gate answers. There may be none, because OpenID Connect needs no proxy.
 fn ask_for_application_proxies(draft: &mut Draft) -> Result<()> {
-    if draft.has("trusted_proxies") || !prompt::is_interactive() {
+    if !HAS_ORGANISATION || draft.has("trusted_proxies") || !prompt::is_interactive() {
         return Ok(());
     }
     eprintln!("Which reverse proxies will protect applications with Postern?");

@@ -12,7 +12,7 @@ use postern_backup::{
     OfflineBackup, OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_outdated, is_too_old, undo_move,
 };
 use postern_backup_files::{Bucket, is_journal, list_backups, parent_dir, write_offline_backup};
-use postern_config::Config;
+use postern_config::{Config, HAS_ORGANISATION, NEEDS_ORGANISATION};
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Store};
 use postern_core::seal::MasterBytes;
@@ -156,6 +156,10 @@ impl Restore<'_> {
             self.config.is_demo() || !plan.is_of_demo()?,
             "the backup, or the store that continues it, has held the demo's sample company, so only the demo may \
              restore it. Nothing was changed"
+        );
+        ensure!(
+            HAS_ORGANISATION || !plan.is_of_organisation()?,
+            "the backup, or the store that continues it, {NEEDS_ORGANISATION}. Nothing was changed"
         );
         let mut has_own_changes = plan.report.has_diverged;
         if let Some(store) = existing.filter(|_| !plan.report.used_newer_store) {

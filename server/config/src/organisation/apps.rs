@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use postern_identity::settings::parse::seconds;
 use postern_applications::{Application, ApplicationFields, Source};
 use postern_core::model::Secret;
 use postern_identity::settings::{ConfigErrors, ParseResult, expected};
@@ -63,13 +64,13 @@ impl ConfiguredApps {
                 "backchannel_logout_uri" => fields.backchannel_logout_uri = values.scalar(key, value, text),
                 "url" => fields.url = values.scalar(key, value, text),
                 "level" => fields.level = values.scalar(key, value, parse::integer(1..=3)),
-                "fresh" => fields.fresh = values.scalar(key, value, parse::seconds),
+                "fresh" => fields.fresh = values.scalar(key, value, seconds),
                 "who" => fields.who = Some(values.list(key, value, text)),
                 "send_groups" => fields.send_groups = Some(values.list(key, value, text)),
                 "algorithm" => fields.algorithm = values.scalar(key, value, text),
                 "scopes" => fields.scopes = Some(values.list(key, value, text)),
                 "allowed_scopes" => fields.allowed_scopes = Some(values.list(key, value, text)),
-                "refresh_lifetime" => fields.refresh_lifetime = values.scalar(key, value, parse::seconds),
+                "refresh_lifetime" => fields.refresh_lifetime = values.scalar(key, value, seconds),
                 "radius_clients" => fields.radius_clients = Some(values.list(key, value, text)),
                 "radius_groups" => fields.radius_groups = values.scalar(key, value, text),
                 "client_id" => client_id = values.scalar(key, value, parse_client_id),

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use postern_identity::settings::parse::duration_with_unit;
 use postern_applications::rules::{
     Access, HostPattern, InvalidPrefix, Member, Method, OpenedPath, PathPrefix, Requirement, Rule, Rules,
 };
@@ -217,5 +218,5 @@ fn member(text: &str) -> ParseResult<Member> {
 /// Parses a rule's `fresh` value, the maximum authentication age. The upper bound is the session lifetime.
 fn max_age(session_lifetime: Option<Duration>) -> impl Fn(&str) -> ParseResult<Duration> {
     let range = Duration::from_secs(30)..=session_lifetime.unwrap_or(Duration::MAX);
-    parse::duration_with_unit(range, "from 30s to session.max_lifetime")
+    duration_with_unit(range, "from 30s to session.max_lifetime")
 }

@@ -419,6 +419,7 @@ impl InvitationService {
             resent_by: load_issuer(tx, invitation.resent_by).await?,
             note,
             applications: self.application_names(edit, groups).await?,
+            has_organisation: self.shared.backend.settings.has_organisation,
             link,
         };
 

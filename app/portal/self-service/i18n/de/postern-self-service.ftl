@@ -67,6 +67,7 @@ another-device = Weiteres Gerät einrichten
     .scan = Wählen Sie die Schaltfläche unten und scannen Sie den QR-Code Ihres Browsers mit der Kamera des Telefons.
     .sign-in = Melden Sie sich auf dem Telefon mit dem neuen Passkey an.
     .app = Eine Authenticator-App braucht kein Bluetooth, öffnet aber keine Anwendungen, die einen Passkey verlangen.
+home-heading = Ihr Konto
 applications-heading = Ihre Anwendungen
 applications-none = Noch keine Anwendungen
     .text = Um Zugriff zu erhalten, wenden Sie sich an { $contact }.

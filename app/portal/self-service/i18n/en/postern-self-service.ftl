@@ -67,6 +67,7 @@ another-device = Set up another device
     .scan = Select the button below, and scan your browser’s QR code with the phone’s camera.
     .sign-in = On the phone, sign in with the new passkey.
     .app = An authenticator app needs no Bluetooth, but does not open applications that need a passkey.
+home-heading = Your account
 applications-heading = Your applications
 applications-none = No applications yet
     .text = To get access, contact { $contact }.

@@ -67,6 +67,7 @@ another-device = Configurer un autre appareil
     .scan = Choisissez le bouton ci-dessous et scannez le code QR de votre navigateur avec le téléphone.
     .sign-in = Sur le téléphone, connectez-vous avec la nouvelle clé d’accès.
     .app = Une application d’authentification se passe de Bluetooth, mais n’ouvre pas les applications qui exigent une clé d’accès.
+home-heading = Votre compte
 applications-heading = Vos applications
 applications-none = Pas encore d’applications
     .text = Pour obtenir un accès, contactez { $contact }.

@@ -31,11 +31,19 @@ pub(crate) struct Home {
     pub note: Option<NoteView>,
     pub suggestion: Option<Suggestion>,
     pub applications: Vec<ApplicationVerdict>,
+    /// Whether the portal was built without single sign-on, so that it can never have an application.
+    pub lacks_organisation: bool,
     /// Whether the account has a key that waits for approval, so that adding another would not help.
     pub has_waiting_key: bool,
     pub tools: Vec<Link>,
     pub support: Option<String>,
     pub passkeys: Option<PasskeyDetails>,
+}
+
+impl Home {
+    fn title(&self) -> String {
+        if self.lacks_organisation { t!("home-heading") } else { t!("applications-heading") }
+    }
 }
 
 async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> UiResult {
@@ -53,13 +61,14 @@ async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> 
         note: flash_note(&flash, codes_left, state.now),
         suggestion: accounts.suggestion(state, &applications).await?,
         applications,
+        lacks_organisation: !site.has_organisation(),
         has_waiting_key: state.user().has_waiting_key(),
         tools: tools(site.features(), site.walkthrough(), true),
         support: site.support.clone(),
         passkeys: accounts.security_keys.passkey_details(state)?,
     };
     let scripts = ["countdown.js", PASSKEYS_SCRIPT];
-    Ok(Reply::page(t!("applications-heading"), &scripts, view! { <HomePage home /> }))
+    Ok(Reply::page(home.title(), &scripts, view! { <HomePage home /> }))
 }
 
 #[server(prefix = "/forms", endpoint = "account/dismiss-suggestion", protocol = HtmlForm<Accounts>)]
@@ -72,12 +81,15 @@ async fn dismiss_suggestion() -> UiResult {
 
 #[component]
 pub(super) fn HomePage(home: Home) -> impl IntoView {
-    let Home { note, suggestion, applications, has_waiting_key, tools, support, passkeys } = home;
+    let title = home.title();
+    let Home { note, suggestion, applications, lacks_organisation, has_waiting_key, tools, support, passkeys } = home;
     let advice = match use_context() {
         Some(HomeGuide(render)) => Some(render()),
         None => suggestion.map(nudge),
     };
-    let tiles = if applications.is_empty() {
+    let tiles = if lacks_organisation {
+        ().into_any()
+    } else if applications.is_empty() {
         let text = match support {
             Some(contact) => t!("applications-none", "text", contact = contact),
             None => t!("applications-none", "no-contact"),
@@ -94,7 +106,7 @@ pub(super) fn HomePage(home: Home) -> impl IntoView {
 
     view! {
         <SingleColumn class="wide">
-            <Heading title=t!("applications-heading") />
+            <Heading title />
             <Note note />
             {advice}
             {tiles}

@@ -18,7 +18,7 @@ use crate::history::checkpoints_key;
 use crate::open::restored_key;
 use crate::scratch::{ValueKind, Values};
 use crate::service::Maintenance;
-use crate::tables::demo_marker;
+use crate::tables::{demo_marker, organisation_marker};
 use crate::version::{State, version_key, write_version};
 
 /// The contents of a restored store.
@@ -33,6 +33,11 @@ impl RestorePlan {
     /// Returns whether only a demo could open the restored store.
     pub fn is_of_demo(&self) -> Result<bool, StoreError> {
         Ok(self.get(&demo_marker(), ValueKind::Record)?.is_some())
+    }
+
+    /// Returns whether only a build with the feature `organisation` could open the restored store.
+    pub fn is_of_organisation(&self) -> Result<bool, StoreError> {
+        Ok(self.get(&organisation_marker(), ValueKind::Record)?.is_some())
     }
 
     /// Returns the revocations and other lasting changes in the audit log of `store` that the restore would undo.

@@ -166,6 +166,7 @@ mail-invitation = Sie sind eingeladen
     .text = { $inviter } hat Sie zu { $portal } eingeladen. Mit einem Konto melden Sie sich bei allen Ihren Anwendungen an.
     .help-desk = { $inviter } vom Helpdesk hat Sie zu { $portal } eingeladen. Mit einem Konto melden Sie sich bei allen Ihren Anwendungen an.
     .unnamed = Ein Administrator hat Sie zu { $portal } eingeladen. Mit einem Konto melden Sie sich bei allen Ihren Anwendungen an.
+    .no-applications = Ein Administrator hat Sie zu { $portal } eingeladen.
     .button = Einladung annehmen
     .validity = Der Link gilt einmal, bis { $time }. Leiten Sie diese E-Mail nicht weiter: Wer den Link hat, kann sich in Ihrem Namen anmelden.
 mail-note = Nachricht von { $author }

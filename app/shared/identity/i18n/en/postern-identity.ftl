@@ -170,6 +170,7 @@ mail-invitation = You are invited
     .text = { $inviter } has invited you to { $portal }. One account signs you in to all your applications.
     .help-desk = { $inviter } from the help desk has invited you to { $portal }. One account signs you in to all your applications.
     .unnamed = An administrator has invited you to { $portal }. One account signs you in to all your applications.
+    .no-applications = An administrator has invited you to { $portal }.
     .button = Accept invitation
     .validity = The link works once, until { $time }. Do not forward this email: anyone with the link can sign in as you.
 mail-note = Note from { $author }

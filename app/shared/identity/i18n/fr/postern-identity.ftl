@@ -174,6 +174,7 @@ mail-invitation = Votre invitation
     .text = { $inviter } vous invite à rejoindre { $portal }. Un seul compte vous connecte à toutes vos applications.
     .help-desk = { $inviter } de l’assistance vous invite à rejoindre { $portal }. Un seul compte vous connecte à toutes vos applications.
     .unnamed = Un administrateur vous invite à rejoindre { $portal }. Un seul compte vous connecte à toutes vos applications.
+    .no-applications = Un administrateur vous invite à rejoindre { $portal }.
     .button = Accepter l’invitation
     .validity = Le lien fonctionne une fois, jusqu’au { $time }. Ne transférez pas cet e-mail : quiconque a le lien peut se connecter en votre nom.
 mail-note = Message de { $author }

@@ -21,6 +21,8 @@ pub struct InvitationEmail<'a> {
     pub note: Option<&'a str>,
     /// The names of the applications that admit the person.
     pub applications: Vec<String>,
+    /// Whether the portal can have applications at all.
+    pub has_organisation: bool,
     /// Signs the person in.
     pub link: String,
 }
@@ -41,6 +43,7 @@ impl InvitationEmail<'_> {
                 t!("mail-invitation", "help-desk", inviter = person.name_and_address(), portal = from.portal)
             }
             Some(person) => t!("mail-invitation", "text", inviter = person.name_and_address(), portal = from.portal),
+            None if !self.has_organisation => t!("mail-invitation", "no-applications", portal = from.portal),
             None => t!("mail-invitation", "unnamed", portal = from.portal),
         };
 

@@ -188,6 +188,7 @@ fn samples() -> Vec<Sample> {
         resent_by: None,
         note: None,
         applications: Vec::new(),
+        has_organisation: true,
         link: format!("{ORIGIN}/invitation?ticket=abc"),
     };
     let invitation = InvitationEmail {

@@ -36,6 +36,8 @@ crate::settings! {
         pub terminates_tls: bool = computed(|_| false),
         /// Whether `trusted_proxies` is empty, so that the gate answers nobody.
         pub lacks_trusted_proxy: bool = computed(|_| false),
+        /// Whether this build has single sign-on, the directory and the console.
+        pub has_organisation: bool = computed(|_| true),
         /// Whether emails go to the demo outbox instead of a mail server.
         pub is_demo: bool = computed(|_| false),
         /// Whether the store is Redis, where a failover can leave an instance with an outdated primary.

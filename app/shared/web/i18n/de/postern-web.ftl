@@ -16,6 +16,7 @@ layout-api = API
 layout-install = Installation
 layout-sign-in = Anmelden
 layout-applications = Anwendungen
+layout-account-home = Start
 layout-security = Sicherheit
 layout-activity = Aktivität
 layout-profile = Profil und Daten

@@ -16,6 +16,7 @@ layout-api = API
 layout-install = Install
 layout-sign-in = Sign in
 layout-applications = Applications
+layout-account-home = Home
 layout-security = Security
 layout-activity = Activity
 layout-profile = Profile and data

@@ -16,6 +16,7 @@ layout-api = API
 layout-install = Installation
 layout-sign-in = Se connecter
 layout-applications = Applications
+layout-account-home = Accueil
 layout-security = Sécurité
 layout-activity = Activité
 layout-profile = Profil et données

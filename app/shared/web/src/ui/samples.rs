@@ -55,6 +55,7 @@ impl Samples {
                 origin: "http://localhost:3000",
                 assets: &Assets::default(),
                 is_demo: true,
+                has_organisation: true,
                 support: None,
                 tools: tools(Features::default(), Page::OVERVIEW, false),
                 lists_tools_in_header: true,

@@ -101,6 +101,11 @@ impl SiteData {
         self.backend.settings.session_timeouts
     }
 
+    /// Returns whether the portal has applications and a console, and its demo a sample company.
+    pub const fn has_organisation(&self) -> bool {
+        self.organisation.is_some()
+    }
+
     /// Returns the path of the icon of the application with this name, if it has one. Does not call the store.
     pub fn application_icon(&self, name: &str) -> Option<String> {
         (self.organisation.as_ref()?.icon_id)(name).map(|id| Assets::application_icon(&id))

@@ -36,7 +36,7 @@ async fn sign_out_device(device: Text) -> UiResult {
 async fn summarize_sign_out_device(me: SignedIn, form: SignOutDevice) -> UiResult<ActionSummary> {
     let devices = SignOutDevice::state().devices(&me.state).await?;
     let device = devices.iter().find(|it| it.handle.to_string() == form.device.text()).ok_or(UiError::BadRequest)?;
-    let device = format!("{}, {}", device_heading(&device), t!("account-from", network = &device.network));
+    let device = format!("{}, {}", device_heading(device), t!("account-from", network = &device.network));
     let summary = ActionSummary::new(t!("step-up-action-sign-out-device"));
     Ok(summary.detail(t!("step-up-device"), device))
 }

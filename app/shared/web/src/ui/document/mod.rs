@@ -23,11 +23,14 @@ use super::visitor::Visitor;
 const HYDRATION_MARKERS: [&str; 2] = ["<!>", "<!--<() />-->"];
 
 /// What the [`Shell`] shows around the content of a page.
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(super) struct Document<'a> {
     pub portal: &'a str,
     pub origin: &'a str,
     pub assets: &'a Assets,
     pub is_demo: bool,
+    /// Whether the portal has applications, and its demo a sample company.
+    pub has_organisation: bool,
     pub support: Option<&'a str>,
     /// The optional features that this person may use.
     pub tools: Vec<Link>,
@@ -114,7 +117,10 @@ impl Document<'_> {
         let link = |label: String, page: Page| Link { label, path: page.path() };
         let mut links = match self.frame() {
             Frame::Employee => vec![
-                link(t!("layout-applications"), Page::ACCOUNT),
+                link(
+                    if self.has_organisation { t!("layout-applications") } else { t!("layout-account-home") },
+                    Page::ACCOUNT,
+                ),
                 link(t!("layout-security"), Page::SECURITY),
                 link(t!("layout-activity"), Page::ACTIVITY),
             ],
@@ -221,10 +227,11 @@ fn document(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyVie
         origin: &site.origin(),
         assets: &site.assets,
         is_demo: site.demo,
+        has_organisation: site.has_organisation(),
         support: site.support.as_deref(),
         tools: tools(site.features(), site.walkthrough(), person.is_some()),
         lists_tools_in_header: site.walkthrough_is_home,
-        console: (has_role || site.demo).then_some(Page::ADMIN),
+        console: (site.has_organisation() && (has_role || site.demo)).then_some(Page::ADMIN),
         has_session,
         person,
         here,

@@ -16,7 +16,8 @@ use crate::ui::path::Page;
 pub(super) fn Shell<'a>(document: &'a Document<'a>, content: AnyView) -> AnyView {
     let frame = document.frame();
     let skip_link = (frame != Frame::Card).then(|| view! { <a class="skip" href="#page">{t!("layout-skip")}</a> });
-    let demo_banner = document.is_demo.then(|| view! { <DemoBanner frame /> });
+    let demo_banner =
+        document.is_demo.then(|| view! { <DemoBanner frame has_sample_company=document.has_organisation /> });
 
     let framed_content = match frame {
         Frame::Card => view! {
@@ -48,13 +49,13 @@ pub(super) fn Shell<'a>(document: &'a Document<'a>, content: AnyView) -> AnyView
 }
 
 #[component]
-fn DemoBanner(frame: Frame) -> impl IntoView {
+fn DemoBanner(frame: Frame, has_sample_company: bool) -> impl IntoView {
     // The links stand inside a translated sentence. Raw HTML is safe here: it has only translations and constant paths.
     let outbox = format!(r#"<a href="{}">{}</a>"#, Page::OUTBOX, t!("layout-demo-text", "outbox"));
     let authenticator = format!(r#"<a href="{}">{}</a>"#, Page::PHONE, t!("layout-demo-text", "authenticator"));
     let sentence = InertElement::new(t!("layout-demo-text", outbox = outbox, authenticator = authenticator));
 
-    let company = (!matches!(frame, Frame::Site | Frame::Card))
+    let company = (has_sample_company && !matches!(frame, Frame::Site | Frame::Card))
         .then(|| view! { " "<a class="whole" href=Page::SAMPLE_COMPANY.path()>{t!("layout-demo-company")}</a> });
 
     view! { <aside class="demo" aria-label=t!("layout-demo")><p>{sentence}{company}</p></aside> }

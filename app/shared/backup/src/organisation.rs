@@ -1,0 +1,39 @@
+//! Keeps a build without the feature `organisation` away from a store that the full build has used.
+//!
+//! Such a build would ignore what the organisation has set up. People who leave the directory would stay active, no
+//! application would be told of a logout, and a first passkey would be approved in spite of a level 3 rule. So the full
+//! build marks every store that it opens. The other way needs nothing: the full build can open any store.
+
+use postern_core::engine::InternalError;
+use postern_core::model::Timestamp;
+use postern_core::port::Store;
+use postern_identity::Backend;
+
+use super::migrations::FIRST_VERSION_WITH_ORGANISATION_MARKER;
+use super::tables::organisation_marker;
+use super::version::{OpenError, Stamp};
+
+/// Marks the store as one that the full build has used. Writes nothing if it has the marker already.
+pub(super) async fn write_marker(backend: &Backend) -> Result<(), InternalError> {
+    if backend.store.load(&organisation_marker(), backend.now()).await?.is_none() {
+        backend.put(&organisation_marker(), &(), None).await?;
+    }
+    Ok(())
+}
+
+/// Checks that a build may use the store. `has_organisation` says whether it is the full build.
+///
+/// # Errors
+///
+/// [`OpenError::UsedByOrganisation`] if it is not, and the store has the marker or would get it in its upgrade.
+pub async fn check_build(store: &dyn Store, has_organisation: bool, now: Timestamp) -> Result<(), OpenError> {
+    if has_organisation {
+        return Ok(());
+    }
+
+    let is_older = Stamp::load(store, now).await?.is_some_and(|it| it.version < FIRST_VERSION_WITH_ORGANISATION_MARKER);
+    if is_older || store.load(&organisation_marker(), now).await?.is_some() {
+        return Err(OpenError::UsedByOrganisation);
+    }
+    Ok(())
+}

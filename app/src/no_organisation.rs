@@ -1,0 +1,28 @@
+//! Stands in for the module `organisation` in a build without the Cargo feature of that name.
+
+use std::sync::Arc;
+
+use postern_admin::Administration;
+use postern_applications::{Monitor, Registry};
+use postern_backup::StoreIdentity;
+use postern_identity::factor_method::FactorMethod;
+use postern_identity::{IdentityServices, SessionsOnly};
+
+/// This build has no services for an organisation.
+pub struct Organisation;
+
+pub(crate) fn grants(identity: &IdentityServices, _: &Registry, _: &Monitor) -> Arc<SessionsOnly> {
+    Arc::new(SessionsOnly(identity.backend.clone()))
+}
+
+impl Organisation {
+    pub(crate) fn new(
+        _: &IdentityServices,
+        _: &Administration,
+        _: &SessionsOnly,
+        _: &Arc<StoreIdentity>,
+        _: &[Arc<dyn FactorMethod>],
+    ) -> Self {
+        Self
+    }
+}
